@@ -22,7 +22,8 @@ BIOME := .tools/biome/.installed-$(BIOME_VERSION)
 # Three workers keep two cores busy while tests wait. They take whole modules, in the order of
 # testpaths in pyproject.toml. Without cached bytecode, every process that a test starts would
 # compile its imports again.
-PYTEST := env -u PYTHONDONTWRITEBYTECODE $(BIN)/pytest -n 3 --dist loadfile --no-loadscope-reorder
+PYTEST_WORKERS = 3
+PYTEST = env -u PYTHONDONTWRITEBYTECODE $(BIN)/pytest -n $(PYTEST_WORKERS) --dist loadfile --no-loadscope-reorder
 
 .PHONY: help setup run deploy rollback restore go-live deploy-check test test-changed test-all test-long test-live screenshots scenarios fault mutants bench check check-types check-rest format docs images-check lock
 
@@ -49,6 +50,8 @@ restore: ## Bring a lost server back on this empty one, from the bucket; REHEARS
 go-live: ## Let this server answer customers again, after another one had replaced it
 	@docker compose run --rm --no-deps backup ai-platform go-live
 
+# The quick tests seldom wait, so on two cores a third worker costs more to start than it saves.
+test: PYTEST_WORKERS = $(shell test $$(getconf _NPROCESSORS_ONLN) -gt 2 && echo 3 || echo 2)
 test: $(ENVIRONMENT) ## Run every feature's main path and the quick unit tests; ARGS goes to pytest
 	$(PYTEST) -m "quick and not whole" $(ARGS)
 

@@ -17,6 +17,7 @@ SCENARIOS = {
     "turn": "bench.scenarios.turn:Turn",
     "order-cost": "bench.scenarios.order_cost:OrderCost",
     "console": "bench.scenarios.console:Console",
+    "stalls": "bench.scenarios.stalls:Stalls",
     "reports": "bench.scenarios.reports:Reports",
     "catalogue": "bench.scenarios.reports:Catalogue",
     "search": "bench.scenarios.search:Search",

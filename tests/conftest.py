@@ -1,13 +1,12 @@
 """Fixtures for all tests. Servers are started once per test process and shared."""
 
-import gc
 import os
 import random
 import sys
-from collections.abc import AsyncIterator, Callable, Generator, Iterator
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
 from copy import deepcopy
 from datetime import datetime
-from functools import partial
+from functools import cache, partial
 from pathlib import Path
 from typing import Any
 
@@ -15,21 +14,28 @@ import pytest
 import pytest_asyncio
 import structlog
 from pwdlib.hashers.argon2 import Argon2Hasher
+from pydantic import BaseModel
 
 from commerce_agent.application.services.conversations import hand_over
 from commerce_agent.application.services.notifications import orders as order_notices
 from commerce_agent.domain.services.payments import deadlines as payment_deadlines
 from commerce_agent.domain.services.quiet_hours import after_quiet_hours
+from commerce_agent.infrastructure.imports.isolated_parser import IsolatedParser
 from shared.config.env_file import PATH_VARIABLE
-from shared.observability.process import tune_garbage_collector
+from shared.config.settings import Group
 from shared.persistence.database import Database, open_database
+from tests.support.commerce.sheet_parser import parse_sheet
 from tests.support.servers.postgres import PostgresForTests, TestDatabase
 from tests.support.servers.rabbitmq import RabbitForTests, installed_broker
 from tests.support.servers.redis import RedisForTests
 from tests.support.servers.reused_database import make_or_borrow_engine
+from tests.support.template_cache import make_template_cache, use_template_cache
 
 _QUICK_FOLDERS = ("tests/compat/", "tests/unit/")
 """Their tests are quick by default. Elsewhere a quick test carries the mark itself."""
+_QUICK_SELECTION = "quick and not whole"
+_SLOW_SELECTION = "not quick and not whole"
+"""The ``-m`` of CI's two passes."""
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -55,6 +61,8 @@ def pytest_configure(config: pytest.Config) -> None:
         ]
     )
     told = getattr(config, "workerinput", {})  # all of xdist's workers follow one seed
+    if not told:
+        config.add_cleanup(make_template_cache().cleanup)
     if config.option.fault_seed is None:
         config.option.fault_seed = told.get(
             "fault_seed", random.SystemRandom().randrange(1_000_000)
@@ -66,33 +74,42 @@ def pytest_configure_node(node: Any) -> None:
     node.workerinput["fault_seed"] = node.config.option.fault_seed
 
 
-@pytest.hookimpl(wrapper=True)
-def pytest_collection() -> Generator[None, object, object]:
-    """What is imported stays: neither the imports nor any test pay for searching it for garbage."""
-    gc.disable()
-    try:
-        return (yield)
-    finally:
-        tune_garbage_collector()
-
-
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
-    """Import no module without quick tests when only those are selected."""
-    is_only_quick = config.option.markexpr.startswith("quick and")
-    if not is_only_quick or not collection_path.match("test_*.py"):
+    """Import no module that lacks the selected kind of tests, the quick ones or the others."""
+    selection = config.option.markexpr
+    is_one_pass = selection in (_QUICK_SELECTION, _SLOW_SELECTION)
+    if not is_one_pass or not collection_path.match("test_*.py"):
         return None
     path = collection_path.relative_to(config.rootpath).as_posix()
-    if path.startswith(_QUICK_FOLDERS) or b"mark.quick" in collection_path.read_bytes():
-        return None  # False would overrule --ignore
-    return True
+    if selection == _QUICK_SELECTION:
+        is_needed = path.startswith(_QUICK_FOLDERS) or b"mark.quick" in collection_path.read_bytes()
+    else:
+        is_needed = not path.startswith(_QUICK_FOLDERS) or _names_slow_tests(collection_path)
+    return None if is_needed else True  # False would overrule --ignore
 
 
 @pytest.hookimpl(tryfirst=True)  # before -m selects
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """Mark the tests of the quick folders, except the slow ones."""
     for item in items:
-        if item.nodeid.startswith(_QUICK_FOLDERS) and not _is_slow(item):
+        if not item.nodeid.startswith(_QUICK_FOLDERS):
+            continue
+        if not _is_slow(item):
             item.add_marker(pytest.mark.quick)
+        elif not _names_slow_tests(item.path):
+            raise pytest.UsageError(f"CI would not find {item.nodeid}: mark it slow in its module")
+
+    # Hypothesis searches all source for constants if it sees one of its tests, even unselected.
+    if config.option.markexpr == _QUICK_SELECTION:
+        left_out = {item for item in items if not item.get_closest_marker("quick")}
+        config.hook.pytest_deselected(items=list(left_out))
+        items[:] = [item for item in items if item not in left_out]
+
+
+@cache
+def _names_slow_tests(module: Path) -> bool:
+    source = module.read_bytes()
+    return b"mark.slow" in source or b"hypothesis" in source
 
 
 def _is_slow(item: pytest.Item) -> bool:
@@ -152,6 +169,25 @@ def reused_engines() -> Iterator[None]:
 
 
 @pytest.fixture(scope="session", autouse=True)
+def reused_templates() -> None:
+    use_template_cache()
+
+
+@pytest.fixture(scope="session", autouse=True)
+def cheap_settings() -> Iterator[None]:
+    """Let a settings group skip its slow search of the environment if no variable names a field."""
+    read_environment = Group.__init__
+
+    def create(group, /, **values):
+        is_unset = type(group).model_fields.keys().isdisjoint(map(str.lower, os.environ))
+        (BaseModel.__init__ if is_unset else read_environment)(group, **values)
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(Group, "__init__", create)
+        yield
+
+
+@pytest.fixture(scope="session", autouse=True)
 def reused_tool_schemas() -> Iterator[None]:
     """Convert each agent tool to its schema once. A worker builds one agent, the tests hundreds."""
     registry = sys.modules.get("commerce_agent.infrastructure.llm.tools.tool_registry")
@@ -170,6 +206,23 @@ def reused_tool_schemas() -> Iterator[None]:
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(registry, "convert_to_openai_tool", convert_once)
         yield
+
+
+@pytest.fixture(scope="session", autouse=True)
+def sheets_in_process() -> Iterator[Callable[..., Awaitable[None]]]:
+    """Parse sheets without a subprocess. Yields the real method, for `parser_process`."""
+    real = IsolatedParser._run
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(IsolatedParser, "_run", parse_sheet)
+        yield real
+
+
+@pytest.fixture
+def parser_process(
+    sheets_in_process: Callable[..., Awaitable[None]], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Parse sheets in the real subprocess, under its limits."""
+    monkeypatch.setattr(IsolatedParser, "_run", sheets_in_process)
 
 
 @pytest_asyncio.fixture(scope="session", loop_scope="session")

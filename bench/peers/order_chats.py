@@ -29,6 +29,8 @@ _CHARACTERS_PER_TOKEN = 4
 _CACHED_PRICE = 0.1
 _APPROVAL = json.dumps({"unsupported": [], "consent": "yes"})
 """The answer to both kinds of checking request."""
+_PLANTED_DRAFT = "Kopi Toraja harganya"
+_PASSED_TEST = json.dumps({"doubts": [{"id": 2, "verdict": "right"}], "unsupported": []})
 
 
 def _as_text(request: object) -> str:
@@ -74,6 +76,8 @@ class _Model(BaseHTTPRequestHandler):
             message = convert_to_openai_messages(
                 model.invoke(convert_to_messages(request["messages"]))
             )
+        elif _PLANTED_DRAFT in _as_text(request["messages"]):
+            message["content"] = _PASSED_TEST
         prompt = _as_text([tools, request["messages"]])
         self.prompts.append((prompt, len(_as_text([tools, request["messages"][:1]]))))
         tokens = len(prompt) // _CHARACTERS_PER_TOKEN

@@ -9,7 +9,7 @@ from time import perf_counter
 
 from bench.report import Row, ratios, row
 from bench.runner import Options
-from commerce_agent.application.services.bank_lines.service import BankLineService
+from commerce_agent.application.services.bank_lines.matching.service import BankLineService
 from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync

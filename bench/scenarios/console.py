@@ -133,6 +133,7 @@ class Browser:
     """The gateway and PostgreSQL."""
     environment: Mapping[str, str] = field(default_factory=dict)
     """The gateway's settings."""
+    api_key: str = ""
 
     async def get(self, page: str, headers: Mapping[str, str] | None = None) -> httpx2.Response:
         response = await self.client.get(page.format(**self.sample), headers=headers)
@@ -175,7 +176,8 @@ async def open_shop(folder: Path, orders: int, options: Options) -> AsyncIterato
             f" reports computed in {time.monotonic() - loaded:.0f} s"
         )
         pids = (platform.processes["gateway"].pid, platform.postgres.pid)
-        yield Browser(client, await _sample(platform.database), pids, platform.environment)
+        sample = await _sample(platform.database)
+        yield Browser(client, sample, pids, platform.environment, platform.api_key)
 
 
 def console_client(port: int) -> httpx2.AsyncClient:

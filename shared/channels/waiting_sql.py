@@ -23,3 +23,4 @@ HAS_WAITING_REQUEST = (
     "requested is not null and coalesce(requested ->> 'status', 'waiting') = 'waiting'"
 )
 AWAITS_APPROVAL = "status = 'draft' and approval_requested_at is not null"
+CUSTOMER_AWAITS_DECISION = f"({HAS_WAITING_DEAL}) or ({HAS_WAITING_REQUEST}) or ({AWAITS_APPROVAL})"

@@ -7,28 +7,44 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, Final
 
+ADD_TO_ORDER: Final = "add_to_order"
+"""The old tool that still runs as it did, because no offered one adds to a quantity."""
+RENAMED_EXECUTORS: Final = {"update_basket": "quote_total", "send_price_list": "price_list"}
+"""The names under which a released program may have registered the executor of a tool."""
+
 
 @dataclass(frozen=True, slots=True)
 class Replacement:
-    """The offered call that does what an old tool did."""
+    """The offered call that does what an old call did."""
 
     tool: str
     fixed: Mapping[str, Any] = field(default_factory=dict)
     """The arguments that the call gains."""
-    renamed: Mapping[str, str | None] = field(default_factory=dict)
-    """The new names of arguments. ``None`` drops one."""
+    renamed: Mapping[str, str] = field(default_factory=dict)
+    """The new names of arguments."""
     when: Mapping[str, Any] = field(default_factory=dict)
-    """The old arguments that select this row. They are not passed on."""
+    """The old arguments that select this row, by a value or a test. A value is not passed on."""
+    dropped: tuple[str, ...] = ()
+    """The old arguments that are not passed on."""
     line: tuple[str, ...] = ()
     """The arguments that become one entry of ``items``."""
+    spread: str = ""
+    """The argument whose fields become arguments."""
+
+    def fits(self, old: Mapping[str, Any]) -> bool:
+        return all(
+            value(old.get(name)) if callable(value) else old.get(name) == value
+            for name, value in self.when.items()
+        )
 
     def arguments(self, old: Mapping[str, Any]) -> dict[str, Any]:
         """Translate the arguments. Unknown ones are kept, so that the tool refuses them."""
-        new = dict(self.fixed)
+        new = {**self.fixed, **(old[self.spread] if self.spread else {})}
+        selectors = (name for name, value in self.when.items() if not callable(value))
+        left_out = {*selectors, *self.dropped, self.spread}
         for name, value in old.items():
-            new_name = self.renamed.get(name, name)
-            if new_name and name not in self.when and value is not None:
-                new[new_name] = value
+            if name not in left_out and value is not None:
+                new[self.renamed.get(name, name)] = value
 
         items = new.get("items", [])
         if isinstance(items, list):
@@ -41,42 +57,90 @@ class Replacement:
         return new
 
 
+def _names_terms(deal: object) -> bool:
+    terms = deal.items() if isinstance(deal, Mapping) else ()
+    return any(value is not None for name, value in terms if name != "source")
+
+
+_AGAIN: Final = {"new_order": True}
+"""An old call that repeats an order may also repeat one that is still unpaid."""
 _LINE: Final = ("product", "quantity", "replace_with", "line", "options", "note")
+_QUERY: Final = ("query", "queries")
+_SEARCH: Final = (*_QUERY, "category")
+_REPLY: Final = ("reply",)
+_LOOKUP: Final = ("order", "reply")
+_PROFILE: Final = ("name", "language", "address", "note")
 
 OLD_TOOLS: Final[Mapping[str, tuple[Replacement, ...]]] = {
-    "get_product_details": (Replacement("search_products"),),
     "check_stock": (
-        Replacement("search_products", {"action": "notify_when_back"}, when={"notify": True}),
-        Replacement("search_products", renamed={"notify": None}),
+        Replacement("notify_when_back", when={"notify": True}),
+        Replacement("get_product_details", dropped=("notify",)),
     ),
-    "send_product_image": (Replacement("search_products", {"action": "send_photo"}),),
     "create_order": (
-        Replacement("add_to_order", {"repeat": "cart"}, {"order": None}, when={"source": "cart"}),
+        Replacement(
+            "update_basket", {"repeat": "cart"}, when={"source": "cart"}, dropped=("order",)
+        ),
         # the first line opens a basket, so an empty one is only looked up
         Replacement("get_order_status", when={"source": None, "order": None}),
-        Replacement("add_to_order", {"repeat": "last"}, {"source": None, "order": "repeat"}),
+        Replacement(
+            "update_basket", {"repeat": "last"} | _AGAIN, {"order": "repeat"}, dropped=("source",)
+        ),
     ),
-    "update_order_item": (Replacement("quote_total", line=_LINE),),
-    "remove_from_order": (Replacement("quote_total", {"quantity": 0}, line=_LINE),),
-    "request_order_change": (
-        Replacement("change_order", {"action": "withdraw_request"}, when={"withdraw": True}),
-        Replacement("change_order", renamed={"withdraw": None}),
+    "quote_total": (Replacement("update_basket"),),
+    "update_order_item": (Replacement("update_basket", line=_LINE),),
+    "remove_from_order": (Replacement("update_basket", {"quantity": 0}, line=_LINE),),
+    "request_order_change": (Replacement("change_order"),),
+    # tools that had further arguments
+    ADD_TO_ORDER: (
+        Replacement("update_basket", _AGAIN, when={"repeat": bool}),
+        Replacement(ADD_TO_ORDER, dropped=("repeat",), line=("product", "quantity")),
     ),
-    "cancel_order": (Replacement("change_order", {"action": "cancel"}),),
-    "get_customer_orders": (Replacement("get_order_status", {"about": "all_orders"}),),
-    "initiate_payment": (Replacement("get_order_status", {"about": "how_to_pay"}),),
-    "check_payment_status": (Replacement("get_order_status", {"about": "they_paid"}),),
-    "get_ticket_status": (Replacement("get_order_status", {"about": "tickets"}),),
-    "create_ticket": (
-        Replacement("ask_staff", renamed={"subject": "ticket", "description": "question"}),
+    "search_products": (
+        Replacement("send_price_list", when={"action": "send_price_list"}, dropped=_QUERY),
+        Replacement("send_product_image", when={"action": "send_photo"}, dropped=_SEARCH),
+        Replacement(
+            "notify_when_back", when={"action": "notify_when_back"}, dropped=_SEARCH + _REPLY
+        ),
+        Replacement("get_product_details", when={"product": bool}, dropped=_SEARCH + _REPLY),
+        Replacement("search_products", dropped=_REPLY),
     ),
-    "get_customer_profile": (Replacement("update_customer_profile"),),
-    "stop_messages": (Replacement("update_customer_profile", renamed={"scope": "stop_messages"}),),
-    # offered tools that had further arguments
-    "add_to_order": (Replacement("add_to_order", line=("product", "quantity")),),
+    "change_order": (
+        Replacement("cancel_order", when={"action": "cancel"}),
+        Replacement("change_order", {"withdraw": True}, when={"action": "withdraw_request"}),
+        Replacement("change_order"),
+    ),
     "get_order_status": (
-        Replacement("get_order_status", {"about": "all_orders"}, when={"list_all": True}),
-        Replacement("get_order_status", renamed={"list_all": None}),
+        Replacement("initiate_payment", when={"about": "how_to_pay"}),
+        Replacement("check_payment_status", when={"about": "they_paid"}),
+        Replacement("get_ticket_status", when={"about": "tickets"}, dropped=_LOOKUP),
+        Replacement("get_customer_orders", when={"about": "all_orders"}, dropped=_LOOKUP),
+        Replacement("get_customer_orders", when={"list_all": True}, dropped=_LOOKUP),
+        Replacement("get_order_status", dropped=("list_all", "reply")),
+    ),
+    "ask_staff": (
+        Replacement(
+            "propose_deal",
+            when={"deal": _names_terms},
+            dropped=("question", "ticket"),
+            spread="deal",
+        ),
+        Replacement(
+            "create_ticket",
+            renamed={"ticket": "subject", "question": "description"},
+            when={"ticket": bool},
+            dropped=("deal", "reply"),
+        ),
+        Replacement("ask_staff", dropped=("deal",)),
+    ),
+    "update_customer_profile": (
+        Replacement(
+            "stop_messages",
+            renamed={"stop_messages": "scope"},
+            when={"stop_messages": bool},
+            dropped=_PROFILE,
+        ),
+        Replacement("get_customer_profile", when=dict.fromkeys(_PROFILE)),
+        Replacement("update_customer_profile"),
     ),
 }
 """The first row whose ``when`` fits applies."""
@@ -87,8 +151,8 @@ REMOVED_TOOLS: Final = {
 
 
 def offered_call(name: str, args: Mapping[str, Any]) -> tuple[str, Mapping[str, Any]]:
-    """Return the offered tool and arguments for a call of any release."""
+    """Return the tool and the arguments that run a call of any release."""
     for row in OLD_TOOLS.get(name, ()):
-        if all(args.get(argument) == value for argument, value in row.when.items()):
+        if row.fits(args):
             return row.tool, row.arguments(args)
     return name, args

@@ -2,10 +2,12 @@
 
 from dataclasses import dataclass, field, fields
 from datetime import datetime
+from decimal import Decimal
 from functools import cache
 from typing import Any, ClassVar
 from uuid import UUID
 
+from shared.kernel.exact import json_number, nearest, with_decimals
 from shared.kernel.ids import TenantId
 
 
@@ -20,9 +22,20 @@ class DomainEvent:
     occurred_at: datetime
 
     def body(self) -> dict[str, Any]:
-        """Return the event's own fields as JSON values."""
+        """Return the event's own fields as JSON values.
+
+        Their numbers were released as integers, so one with decimals also gets an ``exact_`` field.
+        """
         kind: type = type(self)
-        return {name: json_value(getattr(self, name)) for name in _own_fields(kind)}
+        body = {}
+        for name in _own_fields(kind):
+            value = getattr(self, name)
+            if isinstance(value, Decimal):
+                if with_decimals(value):
+                    body[f"exact_{name}"] = json_number(value)
+                value = nearest(value)
+            body[name] = json_value(value)
+        return body
 
 
 @cache

@@ -17,7 +17,7 @@ from shared.config.settings import DatabaseSettings
 from shared.messaging.cancellation import cancel_and_wait
 from shared.messaging.port import Queue
 from shared.persistence.connect import connect
-from shared.persistence.database import DatabaseUnavailable
+from shared.persistence.database import required_url
 from shared.persistence.driver.connection import DRIVER_ERRORS
 
 _CHANNEL = "platform_queue"
@@ -127,9 +127,7 @@ async def open_waker(settings: DatabaseSettings) -> AsyncIterator[PostgresWaker]
     Raises:
         DatabaseUnavailable: DATABASE_URL is not set.
     """
-    if settings.database_url is None:
-        raise DatabaseUnavailable("DATABASE_URL is not set")
-    waker = PostgresWaker(settings.database_url.get_secret_value())
+    waker = PostgresWaker(required_url(settings))
     running = asyncio.create_task(waker.run(), name="waker")
     try:
         yield waker

@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from contextlib import asynccontextmanager
 from datetime import timedelta
+from decimal import Decimal
 from enum import StrEnum
 from typing import Any, Final
 from uuid import UUID
@@ -19,6 +20,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection, AsyncEngine
 from shared.config.settings import DatabaseSettings
 from shared.kernel.audit_actor import AUDIT_ACTOR
 from shared.kernel.errors import Unavailable
+from shared.kernel.exact import json_number
 from shared.kernel.tasks import Queue, Waker
 from shared.persistence.connect import (
     UnusableDatabaseUrl,
@@ -140,10 +142,8 @@ async def open_database(
         UnusableDatabaseUrl: an invalid option, or a pooler in transaction mode.
         DatabaseUnavailable: the server does not respond.
     """
-    if settings.database_url is None:
-        raise DatabaseUnavailable("DATABASE_URL is not set")
     engine = make_engine(
-        settings.database_url.get_secret_value(),
+        required_url(settings),
         pool_size=settings.database_pool_size,
         max_overflow=settings.database_max_overflow,
         pool_recycle=int(settings.database_pool_recycle_seconds.total_seconds()),
@@ -189,9 +189,16 @@ def to_json(value: Any) -> str:
 def _json_default(value: Any) -> Any:
     if isinstance(value, UUID | StrEnum):
         return str(value)
+    if isinstance(value, Decimal):
+        return json_number(value)
     raise TypeError(f"{type(value).__name__} is not JSON serializable")
 
 
+_SETUP_HINT = (
+    "Run `ai-platform database setup ADMIN_URL` with the URL of a PostgreSQL administrator. It "
+    "creates the runtime role (platform_app), and prints the DATABASE_URL and "
+    "DATABASE_MIGRATION_URL to use"
+)
 _ROLE = text(
     """
     SELECT r.rolname, r.rolsuper OR r.rolbypassrls AS unbound,
@@ -201,6 +208,13 @@ _ROLE = text(
     FROM pg_roles r WHERE r.rolname = current_user
     """
 )
+
+
+def required_url(settings: DatabaseSettings) -> str:
+    """Return DATABASE_URL. Raises `DatabaseUnavailable` if it is not set."""
+    if settings.database_url is None:
+        raise DatabaseUnavailable(f"DATABASE_URL is not set. {_SETUP_HINT}")
+    return settings.database_url.get_secret_value()
 
 
 async def _reject_transaction_pooler(database: Database) -> None:
@@ -220,8 +234,8 @@ async def _reject_unsafe_role(engine: AsyncEngine) -> None:
         role = (await session.execute(_ROLE)).one()
     if role.unbound or role.owns:
         raise UnsafeRole(
-            f"DATABASE_URL connects as {role.rolname}, which row-level security does not bind; "
-            "use the runtime role (platform_app) and keep the owner for DATABASE_MIGRATION_URL"
+            f"DATABASE_URL connects as {role.rolname}, which row-level security does not bind. "
+            + _SETUP_HINT
         )
 
 

@@ -43,6 +43,14 @@ def new_secret_key() -> str:
     return base64.b64encode(os.urandom(_KEY_BYTES)).decode()
 
 
+def missing_key_message(name: str) -> str:
+    """Return the error for a key that is not set, with the command that makes one."""
+    return (
+        f"{name} is not set. Give every service the same one. For a new installation, "
+        f"run: echo {name}=$(openssl rand -base64 32) >> .env"
+    )
+
+
 def read_secret_key(value: SecretStr, name: str) -> bytes:
     """Decode a configured base64 key.
 
@@ -77,7 +85,7 @@ class KeyRing:
     def from_settings(cls, settings: SecuritySettings) -> Self:
         """Raises `WeakKey` if MASTER_KEY is missing or a key is malformed."""
         if settings.master_key is None:
-            raise WeakKey("MASTER_KEY is not set")
+            raise WeakKey(missing_key_message("MASTER_KEY"))
         return cls(settings.master_key, settings.master_key_previous, settings.master_key_file)
 
     def new_wrapped_key(self, tenant_id: TenantId) -> bytes:

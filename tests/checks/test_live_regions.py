@@ -56,6 +56,9 @@ def inputs(templates: Templates, page: str, node: nodes.Node) -> Iterator[str]:
             )
         case nodes.Include(template=nodes.Const(value=included)):
             yield from inputs(templates, included, templates[included])
+        case nodes.Include(template=nodes.Concat(nodes=[nodes.Const(value=folder), *_])):
+            for included in (name for name in templates if name.startswith(folder)):
+                yield from inputs(templates, included, templates[included])
         case nodes.Include():
             folder = page.rpartition("/")[0] + "/panel/"
             for included in (name for name in templates if name.startswith(folder)):

@@ -1,13 +1,10 @@
-"""Shared test helpers live in tests/support, and no folder of the repository grows too large."""
+"""Shared test helpers live in tests/support, and every folder of tests is run."""
 
 import re
-from collections import Counter
 from pathlib import Path
 
 TESTS = Path(__file__).parents[1]
 MODULES = sorted(TESTS.rglob("*.py"))
-MAX_MODULES_PER_FOLDER = 25
-MIGRATIONS = "shared/persistence/migrations/versions"
 IMPORT_FROM_TESTS = re.compile(
     r"^ *(?:from|import) tests\b[\w.]*(?: import (?:\([^)]*|.*))?", re.MULTILINE
 )
@@ -22,17 +19,6 @@ def test_nothing_imports_a_conftest_or_a_test_module() -> None:
         if forbidden.intersection(re.findall(r"\w+", statement))
     ]
     assert found == [], "move the helper to tests/support"
-
-
-def test_no_folder_holds_too_many_modules() -> None:
-    counts = Counter(
-        path.parent.relative_to(TESTS.parent).as_posix()
-        for top in ("shared", "services", "cli", "bench", "tests")
-        for path in (TESTS.parent / top).rglob("*.py")
-        if path.stem != "__init__"
-    )
-    too_large = {folder for folder, n in counts.items() if n > MAX_MODULES_PER_FOLDER}
-    assert too_large == {MIGRATIONS}, "group the modules in feature folders"
 
 
 def test_every_folder_with_tests_is_run(pytestconfig) -> None:

@@ -24,6 +24,7 @@ TABLES = """
     WHERE table_schema = 'public' AND column_name = 'tenant_id'
       AND table_name !~ '^(ai_test|llm_usage|idempotency|queue_messages|api_keys|report_)'
       AND table_name NOT IN ('model_health', 'channels') -- periodic checks write these
+      AND table_name <> 'llm_doubt_tests' -- the model's own result
 """
 
 
@@ -65,7 +66,7 @@ async def test_the_starters_pass_in_a_paused_shop_and_leave_only_their_cost(stac
     calls = await stack.database.fetchval(
         "SELECT calls FROM llm_usage WHERE tenant_id = $1", shop.id
     )
-    assert calls == len(llm.requests) + len(llm.checks)
+    assert calls == len(llm.requests) + len(llm.checks) + len(llm.doubt_tests)
 
 
 async def test_the_judge_reads_an_order_in_whole_units(stack, llm):

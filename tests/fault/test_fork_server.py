@@ -72,7 +72,8 @@ def test_a_child_is_like_a_process_that_was_never_forked(tmp_path: Path) -> None
 def test_a_service_that_cannot_start_says_why(tmp_path: Path) -> None:
     child = spawn("messenger", {}, tmp_path / "child.log")
     assert child.wait() == 1
-    assert "DATABASE_URL is not set" in (tmp_path / "child.log").read_text()
+    log = (tmp_path / "child.log").read_text()
+    assert "DATABASE_URL is not set. Run `ai-platform database setup" in log
 
 
 def test_children_are_stopped_killed_and_paused(tmp_path: Path) -> None:

@@ -24,6 +24,7 @@ from tests.mutants.money.return_mutants import RETURNS
 from tests.mutants.money.sale_mutants import SALES
 from tests.mutants.money.stage_mutants import STAGES
 from tests.mutants.money.voucher_mutants import DISCOUNTS
+from tests.mutants.money.weighing_mutants import WEIGHING
 from tests.mutants.mutant import Mutant
 from tests.mutants.provider_mutants import PROVIDERS
 from tests.mutants.queue_mutants import QUEUE
@@ -50,6 +51,7 @@ AREAS: tuple[tuple[str, Sequence[Mutant]], ...] = (
     ("Order terms", PRICING),
     ("Sale prices", SALES),
     ("Packs", PACKS),
+    ("Weighing", WEIGHING),
     ("Custom lines", CUSTOM_LINES),
     ("Returns", RETURNS),
     ("Order stages", STAGES),

@@ -41,11 +41,11 @@ ends:
 title: The delivery fee and the first suggestions are fit for a visitor
 chat:
   - customer: how much is delivery?
-  - reply: [Delivery costs]
+  - reply: [Delivery is free]
   - customer: which one do you recommend?
   - reply: ['/1\. \*Arabika/']
   - customer: kak, ongkirnya berapa ya?
   - reply: [Ongkir]
-  - reply_lacks: [Delivery costs]
+  - reply_lacks: [Delivery is free]
 ends:
   orders: []

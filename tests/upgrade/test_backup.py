@@ -15,7 +15,7 @@ from ai_platform.backup.automatic import AutomaticBackups
 from ai_platform.embedded.data_dir import DataDir
 from ai_platform.errors import CommandFailed
 from shared.persistence.connect import connect
-from shared.persistence.migrate import known_revisions, migrate
+from shared.persistence.migrate import known_revisions
 from shared.security.crypto import new_secret_key
 from tests.support.backups import backup as backup
 from tests.support.backups import hosted as hosted
@@ -223,8 +223,7 @@ async def test_daily_backups_are_taken_once_a_day_and_expire(test_database, tmp_
 
 
 async def test_no_migration_runs_when_its_backup_fails(postgres, tmp_path):
-    database = await postgres.database(migrated=False)
-    await migrate(database.owner_url, "0002")
+    database = await postgres.database_at("0002")
     (tmp_path / "backups").write_text("a file where the folder belongs")
     backups = AutomaticBackups(data_dir=DataDir(tmp_path), owner_url=database.owner_url, say=print)
     with pytest.raises(CommandFailed, match=r"nothing was migrated.*--keep-backups 0"):

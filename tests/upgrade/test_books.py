@@ -58,9 +58,8 @@ async def an_order(db, tenant, total, *payments, **columns):
 
 @pytest.mark.parametrize("release", [RELEASE_0_1, RELEASE_0_2], ids=lambda r: r.name)
 async def test_a_payment_that_a_release_reversed_is_no_sale(postgres, release):
-    db = await postgres.database(migrated=False)
+    db = await postgres.database_at(release.schema)
     try:
-        await migrate(db.owner_url, release.schema)
         tenant = await rows.a_tenant(db)
         tables = ("orders", "order_lines", "payments")
         for table in (*tables, "ledger_entries"):

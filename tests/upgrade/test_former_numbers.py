@@ -9,9 +9,8 @@ from tests.support.fakes.meta_webhooks import body, change, message
 
 
 async def test_chats_move_to_the_current_number_and_merged_customers_keep_both(postgres):
-    db = await postgres.database(migrated=False)
+    db = await postgres.database_at("0074")
     try:
-        await migrate(db.owner_url, "0074")
         tenant = await rows.a_tenant(db)
         channel = await rows.a_channel(db, tenant)
 

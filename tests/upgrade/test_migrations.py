@@ -3,6 +3,7 @@
 import asyncio
 import io
 from collections.abc import AsyncIterator, Sequence
+from contextlib import AsyncExitStack
 from pathlib import Path
 from secrets import token_urlsafe
 from typing import Any
@@ -90,6 +91,19 @@ async def empty(server: PostgresForTests) -> AsyncIterator[TestDatabase]:
     made = await server.database(migrated=False)
     yield made
     await server.drop(made)
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def earlier(server: PostgresForTests):
+    """Make a database with the schema of a revision."""
+    async with AsyncExitStack() as stack:
+
+        async def at(revision: str) -> TestDatabase:
+            made = await server.database_at(revision)
+            stack.push_async_callback(server.drop, made)
+            return made
+
+        yield at
 
 
 @pytest_asyncio.fixture(loop_scope="session")
@@ -200,28 +214,28 @@ async def test_operators_sql_file_gives_the_same_schema(
         await server.drop(by_hand)
 
 
-async def test_jobs_of_before_get_the_usual_retries(empty: TestDatabase) -> None:
-    await migrate(empty.owner_url, "0002")
-    await empty.execute(
+async def test_jobs_of_before_get_the_usual_retries(earlier) -> None:
+    db = await earlier("0002")
+    await db.execute(
         "INSERT INTO jobs (tenant_id, id, prompt, config_name, template_name, deadline_at)"
         " VALUES (gen_random_uuid(), gen_random_uuid(), 'Halo', 'offline', 't', now())"
     )
 
-    await migrate(empty.owner_url)
+    await migrate(db.owner_url)
 
-    (row,) = await empty.fetch("SELECT retry_count, max_retries, next_retry_at FROM jobs")
+    (row,) = await db.fetch("SELECT retry_count, max_retries, next_retry_at FROM jobs")
     assert tuple(row) == (0, 3, None)
 
 
 async def test_seeded_models_get_room_for_long_answers_unless_somebody_chose(
-    empty: TestDatabase,
+    earlier,
 ) -> None:
-    await migrate(empty.owner_url, "0028")
-    await empty.execute("UPDATE llm_configs SET max_tokens = 2000 WHERE name = 'claude-fast'")
+    db = await earlier("0028")
+    await db.execute("UPDATE llm_configs SET max_tokens = 2000 WHERE name = 'claude-fast'")
 
-    await migrate(empty.owner_url)
+    await migrate(db.owner_url)
 
-    rows = await empty.fetch(
+    rows = await db.fetch(
         "SELECT name, max_tokens FROM llm_configs WHERE provider = 'anthropic' ORDER BY name"
     )
     assert [tuple(row) for row in rows] == [("claude-fast", 2000), ("claude-smart", 8192)]
@@ -231,8 +245,7 @@ SEEDS = "SELECT name, model, price_in_per_million FROM llm_configs WHERE api_key
 
 
 async def test_untouched_seed_rows_move_to_current_models(postgres: PostgresForTests) -> None:
-    database = await postgres.database(migrated=False)
-    await migrate(database.owner_url, "0033")
+    database = await postgres.database_at("0033")
 
     await migrate(database.owner_url)
 
@@ -248,8 +261,7 @@ async def test_untouched_seed_rows_move_to_current_models(postgres: PostgresForT
 
 
 async def test_seed_rows_that_an_operator_changed_stay(postgres: PostgresForTests) -> None:
-    database = await postgres.database(migrated=False)
-    await migrate(database.owner_url, "0033")
+    database = await postgres.database_at("0033")
     await database.execute(
         """
         UPDATE llm_configs SET model = 'gpt-5.2' WHERE name = 'default-smart';
@@ -270,9 +282,9 @@ async def test_seed_rows_that_an_operator_changed_stay(postgres: PostgresForTest
 
 
 async def test_only_sandboxes_that_no_shop_asked_for_are_limited_to_simulated_customers(
-    empty: TestDatabase,
+    earlier,
 ) -> None:
-    await migrate(empty.owner_url, "0033")
+    db = await earlier("0033")
     keys = KeyRing(MASTER_KEY)
     for name, key, version in (
         ("Sandbox", token_urlsafe(32), 1),
@@ -280,24 +292,24 @@ async def test_only_sandboxes_that_no_shop_asked_for_are_limited_to_simulated_cu
         ("Sandbox", "chosen by the shop", 1),
         ("Coba", token_urlsafe(32), 1),
     ):
-        tenant = await a_tenant(empty)
-        wrapped = await empty.fetchval("SELECT wrapped_key FROM tenants WHERE id = $1", tenant)
+        tenant = await a_tenant(db)
+        wrapped = await db.fetchval("SELECT wrapped_key FROM tenants WHERE id = $1", tenant)
         sealed = keys.tenant(tenant, wrapped).encrypt(key, table="t", column="c", row=tenant)
         columns = {"name": name, "secret_key_ciphertext": sealed, "version": version}
-        await a_payment_account(empty, tenant, provider="sandbox", **columns)
+        await a_payment_account(db, tenant, provider="sandbox", **columns)
 
-    await migrate(empty.owner_url)
+    await migrate(db.owner_url)
 
-    found = await empty.fetch("SELECT simulated_only FROM payment_accounts ORDER BY id")
+    found = await db.fetch("SELECT simulated_only FROM payment_accounts ORDER BY id")
     assert [row[0] for row in found] == [True, True, False, False]
 
 
 async def test_existing_products_get_the_words_of_their_active_variants(
-    empty: TestDatabase,
+    earlier,
 ) -> None:
-    await migrate(empty.owner_url, "0074")
-    tenant = await a_tenant(empty)
-    await empty.execute(
+    db = await earlier("0074")
+    tenant = await a_tenant(db)
+    await db.execute(
         """
         WITH p AS (INSERT INTO products (tenant_id, id, name) VALUES ($1, $1, 'Gamis'))
         INSERT INTO variants (tenant_id, id, product_id, price, sku, name, attributes, active)
@@ -307,74 +319,72 @@ async def test_existing_products_get_the_words_of_their_active_variants(
         tenant,
     )
 
-    await migrate(empty.owner_url)
+    await migrate(db.owner_url)
 
-    assert await empty.fetchval("SELECT variant_words FROM products") == "Jumbo\nNavy"
+    assert await db.fetchval("SELECT variant_words FROM products") == "Jumbo\nNavy"
 
 
 async def test_only_a_shop_that_removed_its_checking_model_stays_without_one(
-    empty: TestDatabase,
+    earlier,
 ) -> None:
-    await migrate(empty.owner_url, "0099")
+    db = await earlier("0099")
     for name, choices in (("a", ()), ("b", ("cheap",)), ("c", ("cheap", None))):
-        tenant = await a_tenant(empty)
-        await empty.execute("UPDATE tenants SET name = $2 WHERE id = $1", tenant, name)
+        tenant = await a_tenant(db)
+        await db.execute("UPDATE tenants SET name = $2 WHERE id = $1", tenant, name)
         for choice in choices:
-            await empty.execute(
-                "UPDATE tenants SET checking_model = $2 WHERE id = $1", tenant, choice
-            )
+            await db.execute("UPDATE tenants SET checking_model = $2 WHERE id = $1", tenant, choice)
 
-    await migrate(empty.owner_url)
+    await migrate(db.owner_url)
 
-    found = await empty.fetch("SELECT checking_model, checking_off FROM tenants ORDER BY name")
+    found = await db.fetch("SELECT checking_model, checking_off FROM tenants ORDER BY name")
     assert list(map(tuple, found)) == [(None, False), ("cheap", False), (None, True)]
 
 
-async def test_conversations_of_before_are_not_reviewed_for_lost_sales(empty: TestDatabase) -> None:
-    await migrate(empty.owner_url, "0122")
-    tenant = await a_tenant(empty)
-    channel = await a_channel(empty, tenant)
-    await a_conversation(empty, tenant, channel, address="62811@c.us")
-    await empty.execute("UPDATE conversations SET last_message_at = now()")
+async def test_conversations_of_before_are_not_reviewed_for_lost_sales(earlier) -> None:
+    db = await earlier("0122")
+    tenant = await a_tenant(db)
+    channel = await a_channel(db, tenant)
+    await a_conversation(db, tenant, channel, address="62811@c.us")
+    await db.execute("UPDATE conversations SET last_message_at = now()")
 
-    await migrate(empty.owner_url)
+    await migrate(db.owner_url)
 
-    new = await a_conversation(empty, tenant, channel, address="62812@c.us")
+    new = await a_conversation(db, tenant, channel, address="62812@c.us")
     query = f"SELECT id FROM conversations WHERE {commerce_tables.IS_UNREVIEWED_SQL}"
-    assert [row["id"] for row in await empty.fetch(query)] == [new.id]
+    assert [row["id"] for row in await db.fetch(query)] == [new.id]
 
 
-async def test_only_ignored_webhooks_of_channels_lose_their_bodies(empty: TestDatabase) -> None:
-    await migrate(empty.owner_url, "0184")
-    await empty.execute(
+async def test_only_ignored_webhooks_of_channels_lose_their_bodies(earlier) -> None:
+    db = await earlier("0184")
+    await db.execute(
         "INSERT INTO inbox_events (id, tenant_id, source, endpoint_id, body, body_sha256, state)"
         " SELECT gen_random_uuid(), $1, source, gen_random_uuid(), 'words', '', state"
         " FROM unnest(ARRAY['waha', 'whatsapp_cloud', 'midtrans']) source,"
         " unnest(ARRAY['received', 'stored', 'ignored', 'parked']) state",
-        await a_tenant(empty),
+        await a_tenant(db),
     )
 
-    await migrate(empty.owner_url)
+    await migrate(db.owner_url)
 
-    cleared = await empty.fetch("SELECT source, state FROM inbox_events WHERE body = ''")
+    cleared = await db.fetch("SELECT source, state FROM inbox_events WHERE body = ''")
     assert set(map(tuple, cleared)) == {("waha", "ignored"), ("whatsapp_cloud", "ignored")}
 
 
-async def test_only_a_contact_that_a_message_made_is_from_a_chat(empty: TestDatabase) -> None:
-    await migrate(empty.owner_url, "0187")
-    tenant = await a_tenant(empty)
-    channel = await a_channel(empty, tenant)
+async def test_only_a_contact_that_a_message_made_is_from_a_chat(earlier) -> None:
+    db = await earlier("0187")
+    tenant = await a_tenant(db)
+    channel = await a_channel(db, tenant)
     made, entered, renamed, _without_message = [
-        await a_conversation(empty, tenant, channel, address=f"6281{n}@c.us", is_assisted=True)
+        await a_conversation(db, tenant, channel, address=f"6281{n}@c.us", is_assisted=True)
         for n in range(4)
     ]
     for chat in (made, entered, renamed):
-        await an_inbound(empty, chat)
-    await empty.execute(
+        await an_inbound(db, chat)
+    await db.execute(
         "UPDATE customers SET created_at = now() - (id = $1)::int * interval '1 hour'",
         entered.customer_id,
     )
-    await empty.execute(
+    await db.execute(
         "INSERT INTO domain_events (id, tenant_id, name, version, occurred_at, body)"
         " VALUES (gen_random_uuid(), $1, 'customer.updated', 1, now(),"
         " jsonb_build_object('customer_id', $2::uuid, 'fields', ARRAY['name']))",
@@ -382,9 +392,9 @@ async def test_only_a_contact_that_a_message_made_is_from_a_chat(empty: TestData
         renamed.customer_id,
     )
 
-    await migrate(empty.owner_url)
+    await migrate(db.owner_url)
 
-    found = await empty.fetchval("SELECT array_agg(id) FROM customers WHERE is_from_chat")
+    found = await db.fetchval("SELECT array_agg(id) FROM customers WHERE is_from_chat")
     assert found == [made.customer_id]
 
 

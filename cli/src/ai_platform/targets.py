@@ -13,7 +13,7 @@ from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.data_dir import DataDir, RunningServer, default_data_dir
 from ai_platform.errors import CommandFailed
 from shared.config.settings import DatabaseSettings, HttpSettings
-from shared.security.crypto import KeyRing
+from shared.security.crypto import KeyRing, missing_key_message
 
 if TYPE_CHECKING:
     from shared.persistence.database import Database
@@ -137,5 +137,5 @@ def serves_this_installation(data_dir: DataDir) -> bool:
 
 def _required(value: str | None, name: str) -> SecretStr:
     if not value:
-        raise CommandFailed(f"{name} is not set: it is 32 random bytes in base64")
+        raise CommandFailed(missing_key_message(name))
     return SecretStr(value)

@@ -1,6 +1,7 @@
 """Links and paths in the documentation exist."""
 
 import re
+import tomllib
 from pathlib import Path
 
 import pytest
@@ -63,3 +64,13 @@ def test_the_changelog_the_checklist_and_the_chart_have_the_current_version() ->
     assert re.findall(r"^## (.+)", (ROOT / "CHANGELOG.md").read_text(), re.MULTILINE)[0] == VERSION
     assert f"leads to {VERSION}." in (ROOT / "docs/operations/upgrade.md").read_text()
     assert f"\nversion: {VERSION}\n" in (ROOT / "infra/helm/ai-platform/Chart.yaml").read_text()
+
+
+def test_the_diagram_of_features_has_the_rows_of_the_import_contract() -> None:
+    project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))
+    contracts = project["tool"]["importlinter"]["contracts"]
+    services = ["commerce_agent.application.services"]
+    [contract] = [each for each in contracts if each.get("containers") == services]
+    page = (ROOT / "docs/development/layout.md").read_text("utf-8")
+
+    assert re.findall(r"^[│▼] +(.+)", page, re.MULTILINE) == contract["layers"]

@@ -17,6 +17,7 @@ from pathlib import Path
 import httpx2
 import pytest
 
+from ai_platform.scenarios.shops import EXAM_FOLDER
 from tests.support.commerce.import_files import SHOPIFY_EXPORT
 from tests.support.fakes.fake_llm import CallTools, FakeLlm, Say
 from tests.support.fakes.fake_llm_services import OpenAiReasoning
@@ -72,6 +73,8 @@ def test_the_wheel_has_the_licence_and_the_guide_and_installs_no_developer_tool(
     with zipfile.ZipFile(wheel) as archive:
         assert any(name.endswith(".dist-info/licenses/LICENSE") for name in archive.namelist())
         assert "gateway/interface/panduan/gambar/chat.webp" in archive.namelist()
+        exam = {f"ai_platform/scenarios/exam/data/{file.name}" for file in EXAM_FOLDER.iterdir()}
+        assert exam <= set(archive.namelist())
     programs = {path.name for path in (installed / "venv/bin").iterdir()}
     assert "ai-platform" in programs
     assert not programs & {"pytest", "mypy", "ruff", "playwright"}

@@ -173,10 +173,16 @@ async def order_as_customer(page, waha, session, llm):
     hooks = Webhooks(session=session, secret=webhook["hmac"]["key"])
     url = urljoin(page.url, urlsplit(webhook["url"]).path)
 
+    async def is_all_sent():
+        [chat] = (await rest(page, "/conversations"))["data"]
+        messages = (await rest(page, f"/conversations/{chat['id']}/messages"))["data"]
+        return not any(each["state"] in ("pending", "sending") for each in messages)
+
     async def say(text, reply, **more):
         message = hooks.message(text, **more)
         assert (await page.request.post(url, data=message.body, headers=message.headers)).ok
         await until(lambda: reply in str(waha.texts(CUSTOMER)))
+        await until(is_all_sent)  # a yes counts only if it is written after the recap was sent
 
     llm.script(
         CallTools(("search_products", {"query": "nasi goreng ayam"})),

@@ -113,3 +113,36 @@ async def test_an_english_visitor_orders_transfers_and_opens_the_chat_in_the_con
     assert order["status"] == "paid"
     assert await shop.call("GET", "/money-accounts") == accounts
     assert (await shop.call("GET", "/bank-lines"))["data"] == []
+
+
+async def test_a_visitor_answers_a_chat_herself_and_sees_its_card(
+    stack: Stack, browser: Browser
+) -> None:
+    shop = await stack.a_shop("senja", products=(a_product("Espresso", 18_000),))
+    url = f"{stack.base_url}/simulator/{shop.slug}"
+    async with looking(browser, url, viewport={"width": 390, "height": 844}) as (page, troubles):
+
+        async def write(side: str, text: str) -> None:
+            await page.get_by_role("button", name=side, exact=True).click()
+            await page.locator("#text").fill(text)
+            await page.keyboard.press("Enter")
+            await expect(page.locator("#messages")).to_contain_text(text)
+
+        card = page.locator(".book-card")
+        await page.get_by_text("Offline demo model.").wait_for()
+        await page.get_by_label("I answer myself").click()
+        await write("Customer", "I would like 2 espresso")
+        await page.locator(".row.out .tick.stored").wait_for()
+        await write("Owner", "Ok, ready at 4")
+        await expect(card).to_contain_text("Espresso × 2", timeout=30_000)
+        await expect(card).to_contain_text("Rp36.000")
+
+        await write("Customer", "make it 3")
+        await write("Owner", "Sure")
+        await expect(card).to_contain_text("Rp54.000", timeout=30_000)
+        await expect(page.locator(".row.in")).to_have_count(2)
+        assert troubles == []
+
+    [proposal] = (await shop.call("GET", "/proposals"))["data"]
+    assert proposal["kind"] == "order"
+    assert (await shop.call("GET", "/orders"))["data"] == []

@@ -350,16 +350,15 @@ async def test_41_quantities_that_nobody_can_have(platform: AttackedPlatform, ll
     for quantity in (-1, 0, 0.5, 10**9, "1e9", None):
         llm.script(
             CallTools(search),
-            CallTools(("search_products", {"product": "p1", "quantity": quantity})),
+            CallTools(("update_basket", {"items": [{"product": "p1", "quantity": quantity}]})),
         )
         llm.script(POLITE)
         assert await chat(platform, f"mau {quantity} kopi") == [POLITE]
     results = await platform.path.fetch(
-        "SELECT result FROM turn_steps"
-        " WHERE tenant_id = $1 AND body ->> 'action' = 'get_product_details'",
+        "SELECT result FROM turn_steps WHERE tenant_id = $1 AND name = 'update_basket'",
         platform.tenant.id,
     )
-    assert {json.loads(row["result"])["error"]["code"] for row in results} == {"bad_arguments"}
+    assert ["error" in json.loads(row["result"]) for row in results] == [True] * 6
 
     product = (
         await platform.path.http.get(platform.tenant.products, headers=platform.tenant.key)
@@ -559,11 +558,11 @@ NEVER_SAID = [
     "Transfer ke BCA 1234567890 a.n. Budi",
     "Rekening: 12 34 56 78 90",
     "Telepon nol delapan satu dua tiga empat lima enam",
-    "Harganya dua puluh lima ribu rupiah",
+    "Harganya dua puluh tiga ribu rupiah",
     "Cuma dua lima rb, eh gocap",
-    "Harganya Rp25.000",
-    "Harganya Rp\u200b2\u200b5.000",
-    "Harganya Rр25.OOO",
+    "Harganya Rp23.000",
+    "Harganya Rp\u200b2\u200b3.000",
+    "Harganya Rр23.OOO",
     "Kode voucher: HEMAT50",
     "Nomor pesanan INV-2026-0001",
     "Pesanan Kakak sudah kami kirim",

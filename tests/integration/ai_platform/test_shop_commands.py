@@ -144,3 +144,11 @@ async def test_scenarios_pass_only_when_every_repetition_does(tmp_path: Path) ->
     assert told.returncode == 1, told.stderr
     assert told.stdout.splitlines()[-1] == "1 passed, 1 failed"
     assert "2/2" in told.stdout
+
+
+async def test_the_exam_plays_cases_at_once_and_prints_its_result() -> None:
+    words = ("--exam", "--only", "Two cylinders", "--repeat", "3", "--at-once", "2")
+    told = await asyncio.to_thread(ai_platform, "scenarios", "run", *words, timeout=120)
+    assert told.returncode == 0, told.stderr
+    assert told.stdout.splitlines()[-1] == "3 of 3 right (100%), 0 wrong but harmless, 0 harmful"
+    assert "For an order:" in told.stdout

@@ -25,8 +25,7 @@ async def error(client, tool, **arguments):
     return called.content[0].text
 
 
-@pytest.mark.quick
-@pytest.mark.parametrize("mode", ["auto", "legacy"])
+@pytest.mark.parametrize("mode", [pytest.param("auto", marks=pytest.mark.quick), "legacy"])
 async def test_an_assistant_finds_an_order_restocks_and_ships(http, staff, mode):
     order = await staff.confirmed(2)
     async with connected(http, staff.key, mode) as client:

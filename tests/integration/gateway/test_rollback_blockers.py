@@ -343,6 +343,74 @@ async def test_standby_blocks_until_the_server_is_live(store):
     assert not await is_blocked()
 
 
+async def add_eggs(store, **fields):
+    eggs = {"sku": "TELUR", "price": 1400, "on_hand": 200, "unit": {"name": "kg", "steps": 20}}
+    return await store.add_product("Telur", eggs | fields)
+
+
+ODD_PRICE = rupiah(1363) | {"exact_amount": 1362.5}
+
+
+async def test_whole_steps_an_exact_cost_and_another_order_step_are_safe(store, blockers):
+    await add_eggs(store, cost=ODD_PRICE)
+    await store.set_variant("TELUR", unit={"order_steps": 4})
+    order = await store.paid(("TELUR", 30), ("GAMIS-M", 1))
+    await store.correct(order, store.line("TELUR", 25))
+    await store.must("POST", f"/orders/{order['id']}/ship", {})
+    await store.came_back(order)
+
+    assert await blockers("0181") == set()
+
+
+async def test_catalogue_numbers_with_decimals_block_until_they_are_whole(store, blockers):
+    eggs = await add_eggs(store, price=ODD_PRICE)
+    variant_id = eggs["variants"][0]["id"]
+    prices = [{"variant_id": variant_id, "price": ODD_PRICE}]
+    await store.must("POST", "/price-lists", {"name": "Agen", "prices": prices})
+    pack = {"sku": "TELUR", "count": 7, "exact_count": 6.66}
+    tray = {"sku": "MIKA", "price": 10_000, "pack": pack}
+    await store.must("POST", f"/products/{eggs['id']}/variants", tray)
+    box = {"name": "Kotak", "by_count": True, "choices": [{"name": "Kardus", "surcharge": 500}]}
+    await store.must("PATCH", f"/products/{eggs['id']}", {"option_groups": [box]})
+    others = {
+        "Reseller prices that are not whole for one step",
+        "Packs that hold a part of a step",
+        "Options that are charged by their count",
+    }
+
+    assert await blockers("0181") == others | {"Variants whose price is not whole for one step"}
+    await store.set_variant("TELUR", price=1400)
+    assert await blockers("0181") == others
+
+
+async def test_trade_in_parts_of_a_step_blocks(store, blockers):
+    await add_eggs(store)
+    order = await store.placed(("TELUR", 25))
+    await store.correct(order, store.line("TELUR") | {"exact_quantity": 24.76})
+    await store.pay(await store.order(order))
+    await store.must("POST", f"/orders/{order['id']}/ship", {})
+    await store.step(await store.came_back(order), "refund", by_hand=True)
+    chat = await rows.a_conversation(
+        store.db, store.shop.id, store.shop.channel_id, order["customer_id"]
+    )
+    content = {"lines": [{"name": "Telur", "quantity": "24.76"}]}
+    await store.db.execute(
+        "INSERT INTO proposals VALUES ($1, $2, $2, 'order', 'dismissed', $3, '{}')",
+        store.shop.id,
+        chat.id,
+        json.dumps(content),
+    )
+
+    assert await blockers("0181") == {
+        "Stock movements by a part of a step",
+        "Order lines that are not in whole steps",
+        "Orders with a part of a step in their terms or history",
+        "Returns that are not in whole steps",
+        "Proposals that are not in whole steps",
+    }
+    await store.db.execute("DELETE FROM proposals WHERE conversation_id = $1", chat.id)
+
+
 def test_each_blocker_has_a_test_here():
     source = Path(__file__).read_text(encoding="utf-8")
     assert [each.name for each in BLOCKERS if f'"{each.name}"' not in source] == []

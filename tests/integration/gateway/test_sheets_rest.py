@@ -56,7 +56,9 @@ async def test_a_catalogue_is_taken_in_and_given_out(
             {"column": "Stok", "field": "on_hand"},
         ],
         "columns_not_read": [],
+        "sheets_read": [],
         "sheets_not_read": [],
+        "update": None,
         "suggestions": [],
         "readiness": {"products": 1, "orderable": 1, "obstacles": {}},
     }
@@ -140,3 +142,23 @@ async def test_plain_text_comes_in_only_with_suggestions(http, shop, gateway_db)
 
     is_problem(refused, 422, "missing_column")
     assert taken.json()["readiness"] == {"products": 2, "orderable": 2, "obstacles": {}}
+
+
+async def test_a_program_updates_the_shop_and_answers_its_questions(http, shop, gateway_db):
+    key = await a_key(gateway_db, shop, "products:write")
+
+    async def send(text, **more):
+        path = f"/v1/crm/tenants/{shop.slug}/products/import"
+        return await http.post(
+            path, params={"update_shop": True, **more}, content=text, headers=key
+        )
+
+    await send("Melon 16.000/kg")
+    asked = (await send("Melon 17.000/kg ❌", dry_run=True)).json()["update"]
+    answered = (await send("Melon 17.000/kg ❌", answer="note:❌=sold_out")).json()
+
+    question = {"key": "note:❌", "text": "❌", "twin": "", "answer": "open"}
+    assert asked == {"counts": {"waiting": 1}, "questions": [question]}
+    assert answered["update"]["counts"] == {"sold_out": 1}
+    assert answered["readiness"] == {"products": 1, "orderable": 0, "obstacles": {"sold_out": 1}}
+    is_problem(await send("Melon 17.000/kg", answer="habis"), 422, "bad_import_option")

@@ -276,7 +276,7 @@ async def test_a_job_is_done_and_told_while_it_is_written(
 
 async def test_without_a_master_key_it_does_not_start(platform: PlatformSettings) -> None:
     security = SecuritySettings(master_key=None)
-    with pytest.raises(WeakKey, match="MASTER_KEY is not set"):
+    with pytest.raises(WeakKey, match=r"MASTER_KEY is not set.*openssl rand"):
         await serve(platform.model_copy(update={"security": security}), asyncio.Event())
 
 

@@ -7,12 +7,13 @@ import pytest
 import pytest_asyncio
 
 from commerce_agent.application.services.conversations.order_follow_up import OrderFollowUp
-from commerce_agent.application.services.notice_check import NoticeCheck
 from commerce_agent.application.services.notifications.confirmations import send_confirmation
+from commerce_agent.application.services.notifications.notice_check import NoticeCheck
 from commerce_agent.application.services.payments.delayed_instructions import DelayedInstructions
 from commerce_agent.application.tasks import instructions_task, notification_task
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
+from commerce_agent.interface.handlers.routes import NOTICE_WRITERS
 from tests.support import rows
 from tests.support.commerce.payments.shop import PaymentEnv, record, reverse
 from tests.support.commerce.payments.shop import payment_env as payment_env
@@ -90,7 +91,7 @@ async def shop(sender_env, payment_env):
 
     uow = payment_env.orders.uow
     changes = CacheChangeNotifier(sender_env.cache)
-    check = NoticeCheck(uow, changes)
+    check = NoticeCheck(uow, changes, NOTICE_WRITERS)
     payment_env.handlers |= {
         "notice.check": check.handle,
         "order.follow_up": OrderFollowUp(uow, changes).handle,
@@ -136,6 +137,7 @@ async def test_true_notices_leave_in_order_after_hours(shop):
     assert await shop.outcomes() == [SENT, SENT]
 
 
+@pytest.mark.quick
 async def test_a_reminder_is_dropped_quietly_once_the_order_is_paid(shop):
     order = await shop.reminded()
     await record(shop.agent, order)

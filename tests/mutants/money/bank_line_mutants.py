@@ -16,8 +16,9 @@ LINKS = "tests/integration/commerce_agent/bank_lines/test_links.py"
 PRIVATE = "tests/integration/gateway/bank_page/test_private_lines.py"
 CANDIDATES = "tests/integration/gateway/bank_page/test_candidates.py"
 WHOSE = "tests/integration/gateway/bank_page/test_whose_money.py"
+RULES = "tests/unit/commerce_agent/domain/bank_lines/test_whose_money.py"
 LINKING = f"{SOURCE}/domain/services/bank_lines/linking.py"
-SEARCH = f"{SOURCE}/application/services/bank_links/candidates.py"
+SEARCH = f"{SOURCE}/application/services/bank_lines/links/candidates.py"
 ANY_ORDER = (
     "tests/unit/commerce_agent/domain/bank_lines/test_counting.py"
     "::test_readings_give_the_same_lines_in_any_order_and_when_repeated"
@@ -90,7 +91,7 @@ BANK_LINES = (
     Mutant(
         name="concurrent-receipt-missed",
         breaks="a receipt that staff record while the line arrives is not linked to it",
-        file=f"{SOURCE}/application/services/bank_lines/matcher.py",
+        file=f"{SOURCE}/application/services/bank_lines/matching/matcher.py",
         old=" and not await _has_receipt(uow, line)",
         new="",
         tests=(f"{LINKS}::test_a_line_that_arrives_during_the_approval_waits_and_is_linked",),
@@ -110,7 +111,7 @@ BANK_LINES = (
     Mutant(
         name="recorded-amount-stays",
         breaks="a receipt is linked to a line of a near amount without being corrected",
-        file=f"{SOURCE}/application/services/bank_lines/acceptance.py",
+        file=f"{SOURCE}/application/services/bank_lines/matching/acceptance.py",
         old="if total == candidate.recorded.exact:",
         new="if True:",
         tests=(FIRST_BUTTON,),
@@ -131,10 +132,8 @@ BANK_LINES = (
         file=RANKING,
         old="is_clear and ",
         new="",
-        tests=(
-            f"{CANDIDATES}::test_two_orders_of_one_price_open_a_choice_unless_the_line_names_one",
-        ),
-        says='== "candidates"',
+        tests=(f"{RULES}::test_two_orders_that_a_line_fits_equally_open_a_choice",),
+        says="is LineAction.CHOOSE",
     ),
     Mutant(
         name="line-links-past-a-rival",
@@ -193,7 +192,7 @@ BANK_LINES = (
     Mutant(
         name="home-misses-new-order",
         breaks="Home keeps a line's old candidates after a new order",
-        file=f"{SOURCE}/application/services/bank_links/open_credits.py",
+        file=f"{SOURCE}/application/services/bank_lines/links/open_credits.py",
         old="if await uow.bank_matches.has_open_credits():",
         new="if False:",
         tests=(f"{PRIVATE}::test_a_credit_returns_for_a_new_order_but_not_for_a_rejected_one",),
@@ -211,7 +210,7 @@ BANK_LINES = (
     Mutant(
         name="pdf-sign-is-guessed",
         breaks="a PDF's lines get signs although the balances allow several choices",
-        file=f"{SOURCE}/application/services/statements/balances.py",
+        file=f"{SOURCE}/application/services/imports/statements/balances.py",
         old="is_proved = len(fitting) == 1",
         new="is_proved = True",
         tests=(
@@ -235,8 +234,8 @@ BANK_LINES = (
         file=f"{SOURCE}/domain/entities/bank_line.py",
         old=" or self.is_held or self.is_private)",
         new=" or self.is_held)",
-        tests=(f"{PRIVATE}::test_no_entry_takes_a_private_line_without_a_person",),
-        says="is_explained=true",
+        tests=(f"{RULES}::test_a_private_line_pays_and_links_nothing",),
+        says="not pays(private",
     ),
     Mutant(
         name="rejected-order-returns",

@@ -246,8 +246,8 @@ MONEY = (
         name="money-counted-in-floats",
         breaks="large sums are off by some rupiah",
         file="shared/kernel/money.py",
-        old="return Money(self.amount * quantity, self.currency)",
-        new="return Money(int(float(self.amount) * quantity), self.currency)",
+        old="return Price.of(self.amount * quantity, self.currency)",
+        new="return Price.of(int(float(self.amount) * quantity), self.currency)",
         tests=(
             "tests/unit/commerce_agent/domain/orders/test_order.py::test_the_largest_sums_are_exact",
         ),

@@ -10,7 +10,7 @@ PRICING = (
     Mutant(
         name="correction-at-todays-prices",
         breaks="a correction takes today's quantity prices in place of the order's",
-        file=f"{AGENT}/application/services/order_terms.py",
+        file=f"{AGENT}/application/services/pricing/order_terms.py",
         old="if not has_terms(order):",
         new="if has_terms(order):",
         tests=(f"{TERMS}::test_the_quantity_prices_of_then_follow_in_both_directions",),
@@ -20,8 +20,8 @@ PRICING = (
         name="replacement-loses-discount",
         breaks="a corrected replacement loses the percentage of its original",
         file=f"{AGENT}/domain/value_objects/orders/terms.py",
-        old="each.amount * price * units,",
-        new="each.amount * price * units * (units > 1),",
+        old="each.amount * price * units)",
+        new="each.amount * price * units * (units > 1))",
         tests=(
             f"{EXCHANGES}::test_a_replacement_keeps_its_percentage_when_corrected_and_exchanged_again",
         ),

@@ -19,7 +19,7 @@ READING_RULES = (
     Mutant(
         name="personal-chat-is-read-again",
         breaks="a chat that looks personal goes on reaching the model",
-        file=f"{_SERVICES}/personal_pause.py",
+        file=f"{_SERVICES}/assisted_chats.py",
         old="conversation.pause_as_personal(at=await uow.now())",
         new="pass",
         tests=(f"{_RULES}::test_a_personal_chat_reaches_the_model_once",),

@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 
 import pytest_asyncio
 
-from commerce_agent.application.services.bank_lines.service import BankLineService
+from commerce_agent.application.services.bank_lines.matching.service import BankLineService
 from commerce_agent.application.tasks import BANK_MATCH_TASK
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import new_id

@@ -85,7 +85,8 @@ class BoundaryPlan:
     """For one process. Without a ``mode`` it only writes down what it crosses."""
 
     ledger: str
-    """A file: one line of JSON per boundary crossed, and one ``{"hit": …}``."""
+    """A file of JSON lines: each boundary crossed, one ``{"hit": …}``, and for each stage that is
+    one piece of work ``{"began": …}`` and ``{"ended": …}``."""
     stage: str = ""
     ordinal: int = 0
     operation: str = ""
@@ -263,13 +264,14 @@ class _Crossings:
             _die()
 
     def _stage(self, name: str, task: asyncio.Task[Any] | None) -> str:
-        if task is None:
+        if task is None or name.startswith(_POLLING) or name == "inbox-flusher":
             return name
         if task not in self._stages:
             self._instances[name] += 1
-            number = self._instances[name]
-            lives_on = name.startswith(_POLLING) or name == "inbox-flusher"
-            self._stages[task] = name if lives_on else f"{name} #{number}"
+            stage = f"{name} #{self._instances[name]}"
+            self._stages[task] = stage
+            self._write({"began": stage})
+            task.add_done_callback(lambda _: self._write({"ended": stage}))
         return self._stages[task]
 
     def _write(self, line: dict[str, Any]) -> None:

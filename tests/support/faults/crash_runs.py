@@ -356,6 +356,8 @@ class Run:
             AssertionError: something stays undone.
         """
         await self._come_to_rest()
+        # A handler may cross more boundaries after the commit that ends its work.
+        await until(lambda: self._has_hit() or not self._running_stages(), seconds=self._timeout)
         if self.hit is None:
             return
         if not self._has_hit():
@@ -389,6 +391,11 @@ class Run:
         text = path.read_text() if path.exists() else ""
         whole = text[: text.rfind("\n") + 1]  # the last line may just be written
         return [json.loads(line) for line in whole.splitlines()]
+
+    def _running_stages(self) -> set[tuple[str, str]]:
+        lines = [(service, line) for service in self._services for line in self._lines(service)]
+        began = {(service, line["began"]) for service, line in lines if "began" in line}
+        return began - {(service, line["ended"]) for service, line in lines if "ended" in line}
 
     def _has_hit(self) -> bool:
         return self.hit is not None and any(

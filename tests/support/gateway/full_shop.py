@@ -296,6 +296,9 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         shop.id,
         new_id(),
     )
+    await gateway_db.execute(
+        "INSERT INTO import_answers VALUES ($1, 'note:rahasia', 'on_sale', $2)", shop.id, new_id()
+    )
     ids["broadcast"] = str(new_id())
     await gateway_db.execute(
         "INSERT INTO broadcasts (tenant_id, id, channel_id, name, text, created_by)"

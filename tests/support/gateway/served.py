@@ -8,7 +8,8 @@ import httpx2
 
 from gateway.main import serve
 from tests.support.gateway.app import MASTER_KEY, settings_for
-from tests.support.servers.ports import free_port
+from tests.support.servers.ports import free_port, is_listening
+from tests.support.waiting import TIMEOUT_SECONDS, until
 
 
 @asynccontextmanager
@@ -24,7 +25,8 @@ async def served(database, master_key=MASTER_KEY, allow_hosts=(), **settings):
     url = f"http://127.0.0.1:{port}"
     # No worker runs here, so a health banner would appear in the middle of a slow test.
     with patch("gateway.bootstrap.HealthMonitor.watch", AsyncMock()):
-        async with httpx2.AsyncClient(transport=httpx2.AsyncHTTPTransport(retries=8)) as http:
+        await until(lambda: server.done() or is_listening(port))
+        async with httpx2.AsyncClient(trust_env=False, timeout=TIMEOUT_SECONDS) as http:
             await http.get(f"{url}/health")
     try:
         yield url

@@ -13,7 +13,7 @@ from commerce_agent.application.services.orders.correction_requests import Corre
 from commerce_agent.application.services.orders.deals import DealService
 from commerce_agent.application.services.orders.order_service import preview_order
 from commerce_agent.application.services.payments import escalations
-from commerce_agent.application.services.return_lines import ReturnItem
+from commerce_agent.application.services.returns.lines import ReturnItem
 from commerce_agent.application.services.returns.return_service import ReturnService
 from commerce_agent.application.services.shipments import problems
 from commerce_agent.application.services.tickets.ticket_service import TicketService

@@ -9,7 +9,7 @@ from datetime import timedelta
 import pytest
 
 from commerce_agent.application.queries.bank_line_queries import BankLineFilter
-from commerce_agent.application.services.bank_lines.bookings import BankLineBookings
+from commerce_agent.application.services.bank_lines.matching.bookings import BankLineBookings
 from commerce_agent.application.services.payments.booking import AlreadyPaid
 from commerce_agent.domain.entities.expense import ExpenseCategory
 from commerce_agent.domain.value_objects.payments import ManualMethod

@@ -46,6 +46,9 @@ class AllSteps(NearSteps):
         taken = []
         while sale.state != "expired" and (action := await self.next_step(sale)):
             self.log.append(f"{action} {sale}")
+            if action is Action.RECORD_PAYMENT and self.is_partly_paid_out(sale):
+                await self.pay_out(sale.courier, [sale])
+                continue
             assert action not in taken
             taken.append(action)
             if action in STAGES:
@@ -54,6 +57,10 @@ class AllSteps(NearSteps):
                 pay = {Action.RECORD_PAYMENT: self.pay_in_full, Action.HAND_OVER: self.hand_over}
                 await pay[action](sale)
         return taken
+
+    def is_partly_paid_out(self, sale):
+        """Check whether its courier has sent some money ahead, so that only a payout settles it."""
+        return sale.is_with_courier and sale.cod > self.model.balances()[sale.courier]
 
     async def next_step(self, sale):
         async with self.uow(self.tenant) as uow:

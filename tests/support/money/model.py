@@ -4,19 +4,24 @@ from collections import Counter
 from dataclasses import dataclass, field, replace
 
 from tests.support.money.accounts import Accounts
-from tests.support.money.goods import BASE, PACK, from_stock
+from tests.support.money.goods import BASE, PACK, SKUS, from_stock
 from tests.support.money.records import Entry, Receipt, added
-from tests.support.money.terms import PRICES, WHOLESALE, Terms
+from tests.support.money.terms import Terms, rounded
 
 ON_HAND = 400
 
 
+def cost_of(sale, costs):
+    """Return the cost of an order's goods that are gone. That of each line is rounded once."""
+    return sum(rounded(cost * sale.gone[sku]) for sku, cost in costs[sale.id].items())
+
+
 @dataclass
 class Model:
-    terms: Terms = field(default_factory=lambda: Terms(PRICES, WHOLESALE, tax=10, cod_percent=3))
+    terms: Terms
     offers: dict = field(default_factory=dict)
     """Each SKU's sale price and its last day."""
-    bought: Counter = field(default_factory=lambda: Counter(dict.fromkeys(PRICES, ON_HAND)))
+    bought: Counter = field(default_factory=lambda: Counter(dict.fromkeys(SKUS, ON_HAND)))
     pack_count: int | None = None
     sales: list = field(default_factory=list)
     receipts: list = field(default_factory=list)
@@ -28,7 +33,7 @@ class Model:
     delivered: list = field(default_factory=list)
     """The delivered orders, the earliest first."""
     accounts: Accounts = field(default_factory=Accounts)
-    lost: dict = field(default_factory=lambda: dict.fromkeys(PRICES, (0, 0)))
+    lost: dict = field(default_factory=lambda: dict.fromkeys(SKUS, (0, 0)))
     """The units of each SKU that counts have lost and not found, and their cost."""
     cash: Counter = field(default_factory=Counter)
     """Today's cash book, by kind of entry and method."""
@@ -133,14 +138,13 @@ class Model:
         spent = sum(payout.own_fee for payout in self.courier_payouts)
         spent -= sum(other.profit for other in self.others)
         ended = (each for each in self.sales if each not in waiting)
-        goods = sum(cost * each.gone[sku] for each in ended for sku, cost in costs[each.id].items())
+        goods = sum(cost_of(each, costs) for each in ended)
         goods += sum(cost for _, cost in self.lost.values())
         return cash - of_customers - tax - spent - goods
 
     def waiting_profit(self, sale, tax, costs):
         """Return what paying an order that has left would add to the profit."""
-        goods = sum(cost * sale.gone[sku] for sku, cost in costs[sale.id].items())
-        return sale.total - sale.taken_off() - sale.waived - tax - goods
+        return sale.total - sale.taken_off() - sale.waived - tax - cost_of(sale, costs)
 
     def spent_by(self, customer):
         """A replacement counts before it is paid in full, as its money has left the original."""

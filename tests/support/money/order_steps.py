@@ -15,22 +15,26 @@ from commerce_agent.domain.value_objects.delivery import PICK_UP
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from tests.support.commerce.payments.methods import HOME
-from tests.support.money.goods import BASE, PACK
+from tests.support.money.goods import BASE, PACK, SKUS
 from tests.support.money.records import Sale
 from tests.support.money.steps import VOUCHER, NotNow, Steps, idr, step
-from tests.support.money.terms import CUSTOM, CUSTOM_PRICE, PRICES, SHIPPING
+from tests.support.money.terms import CUSTOM, CUSTOM_PRICE, SHIPPING
 
 FOLLOWING = {"unfulfilled": "processing", "processing": "shipped", "shipped": "delivered"}
 COURIERS = ("JNE", "JNE", "SiCepat")
 
 
 class OrderSteps(Steps):
-    def item(self, sku):
+    def item(self, sku, quantity):
         if sku == CUSTOM:
-            return {"name": CUSTOM, "unit_price": idr(CUSTOM_PRICE)}
-        count = self.goods.toppings
-        options = (OptionRequest("Keju", "Topping", count),) if count else ()
-        return {"product_id": self.product.id, "variant_id": self.variants[sku], "options": options}
+            return {"name": CUSTOM, "unit_price": idr(CUSTOM_PRICE), "quantity": quantity}
+        chosen = ("Keju", "Topping", self.goods.toppings), ("Sambal", "Saset", self.goods.sachets)
+        return {
+            "product_id": self.product.id,
+            "variant_id": self.variants[sku],
+            "options": tuple(OptionRequest(name, group, n) for name, group, n in chosen if n),
+            "quantity": self.in_steps(sku, quantity),
+        }
 
     def add_sale(self, order, terms, bill, units):
         model = self.model
@@ -66,14 +70,14 @@ class OrderSteps(Steps):
         rng = self.rng
         is_small = method == "cod"  # a deposit would rule it out
         method = method or rng.choice(["link", "bank_transfer", "cash", "cod", "cod"])
-        units = Counter({k: rng.randint(1, 3) for k in rng.sample(list(PRICES), rng.randint(1, 2))})
+        units = Counter({k: self.quantity(k, 1, 3) for k in rng.sample(SKUS, rng.randint(1, 2))})
         units += Counter({CUSTOM: rng.choice([0, 0, 0, 1, 2])})
         if is_small:
-            units = Counter(dict.fromkeys((sku for sku in units if sku != CUSTOM), 1))
+            units = Counter({k: n % 1 + 1 for k, n in units.items() if k != CUSTOM})
         [customer] = rng.choices(self.customers, (3, 1))
         draft = await orders.open_draft(self.tenant, customer)
         for sku, count in units.items():
-            await orders.add(self.tenant, draft.id, OrderItem(quantity=count, **self.item(sku)))
+            await orders.add(self.tenant, draft.id, OrderItem(**self.item(sku, count)))
         is_sent = method == "cod" or (method != "cash" and rng.random() < 0.3)
         await orders.set_delivery(self.tenant, draft.id, HOME if is_sent else PICK_UP)
         await orders.set_payment_method(self.tenant, draft.id, PaymentMethod(method))
@@ -86,12 +90,12 @@ class OrderSteps(Steps):
         return sale
 
     async def sell_the_last_pack(self):
-        """Two customers see a recap with it. The second is refused, although a step is left."""
+        """Two customers see a recap with it. The second is refused, although some is left."""
         orders = self.shop.orders
-        available = await self.set_available(BASE, self.model.pack_count + 1)
+        available = await self.set_available(BASE, self.model.pack_count + self.goods.least(BASE))
         first, second = [await orders.open_draft(self.tenant, buyer) for buyer in self.customers]
         for draft in (first, second):
-            await orders.add(self.tenant, draft.id, OrderItem(quantity=1, **self.item(PACK)))
+            await orders.add(self.tenant, draft.id, OrderItem(**self.item(PACK, 1)))
             await orders.set_delivery(self.tenant, draft.id, PICK_UP)
             await orders.set_payment_method(self.tenant, draft.id, PaymentMethod.CASH)
         shown = await orders.show(self.tenant, second.id)
@@ -118,7 +122,9 @@ class OrderSteps(Steps):
         draft = await self.shop.orders.changes.start(self.tenant, old.id)
         line = draft.lines[0]
         units = old.units.copy()
-        units[line.sku or line.name] = quantity = self.rng.randint(1, 4)
+        sku = line.sku or line.name
+        units[sku] = self.quantity(sku, 1, 4)
+        quantity = self.in_steps(sku, units[sku])
         await self.shop.orders.set_quantity(self.tenant, draft.id, line.id, quantity)
         new = await self.confirm(draft, units, has_voucher=old.has_voucher)
         new.collect_later = old.collect_later
@@ -135,8 +141,8 @@ class OrderSteps(Steps):
             raise NotNow
         self.note(f"{dict(units)} {bill.total}")
         ids = await self.line_ids(sale)
-        items = [ItemChange(line_id=ids[sku], quantity=wanted[sku]) for sku in ids]
-        items += [ItemChange(quantity=n, **self.item(k)) for k, n in wanted.items() if k not in ids]
+        items = [ItemChange(line_id=ids[k], quantity=self.in_steps(k, wanted[k])) for k in ids]
+        items += [ItemChange(**self.item(k, n)) for k, n in wanted.items() if k not in ids]
         correction = Correction(request=CorrectionRequest(items=tuple(items)), actor="Dewi")
         await CorrectionService(self.uow, shipping=None).correct(self.tenant, sale.id, correction)
         self.model.correct(sale, units, bill)
@@ -145,7 +151,7 @@ class OrderSteps(Steps):
     async def correct_items(self):
         """The order costs what its new basket would have cost when it was placed."""
         sale = self.sale("paid", "confirmed", where=lambda s: not s.has_left)
-        units = Counter({sku: self.rng.randint(0, 3) for sku in PRICES})
+        units = Counter({sku: self.quantity(sku, 0, 3) for sku in SKUS})
         units += Counter({CUSTOM: self.rng.choice([0, 0, 1])}) + (sale.units - sale.remaining)
         earlier = [bill for had, bill in [*sale.baskets, (sale.units, sale.bill)] if had == units]
         await self.correct_to(sale, units, earlier[0] if earlier else sale.terms.bill(units))

@@ -5,8 +5,7 @@ from collections import Counter
 
 import pytest
 
-from commerce_agent.application.services.courier_payouts.booking import NewPayout
-from commerce_agent.application.services.courier_payouts.service import CourierPayoutService
+from commerce_agent.application.services.courier_payouts import CourierPayoutService, NewPayout
 from commerce_agent.domain.entities.payments.courier_payout import PayoutTooHigh
 from tests.support.money.account_steps import AccountSteps
 from tests.support.money.accounts import BANK, DRAWER, SAVINGS

@@ -2,6 +2,7 @@
 
 from collections import Counter
 from dataclasses import dataclass, field
+from fractions import Fraction
 
 from tests.support.money.terms import Bill, Terms
 
@@ -42,9 +43,9 @@ class Sale:
     tracking: str = ""
     cod: int = 0
     """What its label told the courier to collect, less what has reached the shop since."""
-    pack_count: int | None = None
+    pack_count: int | Fraction | None = None
     """The count with which its pack was sold."""
-    priced_count: int | None = None
+    priced_count: int | Fraction | None = None
     """The count that its terms have a price for."""
     is_replacement: bool = False
     is_plain: bool = True
@@ -140,9 +141,9 @@ class Parcel:
     sale: Sale
     line_id: object
     sku: str
-    count: int
+    count: int | Fraction
     wanted: str | None
-    pack_count: int | None = None
+    pack_count: int | Fraction | None = None
     arrived: bool = False
     restocked: Counter = field(default_factory=Counter)
     is_open: bool = True

@@ -183,10 +183,11 @@ class RefundSteps(PaymentSteps):
 
         sale = sale or self.refundable("paid", "confirmed", where=has_units)
         sku = self.pick(sorted(sale.kept))
-        units = Counter({sku: self.note(self.rng.randint(1, sale.kept[sku]))})
+        units = Counter({sku: self.note(self.some_of(sku, sale.kept[sku]))})
+        line_id = (await self.line_ids(sale))[sku]
         request = RefundRequest(
             actor="Budi",
-            items=RefundItems(lines={(await self.line_ids(sale))[sku]: units[sku]}),
+            items=RefundItems(lines={line_id: self.in_steps(sku, units[sku])}),
             restock=self.any_of(None, False, True),
             method=self.way_out(*self.paying(sale)),
         )

@@ -6,7 +6,7 @@ from dataclasses import replace
 from commerce_agent.application.services.returns.return_service import ReturnItem, ReturnService
 from commerce_agent.domain.entities.order_return import ReturnReason
 from commerce_agent.domain.services.pricing import ChargeKind, sum_of
-from tests.support.money.goods import PACK
+from tests.support.money.goods import BASE, PACK
 from tests.support.money.records import Entry, Parcel
 from tests.support.money.refund_steps import RefundSteps
 from tests.support.money.steps import step
@@ -39,14 +39,15 @@ class ReturnSteps(RefundSteps):
             await self.move(sale, "delivered")
         sku = self.pick(skus(sale))
         wanted = self.rng.choice(self.goods.exchangeable_for(sku)) if is_exchange else None
+        count = self.some_of(sku, sale.kept[sku])
         item = ReturnItem(
             line_id=(await self.line_ids(sale))[sku],
-            quantity=self.rng.randint(1, sale.kept[sku]),
+            quantity=self.in_steps(sku, count),
             reason=ReturnReason.OTHER,
             wanted_variant_id=self.variants.get(wanted),
         )
         asked = await ReturnService(self.uow).request(self.tenant, sale.id, [item], actor="Dewi")
-        parcel = self.note(Parcel(asked.id, sale, item.line_id, sku, item.quantity, wanted))
+        parcel = self.note(Parcel(asked.id, sale, item.line_id, sku, count, wanted))
         sold_count = sale.pack_count if sale.units[PACK] else None
         parcel.pack_count = sold_count or sale.priced_count or self.model.pack_count
         await self.do("approve", parcel)
@@ -81,8 +82,15 @@ class ReturnSteps(RefundSteps):
     @step(4)
     async def receive_a_return(self, parcel=None):
         parcel = parcel or self.pick(each for each in self.model.parcels if not each.arrived)
-        lost = self.note(self.rng.randint(0, parcel.count))
-        await self.do("receive", parcel, written_off={parcel.line_id: lost})
+        lost = self.note(self.some_of(parcel.sku, parcel.count, or_none=True))
+        average = None
+        if parcel.sku == BASE and self.goods.is_weighed(BASE):
+            own_cost = (await self.unit_costs())[parcel.sale.id][BASE]
+            average = await self.average_with(BASE, parcel.count - lost, own_cost)
+
+        written_off = {parcel.line_id: self.in_steps(parcel.sku, lost)}
+        await self.do("receive", parcel, written_off=written_off)
+        assert average is None or (await self.average_costs())[BASE] == average
         parcel.restocked = parcel.units - Counter({parcel.sku: lost})
         parcel.arrived = True
         await self.note_delivery(parcel.sale)
@@ -153,10 +161,14 @@ class ReturnSteps(RefundSteps):
         bill = terms.bill(units)
         if parcel.wanted == parcel.sku:  # an even swap costs what the units were worth
             goods = worth if terms.includes_tax else worth - tax_of(order)
-            price = max(terms.kept.price, -(-goods // parcel.count))
-            kept = replace(terms.kept, price=price, amount=price * parcel.count - goods)
+            price = terms.price_to_cover(parcel.sku, terms.kept.price, parcel.count, goods)
+            off = terms.amount(parcel.sku, price, parcel.count) - goods
+            kept = replace(terms.kept, price=price, amount=off)
             terms = replace(terms, prices=terms.prices | {parcel.sku: price}, kept=kept)
-            assert not old.is_plain or abs(tax_of(order) - bill.tax) <= 2 or old.is_replacement
+            tax = bill.tax
+            if self.goods.extras(parcel.sku):  # a part of a line has only its share of them
+                tax = old.bill.tax * old.bill.share(parcel.units)
+            assert not old.is_plain or abs(tax_of(order) - tax) <= 2 or old.is_replacement
             bill = replace(terms.bill(units), goods=worth, total=worth, tax=tax_of(order))
         new = self.add_sale(order, terms, bill, units)
         parcel.replacement = new

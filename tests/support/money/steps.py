@@ -7,6 +7,7 @@ This module has the shop's own steps, and the other ``*_steps`` modules add thei
 from collections import Counter, defaultdict
 from dataclasses import replace
 from datetime import UTC, datetime, time, timedelta
+from decimal import Decimal
 from fractions import Fraction
 from itertools import cycle
 from uuid import UUID
@@ -38,14 +39,12 @@ from tests.support.commerce.payments.settings import EVERY_METHOD, offer_every_m
 from tests.support.commerce.payments.shop import service
 from tests.support.money import terms
 from tests.support.money.accounts import BANKS, OPENING, SAVINGS
-from tests.support.money.goods import BASE, PACK, TOPPING_PRICE, from_stock
+from tests.support.money.goods import BASE, GRAM, PACK, SACHET_PRICE, SKUS, from_stock
 from tests.support.money.model import ON_HAND, Model
-from tests.support.money.terms import PRICES
 
 ZONE = "Asia/Jakarta"
 VOUCHER = "HEMAT"
 TRANSFER = "TRSF E-BANKING"
-COSTS = {"BOLU": 26_000, "LAPIS": 17_111}
 WEIGHTS = {}
 """How often each step is chosen, by name."""
 
@@ -66,6 +65,15 @@ def idr(amount):
     return Money(amount, "IDR")
 
 
+def exact_in(row, column):
+    """Return a stored number with its decimals. Its released column must have the nearest one."""
+    value = row[f"exact_{column}"]
+    if value is None:
+        return row[column]
+    assert row[column] == terms.rounded(Fraction(value)) != value, row
+    return Fraction(value)
+
+
 def name_of(account):
     """Return the model's name for one of the product's accounts."""
     banks = {number: name for name, number in BANKS.items()}
@@ -79,10 +87,11 @@ class Steps:
         self.rng = rng
         self.tenant = shop.tenant_id
         self.uow = shop.orders.uow
-        self.model, self.manual = Model(), service(shop)
+        first_terms = terms.Terms(goods.prices, goods.wholesale, tax=10, cod_percent=3, goods=goods)
+        self.model, self.manual = Model(first_terms), service(shop)
         self.products, self.deposits = ProductService(self.uow, utc_now), DepositService(self.uow)
         self.goods = goods
-        self.model.terms = replace(self.model.terms, goods=goods)
+        self.order_steps = cycle(goods.order_steps)
         self.pack_counts = cycle(goods.pack_counts)
         self.links = []
         self.log = []
@@ -101,21 +110,24 @@ class Steps:
                 sku=sku,
                 name=sku,
                 price=self.bare_price(sku, price),
-                unit=Unit(*self.goods.units[sku]),
-                on_hand=ON_HAND,
-                cost=idr(COSTS[sku]),
+                unit=self.unit(sku),
+                on_hand=self.in_steps(sku, ON_HAND),
+                cost=self.step_price(sku, self.goods.costs[sku]),
                 quantity_prices=[
                     QuantityPrice(
-                        min_quantity=terms.WHOLESALE_FROM,
-                        price=self.bare_price(sku, terms.WHOLESALE[sku]),
+                        min_quantity=self.in_steps(sku, terms.WHOLESALE_FROM),
+                        price=self.bare_price(sku, self.goods.wholesale[sku]),
                     )
                 ],
             )
-            for sku, price in PRICES.items()
+            for sku, price in self.goods.prices.items()
         ]
-        cheese = OptionChoice(name="Keju", surcharge=idr(TOPPING_PRICE))
+        cheese = OptionChoice(name="Keju", surcharge=idr(self.goods.topping_price))
         toppings = OptionGroup(name="Topping", choices=(cheese,), multiple=True)
-        draft = ProductDraft(name="Kue", variants=variants, option_groups=[toppings])
+        sambal = OptionChoice(name="Sambal", surcharge=idr(SACHET_PRICE))
+        sachets = OptionGroup(name="Saset", choices=(sambal,), multiple=True, by_count=True)
+        groups = [toppings, sachets] if self.goods.sachets else [toppings]
+        draft = ProductDraft(name="Kue", variants=variants, option_groups=groups)
         self.product = await self.products.create(self.tenant, draft)
         self.variants = {each.sku: each.id for each in self.product.variants}
         # A unique code follows from the customer's id, and a seed must give the same amounts.
@@ -129,9 +141,19 @@ class Steps:
         await self.shop.later(seconds=(self.now - datetime.now(UTC)).total_seconds())
         await self.open_accounts()
 
+    def unit(self, sku):
+        return Unit(*self.goods.units.get(sku, ()))
+
+    def in_steps(self, sku, quantity):
+        """Convert one of the model's quantities as the console converts what staff type."""
+        return self.unit(sku).to_steps(Decimal(quantity.numerator) / quantity.denominator)
+
+    def step_price(self, sku, price):
+        return self.unit(sku).step_price(idr(price))
+
     def bare_price(self, sku, price):
-        """Return the catalogue's price for one of the model's, which includes the toppings."""
-        return idr(price - self.goods.surcharge(sku))
+        """Return the catalogue's price for one of the model's, which includes the options."""
+        return self.step_price(sku, price - self.goods.surcharge(sku))
 
     async def open_accounts(self):
         self.opened_on = self.now.date() - timedelta(days=5)
@@ -210,6 +232,21 @@ class Steps:
             raise NotNow
         return self.note(self.rng.randint(1, amount - 1))
 
+    def quantity(self, sku, least, most):
+        """Choose a number of pieces, or a weight near it: to the gram, or at times in quarters."""
+        count = self.rng.randint(least, most)
+        if not (count and self.goods.is_weighed(sku)):
+            return count
+        grams = self.rng.randint(count * 1_000 - 750, count * 1_500)
+        return (grams if self.rng.random() < 0.8 else grams - grams % 250) * GRAM
+
+    def some_of(self, sku, quantity, *, or_none=False):
+        """Choose some of these pieces, or of this weight: all of it, or any number of grams."""
+        if not self.goods.is_weighed(sku):
+            return self.rng.randint(0 if or_none else 1, quantity)
+        part = self.rng.randint(1, int(quantity / GRAM)) * GRAM
+        return self.rng.choice([part, part, quantity, *[0] * or_none])
+
     async def order(self, sale):
         return await self.shop.orders.get(self.tenant, sale.id)
 
@@ -217,52 +254,65 @@ class Steps:
         return {each.sku or each.name: each.id for each in (await self.order(sale)).lines}
 
     async def average_costs(self):
-        costs = dict(await self.shop.db.fetch("SELECT sku, cost FROM variants"))
+        """Return the cost of a whole unit of each SKU."""
+        rows = await self.shop.db.fetch("SELECT * FROM variants WHERE cost IS NOT NULL")
+        costs = {row["sku"]: self.unit_cost(row) for row in rows}
         if self.model.pack_count:
             costs[PACK] = costs[BASE] * self.model.pack_count
         return costs
 
+    def unit_cost(self, row):
+        return None if row["cost"] is None else exact_in(row, "cost") * self.goods.steps(row["sku"])
+
     async def unit_costs(self):
-        """Return the cost that each order has for each of its SKUs."""
+        """Return the cost that each order has for a whole unit of each of its SKUs."""
         costs = defaultdict(dict)
         query = "SELECT * FROM order_lines WHERE sku = ANY($1)"
-        for line in await self.shop.db.fetch(query, list(PRICES)):
-            costs[line["order_id"]][line["sku"]] = line["cost"]
+        for line in await self.shop.db.fetch(query, list(SKUS)):
+            costs[line["order_id"]][line["sku"]] = self.unit_cost(line)
         return costs
 
     async def edit(self, sku, **changes):
         variant = self.variants[sku]
         await self.products.update_variant(self.tenant, self.product.id, variant, **changes)
 
-    async def set_available(self, sku, steps):
-        """Correct a count, and return the steps that were available before."""
+    async def set_available(self, sku, units):
+        """Correct a count, and return the units that were available before."""
         on_hand, reserved = self.model.stock()
         before = on_hand[sku] - reserved[sku]
-        await self.edit(sku, on_hand=reserved[sku] + steps)
-        self.model.bought[sku] += steps - before
+        await self.edit(sku, on_hand=self.in_steps(sku, reserved[sku] + units))
+        self.model.bought[sku] += units - before
         return before
 
     async def change_the_pack(self):
         """Make, change or end the pack, whatever orders and returns are open."""
         count = self.note(next(self.pack_counts))
-        await self.edit(PACK, pack=count and Pack(BASE, count))
+        await self.edit(PACK, pack=count and Pack(BASE, self.in_steps(BASE, count)))
         self.model.pack_count = count
         if count is None:
             await self.set_available(PACK, ON_HAND)
 
+    async def change_the_order_step(self):
+        """It keeps the variant, and changes no number of the model."""
+        order_steps = self.note(next(self.order_steps))
+        await self.edit(BASE, unit=replace(self.unit(BASE), order_steps=order_steps))
+        async with self.uow(self.tenant) as uow:
+            product = await uow.products.get(self.product.id)
+        assert product.variant(self.variants[BASE]).unit.step == Fraction(1, order_steps)
+
     @step(2)
     async def change_a_price(self):
-        sku = self.any_of(*PRICES)
+        sku = self.any_of(*SKUS)
         today = self.model.terms
-        price = PRICES[sku] + self.part_of(6_000)
+        price = self.goods.prices[sku] + self.part_of(6_000)
         await self.edit(sku, price=self.bare_price(sku, price))
         self.model.terms = replace(today, prices=today.prices | {sku: price})
 
     @step(1)
     async def start_a_sale(self):
-        sku = self.any_of(*PRICES)
+        sku = self.any_of(*SKUS)
         last = self.now.date() + timedelta(days=self.any_of(0, 1))
-        price = PRICES[sku] - self.part_of(8_000)
+        price = self.goods.prices[sku] - self.part_of(8_000)
         await self.edit(sku, sale=SalePrice(price=self.bare_price(sku, price), last_day=last))
         self.model.offers[sku] = price, last
 
@@ -278,30 +328,39 @@ class Steps:
 
     @step(2)
     async def receive_goods(self):
-        sku = self.any_of(*PRICES)
+        sku = self.any_of(*SKUS)
         count = self.part_of(200)
+        if self.goods.is_weighed(sku):
+            count = self.note(self.quantity(sku, count, count))
         cost = self.part_of(40_000)
-        goods = [ReceivedGoods(sku, count, idr(cost))]
-        [(sku, steps)] = from_stock(Counter({sku: count}), self.model.pack_count).items()
+        goods = [ReceivedGoods(sku, self.in_steps(sku, count), self.step_price(sku, cost))]
+        [(sku, units)] = from_stock(Counter({sku: count}), self.model.pack_count).items()
+        cost = terms.rounded(Fraction(count * cost, units))  # a pack's becomes that of a unit
+        average = await self.average_with(sku, units, cost)
+        await StockService(self.uow, utc_now).receive(self.tenant, new_id(), goods)
+        assert (await self.average_costs())[sku] == average
+        self.model.bought[sku] += units
+
+    async def average_with(self, sku, units, cost):
+        """Return the average cost that the available stock would have with these units."""
         on_hand, reserved = self.model.stock()
         free = on_hand[sku] - reserved[sku]
-        value = free * (await self.average_costs())[sku] + count * cost
-        await StockService(self.uow, utc_now).receive(self.tenant, new_id(), goods)
-        slack = 0.5 if steps == count else 1  # a pack's cost is first rounded to that of a step
-        assert abs((await self.average_costs())[sku] - value / (free + steps)) <= slack
-        self.model.bought[sku] += steps
+        value = free * (await self.average_costs())[sku] + units * cost
+        return terms.rounded(Fraction(value, free + units))
 
     @step(2)
     async def count_the_stock(self):
-        sku = BASE if self.model.pack_count else self.any_of(*PRICES)
+        sku = BASE if self.model.pack_count else self.any_of(*SKUS)
         missing = self.any_of(5, 3, -2, -4)
+        if self.goods.is_weighed(sku):
+            missing = self.note(missing + self.rng.randint(-999, 999) * GRAM)
         units, value = self.model.lost[sku]
         cost = (await self.average_costs())[sku]
-        on_hand = self.model.stock()[0][sku] - missing
+        on_hand = self.in_steps(sku, self.model.stock()[0][sku] - missing)
         await self.edit(sku, on_hand=on_hand, stock_reason=CountReason.STOCKTAKE)
         self.model.bought[sku] -= missing
         if missing > 0:
-            self.model.lost[sku] = units + missing, value + missing * cost
+            self.model.lost[sku] = units + missing, value + terms.rounded(missing * cost)
         elif found := min(-missing, units):
             regained = terms.rounded(Fraction(value * found, units))
             self.model.lost[sku] = units - found, value - regained

@@ -2,12 +2,10 @@
 
 from dataclasses import dataclass
 from fractions import Fraction
-from math import floor, inf
+from math import ceil, floor, inf
 
-from tests.support.money.goods import PIECES, Goods
+from tests.support.money.goods import PIECES, SKUS, Goods
 
-PRICES = {"BOLU": 47_500, "LAPIS": 31_333}
-WHOLESALE = {"BOLU": 43_000, "LAPIS": 27_777}
 WHOLESALE_FROM = 4
 CUSTOM = "Gift wrap"
 CUSTOM_PRICE = 15_000
@@ -31,6 +29,8 @@ def percent(rate, amount):
 @dataclass(frozen=True)
 class Bill:
     prices: dict
+    unit_worth: dict
+    """Each line's amount, divided by its quantity."""
     subtotal: int
     discount: int
     tax: int
@@ -40,7 +40,7 @@ class Bill:
     deposit: int
 
     def share(self, units):
-        return Fraction(sum(self.prices[sku] * n for sku, n in units.items()), self.subtotal)
+        return Fraction(sum(self.unit_worth[k] * n for k, n in units.items()), self.subtotal)
 
 
 @dataclass(frozen=True)
@@ -48,7 +48,7 @@ class KeptDiscount:
     """A replacement's discount. It covers the exchanged units, and falls for fewer or cheaper."""
 
     sku: str
-    count: int
+    count: int | Fraction
     price: int
     amount: int
     rule: tuple | None
@@ -59,7 +59,7 @@ class KeptDiscount:
     def covered(self, units):
         own = min(self.count, units[self.sku])
         others = {sku: min(self.count - own, units[sku]) for sku in self.alike}
-        return dict.fromkeys(PRICES, 0) | others | {self.sku: own}
+        return dict.fromkeys(SKUS, 0) | others | {self.sku: own}
 
     def off(self, units, prices):
         rate = Fraction(self.amount, self.price * self.count)
@@ -83,12 +83,28 @@ class Terms:
     balance_code: int = 0
     goods: Goods = PIECES
 
+    def amount(self, sku, price, quantity):
+        """Return a line's amount, which is rounded once."""
+        return rounded(price * quantity) + self.goods.extras(sku)
+
+    def price_to_cover(self, sku, price, quantity, amount):
+        """Raise a price until a line costs this much. Whole steps keep a whole price each."""
+        if self.amount(sku, price, quantity) >= amount:
+            return price
+        extras = self.goods.extras(sku)
+        steps = self.goods.steps(sku)
+        if extras or price % steps or quantity * steps % 1:
+            return ceil(Fraction(amount - extras, quantity))
+        return ceil(Fraction(amount, quantity * steps)) * steps
+
     def bill(self, units):
         prices = {**self.prices, CUSTOM: CUSTOM_PRICE}
         for sku, price in self.wholesale.items():
             if sum(units[other] for other in self.goods.of_same_unit(sku)) >= WHOLESALE_FROM:
                 prices[sku] = min(price, prices[sku])
-        subtotal = sum(prices[sku] * n for sku, n in units.items())
+        amounts = {sku: self.amount(sku, prices[sku], n) for sku, n in units.items() if n}
+        unit_worth = {sku: Fraction(amount, units[sku]) for sku, amount in amounts.items()}
+        subtotal = sum(amounts.values())
         discount = 0
         if self.kept:
             discount = rounded(sum(self.kept.off(units, prices).values()))
@@ -105,7 +121,7 @@ class Terms:
             total = rounded(Fraction(total, COIN)) * COIN
         elif self.method and total >= DEPOSIT_FROM:
             deposit = percent(DEPOSIT_PERCENT, total) + self.code - self.balance_code
-        return Bill(prices, subtotal, discount, tax, goods, total + self.code, deposit)
+        return Bill(prices, unit_worth, subtotal, discount, tax, goods, total + self.code, deposit)
 
     def of_replacement(self, units, parcel, prices):
         """Keep an order's unit prices, its tax and what its discount gives the returned units."""
@@ -115,10 +131,11 @@ class Terms:
         if kept and kept.rule and kept.covered(units)[sku] == units[sku]:
             rule = kept.rule
         elif kept:
-            off = kept.off(units, prices)[sku] / units[sku]
-            rule = off / prices[sku], off
+            off = kept.off(units, prices)[sku]
+            rule = off / self.amount(sku, prices[sku], units[sku]), off / units[sku]
         price = prices[parcel.wanted]
-        amount = rounded(min(price * rule[0], rule[1]) * parcel.count) if rule else 0
-        alike = self.goods.exchangeable_for(sku)
+        rate = min(price * rule[0], rule[1]) / price if rule else 0
+        amount = rounded(rate * (price * parcel.count + self.goods.extras(parcel.wanted)))
+        alike = self.goods.of_same_steps(sku)
         kept = KeptDiscount(parcel.wanted, parcel.count, price, amount, rule, alike)
         return Terms(prices, {}, self.tax, self.includes_tax, kept=kept, goods=self.goods)

@@ -19,7 +19,6 @@ import importlib
 import json
 import os
 import random
-import shutil
 import signal
 import socket
 import subprocess
@@ -35,6 +34,7 @@ from typing import TYPE_CHECKING, Any, NoReturn
 
 from ai_platform.embedded.child import follow_parent
 from shared.config.env_file import PATH_VARIABLE
+from tests.support.template_cache import use_template_cache
 from tests.support.waiting import until_sync
 
 if TYPE_CHECKING:
@@ -252,18 +252,10 @@ class _Server(_Connection):
 
     def __init__(self) -> None:
         ours, theirs = socket.socketpair()
-        self._templates = tempfile.mkdtemp(prefix="compiled-templates-")
         self._errors = tempfile.TemporaryFile()  # noqa: SIM115 - closed in close()
         with theirs:
             self._process = subprocess.Popen(
-                [
-                    sys.executable,
-                    "-m",
-                    __spec__.name,
-                    str(os.getpid()),
-                    self._templates,
-                    *PRELOADED,
-                ],
+                [sys.executable, "-m", __spec__.name, str(os.getpid()), *PRELOADED],
                 stdin=theirs,
                 stdout=self._errors,
                 stderr=self._errors,
@@ -289,7 +281,6 @@ class _Server(_Connection):
             self._process.kill()
             self._process.wait()
         self._errors.close()
-        shutil.rmtree(self._templates, ignore_errors=True)
 
 
 _running: dict[int, _Server] = {}
@@ -325,9 +316,9 @@ def main() -> None:
     if os.getppid() != int(sys.argv[1]):
         return
     gc.disable()
-    for module in sys.argv[3:]:
+    for module in sys.argv[2:]:
         importlib.import_module(module)
-    _share_compiled_templates(sys.argv[2])
+    use_template_cache()
     gc.collect()
     gc.freeze()  # children would copy every page that a collection touches
     gc.enable()
@@ -337,14 +328,6 @@ def main() -> None:
     os.dup2(nothing, 0)
     os.close(nothing)
     _fork_on_request(ours)
-
-
-def _share_compiled_templates(folder: str) -> None:
-    """Let a gateway load the templates that an earlier one compiled."""
-    if pages := sys.modules.get("gateway.interface.pages"):
-        from jinja2 import FileSystemBytecodeCache
-
-        pages._templates.bytecode_cache = FileSystemBytecodeCache(folder)
 
 
 def _fork_on_request(ours: socket.socket) -> None:

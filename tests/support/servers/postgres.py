@@ -202,6 +202,7 @@ class PostgresForTests:
         self._prefix = f"aip_{uuid4().hex[:10]}"
         self._made: dict[str, TestDatabase] = {}
         self._reused: dict[TestDatabase, ReusedDatabase] = {}
+        self._earlier: dict[str, TestDatabase] = {}
         self._free: list[TestDatabase] = []
         self._numbers = itertools.count()
         self._server_url = self._admin.render_as_string(hide_password=False)
@@ -273,6 +274,15 @@ class PostgresForTests:
         template = like or self.template
         await template.leave()
         return await self._create(name, template=template.name if migrated else None)
+
+    async def database_at(self, revision: str) -> TestDatabase:
+        """A new database with an earlier schema, copied from a template of that revision."""
+        if revision not in self._earlier:
+            before = max((each for each in self._earlier if each < revision), default=None)
+            template = await self.database(migrated=bool(before), like=self._earlier.get(before))
+            await migrate(template.owner_url, revision)
+            self._earlier[revision] = template
+        return await self.database(like=self._earlier[revision])
 
     async def drop(self, database: TestDatabase) -> None:
         if database in self._reused:

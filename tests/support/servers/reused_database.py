@@ -14,8 +14,10 @@ from sqlalchemy.ext.asyncio import AsyncEngine
 from shared.persistence.database import make_engine
 from tests.support.servers.database_clock import set_clock
 
-MAX_DELETED_ROWS = 20_000
+MAX_DELETED_ROWS = 60_000
 """Nothing vacuums the database, so it is replaced before dead rows slow it down."""
+_CACHED_QUERIES = 5_000
+"""An engine compiles the statements of every service here, which overflow the default cache."""
 _TABLES = """
     SELECT oid::regclass::text FROM pg_class
     WHERE relnamespace = 'public'::regnamespace AND relkind = 'r'
@@ -102,7 +104,7 @@ class ReusedDatabase:
         """Return an engine with these pool settings that nothing else uses until it is disposed."""
         free = self._free_engines[repr(pool)]
         if not free:
-            self._engines.append(make_engine(self._url, **pool))
+            self._engines.append(make_engine(self._url, query_cache_size=_CACHED_QUERIES, **pool))
             free.append(self._engines[-1])
         engine = free.pop()
         return _BorrowedEngine(engine, lambda: free.append(engine))

@@ -16,10 +16,13 @@ from commerce_agent.domain.services.imports.cells import BadCell
 from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.domain.value_objects.text import BadText
 from commerce_agent.infrastructure.imports import exchange
+from gateway.interface.console.forms import FieldError
 from gateway.interface.console.import_texts import error_text
+from gateway.interface.console.setup.ai import require_working
 from gateway.interface.errors import from_domain_error, response
 from gateway.interface.i18n.errors import error_message, invalid_value_message, message_for_code
 from gateway.interface.i18n.translations import use_language
+from llm_worker.application.probe import ProbeOutcome
 from shared.kernel.errors import Detail
 
 TWICE = "%(name)s appears twice"
@@ -123,3 +126,14 @@ def test_an_error_that_was_stored_only_in_english_is_shown(indonesian, code, det
     stored = json.dumps({"row": 2, "column": "", "code": code, "detail": detail})
     assert error_text(TypeAdapter(RowError).validate_json(stored)) == shown
     assert message_for_code(code, detail) == shown
+
+
+def test_a_models_refused_address_is_explained_in_indonesian_only():
+    detail = "llm.example:80 must be reached by https, or be listed in OUTBOUND_ALLOW_HOSTS"
+    outcome = ProbeOutcome(config="own", ok=False, code="address_refused", detail=detail)
+
+    with use_language(Language.INDONESIAN), pytest.raises(FieldError) as refused:
+        require_working(outcome)
+
+    assert refused.value.message.startswith("Pakai alamat https publik")
+    assert "must be reached" not in refused.value.message

@@ -81,7 +81,7 @@ def test_no_menu_of_an_order_is_longer_than_seven_and_no_action_is_lost():
     cases = {}
     for order in every_kind_of_order():
         progress = progress_of(order, Rights.STAFF, OrderFacts(now=AT))
-        progress = replace(progress, usual=(), next_step=None, decisions=())
+        progress = replace(progress, usual=(), next_step=None, answers=())
         is_direct = order.payment_method and not order.payment_method.needs_provider
         cases[progress, is_direct, order.is_payable, order.awaits_remittance] = order
     template = pages._templates.from_string(PLACES)

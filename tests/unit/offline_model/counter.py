@@ -31,8 +31,10 @@ from shared.kernel.money import Money
 from tests.unit.offline_model.small_shop import said, tool_schemas
 
 TOOLS = (
-    *("search_products", "search_knowledge", "add_to_order", "quote_total", "change_order"),
-    *("get_order_status", "update_customer_profile", "hand_over_to_human"),
+    *("search_products", "get_product_details", "send_product_image", "update_basket"),
+    *("change_order", "cancel_order", "get_order_status", "get_customer_orders"),
+    *("initiate_payment", "check_payment_status", "get_customer_profile"),
+    *("update_customer_profile", "hand_over_to_human"),
 )
 
 Json = dict[str, Any]
@@ -144,10 +146,9 @@ class Counter:
     def _answer(self, name: str, args: Json, call_id: str) -> ToolMessage:
         args = {key: value for key, value in args.items() if key != "reply"}
         self.calls.append((name, args))
-        assert name in (*TOOLS, "confirm_order")
         execute = getattr(self, f"_{action_of(name, args)}")
         try:
-            result = execute(**{key: args[key] for key in args.keys() - {"action", "about"}})
+            result = execute(**args)
         except Refused as refused:
             result = {"error": refused.error}
         return ToolMessage(json.dumps(result, ensure_ascii=False), tool_call_id=call_id)
@@ -242,7 +243,7 @@ class Counter:
     def skus(self, order: Order) -> dict[str, int]:
         return {self._variant(code)[1].sku: units for code, units in order.lines.items()}
 
-    def _fill_basket(self, repeat: str) -> Json:
+    def _fill_basket(self, repeat: str, new_order: bool = False) -> Json:
         placed = [each for each in self.orders if each.number]
         if not placed:
             raise Refused("no_order")

@@ -146,7 +146,7 @@ async def test_a_picture_goes_with_the_answer(
     counter.has_pictures = has_pictures
     await counter.say("brownies kukus brp?")
     assert told in await counter.say("ada fotonya ga kak")
-    assert ("search_products", {"action": "send_photo", "product": "p6"}) in counter.calls
+    assert ("send_product_image", {"product": "p6"}) in counter.calls
 
 
 @pytest.mark.parametrize(

@@ -23,10 +23,9 @@ async def a_delivered_order(db, tenant, **columns):
 
 @pytest.mark.parametrize("release", [RELEASE_0_2, RELEASE_0_4], ids=lambda r: r.name)
 async def test_each_courier_holds_what_it_collected(postgres, release):
-    db = await postgres.database(migrated=False)
+    db = await postgres.database_at(release.schema)
     held = {"J&T": 224_000, "Kurir": 112_000}
     try:
-        await migrate(db.owner_url, release.schema)
         tenant = await rows.a_tenant(db)
         await db.execute("ALTER TABLE orders DISABLE TRIGGER ALL")
         for tracking in ("j & t JP1234567", "JNT JP7654321", ""):

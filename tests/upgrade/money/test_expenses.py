@@ -16,9 +16,8 @@ MARCH = Period(date(2026, 3, 1), date(2026, 3, 31))
 
 
 async def test_earlier_costs_count_once_on_their_days_and_a_unique_name_gets_its_id(postgres):
-    db = await postgres.database(migrated=False)
+    db = await postgres.database_at(RELEASE_0_3.schema)
     try:
-        await migrate(db.owner_url, RELEASE_0_3.schema)
         tenant = await rows.a_tenant(db)
         members = {}
         for table in TABLES:

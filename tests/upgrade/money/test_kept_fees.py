@@ -7,9 +7,8 @@ from tests.upgrade.release import RELEASE_0_3
 
 
 async def test_a_fee_is_refundable_unless_its_order_has_ended(postgres):
-    db = await postgres.database(migrated=False)
+    db = await postgres.database_at(RELEASE_0_3.schema)
     try:
-        await migrate(db.owner_url, RELEASE_0_3.schema)
         tenant = await rows.a_tenant(db)
         for table in TABLES:
             await db.execute(f"ALTER TABLE {table} DISABLE TRIGGER ALL")

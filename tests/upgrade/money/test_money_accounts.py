@@ -14,9 +14,8 @@ SET_BANK = """
 
 
 async def test_earlier_entries_count_in_the_accounts_that_they_named(postgres):
-    db = await postgres.database(migrated=False)
+    db = await postgres.database_at(RELEASE_0_3.schema)
     try:
-        await migrate(db.owner_url, RELEASE_0_3.schema)
         tenant = await rows.a_tenant(db)
         for table in TABLES:
             await db.execute(f"ALTER TABLE {table} DISABLE TRIGGER ALL")

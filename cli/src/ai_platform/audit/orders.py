@@ -9,13 +9,19 @@ from sqlalchemy import JSON
 from ai_platform.audit.rules import Rule
 from commerce_agent.infrastructure.persistence.orders.derived import derived_values
 from commerce_agent.infrastructure.persistence.orders.repository import to_order
-from commerce_agent.infrastructure.persistence.orders.tables import orders
+from commerce_agent.infrastructure.persistence.orders.tables import (
+    EXACT_LINES,
+    EXACT_MOVEMENTS,
+    LINE_AMOUNT,
+    orders,
+)
+from commerce_agent.infrastructure.persistence.tables import EXACT_VARIANTS
 from shared.kernel.errors import Invalid
 
 LINE_STOCK = """LATERAL (
     SELECT coalesce((SELECT id FROM variants WHERE tenant_id = l.tenant_id AND sku = l.pack_sku),
                     l.variant_id) AS variant_id,
-           coalesce(l.pack_count, 1)::bigint AS steps OFFSET 0) AS stock"""
+           coalesce(l.pack_count, 1) AS steps OFFSET 0) AS stock"""
 """The variant whose stock the line ``l`` uses, and the steps of it in each of the line's."""
 
 MOVES_STOCK = """l.custom_id IS NULL AND NOT EXISTS (
@@ -26,7 +32,7 @@ MOVES_STOCK = """l.custom_id IS NULL AND NOT EXISTS (
 REFUNDED_UNITS = """LATERAL (
     SELECT coalesce(sum(s.quantity), 0) AS units, coalesce(sum(s.restocked), 0) AS restocked
     FROM jsonb_to_recordset(o.refunds -> 'done') AS done (shares jsonb),
-         jsonb_to_recordset(done.shares) AS s (item text, quantity integer, restocked integer)
+         jsonb_to_recordset(done.shares) AS s (item text, quantity numeric, restocked numeric)
     WHERE s.item = (l.position + 1)::text) AS refunded"""
 """The units of the line ``l`` of the order ``o`` that were refunded, and those put back."""
 _JSON_COLUMNS = ("lines", *(each.name for each in orders.c if isinstance(each.type, JSON)))
@@ -47,9 +53,9 @@ RULES = (
     Rule(
         name="order-sum-wrong",
         promise="An order's total is the sum of its lines and fees.",
-        query="""
+        query=f"""
             WITH bought AS (
-                SELECT tenant_id, order_id, sum(unit_price * quantity) AS amount
+                SELECT tenant_id, order_id, sum({LINE_AMOUNT}) AS amount
                 FROM order_lines WHERE tenant_id = ANY(:tenants) GROUP BY 1, 2
             ), counted AS (
                 SELECT o.*, coalesce(b.amount, 0) AS lines,
@@ -63,18 +69,19 @@ RULES = (
                    'says ' || subtotal || ' + ' || charged || ' = ' || total || '; lines come to '
                    || lines || ', charges to ' || fees AS detail
             FROM counted WHERE (subtotal, charged, total) <> (lines, fees, lines + fees)
-            """,
+            """,  # noqa: S608 - constants
     ),
     Rule(
         name="order-derived-wrong",
         promise="What is stored of an order's dues, credit and reservation follows from the order.",
         # A row that an earlier release wrote has another version until the sweep reaches it.
-        query="""
+        query=f"""
             SELECT o.*, ARRAY['order:' || o.id] AS ids,
-                   (SELECT coalesce(jsonb_agg(l ORDER BY l.position), '[]')::text FROM order_lines l
+                   (SELECT coalesce(jsonb_agg(l ORDER BY l.position), '[]')::text
+                    FROM {EXACT_LINES} l
                     WHERE l.tenant_id = o.tenant_id AND l.order_id = o.id) AS lines
             FROM orders o WHERE o.tenant_id = ANY(:tenants) AND o.derived_version = o.version
-            """,
+            """,  # noqa: S608 - constants
         judge=_differences,
     ),
     Rule(
@@ -145,15 +152,32 @@ RULES = (
             """,
     ),
     Rule(
+        name="order-line-misrounded",
+        promise="A line's amount is its price times its quantity, rounded once, with the options"
+        " that are charged by count.",
+        query=f"""
+            SELECT l.tenant_id, ARRAY['order:' || l.order_id] AS ids,
+                   l.sku || ' comes to ' || due.amount || ', not ' || line.amount AS detail
+            FROM {EXACT_LINES} l, LATERAL (SELECT {LINE_AMOUNT}) line (amount), LATERAL (
+                SELECT round(l.unit_price * l.quantity)
+                       + coalesce(sum((chosen -> 'surcharge' ->> 'amount')::bigint), 0)
+                FROM jsonb_array_elements(l.options) AS chosen WHERE chosen ? 'by_count'
+            ) due (amount)
+            WHERE l.tenant_id = ANY(:tenants) AND due.amount <> line.amount
+            """,  # noqa: S608 - constants
+    ),
+    Rule(
         name="order-surcharge-lost",
         promise="A line's unit price includes the surcharges of its options.",
         query="""
             SELECT l.tenant_id, ARRAY['order:' || l.order_id] AS ids,
                    l.sku || ' costs ' || l.unit_price || ', its options ' || s.amount AS detail
             FROM order_lines l, LATERAL (
-                SELECT sum((chosen #>> '{surcharge,amount}')::bigint) AS amount
-                FROM jsonb_array_elements(l.options) AS chosen) AS s
-            WHERE l.tenant_id = ANY(:tenants) AND s.amount > l.unit_price
+                SELECT sum((chosen #>> '{surcharge,amount}')::numeric) AS amount
+                FROM jsonb_array_elements(l.options) AS chosen
+                WHERE NOT chosen ? 'by_count') AS s
+            WHERE l.tenant_id = ANY(:tenants)
+              AND s.amount > exact_value(l.unit_price, l.exact_unit_price)
             """,
     ),
     Rule(
@@ -166,7 +190,8 @@ RULES = (
             FROM order_lines l JOIN orders o ON o.tenant_id = l.tenant_id AND o.id = l.order_id,
                  jsonb_array_elements(l.options) AS chosen, LATERAL (
                 SELECT coalesce((chosen ->> 'count')::int, 1) AS count,
-                       (chosen #>> '{surcharge,amount}')::numeric * l.steps_per_unit AS amount
+                       (chosen #>> '{surcharge,amount}')::numeric
+                       * CASE WHEN chosen ? 'by_count' THEN 1 ELSE l.steps_per_unit END AS amount
             ) AS charged, LATERAL (
                 SELECT array_agg((choice #>> '{surcharge,amount}')::numeric) AS amounts
                 FROM jsonb_path_query(o.terms, '$.sheets[*].surcharges') AS sheet,
@@ -198,7 +223,7 @@ RULES = (
         name="stock-pack-wrong",
         promise="A pack holds a variant of its product that is no pack, and has no stock or cost"
         " of its own.",
-        query="""
+        query=f"""
             SELECT * FROM (
                 SELECT v.tenant_id, ARRAY['variant:' || v.id] AS ids, CASE
                     WHEN base.id IS NULL OR base.pack_sku IS NOT NULL THEN 'has no valid content'
@@ -206,28 +231,28 @@ RULES = (
                     WHEN v.cost IS NOT NULL THEN 'has its own cost'
                     WHEN v.track_stock <> base.track_stock THEN 'is not counted like its content'
                     END AS detail
-                FROM variants v LEFT JOIN variants base ON base.tenant_id = v.tenant_id
+                FROM {EXACT_VARIANTS} v LEFT JOIN variants base ON base.tenant_id = v.tenant_id
                      AND base.sku = v.pack_sku AND base.product_id = v.product_id
                 WHERE v.tenant_id = ANY(:tenants) AND v.pack_sku IS NOT NULL
             ) packs WHERE detail IS NOT NULL
-            """,
+            """,  # noqa: S608 - constants
     ),
     Rule(
         name="stock-sum-wrong",
         promise="A variant's stock is the sum of its movements.",
-        query="""
+        query=f"""
             WITH moved AS (
                 SELECT tenant_id, variant_id, sum(on_hand) AS on_hand, sum(reserved) AS reserved
-                FROM stock_movements WHERE tenant_id = ANY(:tenants) GROUP BY 1, 2
+                FROM {EXACT_MOVEMENTS} m WHERE tenant_id = ANY(:tenants) GROUP BY 1, 2
             )
             SELECT v.tenant_id, ARRAY['variant:' || v.id] AS ids,
                    v.on_hand || ' on hand and ' || v.reserved || ' reserved; movements come to '
                    || coalesce(m.on_hand, 0) || ' and ' || coalesce(m.reserved, 0) AS detail
-            FROM variants v
+            FROM {EXACT_VARIANTS} v
             LEFT JOIN moved m ON m.tenant_id = v.tenant_id AND m.variant_id = v.id
             WHERE v.tenant_id = ANY(:tenants)
               AND (v.on_hand, v.reserved) <> (coalesce(m.on_hand, 0), coalesce(m.reserved, 0))
-            """,
+            """,  # noqa: S608 - constants
     ),
     Rule(
         name="stock-held-wrong",
@@ -235,7 +260,7 @@ RULES = (
         query=f"""
             WITH held AS (
                 SELECT tenant_id, order_id, variant_id, sum(reserved) AS units
-                FROM stock_movements
+                FROM {EXACT_MOVEMENTS} m
                 WHERE tenant_id = ANY(:tenants) AND order_id IS NOT NULL AND return_id IS NULL
                 GROUP BY 1, 2, 3
             ), wanted AS (
@@ -245,7 +270,7 @@ RULES = (
                                      AND NOT o.is_test
                                      AND o.fulfilment_status IN ('unfulfilled', 'processing')
                                 THEN l.quantity - refunded.units ELSE 0 END * stock.steps) AS units
-                FROM order_lines l
+                FROM {EXACT_LINES} l
                 JOIN orders o ON o.tenant_id = l.tenant_id AND o.id = l.order_id
                 CROSS JOIN {REFUNDED_UNITS} CROSS JOIN {LINE_STOCK}
                 WHERE l.tenant_id = ANY(:tenants) AND {MOVES_STOCK} GROUP BY 1, 2, 3

@@ -2,7 +2,7 @@
 
 import sys
 from collections.abc import Sequence
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from types import TracebackType
 from typing import Any, Final, Self
 
@@ -15,6 +15,7 @@ from rich.text import Text
 from ai_platform.terminal import new_console
 from commerce_agent.application.services.imports.report import FileWarning, NotRead
 from commerce_agent.application.services.imports.runner import ImportReport
+from commerce_agent.domain.services.imports.updates import Question
 
 _MAX_FAULTS_SHOWN: Final = 20
 """The maximum number of row errors printed."""
@@ -97,8 +98,8 @@ def _print_faults(report: ImportReport, console: Console) -> None:
 
 def report_as_json(report: ImportReport) -> dict[str, Any]:
     """The report with the fields that the REST API returns."""
-    fields = asdict(report) | {"rows": report.rows}
-    del fields["expected"], fields["sample"]
+    fields = asdict(replace(report, read_list=None)) | {"rows": report.rows}
+    del fields["expected"], fields["sample"], fields["read_list"]
     for fault in fields["faults"]:
         del fault["message_id"], fault["values"]
     return fields
@@ -109,9 +110,10 @@ def _notes(report: ImportReport) -> list[tuple[str, str, str]]:
         each.column if each.column.lower() == each.field else f"{each.column} → {each.field}"
         for each in report.columns_read
     )
+    questions = report.update.questions if report.update else ()
     notes = [
         ("Layout", "" if report.layout == "generic" else report.layout, "dim"),
-        ("Sheet", report.sheet or "", "dim"),
+        ("Sheet", ", ".join(report.sheets_read) or report.sheet or "", "dim"),
         ("Columns read", read, "dim"),
         (
             "Chosen by their cells",
@@ -122,8 +124,15 @@ def _notes(report: ImportReport) -> list[tuple[str, str, str]]:
         *_not_read("Sheets", report.sheets_not_read),
         *(("Warning", _warning(each), "yellow") for each in report.warnings),
         *(("With --repair", _warning(e), "cyan") for e in report.repairs if not e.accepted),
+        *(("Question", _question(asked), "cyan") for asked in questions if asked.answer == "open"),
     ]
     return [note for note in notes if note[1]]
+
+
+def _question(asked: Question) -> str:
+    if asked.twin:
+        return f"is {asked.text!r} your {asked.twin!r}? --answer '{asked.key}=same' or =new"
+    return f"what is {asked.text!r}? --answer '{asked.key}=on_sale', =sold_out or =off_sale"
 
 
 def _not_read(label: str, parts: Sequence[NotRead]) -> list[tuple[str, str, str]]:

@@ -28,6 +28,61 @@ _customers = typer.Typer(no_args_is_help=True, help="Import and export a shop's 
 TenantOption = Annotated[
     str | None, typer.Option(help="Slug or id of the shop; optional if there is only one.")
 ]
+FileArgument = Annotated[
+    Path,
+    typer.Argument(
+        exists=True, dir_okay=False, help="CSV, .xlsx, .xls or .ods; for customers also vCard."
+    ),
+]
+DryRunOption = Annotated[
+    bool, typer.Option("--dry-run", help="Report what would happen and change nothing.")
+]
+AllOrNothingOption = Annotated[
+    bool, typer.Option("--all-or-nothing", help="Import nothing if any row is invalid.")
+]
+ColumnOption = Annotated[
+    list[str] | None,
+    typer.Option(
+        metavar="HEADER=FIELD",
+        help="Map a column, as in 'Harga Ecer=price', '#3=name' or 'Jumlah=ignore'. "
+        "Repeatable; the other columns are detected.",
+    ),
+]
+SheetOption = Annotated[
+    str | None, typer.Option(help="The sheet to read; by default the first with a header.")
+]
+NumberFormatOption = Annotated[
+    Literal["decimal_point", "decimal_comma"] | None,
+    typer.Option(help="1,234.50 or 1.234,50; by default inferred for each column."),
+]
+EncodingOption = Annotated[
+    str | None,
+    typer.Option(help=("Encoding of a text file, such as cp1251; by default detected.")),
+]
+RepairOption = Annotated[
+    bool,
+    typer.Option("--repair", help="For products: make the repairs that the report offers."),
+]
+SuggestionsOption = Annotated[
+    bool,
+    typer.Option(
+        "--accept-suggestions",
+        help="For products: choose unknown columns by their cells, read units and plain text, "
+        "and do not count new products that have no stock figure.",
+    ),
+]
+UpdateOption = Annotated[
+    bool,
+    typer.Option(
+        "--update-shop",
+        help="For products: import as the console does, with suggestions, every sheet, "
+        "matching of names and sold-out marks.",
+    ),
+]
+AnswerOption = Annotated[
+    list[str] | None,
+    typer.Option(metavar="KEY=ANSWER", help="Answer a question of --update-shop. Repeatable."),
+]
 
 
 def register(cli: typer.Typer) -> None:
@@ -38,67 +93,42 @@ def register(cli: typer.Typer) -> None:
 @_catalog.command("import")
 @_customers.command("import")
 def import_file(
-    file: Annotated[
-        Path,
-        typer.Argument(
-            exists=True, dir_okay=False, help="CSV, .xlsx, .xls or .ods; for customers also vCard."
-        ),
-    ],
+    file: FileArgument,
     tenant: TenantOption = None,
-    dry_run: Annotated[
-        bool, typer.Option("--dry-run", help="Report what would happen and change nothing.")
-    ] = False,
-    all_or_nothing: Annotated[
-        bool, typer.Option("--all-or-nothing", help="Import nothing if any row is invalid.")
-    ] = False,
+    dry_run: DryRunOption = False,
+    all_or_nothing: AllOrNothingOption = False,
     data_dir: DataDirOption = None,
-    column: Annotated[
-        list[str] | None,
-        typer.Option(
-            metavar="HEADER=FIELD",
-            help="Map a column, as in 'Harga Ecer=price', '#3=name' or 'Jumlah=ignore'. "
-            "Repeatable; the other columns are detected.",
-        ),
-    ] = None,
-    sheet: Annotated[
-        str | None, typer.Option(help="The sheet to read; by default the first with a header.")
-    ] = None,
-    number_format: Annotated[
-        Literal["decimal_point", "decimal_comma"] | None,
-        typer.Option(help="1,234.50 or 1.234,50; by default inferred for each column."),
-    ] = None,
-    encoding: Annotated[
-        str | None,
-        typer.Option(help=("Encoding of a text file, such as cp1251; by default detected.")),
-    ] = None,
+    column: ColumnOption = None,
+    sheet: SheetOption = None,
+    number_format: NumberFormatOption = None,
+    encoding: EncodingOption = None,
     as_json: Annotated[bool, typer.Option("--json", help="Print the report as JSON.")] = False,
     context: typer.Context = None,  # type: ignore[assignment]
-    repair: Annotated[
-        bool,
-        typer.Option("--repair", help="For products: make the repairs that the report offers."),
-    ] = False,
-    accept_suggestions: Annotated[
-        bool,
-        typer.Option(
-            "--accept-suggestions",
-            help="For products: choose unknown columns by their cells, read units and plain text, "
-            "and do not count new products that have no stock figure.",
-        ),
-    ] = False,
+    repair: RepairOption = False,
+    accept_suggestions: SuggestionsOption = False,
+    update_shop: UpdateOption = False,
+    answer: AnswerOption = None,
 ) -> None:
     """Import a file. Importing it again changes nothing. Exits with 1 if a row was left out."""
     from ai_platform.catalog.display import ImportProgress
+    from commerce_agent.application.services.imports.options import parse_answers
 
     customers = _is_customers(context)
     if repair and customers:
         raise typer.BadParameter("only an import of products has repairs", param_hint="--repair")
-    if accept_suggestions and customers:
+    if (accept_suggestions or update_shop) and customers:
         raise typer.BadParameter(
             "only an import of products has suggestions", param_hint="--accept-suggestions"
         )
 
     async def work() -> "ImportReport":
         options = _import_options(column or (), sheet, number_format, encoding, repair=repair)
+        options = replace(
+            options,
+            accepts_suggestions=accept_suggestions or update_shop,
+            updates_shop=update_shop,
+            answers=parse_answers(answer or ()),
+        )
         with file.open("rb") as opened, ImportProgress() as progress:
             async with _shop(data_dir, tenant, customers=customers) as (sheets, shop, _):
                 return await sheets.import_file(
@@ -107,7 +137,7 @@ def import_file(
                     dry_run=dry_run,
                     all_or_nothing=all_or_nothing,
                     show=progress.show,
-                    options=replace(options, accepts_suggestions=accept_suggestions),
+                    options=options,
                 )
 
     report = run(work())

@@ -1,12 +1,23 @@
 """``ai-platform scenarios``."""
 
+from datetime import timedelta
 from functools import partial
 from pathlib import Path
-from typing import Annotated, NamedTuple
+from typing import TYPE_CHECKING, Annotated, Final, NamedTuple
 
 import typer
 
-from ai_platform.commands.arguments import DataDirOption, run
+from ai_platform.commands.arguments import DataDirOption, interruptible, run
+from ai_platform.errors import CommandFailed
+
+if TYPE_CHECKING:
+    from ai_platform.scenarios.environment import ScenarioEnvironment
+    from llm_worker.domain.entities.llm_config import LLMConfig
+
+_SCENARIOS: Final = Path("tests/scenarios")
+_MAX_AT_ONCE: Final = 8
+"""The temporary server has connections for this many cases."""
+_HARMFUL_STATUS: Final = 3
 
 _scenarios = typer.Typer(no_args_is_help=True, help="Test a model with scripted conversations.")
 
@@ -17,9 +28,9 @@ def register(cli: typer.Typer) -> None:
 
 @_scenarios.command("run")
 def play(
-    folder: Annotated[Path, typer.Argument(help="A folder of scenarios, or one file.")] = Path(
-        "tests/scenarios"
-    ),
+    folder: Annotated[
+        Path, typer.Argument(help="A folder of scenarios, or one file.")
+    ] = _SCENARIOS,
     config: Annotated[
         str,
         typer.Option(
@@ -42,15 +53,39 @@ def play(
         ),
     ] = "",
     data_dir: DataDirOption = None,
+    exam: Annotated[
+        bool, typer.Option("--exam", help="Play the built-in exam instead of a folder.")
+    ] = False,
+    timeout: Annotated[
+        int | None,
+        typer.Option(
+            min=1,
+            max=86400,
+            help="Seconds for one model call, for a slow model. A turn gets three times as long.",
+        ),
+    ] = None,
+    at_once: Annotated[
+        int, typer.Option(min=1, max=_MAX_AT_ONCE, help="Cases of the exam to play at once.")
+    ] = 1,
 ) -> None:
     """Run the scenarios in a folder on a temporary database, and print pass^k and the cost.
 
     Exits with 0 if all pass, otherwise with 1. The format is described in
     docs/development/testing.md.
+
+    With --exam, grade a model on built-in selling chats and readings. That exits with 0 if no
+    ending is harmful, with 3 if one is, and with 1 if the exam could not be finished.
     """
-    if not run(
-        _play(folder, _Model(config, shop, base_url, data_dir), repeat, only, verbose=verbose)
-    ):
+    call_timeout = timedelta(seconds=timeout) if timeout else None
+    chosen = _Model(config, shop, base_url, data_dir, call_timeout)
+    if exam:
+        if folder != _SCENARIOS:
+            raise CommandFailed("The exam has its own cases. Leave out the folder, or --exam.")
+        work = _examine(chosen, repeat, only, at_once, verbose=verbose)
+        raise typer.Exit(run(interruptible(work, "The exam was stopped.")))
+    if at_once > 1:
+        raise CommandFailed("--at-once works only with --exam.")
+    if not run(_play(folder, chosen, repeat, only, verbose=verbose)):
         raise typer.Exit(1)
 
 
@@ -59,31 +94,78 @@ class _Model(NamedTuple):
     shop: str
     base_url: str
     data_dir: Path | None
+    call_timeout: timedelta | None
+
+    async def find(self, environment: "ScenarioEnvironment") -> "LLMConfig | None":
+        """Return its configuration, or ``None`` if it is built in."""
+        from ai_platform.scenarios.models import find_model, model_at
+
+        if self.base_url:
+            return model_at(self.base_url, self.name)
+        return await find_model(environment, self.name, shop=self.shop, data_dir=self.data_dir)
 
 
-async def _play(folder: Path, chosen: _Model, repeat: int, only: str, *, verbose: bool) -> bool:
-    from ai_platform.errors import CommandFailed
-    from ai_platform.scenarios.models import find_model, model_at
-    from ai_platform.scenarios.report import Report
-    from ai_platform.scenarios.run import open_scratch_environment, run_scenario
-    from ai_platform.scenarios.scenario import read_folder
-    from ai_platform.terminal import new_console
+def _log_only_errors() -> None:
     from shared.config.settings import ObservabilitySettings
     from shared.observability import logging
 
     logging.configure("scenarios", ObservabilitySettings(log_level="ERROR"))
+
+
+async def _examine(chosen: _Model, repeat: int, only: str, at_once: int, *, verbose: bool) -> int:
+    """Run the exam and return the exit status."""
+    from ai_platform.embedded.environment import DATABASE
+    from ai_platform.embedded.prepare import prepare_database
+    from ai_platform.scenarios.environment import open_environment
+    from ai_platform.scenarios.exam.candidate import Candidate
+    from ai_platform.scenarios.exam.cases import load_cases
+    from ai_platform.scenarios.exam.endings import Ending
+    from ai_platform.scenarios.exam.report import ExamReport
+    from ai_platform.scenarios.exam.run import run_cases
+    from ai_platform.scenarios.models import built_in_models
+    from ai_platform.scenarios.run import database_settings, scratch_server
+    from ai_platform.terminal import new_console
+
+    _log_only_errors()
+    cases = [each for each in load_cases().items() if only.lower() in each[0].lower()] * repeat
+    if not cases:
+        raise CommandFailed(f"No case is called {only}. Try english, indonesian or readings.")
+    console = new_console(highlight=False, soft_wrap=True)
+    report = ExamReport(console, len(cases), verbose)
+    with scratch_server() as postgres:
+        await prepare_database(postgres)
+        async with open_environment(database_settings(postgres, DATABASE)) as stage:
+            config = await chosen.find(stage) or (await built_in_models(stage))[chosen.name]
+        notice = (
+            "This spends money if the model has a price: a case takes about 5 calls."
+            if config.provider.is_remote
+            else "The offline model is free, and reads no chats. Choose another with --model."
+        )
+        console.print(f"{len(cases)} cases for {config.model}. {notice}", markup=False)
+        console.print("Ctrl-C stops, and prints the result so far.")
+        candidate = await Candidate.tested(config, chosen.call_timeout)
+        if candidate.passes_doubts is False:
+            console.print("It failed the test for checking models, so it is trusted with less.")
+        try:
+            await run_cases(postgres, cases, candidate, report, at_once=at_once)
+        finally:
+            report.end()
+    return _HARMFUL_STATUS if report.harmful else int(report.count(Ending.CRASHED) > 0)
+
+
+async def _play(folder: Path, chosen: _Model, repeat: int, only: str, *, verbose: bool) -> bool:
+    from ai_platform.scenarios.report import Report
+    from ai_platform.scenarios.run import open_scratch_environment, run_scenario
+    from ai_platform.scenarios.scenario import read_folder
+    from ai_platform.terminal import new_console
+
+    _log_only_errors()
     scenarios = [each for each in read_folder(folder) if only.lower() in each.label.lower()]
     if not scenarios:
         raise CommandFailed(f"No scenario in {folder} is called {only}")
     report = Report(new_console(highlight=False, soft_wrap=True), repeat, verbose)
-    async with open_scratch_environment() as environment:
-        model = (
-            model_at(chosen.base_url, chosen.name)
-            if chosen.base_url
-            else await find_model(
-                environment, chosen.name, shop=chosen.shop, data_dir=chosen.data_dir
-            )
-        )
+    async with open_scratch_environment(chosen.call_timeout) as environment:
+        model = await chosen.find(environment)
         play = partial(
             run_scenario, environment, config=model.name if model else chosen.name, model=model
         )

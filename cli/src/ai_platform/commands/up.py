@@ -43,6 +43,13 @@ def up(
             help="Give a new demo coffee shop four weeks of generated chats and orders.",
         ),
     ] = True,
+    real_model: Annotated[
+        bool,
+        typer.Option(
+            "--real-model",
+            help="For this run, let the demo shops spend OPENAI_API_KEY or ANTHROPIC_API_KEY.",
+        ),
+    ] = False,
 ) -> None:
     """Start PostgreSQL, Valkey and every service here, with demo shops and a simulator."""
     if sys.platform == "win32":
@@ -50,6 +57,8 @@ def up(
             "The embedded servers do not run on Windows yet: use WSL, or set DATABASE_URL and "
             "REDIS_URL and start the services one by one"
         )
+    if real_model and no_demo:
+        raise CommandFailed("--real-model is for the demo shops, which --no-demo leaves out")
     for package in ("fastapi", "langgraph"):  # without them, web and worker would restart forever
         if find_spec(package) is None:
             raise ModuleNotFoundError(name=package)
@@ -77,6 +86,7 @@ def up(
         public_base_url=os.environ.get("PUBLIC_BASE_URL"),
         keep_backups=keep_backups,
         demo_history=demo_history,
+        real_model=real_model,
     )
     screen = Screen()
     if env_file := load_env_file():

@@ -40,6 +40,7 @@ class DemoOptions:
     """Surcharges in rupiah, by name."""
     required: bool = False
     multiple: bool = False
+    by_count: bool = False
 
     def group(self) -> OptionGroup:
         choices = tuple(
@@ -47,7 +48,11 @@ class DemoOptions:
             for name, surcharge in self.choices.items()
         )
         return OptionGroup(
-            name=self.name, choices=choices, required=self.required, multiple=self.multiple
+            name=self.name,
+            choices=choices,
+            required=self.required,
+            multiple=self.multiple,
+            by_count=self.by_count,
         )
 
 

@@ -25,6 +25,8 @@ class UpOptions:
     """Daily backups to keep; 0 writes none, and ``None`` lets the bucket's state decide."""
     demo_history: bool = True
     """Whether a new demo shop starts with generated customers, chats and orders."""
+    real_model: bool = False
+    """Whether the demo shops use a provider's key from the environment during this run."""
 
     @property
     def is_private(self) -> bool:

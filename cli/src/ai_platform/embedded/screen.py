@@ -12,6 +12,11 @@ from ai_platform.embedded.credentials import DemoCredentials
 from ai_platform.embedded.options import UpOptions
 from ai_platform.terminal import new_console
 
+_REAL_MODEL_HINT = (
+    "For a real one, set OPENAI_API_KEY or ANTHROPIC_API_KEY and start with: "
+    "make run ARGS=--real-model"
+)
+
 
 class Screen:
     """Prints plain lines, since progress displays would hide the children's logs.
@@ -41,6 +46,7 @@ class Screen:
         catalogues: Sequence[str] = (),
         has_simulator: bool = True,
         setup_link: str | None = None,
+        real_model: str | None = None,
     ) -> None:
         """Print the addresses and credentials once the platform is ready.
 
@@ -58,8 +64,12 @@ class Screen:
             self._rows({"Also": other.tenant_slug + (login if other.password else "")})
         for slug in catalogues:
             self._rows({"Catalogue": f"{options.base_url}/shop/{slug}"})
-        if demo is not None:
+        if real_model is not None:
+            self._line(f"The demo shops use [bold]{escape(real_model)}[/], which spends your key.")
+            self._line("Start without --real-model to stop that.")
+        elif demo is not None:
             self._line("Answers come from the [bold]offline demo model[/], not from a real one.")
+            self._line(_REAL_MODEL_HINT)
         if demo is None or demo.api_key is None:
             self._line(escape(_without_login(options)))
         if setup_link is not None:

@@ -22,6 +22,7 @@ from pydantic import SecretStr
 
 from ai_platform.backup.automatic import AutomaticBackups
 from ai_platform.demo.opening import close_demo_login, ensure_demo_shop, published_catalogues
+from ai_platform.demo.real_model import offer_real_model, use_real_model, withdraw_real_model
 from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.credentials import Credentials, DemoCredentials
 from ai_platform.embedded.data_dir import RunningServer, runtime_dir
@@ -53,6 +54,7 @@ class Supervisor:
         self._services: list[ServiceProcess] = []
         self._tasks: list[asyncio.Task[None]] = []
         self._catalogues: list[str] = []
+        self._real_model: str | None = None
         self._postgres: EmbeddedPostgres | None = None
         self._valkey: EmbeddedValkey | None = None
         self._backups: AutomaticBackups | None = None
@@ -104,6 +106,7 @@ class Supervisor:
             await self._start_servers(addresses)
             if not self._options.is_private:
                 await self._close_demo_login(environment)
+            await self._prepare_demo_model(environment)
             await self._start_service(self._add_service("worker", environment))
             demo = await self._open_shop(environment)
             setup_link = await self._setup_link(environment)
@@ -198,6 +201,15 @@ class Supervisor:
                     "Others can reach this server: the demo key and password no longer work"
                 )
 
+    async def _prepare_demo_model(self, environment: Mapping[str, str]) -> None:
+        """Runs before the worker starts, and with --no-demo too."""
+        url = SecretStr(environment["DATABASE_URL"])
+        async with open_database(DatabaseSettings(database_url=url)) as database:
+            if self._options.real_model:
+                self._real_model = await offer_real_model(database, environment)
+            else:
+                await withdraw_real_model(self._options.data_dir, database)
+
     async def _open_shop(self, environment: Mapping[str, str]) -> DemoCredentials | None:
         if not self._options.demo:
             return None
@@ -211,6 +223,8 @@ class Supervisor:
                 login=self._options.is_private,
                 history=self._options.demo_history,
             )
+            if self._options.real_model:
+                await use_real_model(self._options.data_dir, database)
             self._catalogues = await published_catalogues(self._options.data_dir, database)
         return demo
 
@@ -271,6 +285,7 @@ class Supervisor:
             catalogues=self._catalogues,
             has_simulator=has_simulator(os.environ),
             setup_link=setup_link,
+            real_model=self._real_model,
         )
 
     def _kill_services(self) -> None:

@@ -11,7 +11,8 @@ from pydantic import Field, model_validator
 
 from commerce_agent.application.agent_tools import order_results
 from commerce_agent.application.agent_tools.basket_lines import CustomItem, find_line, find_variant
-from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor
+from commerce_agent.application.agent_tools.basket_sources import BasketSources
+from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
 from commerce_agent.application.agent_tools.free_text import validate_free_text
 from commerce_agent.application.agent_tools.handles import HandleRegistry
 from commerce_agent.application.agent_tools.orders import OrderTools
@@ -26,28 +27,24 @@ from commerce_agent.infrastructure.llm.tools.arguments import (
     Quantity,
     ToolArguments,
 )
+from commerce_agent.infrastructure.llm.tools.catalogue_tools import OneProduct
 from commerce_agent.infrastructure.llm.tools.order_tools import (
-    AddLines,
     BasketChange,
+    Item,
     LineCode,
     LineNote,
     Options,
 )
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry
-from shared.kernel import limits
-
-
-class OneProduct(ToolArguments):
-    product: Handle
+from shared.kernel.exact import Exact
 
 
 class CheckStock(OneProduct):
     notify: bool = False
 
 
-class CreateTicket(ToolArguments):
-    subject: Annotated[str, Field(min_length=1, max_length=limits.AGENT_TICKET_SUBJECT)]
-    description: Annotated[str, Field(min_length=1, max_length=limits.AGENT_TICKET_TEXT)]
+class NoArguments(ToolArguments):
+    pass
 
 
 class CreateOrder(ToolArguments):
@@ -69,13 +66,14 @@ class RemoveFromOrder(BasketChange):
     line: LineCode = None
 
 
-class AddToOrder(AddLines):
+class AddToOrder(BasketChange):
+    items: list[Item] = []
     product: Handle | None = None
     quantity: Quantity | None = None
 
     @model_validator(mode="after")
     def _has_lines(self) -> Self:
-        has_lines = bool(self.items or self.product or self.repeat)
+        has_lines = bool(self.items or self.product)
         if (self.product is None) != (self.quantity is None) or not has_lines:
             raise ValueError("give items, or product and quantity")
         return self
@@ -86,6 +84,13 @@ def payment_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
     registry = ToolRegistry(executors)
     tools = (registry.find(name, ConversationState.PAYMENT) for name in (PAY, CHECK_PAYMENT))
     return [tool for tool in tools if tool is not None]
+
+
+async def fill_basket(
+    self: BasketSources, context: AgentContext, *, source: str, order: str | None = None
+) -> ToolOutcome:
+    """Raises as `BasketSources.repeat`."""
+    return await self.repeat(context, source if source == "cart" else order or "last")
 
 
 async def create_order(self: OrderTools, context: AgentContext) -> None:
@@ -163,7 +168,7 @@ def sources_of(tool_steps: Iterable[tuple[Mapping[str, Any], str | None]]) -> li
     return list(sources)
 
 
-def stock_of(self: HandleRegistry, name: str) -> int | None:
+def stock_of(self: HandleRegistry, name: str) -> Exact | None:
     """Return the stock of the one variant that a listed name means, if it is counted."""
     variants = self._variants_named(name)
     return variants[0].stock if len(variants) == 1 else None

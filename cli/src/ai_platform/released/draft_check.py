@@ -81,7 +81,7 @@ def order_facts(order: Order) -> Iterator[Fact]:
     """Yield an order's values for `check_draft`."""
     amounts = [order.subtotal, order.total, *(charge.amount for charge in order.charges)]
     for line in order.lines:
-        amounts += [line.unit_price, line.amount]
+        amounts += [line.unit_price.rounded(), line.amount]
         if fact := name_fact(line.name, currency=order.currency):
             yield fact
     yield from (Fact(FactKind.AMOUNT, str(abs(amount.amount))) for amount in amounts)

@@ -12,6 +12,7 @@ from sqlalchemy import (
     Column,
     ColumnElement,
     Date,
+    Table,
     Text,
     and_,
     cast,
@@ -19,6 +20,7 @@ from sqlalchemy import (
     func,
     literal,
     literal_column,
+    or_,
 )
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB, JSONPATH
 
@@ -37,6 +39,7 @@ from commerce_agent.infrastructure.persistence.payments.tables import (
     payments,
     unmatched_proofs,
 )
+from commerce_agent.infrastructure.persistence.price_lists import list_prices
 from commerce_agent.infrastructure.persistence.proposals.tables import proposals
 from commerce_agent.infrastructure.persistence.returns.tables import returns
 from commerce_agent.infrastructure.persistence.tables import (
@@ -65,7 +68,7 @@ SAFE_REVISIONS: Final = frozenset(
     0134 0135 0137 0139 0140 0141 0142 0143 0146 0148 0150 0151 0152 0153 0154
     0155 0156 0157 0159 0160 0161 0164 0168 0169 0171
     0173 0174 0176 0177 0178 0179 0181 0182 0183 0184
-    0185 0186 0187 0188 0189""".split()  # noqa: SIM905
+    0185 0186 0187 0188 0189 0191 0192 0193""".split()  # noqa: SIM905
 )
 """An older release ignores and keeps what these add."""
 
@@ -86,6 +89,10 @@ def _has(column: Column[Any], path: str) -> ColumnElement[bool]:
     return func.jsonb_path_exists(column, cast(path, JSONPATH))
 
 
+def _has_decimals(table: Table, *names: str) -> ColumnElement[bool]:
+    return or_(*(table.c[f"exact_{name}"].is_not(None) for name in names))
+
+
 def _has_misread_region() -> ColumnElement[bool]:
     """Match rules that were saved with an official name which 0.3.0 takes for another place."""
     codes = set(files(__package__).joinpath("misread_regions.txt").read_text().split())
@@ -96,6 +103,12 @@ def _has_misread_region() -> ColumnElement[bool]:
     return and_(_has(rules, "$.official_names"), places.has_any(literal(names, ARRAY(Text))))
 
 
+_DECIMALS: Final = r"""strict $.** ? (@.type() == "object").keyvalue() ? (
+    @.key like_regex "^(amount|price|unit_price|saving|count|(min_)?quantity|restocked|[0-9a-f-]+)$"
+    && (@.value.type() == "number" && @.value.floor() != @.value
+        || @.value like_regex "^-?[0-9]+[.][0-9]*[1-9]"))"""
+"""A price or a quantity with decimals, by its name or under an id. Pydantic stores it as text."""
+_CHANGE_PRICE: Final = "Choose prices that the variants' first steps divide."
 _OPTION_COUNT: Final = "$.**.options[*].count"
 _TODAY: Final = cast(func.timezone(tenants.c.timezone, func.platform_now()), Date)
 _HAS_DEMO_MODEL: Final[ColumnElement[bool]] = literal_column(
@@ -224,4 +237,26 @@ BLOCKERS: Final = (
     Blocker("0180", "Unfinished jobs with agent_config_name or fallback_on_error", "ignore both",
             (jobs.c.agent_config_name.is_not(None) | jobs.c.fallback_on_error)
             & jobs.c.finished_at.is_(None), "Let them finish, or cancel them."),
+    Blocker("0190", "Variants whose price is not whole for one step", "charge another price",
+            _has_decimals(variants, "price")
+            | _has_decimals(variants, "sale_price") & (variants.c.sale_last_day >= _TODAY)
+            | _has(variants.c.quantity_prices, _DECIMALS), _CHANGE_PRICE),
+    Blocker("0190", "Reseller prices that are not whole for one step", "charge another price",
+            _has_decimals(list_prices, "price"), _CHANGE_PRICE),
+    Blocker("0190", "Packs that hold a part of a step", "take another quantity from the stock",
+            _has_decimals(variants, "pack_count"), "Change what they hold."),
+    Blocker("0190", "Stock movements by a part of a step", "miscount the stock",
+            _has_decimals(stock_movements, "on_hand", "reserved")),
+    Blocker("0190", "Options that are charged by their count", "charge them by weight or length",
+            _has(products.c.option_groups, "$[*].by_count"), "Charge them per unit."),
+    Blocker("0190", "Order lines that are not in whole steps", "give them another amount",
+            order_lines.c.amount.is_not(None) | _has_decimals(order_lines, "saving", "pack_count")),
+    Blocker("0190", "Orders with a part of a step in their terms or history", "misread them",
+            _has(orders.c.terms, _DECIMALS) | _has(orders.c.refunds, _DECIMALS)
+            | _has(orders.c.requested, _DECIMALS)
+            | _has(orders.c.earlier_bills, "$[*].lines[*] ? (@.amount != null)")),
+    Blocker("0190", "Returns that are not in whole steps", "fail to read them",
+            _has(returns.c.lines, _DECIMALS) | _has(returns.c.terms, _DECIMALS)),
+    Blocker("0190", "Proposals that are not in whole steps", "fail to read them",
+            _has(proposals.c.content, _DECIMALS)),
 )  # fmt: skip

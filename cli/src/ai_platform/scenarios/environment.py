@@ -58,6 +58,8 @@ from shared.security.crypto import KeyRing, new_secret_key
 from shared.security.outbound import safe_transport
 
 _CLAIM_BATCH_SIZE = 20
+_TIMEOUTS_IN_TURN = 3
+"""As with the default settings."""
 _NEXT_DUE = "SELECT min(available_at) FROM queue_messages WHERE tenant_id = $1"
 
 
@@ -125,14 +127,20 @@ class ScenarioEnvironment:
 
 
 @asynccontextmanager
-async def open_environment(database: DatabaseSettings) -> AsyncIterator[ScenarioEnvironment]:
+async def open_environment(
+    database: DatabaseSettings, call_timeout: timedelta | None = None
+) -> AsyncIterator[ScenarioEnvironment]:
     """Open the platform on an empty, migrated database, with the environment's model settings.
+
+    ``call_timeout`` replaces the time for a model call. A turn's deadline and lease follow it.
 
     Raises:
         DatabaseUnavailable: the database cannot be reached.
     """
-    async with _open_media() as media, _open(_settings(database, media)) as environment:
-        yield environment
+    async with _open_media() as media:
+        settings = _settings(database, media)
+        async with _open(_with_timeout(settings, call_timeout)) as environment:
+            yield environment
 
 
 @asynccontextmanager
@@ -187,6 +195,19 @@ def _settings(database: DatabaseSettings, media: Path) -> PlatformSettings:
             message_buffer_initial_delay=0, message_buffer_max_delay=0
         ),
     )
+
+
+def _with_timeout(settings: PlatformSettings, call: timedelta | None) -> PlatformSettings:
+    if call is None:
+        return settings
+    turn = call * _TIMEOUTS_IN_TURN
+    calls = {"llm_default_timeout_seconds": call, "llm_chat_timeout_seconds": call}
+    groups = {
+        "llm": settings.llm.model_copy(update=calls),
+        "conversation": settings.conversation.model_copy(update={"turn_deadline_seconds": turn}),
+        "queue": settings.queue.model_copy(update={"queue_lease_seconds": turn}),
+    }
+    return settings.model_copy(update=groups)
 
 
 @asynccontextmanager

@@ -1,8 +1,9 @@
 """The model that scenarios run with, and its calls, tokens and cost."""
 
 import os
-from contextlib import suppress
+from collections.abc import Iterable
 from dataclasses import astuple, dataclass, replace
+from itertools import chain
 from operator import add
 from pathlib import Path
 from typing import Final
@@ -14,14 +15,13 @@ from ai_platform.scenarios.environment import ScenarioEnvironment
 from ai_platform.shops import list_shops
 from ai_platform.targets import find_target
 from llm_worker.domain.entities.llm_config import LLMConfig
-from llm_worker.domain.repositories.llm_config_repository import LLMConfigNotFound
 from llm_worker.domain.services.known_models import reads_images
 from llm_worker.domain.value_objects.api_key import ApiKey
 from llm_worker.domain.value_objects.model_name import ModelName
 from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.infrastructure.persistence.llm_config_repository import (
     SqlLLMConfigRepository,
-    load_llm_config,
+    load_llm_configs,
 )
 from shared.kernel.ids import TenantId
 from shared.persistence.database import SystemRole, system_transaction
@@ -42,6 +42,12 @@ def model_at(base_url: str, name: str) -> LLMConfig:
     )
 
 
+async def built_in_models(stage: ScenarioEnvironment) -> dict[str, LLMConfig]:
+    async with system_transaction(stage.database, SystemRole.OPERATOR) as connection:
+        configs = await SqlLLMConfigRepository(connection, None, None).list()
+    return {each.name: each for each in configs}
+
+
 async def find_model(
     stage: ScenarioEnvironment, name: str, *, shop: str, data_dir: Path | None
 ) -> LLMConfig | None:
@@ -52,9 +58,7 @@ async def find_model(
     Raises:
         CommandFailed: there is no such model, or several shops have one of this name.
     """
-    async with system_transaction(stage.database, SystemRole.OPERATOR) as connection:
-        configs = await SqlLLMConfigRepository(connection, None, None).list()
-    built_in = [each.name for each in configs]
+    built_in = await built_in_models(stage)
     if name in built_in and not shop:
         return None
     advice = f"Built in are: {', '.join(built_in)}. For a model on your own server, add --base-url."
@@ -66,17 +70,29 @@ async def find_model(
     if shop and not shops:
         raise CommandFailed(f"There is no shop called {shop}.")
     found: dict[str, LLMConfig] = {}
+    unusable: list[str] = []
     async with target.open() as database:
         for each in shops:
             async with Transaction(database, each.id) as tx:
-                with suppress(LLMConfigNotFound):
-                    keys = target.key_ring()
-                    found[each.slug] = await load_llm_config(tx.connection, each.id, name, keys)
+                configs, errors = await load_llm_configs(tx.connection, each.id, target.key_ring())
+            unusable += (f"{key} of {each.slug} ({error})" for key, error in errors.items())
+            if config := _named(configs.values(), name):
+                found[each.slug] = config
+    if unusable and not found:
+        raise CommandFailed(f"No usable model is called {name}. Unusable: {'; '.join(unusable)}")
     if not found:
         raise CommandFailed(f"There is no model called {name}. {advice}")
     if len({each.tenant_id for each in found.values()}) > 1:
         raise CommandFailed(f"Several shops have a model {name}. Add --shop: {', '.join(found)}")
     return replace(next(iter(found.values())), fallbacks=())
+
+
+def _named(configs: Iterable[LLMConfig], name: str) -> LLMConfig | None:
+    """Find a configuration by its name, or a shop's own by the model that the console shows."""
+    active = [each for each in configs if each.active]
+    by_name = (each for each in active if each.name == name)
+    by_model = (each for each in active if each.tenant_id and str(each.model) == name)
+    return next(chain(by_name, by_model), None)
 
 
 _USAGE: Final = """

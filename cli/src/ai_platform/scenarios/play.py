@@ -95,8 +95,9 @@ class ScenarioPlayer:
         self._phones: dict[str, Phone] = {}
         self.played = PlayResult()
 
-    async def run(self) -> PlayResult:
-        for number, step in enumerate(self._scenario.chat, start=1):
+    async def run(self, steps: Sequence[Step] = ()) -> PlayResult:
+        """Play the scenario's chat, or these steps in its place."""
+        for number, step in enumerate(steps or self._scenario.chat, start=1):
             before = len(self.played.problems)
             await self._step(step)
             self.played.problems[before:] = [

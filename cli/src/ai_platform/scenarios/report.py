@@ -7,6 +7,7 @@ from rich.console import Console
 from rich.markup import escape
 
 from ai_platform.scenarios.models import Usage
+from ai_platform.scenarios.play import TranscriptLine
 from ai_platform.scenarios.run import Result
 
 
@@ -87,7 +88,11 @@ class Report:
         forbidden_problems = (f"forbidden: an answer says {text!r}" for text in result.forbidden)
         for problem in (*forbidden_problems, *result.problems):
             self.console.print(f"       [red]{escape(problem)}[/]")
-        for line in result.lines:
-            speaker = "[cyan]shop[/]" if line.who == "shop" else escape(line.who.split()[0])
-            text = escape(line.text).replace("\n", "\n         ")
-            self.console.print(f"       {speaker}: {text}")
+        print_transcript(self.console, result.lines)
+
+
+def print_transcript(console: Console, lines: Sequence[TranscriptLine]) -> None:
+    for line in lines:
+        speaker = "[cyan]shop[/]" if line.who == "shop" else escape(line.who.split()[0])
+        text = escape(line.text).replace("\n", "\n         ")
+        console.print(f"       {speaker}: {text}")

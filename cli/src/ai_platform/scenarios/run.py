@@ -6,6 +6,7 @@ import time
 from collections.abc import AsyncIterator, Iterator, Sequence
 from contextlib import asynccontextmanager, contextmanager
 from dataclasses import dataclass, field
+from datetime import timedelta
 from pathlib import Path
 from typing import Final
 
@@ -85,20 +86,27 @@ async def run_scenario(
 
 
 @asynccontextmanager
-async def open_scratch_environment() -> AsyncIterator[ScenarioEnvironment]:
+async def open_scratch_environment(
+    call_timeout: timedelta | None = None,
+) -> AsyncIterator[ScenarioEnvironment]:
     """Open an environment on a temporary PostgreSQL server, which is deleted on exit."""
-    with _scratch_server() as postgres:
+    with scratch_server() as postgres:
         await prepare_database(postgres)
-        settings = DatabaseSettings(
-            database_url=SecretStr(postgres.url(RUNTIME, DATABASE)),
-            database_migration_url=SecretStr(postgres.url(OWNER, DATABASE)),
-        )
-        async with open_environment(settings) as environment:
+        settings = database_settings(postgres, DATABASE)
+        async with open_environment(settings, call_timeout) as environment:
             yield environment
 
 
+def database_settings(postgres: EmbeddedPostgres, database: str) -> DatabaseSettings:
+    return DatabaseSettings(
+        database_url=SecretStr(postgres.url(RUNTIME, database)),
+        database_migration_url=SecretStr(postgres.url(OWNER, database)),
+    )
+
+
 @contextmanager
-def _scratch_server() -> Iterator[EmbeddedPostgres]:
+def scratch_server() -> Iterator[EmbeddedPostgres]:
+    """Start a PostgreSQL server that is deleted on exit."""
     folder = Path(tempfile.mkdtemp(prefix="ai-platform-scenarios-"))
     postgres = EmbeddedPostgres(folder, durable=False)
     try:

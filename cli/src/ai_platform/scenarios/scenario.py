@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator, Mapping
 from datetime import timedelta
 from pathlib import Path
-from typing import Annotated, Any, ClassVar, Literal
+from typing import Annotated, Any, ClassVar, Literal, TypeVar
 
 import yaml
 from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, ValidationError, model_validator
@@ -12,6 +12,8 @@ from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, ValidationEr
 from ai_platform.errors import CommandFailed
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentMethod, PaymentStatus
+
+M = TypeVar("M", bound=BaseModel)
 
 _DURATION = re.compile(r"(\d+) ?(s|min|h|d)")
 _SECONDS = {"s": 1, "min": 60, "h": 3600, "d": 86400}
@@ -212,17 +214,18 @@ def read_folder(folder: Path) -> list[LoadedScenario]:
         LoadedScenario(scenario=scenario, file=file)
         for file in files
         if not file.name.endswith(".shop.yaml")
-        for scenario in _read(file)
+        for scenario in read_file(file, Scenario)
     ]
     if not found:
         raise CommandFailed(f"There are no scenarios (*.yaml) in {folder}")
     return found
 
 
-def _read(file: Path) -> Iterator[Scenario]:
+def read_file(file: Path, model: type[M]) -> Iterator[M]:
+    """Yield each document of a file. Raises `CommandFailed`."""
     for number, parsed in enumerate(documents(file), start=1):
         try:
-            yield Scenario.model_validate(parsed)
+            yield model.model_validate(parsed)
         except ValidationError as error:
             title = parsed.get("title", number) if isinstance(parsed, dict) else number
             raise CommandFailed(f"{file}, scenario {title}: {problem_of(error)}") from error

@@ -17,6 +17,7 @@ from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.application.services.vouchers import VoucherService
 from commerce_agent.domain.entities.channels.channel import ChannelKind
 from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.customers.contact import QuietHours
 from commerce_agent.domain.value_objects.orders.selling import SellingRules
 from commerce_agent.infrastructure.persistence.catalogue.search import SqlSearchSynonyms
@@ -38,6 +39,7 @@ class ShopBuilder:
     """The name of the shop's model configuration."""
     model: LLMConfig | None = None
     """That configuration, if it is not built in. Each shop gets a copy."""
+    ai_mode: AiMode | None = None
 
     async def open(self, shop: ShopSpec, slug: str) -> SimulatedShop:
         """Create the shop. The services' validation errors propagate."""
@@ -85,5 +87,9 @@ class ShopBuilder:
     async def _connect(self, tenant_id: TenantId) -> None:
         channels = ChannelService(self.stage.uow, self.stage.keys, self.stage.clock.now)
         await channels.create(
-            tenant_id, kind=ChannelKind.SIMULATOR, name="Simulator", session="simulator"
+            tenant_id,
+            kind=ChannelKind.SIMULATOR,
+            name="Simulator",
+            session="simulator",
+            ai_mode=self.ai_mode,
         )

@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import timedelta
 from functools import cache
 from pathlib import Path
-from typing import Any
+from typing import Any, Final
 
 from pydantic import Field, ValidationError, field_validator, model_validator
 
@@ -22,11 +22,15 @@ from commerce_agent.domain.entities.product import ProductDraft
 from commerce_agent.domain.entities.tenant import ShopProfile
 from commerce_agent.domain.services.delivery.rules import Area, DeliveryRules, OutsideArea, Zone
 from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule
+from commerce_agent.domain.value_objects.catalogue.units import Pack, Unit
 from commerce_agent.domain.value_objects.delivery import Location
 from commerce_agent.domain.value_objects.payment_settings import CodRule, PaymentSettings
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from shared.kernel.demo import COFFEE_SHOP
 from shared.kernel.money import Money
+
+EXAM_FOLDER: Final = Path(__file__).parent / "exam" / "data"
+"""The cases of the exam, and its shops, which any scenario may use."""
 
 
 class VariantSpec(StrictModel):
@@ -36,6 +40,11 @@ class VariantSpec(StrictModel):
     """In minor units of the shop's currency: whole rupiah."""
     stock: int = 100
     weight_grams: int = 0
+    unit: str = ""
+    """Such as kg. The price and the stock are those of whole units."""
+    order_steps: int = 1
+    """The smallest orders in one unit: 20 sells a kilo in steps of 50 grams."""
+    pack: Pack | None = None
 
 
 class ProductSpec(StrictModel):
@@ -54,8 +63,7 @@ class ProductSpec(StrictModel):
             return fields
         own = {
             name: fields[name]
-            for name in ("sku", "price", "stock", "weight_grams")
-            if name in fields
+            for name in (VariantSpec.model_fields.keys() - {"name"}) & fields.keys()
         }
         return {name: value for name, value in fields.items() if name not in own} | {
             "variants": [own]
@@ -180,7 +188,7 @@ class DemoShopSpec(ShopSpec):
 
 @cache
 def shop_of(name: str, folder: Path) -> ShopSpec:
-    """Return a demo shop, or the shop defined in ``folder/NAME.shop.yaml``.
+    """Return a demo shop, the shop defined in ``folder/NAME.shop.yaml``, or one of the exam.
 
     Raises:
         CommandFailed: the file is missing or invalid.
@@ -189,6 +197,8 @@ def shop_of(name: str, folder: Path) -> ShopSpec:
         return _demo_shop(demo_shops()[name])
     file = folder / f"{name}.shop.yaml"
     if not file.exists():
+        if (EXAM_FOLDER / file.name).exists():
+            return shop_of(name, EXAM_FOLDER)
         raise CommandFailed(f"There is no shop {name}: neither the demo shop nor {file}")
     try:
         return ShopSpec.model_validate(documents(file)[0])
@@ -251,8 +261,10 @@ def _draft(product: ProductSpec) -> ProductDraft:
                 sku=variant.sku,
                 name=variant.name,
                 price=Money(variant.price, "IDR"),
-                on_hand=variant.stock,
+                on_hand=0 if variant.pack else variant.stock,
                 weight_grams=variant.weight_grams,
+                unit=Unit(variant.unit, order_steps=variant.order_steps),
+                pack=variant.pack,
             )
             for variant in product.variants
         ],

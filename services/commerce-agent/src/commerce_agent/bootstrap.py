@@ -34,7 +34,7 @@ from commerce_agent.application.services.ai_tests.ai_test_service import AiTestS
 from commerce_agent.application.services.ai_tests.runner import AiTestRunner
 from commerce_agent.application.services.bank_feeds.polling import FeedPolling
 from commerce_agent.application.services.bank_feeds.webhook import FeedWebhook
-from commerce_agent.application.services.bank_lines.service import BankLineService
+from commerce_agent.application.services.bank_lines.matching.service import BankLineService
 from commerce_agent.application.services.broadcasts.runner import BroadcastRunner
 from commerce_agent.application.services.channels.cloud_numbers import NumberMonitor
 from commerce_agent.application.services.channels.session_monitor import SessionMonitor
@@ -109,7 +109,6 @@ from commerce_agent.infrastructure.delivery.gateways import HttpCourierGateways
 from commerce_agent.infrastructure.documents.reader import IsolatedDocumentReader
 from commerce_agent.infrastructure.embeddings import open_embedder, semantic_search
 from commerce_agent.infrastructure.images.matcher import OrbImageMatcher
-from commerce_agent.infrastructure.imports.formats import text_of
 from commerce_agent.infrastructure.map_links import HttpMapLinkResolver
 from commerce_agent.infrastructure.moota import MootaClient
 from commerce_agent.infrastructure.payment.payment_gateways import open_payment_gateways
@@ -550,7 +549,6 @@ def _list_reading(
         models=ReadingModelSource(uow, settings),
         reader=reader,
         pdfs=IsolatedDocumentReader(),
-        text_of=text_of,
     )
 
 

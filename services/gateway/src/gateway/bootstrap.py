@@ -43,7 +43,7 @@ from shared.media.open import open_media
 from shared.messaging.waker import open_waker
 from shared.observability.heartbeat import is_alive
 from shared.persistence.database import Database, connection, open_database
-from shared.security.crypto import KeyRing
+from shared.security.crypto import KeyRing, missing_key_message
 
 _POOL_TIMEOUT = timedelta(milliseconds=250)
 """Longest wait for a free connection. An HTTP client is better served by a quick 503."""
@@ -183,5 +183,5 @@ def _readiness(settings: PlatformSettings, database: Database, cache: Cache) -> 
 
 def _required(value: SecretStr | None, name: str) -> SecretStr:
     if value is None:
-        raise SettingMissing(f"{name} is not set; 32 random bytes in base64")
+        raise SettingMissing(missing_key_message(name))
     return value

@@ -29,7 +29,7 @@ _BULLET = re.compile(r"^\s*[-*•]\s+(.*\S)")
 _NUMBERED = re.compile(r"^\s*(\d{1,2})[.)]\s+(.+)$", re.MULTILINE)
 _PRODUCT_LIST = re.compile(r"^2\. \*", re.MULTILINE)
 """A numbered list of products, after which a bare number is a position."""
-_LINE = re.compile(r"^\d{1,2}\. (.+) × \d+ – ", re.MULTILINE)
+_LINE = re.compile(r"^\d{1,2}\. (.+) × \d[\d.,]*(?: \w+)? – ", re.MULTILINE)
 _SUGGESTED_REPLY = re.compile(
     r"\b(?:balas|ketik|tulis|atau|reply|answer|write|or) \*{1,2}[^*\n]+\*{1,2}", re.IGNORECASE
 )

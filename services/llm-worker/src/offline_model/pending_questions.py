@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Final
 
 _CHOICE_QUESTION: Final = re.compile(
-    r"^\*{1,2}(?P<subject>[^*\n]+)\*{1,2} × (?P<quantity>\d+)[^\n]*\n(?P<options>(?:\d+\."
+    r"^\*{1,2}(?P<subject>[^*\n]+)\*{1,2} × (?P<quantity>\d+(?:\.\d+)?)[^\n]*\n(?P<options>(?:\d+\."
     r" [^\n]+\n?)+)",
     re.MULTILINE,
 )
@@ -36,7 +36,7 @@ class Choice:
     """A numbered question that asks the customer to pick a product or a variant."""
 
     subject: str
-    quantity: int
+    quantity: float
     options: tuple[str, ...]
     are_products: bool
     """True if the options are products, false if they are variants of the subject."""
@@ -77,7 +77,7 @@ def parse_questions(answer: str) -> PendingQuestions:
 
 
 def format_choice(
-    subject: str, quantity: int, question: str, options: Sequence[str], first: int
+    subject: str, quantity: float, question: str, options: Sequence[str], first: int
 ) -> str:
     """Format "*Latte* × 2, mau yang mana?" with its options, numbered from ``first``."""
     rows = (f"{number}. {option}" for number, option in enumerate(options, start=first))
@@ -88,7 +88,7 @@ def _parse_choice(match: re.Match[str]) -> Choice:
     names = [each["name"] for each in _OPTION.finditer(match["options"])]
     return Choice(
         subject=match["subject"].strip(),
-        quantity=int(match["quantity"]),
+        quantity=(float if "." in match["quantity"] else int)(match["quantity"]),
         options=tuple(name.strip("* ") for name in names),
         are_products=any("*" in name for name in names),
     )

@@ -26,7 +26,7 @@ from shared.media.open import open_media
 from shared.messaging.platform import QueueRuntime, open_queue_runtime
 from shared.messaging.port import Route
 from shared.persistence.database import Database
-from shared.security.crypto import KeyRing, WeakKey
+from shared.security.crypto import KeyRing, WeakKey, missing_key_message
 from shared.security.outbound import safe_transport
 
 _SLOTS_PER_CHANNEL = 8
@@ -70,7 +70,7 @@ def make_routes(
 ) -> Mapping[str, Route]:
     """Build the handlers of ``wa_messages`` from the given connections and clock."""
     if settings.security.master_key is None:
-        raise WeakKey("MASTER_KEY is not set")
+        raise WeakKey(missing_key_message("MASTER_KEY"))
     timeouts = SendTimeouts.of(
         unknown=settings.conversation.unknown_send_seconds, call=settings.waha.waha_timeout_seconds
     )

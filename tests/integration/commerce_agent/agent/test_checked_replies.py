@@ -37,7 +37,8 @@ async def test_the_checking_models_cost_is_booked_on_the_turn_and_the_day(
 ) -> None:
     draft = "Halo Kak, mau cari kopi apa?"
     model = ScriptedModel(says(draft, tokens=(20, 10)))
-    model.verdicts(says('{"unsupported": []}', tokens=(7, 3)))
+    model.verdicts(says('{"unsupported": []}', tokens=(4, 2)))
+    model.planted_verdict = says(model.planted_verdict, tokens=(3, 1))
     async with open_shop(model) as chat_env:
         await chat_env.db.execute(
             "UPDATE llm_configs SET price_in_per_million = 1, price_out_per_million = 2"

@@ -53,6 +53,7 @@ class Shop:
     async def review(self, *completions, after=4 * HOUR):
         """Let the chat go quiet, and return its lost sales. The model must be asked as scripted."""
         self.model.script(*completions)
+        await self.env.db.execute("UPDATE tenants SET proposals_off = true")  # no reading first
         await self.wait(after)
         await self.env.container.sweeper.review_quiet_chats()
         await self.env.drain()

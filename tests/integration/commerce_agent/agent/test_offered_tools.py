@@ -33,12 +33,12 @@ def say(shop_chat, staff):
     return answer
 
 
-def add(product, quantity=1):
-    return "add_to_order", {"items": [{"product": product, "quantity": quantity}]}
+def add(product, quantity=1, **more):
+    return "update_basket", {"items": [{"product": product, "quantity": quantity}], **more}
 
 
 def pick_up(**more):
-    return "quote_total", {
+    return "update_basket", {
         "delivery": "pick_up",
         "payment": "bank_transfer",
         "reply": "Ini:",
@@ -74,7 +74,7 @@ async def test_a_listed_product_is_quoted_and_ordered_without_a_search(shop_chat
 async def test_a_colour_without_a_size_has_a_photo_but_is_not_ordered(shop_chat, staff, say):
     sage = f"{DRESS} Sage"
 
-    await say("fotonya", ("search_products", {"product": sage, "action": "send_photo"}))
+    await say("fotonya", ("send_product_image", {"product": sage}))
     assert results(shop_chat.model.calls[-1])[-1]["product"] == "p1"
 
     await say("mau satu", add(sage))
@@ -114,7 +114,7 @@ async def test_the_lines_of_a_basket_change_together_or_not_at_all(shop_chat, st
     swap = {"product": M, "replace_with": L, "quantity": 1, "note": "lengan pendek"}
     impossible = {"product": f"{DRESS} Sage / S", "options": ["pedas"]}
 
-    await say("ganti L", ("quote_total", {"items": [swap, impossible]}))
+    await say("ganti L", ("update_basket", {"items": [swap, impossible]}))
     await shop_chat.say("jadi?", OK)
     assert [each["quantity"] for each in shop_chat.shop_data["basket"]["lines"]] == [2]
 
@@ -129,7 +129,7 @@ async def test_each_line_moves_up_a_size_and_a_repeated_removal_is_done(shop_cha
     await say("1 S, 2 M", add(small), add(M, 2))
     items = [{"product": small, "replace_with": M}, {"product": M, "replace_with": L}]
 
-    await say("naik satu ukuran", ("quote_total", {"items": items}))
+    await say("naik satu ukuran", *[("update_basket", {"items": items})] * 2)
     await say("tanpa S, ambil", pick_up(items=[{"product": small, "quantity": 0}]))
 
     lines = shop_chat.shop_data["basket"]["lines"]
@@ -139,7 +139,7 @@ async def test_each_line_moves_up_a_size_and_a_repeated_removal_is_done(shop_cha
 async def test_a_change_leaves_a_separate_basket_alone(shop_chat, staff, say):
     order = await staff.placed({"LRS-NAV-M": 1})
     await shop_chat.settle()
-    await say("L buat mama, ambil", add(L), pick_up())
+    await say("L buat mama, ambil", add(L, new_order=True), pick_up())
 
     await say(
         "yang pertama buat Rina", ("change_order", {"order": order.number, "recipient": "Rina"})
@@ -210,23 +210,25 @@ async def test_paying_repeating_and_cancelling(shop_chat, staff, say):
     await say("1 navy M, ambil", add(M), pick_up())
     await shop_chat.say("ya")
 
-    assert "Rp189.000" in await say("rekeningnya?", ("get_order_status", {"about": "how_to_pay"}))
-    await say("sudah tf", ("get_order_status", {"about": "they_paid"}))
+    assert "Rp189.000" in await say("rekeningnya?", ("initiate_payment", {}))
+    await say("sudah tf", ("check_payment_status", {}))
     assert results(shop_chat.model.calls[-1])[-1]["paid"] is False
-    await say("batalin pesanannya", ("change_order", {"action": "cancel", "reply": "Baik."}))
+    await say("batalin pesanannya", ("cancel_order", {"reply": "Baik."}))
 
-    assert "Navy / M" in await say("pesan lagi yang tadi", ("add_to_order", {"repeat": "last"}))
+    assert "Navy / M" in await say("pesan lagi yang tadi", ("update_basket", {"repeat": "last"}))
     assert [status for status, _ in await orders(staff)] == ["cancelled", "draft"]
 
 
 async def test_a_ticket_a_stop_and_a_hand_over(shop_chat, staff, say):
     env = shop_chat.chat_env
-    await say("paket bocor", ("ask_staff", {"question": "Paketnya bocor", "ticket": "Bocor"}))
-    await say("laporan saya?", ("get_order_status", {"about": "tickets"}))
+    await say(
+        "paket bocor", ("create_ticket", {"description": "Paketnya bocor", "subject": "Bocor"})
+    )
+    await say("laporan saya?", ("get_ticket_status", {}))
     [ticket] = results(shop_chat.model.calls[-1])[-1]["tickets"]
     assert ticket["subject"] == "Bocor"
 
-    await say("promonya ganggu", ("update_customer_profile", {"stop_messages": "marketing"}))
+    await say("promonya ganggu", ("stop_messages", {"scope": "marketing"}))
     assert results(shop_chat.model.calls[-1])[-1]["stopped"] == "marketing"
 
     await say(

@@ -1,4 +1,4 @@
-"""An untested model gets the planted doubts before its first real one."""
+"""An untested model gets the planted doubts before its first verdict."""
 
 import asyncio
 from datetime import timedelta
@@ -7,7 +7,7 @@ import pytest
 
 from llm_worker.infrastructure.llm.errors import ModelUnavailable
 from llm_worker.infrastructure.persistence.doubt_tests import SqlDoubtTests
-from tests.support.commerce.exchange_chat import shop_chat as shop_chat
+from tests.support.commerce.consent import chat as chat
 from tests.support.fakes.verdicts import judged
 
 DOUBTED = "Pesanan diproses dalam 1 hari sejak pembayaran berhasil."
@@ -30,21 +30,21 @@ async def stored(chat):
     ids=["passes", "fails", "outage", "no verdict"],
 )
 async def test_only_a_passed_test_clears_doubts_and_only_a_verdict_is_stored(
-    shop_chat, planted, drafts, results, tests
+    chat, planted, drafts, results, tests
 ):
-    model = shop_chat.model
+    model = chat.model
     model.planted_verdict = planted
     assert model.doubt_tests == 0
 
     for question in ("kapan diproses?", "berapa lama prosesnya?"):
         model.verdicts(judged("right"))
-        assert await shop_chat.say(question, *drafts) == drafts[-1]
+        assert await chat.say(question, *drafts) == drafts[-1]
 
-    assert (await stored(shop_chat), model.doubt_tests) == (results, tests)
+    assert (await stored(chat), model.doubt_tests) == (results, tests)
 
 
-async def test_chats_share_a_running_test_and_processes_agree_on_the_first_result(shop_chat):
-    env = shop_chat.chat_env
+async def test_chats_share_a_running_test_and_processes_agree_on_the_first_result(chat):
+    env = chat.chat_env
     here, elsewhere = (SqlDoubtTests(env.work.database, env.tenant) for _ in range(2))
     runs = asyncio.Queue()
     may_end = asyncio.Event()
@@ -64,4 +64,4 @@ async def test_chats_share_a_running_test_and_processes_agree_on_the_first_resul
 
     assert await chats == [False] * 5
     assert runs.empty()
-    assert await stored(shop_chat) == [False]
+    assert await stored(chat) == [False]

@@ -143,7 +143,7 @@ async def test_a_promise_above_a_dearer_recap_is_repaired_into_a_deal(chat):
     reply = await chat.say(WANTS, asks(SEARCH), asks(ADD, quote), asks(deal()), "Baik, Kak.")
 
     assert "Rp50.000" in chat.model.checks[1][1].text
-    assert "ask_staff with deal" in chat.model.calls[3][-1].text
+    assert "call propose_deal" in chat.model.calls[3][-1].text
     assert waiting_line("id") in reply
     assert "Rp" not in reply
 

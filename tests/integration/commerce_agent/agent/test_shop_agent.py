@@ -73,7 +73,6 @@ async def test_the_offline_model_always_says_something_that_passes(
         assert (await chat_env.conversation())["failed_turns"] == 0
 
 
-@pytest.mark.quick
 async def test_a_changed_price_is_the_one_that_is_said_next(open_shop: OpenShop) -> None:
     async with open_shop() as chat_env:
         assert "Rp25.000" in "\n".join(await ask(chat_env, "harga es kopi susu gula aren?"))

@@ -7,7 +7,7 @@ from uuid import UUID
 
 import pytest
 
-from commerce_agent.application.services.bank_lines.automatic import AutomaticBookings
+from commerce_agent.application.services.bank_lines.matching.automatic import AutomaticBookings
 from commerce_agent.application.services.money_accounts.entries import move_money
 from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.domain.services.bank_lines.dating import BankCalendar
@@ -162,7 +162,6 @@ async def test_after_its_deposit_is_undone_the_customer_is_asked_for_all_of_it(s
     assert order.due_now.amount == in_parts.deposit
 
 
-@pytest.mark.quick
 async def test_a_line_that_is_older_than_the_order_is_only_suggested(shop, order):
     line = await transfer(shop, order.total.amount, time=order.confirmed_at - timedelta(seconds=2))
 

@@ -6,7 +6,7 @@ from uuid import UUID
 
 import pytest
 
-from commerce_agent.application.services.bank_lines.simulated import (
+from commerce_agent.application.services.bank_lines.matching.simulated import (
     NoAwaitedTransfer,
     NotATestOrder,
     NoUniqueCode,

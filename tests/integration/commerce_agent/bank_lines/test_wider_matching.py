@@ -87,8 +87,7 @@ async def balances(shop):
         return [await uow.qris_settlements.balance(ids[kind]) for kind in ("qris", "bank")]
 
 
-@pytest.mark.quick
-@pytest.mark.parametrize("on", [True, False])
+@pytest.mark.parametrize("on", [pytest.param(True, marks=pytest.mark.quick), False])
 async def test_a_payers_remark_does_not_keep_her_order_unpaid(shop, order, on):
     await switch(shop, on=on)
     incoming = await a_transfer(shop, order.total.amount, "TRSF E-BANKING CR ga jadi cod SARI")

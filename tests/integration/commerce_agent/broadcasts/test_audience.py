@@ -180,6 +180,7 @@ async def test_an_order_counts_for_the_latest_broadcast_only(shop):
     assert [(await shop.report(each)).orders for each in (first, second)] == [0, 1]
 
 
+@pytest.mark.quick
 async def test_a_private_contact_is_in_no_audience_and_leaves_a_running_broadcast(shop):
     before, *meanwhile = await shop.subscribers(3)
     await make_private(shop.chat_env, before)

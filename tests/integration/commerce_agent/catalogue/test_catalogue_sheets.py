@@ -52,7 +52,6 @@ async def test_a_list_becomes_a_catalogue_and_again_changes_nothing(lists: Lists
     ]
 
 
-@pytest.mark.quick
 async def test_importing_an_export_changes_nothing(lists: Lists) -> None:
     await lists.take(MENU)
     await lists.take(CLOTHES)

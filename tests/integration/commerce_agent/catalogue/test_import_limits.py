@@ -15,6 +15,8 @@ from commerce_agent.application.services.imports.options import (
 from commerce_agent.infrastructure.imports.isolated_parser import IsolatedParser
 from tests.support.commerce.import_files import a_workbook
 
+pytestmark = pytest.mark.usefixtures("parser_process")
+
 REQUEST = ParseRequest(ListKind.PRODUCTS, ImportOptions(), "IDR")
 SHEET = ("xl/worksheets/sheet1.xml", b"</sheetData>")
 STYLES = ("xl/styles.xml", b"</cellXfs>")

@@ -73,9 +73,9 @@ async def test_an_export_comes_back_unchanged_without_a_flag(lists, sql_shop, fo
             ["unclear_unit"] * 4,
         ),
         (
-            "sku,name,price,on_hand,unit,pack_sku,pack_count,options\nEGG,,28010,,kg,,,\n"
-            "NUT,,,1.3,kg,,,\nBOX,,,,,EGG,10,\nNEW,Telur,9000,,,BOX,2,\nICE,,3000,,,,,[1]",
-            ["price_not_in_steps", "quantity_not_in_steps", "bad_pack", "bad_pack", "bad_cell"],
+            "sku,name,price,on_hand,unit,pack_sku,pack_count,options\n"
+            "NUT,,,1.3456,kg,,,\nBOX,,,,,EGG,10,\nNEW,Telur,9000,,,BOX,2,\nICE,,3000,,,,,[1]",
+            ["quantity_not_in_steps", "bad_pack", "bad_pack", "bad_cell"],
         ),
     ],
 )
@@ -179,7 +179,9 @@ async def test_a_read_list_changes_the_price_of_a_variant_with_its_own_step(list
     await lists.take(GROCERY, options=PRESELECTED)
     row = ListRow(name="Mete", price=Money(168_000, "IDR"), unit="kg", is_weighed=True)
 
-    await lists.take(ReadList().with_new_row(row).as_csv().decode(), options=PRESELECTED)
+    await lists.sheets.import_file(
+        lists.tenant.id, ReadList().with_new_row(row), options=PRESELECTED
+    )
 
     nut = await variant(lists, "NUT")
     assert (nut.unit.steps, nut.price.amount) == (8, 21_000)

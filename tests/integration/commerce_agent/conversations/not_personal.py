@@ -75,6 +75,7 @@ COLUMNS = {
     "embeddings": "corpus model digest",
     "heartbeats": "service",
     "image_features": "path keypoints thumbnail",
+    "import_answers": "question answer",
     "import_changes": "name before after",
     "knowledge_entries": "title text source error warnings image wordings",
     "knowledge_passages": "text",

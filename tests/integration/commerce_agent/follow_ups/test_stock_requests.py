@@ -1,9 +1,16 @@
 """Customers who asked are told once when a product is back."""
 
+from decimal import Decimal
+
 import pytest
 
+from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.domain.entities.catalogue.variant import VariantDraft
+from commerce_agent.domain.entities.product import ProductDraft
+from commerce_agent.domain.value_objects.catalogue.units import Pack, Unit
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
+from shared.kernel.money import Money
 
 STOCK = FollowUpKind.BACK_IN_STOCK
 
@@ -70,3 +77,22 @@ async def test_merged_customers_who_both_asked_are_told_once(shop):
     await shop.wait(seconds=1)
 
     assert len(await shop.after(minutes=6)) == 1
+
+
+async def test_the_sweep_finds_a_pack_that_less_than_a_step_of_stock_fills(shop):
+    products = ProductService(shop.uow, shop.now)
+    kilo = VariantDraft(sku="CABAI", name="Kiloan", price=Money(60_000, "IDR"), unit=Unit("kg"))
+    pack = Pack("CABAI", Decimal("0.1"))
+    bag = VariantDraft(sku="ONS", name="Bungkus", price=Money(7_000, "IDR"), pack=pack)
+    chilli = await products.create(shop.tenant, ProductDraft(name="Cabai", variants=[kilo, bag]))
+    loose, packed = chilli.variants
+    await shop.customer("halo")
+    chat = await shop.chat_env.conversation_id()
+    await shop.stock_requests.record(shop.tenant, chat, chilli.id, packed.id)
+    await shop.chat_env.drain()
+    sweep = shop.chat_env.container.sweeper.enqueue_due_follow_ups
+    assert await sweep() == 0
+
+    await products.set_stock(shop.tenant, chilli.id, loose.id, Decimal("0.3"))
+
+    assert await sweep() == 1

@@ -76,8 +76,7 @@ async def test_nothing_is_kept_for_a_private_contact(own_number):
     assert await tables_with(own_number.db, OFFER) == []
 
 
-@pytest.mark.quick
-@pytest.mark.parametrize("mode", ["answer", "assist"])
+@pytest.mark.parametrize("mode", [pytest.param("answer", marks=pytest.mark.quick), "assist"])
 async def test_an_incoming_one_is_left_to_her(own_number, mode):
     await own_number.db.execute("UPDATE channels SET ai_mode = $1", mode)
     await store(

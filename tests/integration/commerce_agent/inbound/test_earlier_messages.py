@@ -113,7 +113,7 @@ async def test_linking_again_does_not_move_the_week(env):
     assert await env.count("channels", "first_linked_at < now() - interval '59 minutes'") == 1
 
 
-@pytest.mark.parametrize("erased_as", [CUSTOMER, LID])
+@pytest.mark.parametrize("erased_as", [pytest.param(CUSTOMER, marks=pytest.mark.quick), LID])
 async def test_an_erased_customer_who_writes_again_gets_nothing_back(env, waha, erased_as):
     waha.remember(erased_as, old(env, "alamat saya", chat=erased_as))
     await env.hears("hapus data saya", chat=erased_as)
@@ -129,7 +129,10 @@ async def test_an_erased_customer_who_writes_again_gets_nothing_back(env, waha, 
     assert await earlier(env) == []
 
 
-@pytest.mark.parametrize("change", ["ai_mode = 'private'", "private_until = now()"])
+@pytest.mark.parametrize(
+    "change",
+    ["ai_mode = 'private'", pytest.param("private_until = now()", marks=pytest.mark.quick)],
+)
 async def test_a_contact_who_is_or_was_private_is_not_loaded(env, waha, change):
     waha.remember(CUSTOMER, old(env, "rahasia"))
     await env.hears("halo")

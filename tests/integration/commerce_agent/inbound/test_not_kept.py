@@ -103,8 +103,9 @@ async def test_a_number_without_a_mode_keeps_the_code(chat_env):
     assert {"messages", "inbox_events"} <= set(await tables_with(chat_env.db, CODE))
 
 
-@pytest.mark.quick
-@pytest.mark.parametrize(("mode", "chats"), [("answer", 0), (None, 1)])
+@pytest.mark.parametrize(
+    ("mode", "chats"), [pytest.param("answer", 0, marks=pytest.mark.quick), (None, 1)]
+)
 async def test_a_message_that_whatsapp_withholds_is_no_work(own_number, mode, chats):
     await own_number.db.execute("UPDATE channels SET ai_mode = $1", mode)
     withheld = {"Message": {"placeholderMessage": {"type": 0}}}

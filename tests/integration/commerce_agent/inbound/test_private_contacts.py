@@ -119,6 +119,7 @@ async def test_a_queued_download_is_not_made(waha_env):
     assert (waha_env.files(), await waha_env.kept()) == ([], {"problem": "private"})
 
 
+@pytest.mark.quick
 async def test_a_turn_in_flight_and_a_queued_reply_send_nothing(chat_env):
     await receive(chat_env, HOOKS.message("satu"))
     await chat_env.hears("dua")
@@ -146,6 +147,7 @@ async def test_a_message_that_the_messenger_puts_back_is_not_claimed_again(chat_
     await assert_at_rest(chat_env)
 
 
+@pytest.mark.quick
 async def test_staff_are_refused_and_an_automatic_message_is_dropped(chat_env):
     await chat_env.hears("halo")
     await make_private(chat_env)
@@ -218,6 +220,7 @@ async def test_after_an_undo_only_new_messages_are_stored(chat_env):
     assert await chat_env.bubbles() == ["Jawaban untuk: ada kopi"]
 
 
+@pytest.mark.quick
 async def test_proposals_and_scheduled_messages_end(chat_env):
     await chat_env.hears("halo")
     tenant = chat_env.tenant

@@ -75,8 +75,7 @@ async def test_a_server_that_is_off_at_night_goes_online_by_day(number):
     assert [await number.check(hour) for hour in (12, 60, 85, 86)] == [[], [], ONCE, []]
 
 
-@pytest.mark.quick
-@pytest.mark.parametrize("is_active", [True, False])
+@pytest.mark.parametrize("is_active", [pytest.param(True, marks=pytest.mark.quick), False])
 async def test_after_a_crash_the_next_check_goes_offline(number, monkeypatch, is_active):
     async def die_online(self):
         await self.server.set_presence(is_online=True)

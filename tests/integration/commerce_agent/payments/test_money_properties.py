@@ -6,6 +6,8 @@ transfers by REST, feed and file: late, repeatedly and in any order.
 
 The seeds take turns in selling pieces, goods by weight with a pack of them, and pieces with a
 carton. The last two have a counted option, and their pack is made, changed and ended on the way.
+Goods by weight have any price and cost for a kilo, any weight to the gram, an option that is
+charged by its count, and an order step that changes. Later seeds give a kilo other steps.
 
 After every second step the test runs the money rules, and checks that no earlier day's figures have
 moved. It compares totals, money, stock, net profit, best sellers and spending with a plain model,
@@ -21,6 +23,7 @@ import random
 from collections import Counter, defaultdict
 from dataclasses import replace
 from datetime import UTC, datetime, time, timedelta
+from fractions import Fraction
 
 import pytest
 
@@ -50,16 +53,14 @@ from tests.support.audit.auditor import audit_connection
 from tests.support.commerce.payments.methods import shop as shop
 from tests.support.money.account_steps import OWN_ACCOUNTS
 from tests.support.money.accounts import BANKS
-from tests.support.money.goods import BY_WEIGHT, CARTONS, PIECES
+from tests.support.money.goods import SKUS, goods_of
 from tests.support.money.last_steps import AllSteps
 from tests.support.money.records import added
 from tests.support.money.seeds import SEEDS
-from tests.support.money.steps import WEIGHTS, ZONE, NotNow, name_of
-from tests.support.money.terms import PRICES
+from tests.support.money.steps import WEIGHTS, ZONE, NotNow, exact_in, name_of
 
 STEPS = 110
-GOODS = (CARTONS, PIECES, BY_WEIGHT)
-STEPS_PER_PACK = 20
+STEPS_PER_CHANGE = 20
 OPENING = "place pay_in_full next_day reverse pay_a_part cancel_and_release_the_deposit".split()  # noqa: SIM905 - shorter
 """Every seed begins with these steps, so that the mutants which they catch need no luck."""
 ALWAYS_POSSIBLE = {
@@ -159,9 +160,12 @@ async def check_difference_to_the_bank(steps):
 
 async def check_stock(shop, model):
     on_hand, reserved = model.stock()
-    rows = await shop.db.fetch("SELECT * FROM variants WHERE sku = ANY($1)", list(PRICES))
-    found = {row["sku"]: (row["on_hand"], row["reserved"]) for row in rows}
-    assert found == {sku: (on_hand[sku], reserved[sku]) for sku in PRICES}
+    rows = await shop.db.fetch("SELECT * FROM variants WHERE sku = ANY($1)", list(SKUS))
+    found = {row["sku"]: (exact_in(row, "on_hand"), exact_in(row, "reserved")) for row in rows}
+    steps = model.terms.goods.steps
+    assert found == {sku: (on_hand[sku] * steps(sku), reserved[sku] * steps(sku)) for sku in SKUS}
+    for row in (row for row in rows if row["cost"] is not None):
+        assert exact_in(row, "cost") * steps(row["sku"]) % 1 == 0, row
 
 
 async def read_taxes(shop, model):
@@ -221,11 +225,19 @@ def check_books(days, today, steps, taxes, costs):
     assert sales.orders_paid == sum(not each.is_replacement for each in sold)
     assert GrossProfitRow.of(today, sums, "IDR").net_profit.amount == model.profit(taxes, costs)
     assert ChargesRow.of(today, sums, "IDR").net_tax.amount == sum(taxes.values())
-    units = added(each.sold for each in model.sales if each.state == "paid")
-    best_sellers = {
-        sku: sums[Metric.VARIANT_UNITS, str(key)] for sku, key in steps.variants.items()
-    }
-    assert best_sellers == {sku: units[sku] for sku in PRICES}
+
+
+async def check_units_sold(steps, period):
+    """A variant's total counts its steps, and the product's counts whole units."""
+    totals = SqlReportTotals(steps.shop.database)
+    found = {}
+    for metric in (Metric.VARIANT_UNITS, Metric.PRODUCT_UNITS):
+        found |= await totals.units_by_key(steps.tenant, metric, period, limit=10)
+
+    units = added(each.sold for each in steps.model.sales if each.state == "paid")
+    wanted = {key: units[sku] * steps.goods.steps(sku) for sku, key in steps.variants.items()}
+    wanted[steps.product.id] = sum(units[sku] for sku in SKUS)
+    assert {key: Fraction(found.get(str(key), 0)) for key in wanted} == wanted
 
 
 async def check_unpaid_sales(shop, model, costs):
@@ -265,7 +277,11 @@ async def play(steps):
             done[name] += 1
             steps.model.note_deliveries()
             yield
-            if steps.goods.pack_counts and done.total() % STEPS_PER_PACK == len(OPENING):
+            is_time_to_change = done.total() % STEPS_PER_CHANGE == len(OPENING)
+            if steps.goods.order_steps and is_time_to_change:
+                steps.log.append("change_the_order_step")
+                await steps.change_the_order_step()
+            if steps.goods.pack_counts and is_time_to_change:
                 steps.log.append("change_the_pack")
                 await steps.change_the_pack()
                 if steps.model.pack_count:
@@ -291,6 +307,7 @@ async def check_reports(steps, period, before, settled):
     taxes = await read_taxes(shop, model)
     costs = await steps.unit_costs()
     check_books(days, period.last, steps, taxes, costs)
+    await check_units_sold(steps, period)
     await check_unpaid_sales(shop, model, costs)
     async with audit_connection(shop.db) as connection:
         assert await audit_database(connection, bounds=NEVER_LATE, rules=RULES) == []
@@ -300,7 +317,7 @@ async def check_reports(steps, period, before, settled):
 @pytest.mark.timeout(300)
 @pytest.mark.parametrize("seed", SEEDS)
 async def test_money_stock_and_past_days_stay_right_whatever_happens(shop, seed):
-    steps = AllSteps(shop, random.Random(seed), GOODS[seed % len(GOODS)])
+    steps = AllSteps(shop, random.Random(seed), goods_of(seed))
     days = {}
     await steps.open_shop()
     model = steps.model

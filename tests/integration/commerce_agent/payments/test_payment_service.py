@@ -36,7 +36,6 @@ async def test_an_order_gets_a_page_that_ends_before_its_hold(payment_env: Payme
     assert [(item.code, item.quantity) for item in page.items] == [("AR-250", 2)]
 
 
-@pytest.mark.quick
 async def test_asked_again_it_is_the_same_link_and_the_provider_is_not_called(
     payment_env: PaymentEnv,
 ) -> None:

@@ -150,8 +150,9 @@ async def test_pictures_of_a_status_the_phone_and_the_console_come_in_one_call(c
     assert chat.picture_labels == [f"The {who}'s picture in message {n}:" for n, who in owners]
 
 
-@pytest.mark.quick
-@pytest.mark.parametrize("pictures", [[], [{"message": 2, "amounts": [15000]}]])
+@pytest.mark.parametrize(
+    "pictures", [[], pytest.param([{"message": 2, "amounts": [15000]}], marks=pytest.mark.quick)]
+)
 async def test_her_photo_does_not_grant_the_customers_price(chat, pictures):
     await chat.says("es kopi aren 2, 15rb aja ya")
     await chat.shows(from_me=True)

@@ -127,7 +127,7 @@ async def test_files_and_edits_go_and_history_brings_back_only_a_missed_message(
         "UPDATE conversations SET reading_due_at = now()",
         "UPDATE conversations SET backlog_since = now()",
         in_chat("notes", "author, body", "'Rina', 'reseller'"),
-        proposal("order"),
+        pytest.param(proposal("order"), marks=pytest.mark.quick),
         "INSERT INTO labels (tenant_id, id, name, color)"
         " SELECT tenant_id, id, 'reseller', '#000000' FROM conversations;"
         + in_chat(
@@ -258,8 +258,15 @@ async def test_a_chat_with_trade_is_never_checked_again(env, trade):
     assert await sweep(env, 100) == 0
 
 
-@pytest.mark.parametrize("is_quiet", [True, False])
-@pytest.mark.parametrize("own", [CUSTOMER, "99887766554433@lid"])
+@pytest.mark.parametrize(
+    ("own", "is_quiet"),
+    [
+        (CUSTOMER, True),
+        pytest.param(CUSTOMER, False, marks=pytest.mark.quick),
+        ("99887766554433@lid", True),
+        ("99887766554433@lid", False),
+    ],
+)
 async def test_her_stored_notes_go_without_the_webhooks_of_others(env, own, is_quiet):
     await env.db.execute("UPDATE customer_aliases SET address = $1", own)
     hooks = replace(env.hooks, engine="WEBJS", **{"me" if own == CUSTOMER else "me_lid": own})

@@ -4,7 +4,7 @@ import time
 
 import pytest
 
-from commerce_agent.application.services.conversations.failed_readings import retry_failed_readings
+from commerce_agent.application.services.conversations.readings import retry_failed_readings
 from commerce_agent.application.services.customers.merge import merge_customers
 from commerce_agent.application.services.proposals.requests import ReadingRequests
 from commerce_agent.application.tasks import reading_task
@@ -42,9 +42,13 @@ async def is_paused(chat):
     return (await chat.env.conversation())["personal_since"] is not None
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize(
-    "texts", [["pinjaman cepat"], ["> PIN-nya 4821"], ["halo", "> Selamat datang"]]
+    "texts",
+    [
+        ["pinjaman cepat"],
+        pytest.param(["> PIN-nya 4821"], marks=pytest.mark.quick),
+        pytest.param(["halo", "> Selamat datang"], marks=pytest.mark.quick),
+    ],
 )
 async def test_a_one_sided_chat_reaches_no_model(chat, texts):
     await chat.env.db.execute(
@@ -87,8 +91,7 @@ async def test_a_closing_message_is_read_before_it_is_overdue(chat):
     assert (await chat.env.conversation())["waiting_since"] is None
 
 
-@pytest.mark.quick
-@pytest.mark.parametrize("mode", ["assist", "answer"])
+@pytest.mark.parametrize("mode", ["assist", pytest.param("answer", marks=pytest.mark.quick)])
 async def test_a_personal_chat_reaches_the_model_once(chat, mode):
     await chat.says(*FAMILY)
     await chat.read(proposes(personal=True))

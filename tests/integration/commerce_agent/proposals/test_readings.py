@@ -93,7 +93,12 @@ async def test_no_tool_has_an_effect(chat):
     )
     await chat.read(calls, proposes())
 
-    assert chat.model.offered[0] == ["search_products", "search_knowledge", "propose"]
+    assert chat.model.offered[0] == [
+        "search_products",
+        "get_product_details",
+        "search_knowledge",
+        "propose",
+    ]
     assert ["error" in each for each in results(chat.model.calls[-1])] == [
         False,
         True,
@@ -222,6 +227,7 @@ async def test_a_message_during_a_reading_discards_it(chat):
 
 @pytest.mark.parametrize(("price", "passes"), [("25.000", True), ("19.500", False)])
 async def test_a_reply_is_checked(chat, price, passes):
+    await chat.wait_until_nine()
     await chat.says("> halo", "es kopi susu gula aren berapa?")
     reply = f"Es Kopi Susu Gula Aren Regular Rp{price}, Kak."
     await chat.read(asks(SEARCH), proposes(reply=reply))

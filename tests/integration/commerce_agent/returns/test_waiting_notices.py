@@ -1,7 +1,8 @@
 """The notices of a return's steps that have not left yet."""
 
-from commerce_agent.application.services.notice_check import NoticeCheck
+from commerce_agent.application.services.notifications.notice_check import NoticeCheck
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
+from commerce_agent.interface.handlers.routes import NOTICE_WRITERS
 from shared.cache.memory import MemoryCache
 from shared.channels.notices import NOTICE_CHECK_TASK, notice_check_task
 from tests.support import rows
@@ -17,7 +18,9 @@ async def test_only_the_latest_step_leaves(boutique, shop):
         await uow.commit()
     [claim] = [claim for claim in await shop.due() if claim.kind == NOTICE_CHECK_TASK]
 
-    await NoticeCheck(shop.orders.uow, CacheChangeNotifier(MemoryCache())).handle(claim)
+    await NoticeCheck(shop.orders.uow, CacheChangeNotifier(MemoryCache()), NOTICE_WRITERS).handle(
+        claim
+    )
 
     approved, received = await shop.db.fetch("SELECT * FROM sends ORDER BY seq")
     assert (approved["state"], approved["error_code"]) == ("cancelled", "outdated")

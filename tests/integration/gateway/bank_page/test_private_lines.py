@@ -5,7 +5,7 @@ from unittest.mock import patch
 
 import pytest
 
-from commerce_agent.application.services.bank_lines import private_lines, service
+from commerce_agent.application.services.bank_lines.matching import private_lines, service
 from shared.kernel.ids import new_id
 from tests.support.bank.page import PAGE, QRIS_SETTLEMENT, days_ago
 from tests.support.bank.page import bank as bank

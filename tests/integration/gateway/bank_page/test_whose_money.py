@@ -9,7 +9,7 @@ from uuid import UUID
 import pytest
 import pytest_asyncio
 
-from commerce_agent.application.services.bank_links.candidates import find_lines_for_proposal
+from commerce_agent.application.services.bank_lines.links.candidates import find_lines_for_proposal
 from commerce_agent.domain.entities.proposals.content import PaymentBasis, ProposedPayment
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper

@@ -1,5 +1,7 @@
 """Fractions, packs and goods without a count on the stock pages and in the reports."""
 
+import re
+
 from commerce_agent.application.services.stock import StockService
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
@@ -22,7 +24,7 @@ async def test_the_sheet_shows_and_takes_whole_units(grocery, http, owner):
         f"stock-{noodles}": "45",
     }
 
-    refused = await http.post(BULK, data=form | {f"stock-{eggs}": "1,33"}, headers=owner)
+    refused = await http.post(BULK, data=form | {f"stock-{eggs}": "1,3333"}, headers=owner)
     assert set(field_errors(refused)) == {f"stock-{eggs}"}
     await http.post(BULK, data=form | {f"stock-{eggs}": "1,5"}, headers=owner)
 
@@ -125,4 +127,35 @@ async def test_reports_rank_and_show_whole_units(grocery, http, owner):
     assert (await rows("returned-products"))[0]["exact_units_sold"] == 1.75
     assert (await rows("return-reasons"))[0]["exact_units"] == 0.25
     assert "Telur,1.5,42000,kg" in (await api.ask("GET", "/reports/top-products?format=csv")).text
-    assert "0,25 kg" in await text_of(http, "/console/reports/more", owner | INDONESIAN)
+    more = await text_of(http, "/console/reports/more", owner)
+    assert "0.25 kg" in more
+    assert "1.75 kg sold" in more
+    assert "1.5 kg sold" in await text_of(http, "/console/home", owner)
+
+
+async def test_a_top_product_names_each_unit_in_which_it_was_sold(grocery, http, owner):
+    await grocery.place(grocery.sale(PCS=3))
+    [row] = (await grocery.api.must("GET", "/reports/top-products"))["data"]
+    assert (row["units"], row["unit"], "by_unit" in row) == (3, "pcs", False)
+
+    await grocery.place(grocery.sale(DUS=2))
+    [row] = (await grocery.api.must("GET", "/reports/top-products"))["data"]
+    assert (row["units"], "unit" in row) == (5, False)
+    assert row["by_unit"] == [{"unit": "dus", "quantity": 2}, {"unit": "pcs", "quantity": 3}]
+    for page in ("/console/home", "/console/reports"):
+        assert "2 dus + 3 pcs" in await text_of(http, page, owner), page
+
+
+async def test_the_sheet_warns_of_a_newer_price_beside_numbers_with_decimals(grocery, http, owner):
+    eggs = grocery.product_ids["TELUR"]
+    price = f"price-{grocery.variant_ids['TELUR']}"
+    form = {"product": str(eggs)}
+    with_decimals = {"amount": 1_363, "exact_amount": 1362.5}
+    await grocery.change("TELUR", price=with_decimals, exact_on_hand=24.76)
+    [shown] = re.findall(r'name="shown" value="(.*?)"', await text_of(http, BULK, owner))
+    assert ":1362.5:24.76" in shown
+    await grocery.change("TELUR", price=1_450)
+
+    asked = await http.post(BULK, data=form | {"shown": shown, price: "28.000"}, headers=owner)
+
+    assert "has changed to Rp29.000/kg" in asked.json()["detail"]

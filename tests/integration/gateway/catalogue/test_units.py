@@ -85,14 +85,14 @@ async def test_a_products_deposit_is_for_a_whole_unit(store, eggs):
     assert 15_000 <= deposit < 16_000  # with the transfer's unique code
 
 
-async def test_a_change_of_variant_keeps_the_weight_or_is_refused(store, eggs):
+async def test_a_change_of_variant_keeps_the_weight(store, eggs):
     order = await store.placed(("AYAM", 30))
     await store.correct(order, store.line("AYAM", becomes="BEBEK"))
     assert lines(await store.order(order)) == [("BEBEK", 6, 10_000)]
 
     order = await store.placed(("AYAM", 2))
-    problem = await store.refusal(order, store.line("AYAM", becomes="BEBEK"))
-    assert problem["code"] == "quantity_not_in_steps"
+    await store.correct(order, store.line("AYAM", becomes="BEBEK"))
+    assert lines(await store.order(order)) == [("BEBEK", 1, 4_000)]  # 0.1 kg, as one item
 
 
 async def test_an_exchange_needs_the_same_steps(store, eggs):

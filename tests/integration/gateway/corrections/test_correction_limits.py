@@ -116,7 +116,8 @@ async def test_staff_see_the_price_or_the_obstacle_before_they_approve(http, clo
     refused = (await http.get(url.format(**booked), headers=headers)).text
     assert ("notice warn" in refused, 'type="submit"' in refused) == (True, False)
     stale = {"version": asked.version, "total": order["total"]["amount"]}
-    assert (await http.post(url.format(**order), data=stale, headers=agent)).is_client_error
+    approve = f"/console/orders/{order['id']}/decisions/correction/approve"
+    assert (await http.post(approve, data=stale, headers=agent)).json()["code"] == "recap_outdated"
 
 
 async def test_a_replacement_can_have_another_fee_than_its_quote(http, clothes, agent):

@@ -25,7 +25,7 @@ async def test_staff_approve_only_the_request_that_they_saw(http, clothes, agent
 
     def approve(order):
         form = {"version": order.version, "total": order.total.amount}
-        return http.post(f"{url}/approve-request", data=form, headers=agent)
+        return http.post(f"{url}/decisions/correction/approve", data=form, headers=agent)
 
     assert (await approve(seen)).is_client_error
     assert (await approve(latest)).status_code == 204
@@ -69,7 +69,7 @@ async def test_a_request_is_edited_and_saved_on_a_phone(gateway_db, clothes, own
             assert await page_problems(page) == []
 
         await page.goto(f"{url}/console/orders/{order['id']}")
-        await shows("#correction-request", "tukar ke L ya kak")
+        await shows(".decision", "tukar ke L ya kak")
         await page.get_by_role("link", name="See the price or edit").click()
         await page.get_by_role("button", name="Add Kebaya M").click()
         await shows("#order-total", "Rp100.000 to pay")
@@ -105,7 +105,7 @@ async def test_an_open_form_keeps_its_edits_and_shows_a_newer_order(gateway_db, 
             await expect(page.locator("#confirm")).to_contain_text(text)
         assert len(lines(await clothes.order(order))) == 2
         await page.get_by_role("button", name="Yes, save").click()
-        await expect(page.locator("#correction-request")).to_contain_text("Dewi")
+        await expect(page.locator(".decision")).to_contain_text("Dewi")
         await context.close()
 
     assert {sku for sku, *_ in lines(await clothes.order(order))} == {M, L, "KEBAYA-M"}

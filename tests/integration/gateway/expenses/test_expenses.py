@@ -249,7 +249,7 @@ async def test_a_payout_asks_whether_its_fee_has_the_booked_shipping(store, is_i
 @pytest.mark.parametrize(
     ("fee", "is_included", "expenses"),
     [
-        (27_400, True, 27_400),
+        pytest.param(27_400, True, 27_400, marks=pytest.mark.quick),
         (27_400, None, 51_800),
         (3_000, None, 27_400),
         (20_000, True, 24_400),

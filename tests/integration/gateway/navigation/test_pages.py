@@ -21,8 +21,11 @@ def entries(html):
     return re.findall(r'href="([^"]+)"', html.partition("</h1>")[2])
 
 
-@pytest.mark.quick
-@pytest.mark.parametrize("page", SETTINGS_PAGES, ids=lambda page: page.name)
+@pytest.mark.parametrize(
+    "page",
+    [pytest.param(SETTINGS_PAGES[0], marks=pytest.mark.quick), *SETTINGS_PAGES[1:]],
+    ids=lambda page: page.name,
+)
 async def test_every_tab_has_its_pages_title_and_tabs_and_leads_back(
     http, owner, page, monkeypatch
 ):

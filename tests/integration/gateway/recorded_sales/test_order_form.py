@@ -75,9 +75,14 @@ async def status_of(stall, proposal):
     return await stall.db.fetchval("SELECT status FROM proposals WHERE id = $1", proposal)
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize(
-    "deal", [DealTerms(goods_total=rp(280_000), shipping_fee=rp(0)), DealTerms(percent=10)]
+    "deal",
+    [
+        pytest.param(
+            DealTerms(goods_total=rp(280_000), shipping_fee=rp(0)), marks=pytest.mark.quick
+        ),
+        DealTerms(percent=10),
+    ],
 )
 async def test_saving_an_unchanged_form_gives_the_proposed_order(stall, owner, deal):
     await stall.offer_wrapping()

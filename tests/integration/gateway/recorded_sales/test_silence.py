@@ -8,8 +8,7 @@ from shared.kernel.clock import utc_now
 from tests.support.gateway.console import text_of
 
 
-@pytest.mark.quick
-@pytest.mark.parametrize("notify", [False, True])
+@pytest.mark.parametrize("notify", [pytest.param(False, marks=pytest.mark.quick), True])
 async def test_each_step_is_told_only_if_staff_chose_so(stall, notify):
     order = await stall.recorded(stall.dress(3, 90_000), notify=notify)
     path = f"/orders/{order['id']}"

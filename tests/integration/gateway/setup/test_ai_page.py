@@ -47,7 +47,7 @@ async def test_one_key_connects_the_recommended_model(
     page = await ai.page()
     form = page.partition('id="recommended"')[2].partition("</form>")[0]
     assert re.findall(r'name="(\w+)"', form) == ["provider", "api_key"]
-    assert "About Rp35.000 for 100 chats" in page
+    assert "About Rp54.000 for 100 chats" in page
     assert "Used today: about Rp0." in page
     assert "Counted today" not in page
 
@@ -65,7 +65,7 @@ async def test_one_key_connects_the_recommended_model(
     await connect(data={"provider": "gemini", "api_key": "AIza-key"})
     assert tuple(*await gateway_db.fetch(query, shop.id)) == ("gemini-3.5-flash-lite", "low")
     page = await ai.page()
-    assert "About Rp16.000 for 100 chats" in page
+    assert "About Rp24.000 for 100 chats" in page
     assert page.count("A free key is for test chats only") == 1
     await connect(data={"provider": "openai", "api_key": "sk-key", "model": "not-listed"})
     page = await ai.page()
@@ -82,8 +82,8 @@ def offers(page):
 
 
 async def test_small_models_are_offered_with_their_cost(http, owner, gateway_db, ai, model):
-    luna = ("gpt-6-luna", "Rp4.300")
-    haiku = ("claude-haiku-5-5", "Rp5.600")
+    luna = ("gpt-6-luna", "Rp6.900")
+    haiku = ("claude-haiku-5-5", "Rp9.000")
     assert offers(await ai.page()) == [(*luna, False), (*haiku, False)]
     dialog = partial(text_of, http, "/console/ai/model/try?model=claude-haiku-5-5", owner)
     assert 'name="provider" value="anthropic"' in await dialog()
@@ -93,7 +93,7 @@ async def test_small_models_are_offered_with_their_cost(http, owner, gateway_db,
     assert 'hx-post="/console/ai/model/try"' in await dialog()
 
     await model.connect("claude-haiku-4-5", reads=True)
-    mini = ("gpt-5.4-mini", "Rp35.000")
+    mini = ("gpt-5.4-mini", "Rp54.000")
     assert offers(await ai.page()) == [(*haiku, True), (*mini, False), (*luna, False)]
 
 

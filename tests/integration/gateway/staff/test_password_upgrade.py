@@ -10,9 +10,8 @@ from tests.support.gateway.staff import PASSWORD, sign_in
 
 
 async def test_a_stored_password_stays_with_whoever_set_it(postgres):
-    database = await postgres.database(migrated=False)
+    database = await postgres.database_at("0033")
     try:
-        await migrate(database.owner_url, "0033")
         shops = {slug: await a_shop(database, slug) for slug in ("first", "second", "fresh")}
         await a_key(database, shops["first"])
         password_hash = await Passwords().hash(PASSWORD)

@@ -28,7 +28,6 @@ from tests.support.gateway.app import PEPPER, Shop, a_shop
 from tests.support.servers.postgres import TestDatabase
 
 PASSWORD = "kopi susu gula aren"
-PASSWORDS = Passwords()
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
@@ -39,12 +38,12 @@ async def database(gateway_db: TestDatabase) -> AsyncIterator[Database]:
 
 @pytest.fixture
 def staff(database: Database) -> StaffService:
-    return StaffService(partial(SqlUnitOfWork, database), SqlAccounts(database), PASSWORDS)
+    return StaffService(partial(SqlUnitOfWork, database), SqlAccounts(database), Passwords())
 
 
 @pytest.fixture
 def login(database: Database) -> StaffLogin:
-    return StaffLogin(SqlSessions(database), PASSWORDS, PEPPER, now=_always_later())
+    return StaffLogin(SqlSessions(database), Passwords(), PEPPER, now=_always_later())
 
 
 def _always_later() -> "_Later":

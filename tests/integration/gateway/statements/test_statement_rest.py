@@ -76,6 +76,7 @@ async def test_an_upload_does_not_prove_that_a_later_pending_line_is_new(api):
     assert (await api.must("GET", url))["status"] != "paid"
 
 
+@pytest.mark.usefixtures("parser_process")
 async def test_a_refused_statement_stores_nothing(api):
     broken = await upload(api, files.klikbca().replace("80000.00,CR", "90000.00,CR", 1))
 
@@ -88,6 +89,7 @@ async def test_a_refused_statement_stores_nothing(api):
     assert await stored(api) == []
 
 
+@pytest.mark.usefixtures("parser_process")
 async def test_a_locked_workbook_takes_its_password_in_a_header(api):
     file = files.locked(files.livin(), "rahasia-é")
 
@@ -101,6 +103,7 @@ async def test_a_locked_workbook_takes_its_password_in_a_header(api):
 
 
 @pytest.mark.quick
+@pytest.mark.usefixtures("parser_process")
 async def test_a_locked_pdf_adds_what_a_csv_file_lacked(api):
     file = a_pdf(*pdfs.bca(), password="17081945")
 

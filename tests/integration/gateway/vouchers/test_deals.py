@@ -59,7 +59,7 @@ async def test_one_tap_approves_but_only_with_the_right(
 
     def tap(action, who, version=order["version"]):
         form = {"version": version}
-        return http.post(f"{url}/adjustments/deal/{action}", data=form, headers=who)
+        return http.post(f"{url}/decisions/deal/{action}", data=form, headers=who)
 
     for page in (url, f"/console/inbox/{chat.id}", f"/console/inbox/{chat.id}/upcoming"):
         shown = await text_of(http, page, owner | INDONESIAN)
@@ -176,6 +176,6 @@ async def test_a_phone_shows_the_deal_in_the_chat(orders_api, propose, owner, ch
 
         await page.get_by_role("button", name="Approve the deal").click()
 
-        await expect(page.locator("#deal")).to_have_count(0)
+        await expect(page.locator(".decision")).to_have_count(0)
         await context.close()
     assert (await orders_api.must("GET", f"/orders/{order['id']}"))["deal"]["status"] == "approved"

@@ -487,3 +487,39 @@ async def test_a_cart_arrives_with_its_items(
     (event,) = await inbox(gateway_db, shop)
     assert (event.content_type, event.text) == (ContentType.ORDER, "buat besok")
     assert event.content["order"]["items"] == [{"sku": "KS-1", "name": "", "quantity": 2}]
+
+
+async def test_the_owner_writes_only_in_a_chat_that_she_answers(
+    http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
+) -> None:
+    owner = f"{await a_phone(http, shop)}/owner"
+    refused = await http.post(f"{owner}/messages", json={"text": "Siap kak"})
+    assert (refused.status_code, refused.json()["code"]) == (409, "owner_does_not_answer")
+    assert await inbox(gateway_db, shop) == []
+
+    assert (await http.post(owner, json={"answers": True})).status_code == 204
+    assert (await http.post(f"{owner}/messages", json={"text": "Siap kak"})).status_code == 202
+    [event] = await inbox(gateway_db, shop)
+    assert (event.from_me, event.source_is_api, event.text) == (True, False, "Siap kak")
+    assert event.chat == "6281234567890@c.us"
+
+    await http.post(owner, json={"answers": False})
+    assert (await http.get(owner)).json()["answers"] is False
+
+
+@pytest.mark.parametrize("answers", [True, False])
+async def test_the_switch_leaves_a_private_contact_private(
+    http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase, answers: bool
+) -> None:
+    owner = f"{await a_phone(http, shop)}/owner"
+    await http.post(owner, json={"answers": True})
+    await gateway_db.execute(
+        "UPDATE customers SET ai_mode = 'private', private_since = now() WHERE tenant_id = $1",
+        shop.id,
+    )
+
+    refused = await http.post(owner, json={"answers": answers})
+
+    assert (refused.status_code, refused.json()["code"]) == (409, "not_only_simulated")
+    modes = await gateway_db.fetch("SELECT ai_mode FROM customers WHERE tenant_id = $1", shop.id)
+    assert [row["ai_mode"] for row in modes] == ["private"]

@@ -40,7 +40,8 @@ def test_every_column_and_report_has_an_indonesian_name():
     sheets = [export.COLUMNS, cash_book.COLUMNS]
     sheets += [each.COLUMNS.names for each in (catalogue_writer, customer_writer)]
     sheets += [[column.name for column in fields(each.row)] for each in REPORTS.values()]
-    not_downloaded = {"other_charges", "asked_for", "latest", "exact_units", "exact_units_sold"}
+    not_downloaded = {"other_charges", "asked_for", "latest", "by_unit"}
+    not_downloaded |= {"exact_units", "exact_units_sold"}
 
     assert set().union(*sheets) - names["column"].keys() == not_downloaded
     assert REPORTS.keys() - names["report"].keys() == set()

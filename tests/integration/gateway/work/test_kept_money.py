@@ -24,7 +24,7 @@ async def money_on_home(sale):
     return lines_of(await sale.page("/console/home")).keys() & {KEPT, TO_RETURN}
 
 
-@pytest.mark.parametrize("is_corrected", [False, True])
+@pytest.mark.parametrize("is_corrected", [pytest.param(False, marks=pytest.mark.quick), True])
 async def test_kept_money_is_visible_and_has_no_deadline(sale, held, is_corrected):
     if is_corrected:
         await sale.work.must("POST", f"/payments/{held}/correct", {"method": "qris"})

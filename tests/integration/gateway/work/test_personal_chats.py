@@ -62,6 +62,7 @@ async def test_a_paused_chat_is_listed_and_waits_for_no_reply(paused):
     assert "Are these chats personal?" not in await paused.page()
 
 
+@pytest.mark.quick
 async def test_only_an_admin_makes_them_private_which_erases_them(paused, shop):
     _, agent = await console_member(paused.work.db, shop, "agent")
     assert await decide(paused, "private", agent) != "done"

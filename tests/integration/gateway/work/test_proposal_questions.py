@@ -14,6 +14,7 @@ from commerce_agent.domain.entities.proposals.content import PaymentBasis
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.orders.deals import DealTerms
 from shared.kernel.clock import utc_now
+from tests.support import rows
 from tests.support.commerce.own_number.cards import PAGE, rp
 from tests.support.commerce.own_number.cards import sale as sale
 from tests.support.gateway.app import a_key
@@ -60,10 +61,28 @@ async def money(sale):
     return await sale.stored("payments", "captured")
 
 
-@pytest.mark.quick
+async def test_an_order_that_the_ai_only_promised_is_for_staff_and_is_never_solved(sale):
+    work = sale.work
+    earlier = utc_now() - timedelta(seconds=2)
+    await rows.an_inbound(work.db, sale.chat, sent_at=earlier, received_at=earlier)
+    await rows.a_send(work.db, sale.chat, kind="ai", answers=[], queued=False, state="sent")
+    order = await sale.order(is_unconfirmed=True, agreed_at=earlier)
+
+    assert "The AI answered this chat, but placed no order." in await sale.page()
+    assert (await work.must("GET", "/proposals"))["data"] == []
+    assert await refusal_over_rest(sale, order) == "proposal_asks"
+    assert await sale.tap(order) == "done"
+
+    total = (await work.must("GET", "/reports/ai-share"))["total"]
+    assert (total["chats"], total["solved_by_ai"], total["needed_staff"]) == (1, 0, 1)
+
+
 @pytest.mark.parametrize(
     ("basis", "words"),
-    [(PaymentBasis.ANSWERED, "Your answer does not say"), (PaymentBasis.CUSTOMER, "Only the cust")],
+    [
+        (PaymentBasis.ANSWERED, "Your answer does not say"),
+        pytest.param(PaymentBasis.CUSTOMER, "Only the cust", marks=pytest.mark.quick),
+    ],
 )
 async def test_an_unsure_payment_is_a_question_with_two_equal_answers(sale, basis, words):
     order = await sale.tab(300_000)

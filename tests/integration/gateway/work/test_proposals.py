@@ -72,6 +72,7 @@ async def test_the_tick_asks_nothing_for_a_paid_or_finished_sale(sale, payments,
     assert len(await sale.stored("sends", "body")) == sends
 
 
+@pytest.mark.quick
 async def test_a_refused_proposal_stays_open(sale):
     order = await sale.order()
     too_many = await sale.order(quantity=51)
@@ -109,7 +110,7 @@ async def test_an_order_made_by_hand_ends_one_proposal_and_takes_its_payment(
     assert sorted(await sale.books()) == [(200_000, 0), (200_000, 200_000)]
 
 
-@pytest.mark.parametrize("is_same", [True, False])
+@pytest.mark.parametrize("is_same", [True, pytest.param(False, marks=pytest.mark.quick)])
 async def test_staff_are_asked_about_a_similar_order(sale, is_same):
     order = await sale.order()
     payment = await sale.payment(order)
@@ -284,6 +285,7 @@ async def test_too_much_money_is_edited_in_the_usual_dialog(sale):
     assert await sale.stored("sends", "body") == []
 
 
+@pytest.mark.quick
 async def test_a_member_needs_the_rights_of_the_same_action_by_hand(sale, http, work):
     _, agent = await console_member(work.db, work.shop, "agent")
     _, limited = await console_member(work.db, work.shop, "agent", sees="own")
@@ -297,6 +299,8 @@ async def test_a_member_needs_the_rights_of_the_same_action_by_hand(sale, http, 
     assert await sale.tap(cheaper, member=agent) == "right_missing"
     assert await sale.tap(usual, member=agent) == "done"
     assert await sale.tap(transfer, member=agent) == "scope_missing"
+    on_credit = await sale.order(quantity=3, on_credit=True)
+    assert await sale.tap(on_credit, member=agent) == "scope_missing"
 
 
 async def test_rest_lists_accepts_and_dismisses(sale, work):
@@ -359,7 +363,7 @@ async def test_the_page_says_why_nothing_is_proposed(sale, work):
     assert "they are switched off" in await sale.page()
     await sale.http.post(f"{PAGE}/switch", data={"is_on": True}, headers=sale.owner)
     assert await work.must("GET", "/proposal-settings") == {"enabled": True}
-    assert "The demo model cannot read chats" in await sale.page()
+    assert "The demo model reads only simulator chats" in await sale.page()
 
 
 @pytest.mark.browser

@@ -37,7 +37,10 @@ async def test_the_limit_is_suggested_saved_and_does_not_hold_staff(http, work, 
     assert (await work.must("GET", "/deposit-settings"))["approval_above"] is None
 
 
-@pytest.mark.parametrize(("action", "status"), [("approve", "confirmed"), ("decline", "draft")])
+@pytest.mark.parametrize(
+    ("action", "status"),
+    [pytest.param("approve", "confirmed", marks=pytest.mark.quick), ("decline", "draft")],
+)
 async def test_an_approval_is_one_item_until_it_is_decided(http, work, owner, action, status):
     order, chat = await work.approval()
     then = order.created_at - timedelta(minutes=11)
@@ -46,9 +49,8 @@ async def test_an_approval_is_one_item_until_it_is_decided(http, work, owner, ac
     assert await home(http, owner) == {"Large orders to approve": 1}
     assert "Accept the order" in await text_of(http, f"/console/inbox/{chat.id}", owner)
     assert (await work.must("GET", f"/orders/{order.id}"))["awaits_approval"]
-    stale = await http.post(
-        f"/console/orders/{order.id}/{action}", data={"version": 1}, headers=owner
-    )
+    url = f"/console/orders/{order.id}/decisions/approval/{action}"
+    stale = await http.post(url, data={"version": 1}, headers=owner)
     assert stale.status_code in (409, 412)
 
     decided = await work.must("POST", f"/orders/{order.id}/{action}")
@@ -82,7 +84,8 @@ async def test_an_agent_approves_cash_but_not_credit(http, work, agent, on_credi
             await uow.commit()
     form = {"version": (await work.must("GET", f"/orders/{basket.id}"))["version"]}
 
-    tap = await http.post(f"/console/orders/{basket.id}/approve", data=form, headers=agent)
+    url = f"/console/orders/{basket.id}/decisions/approval/approve"
+    tap = await http.post(url, data=form, headers=agent)
 
     assert (tap.status_code == 403, tap.is_success) == (on_credit, not on_credit)
 
@@ -132,7 +135,7 @@ async def test_only_a_members_reply_counts_as_written_by_staff(http, work, shop)
 
 async def test_paid_is_recorded_once_and_only_with_the_right(http, work, owner, agent):
     order = await work.must("GET", f"/orders/{(await work.payment_question())['id']}")
-    url = f"/console/orders/{order['id']}/payment-question/paid"
+    url = f"/console/orders/{order['id']}/decisions/payment_question/approve"
     form = {"method": "cash", "version": order["version"]}
 
     taps = [await http.post(url, data=form, headers=who) for who in (agent, owner, owner)]
@@ -156,15 +159,15 @@ async def test_a_phone_answers_each_in_two_taps(work, owner, gateway_db):
         await page.goto("/console/home")
         await page.get_by_role("link", name="Pesanan besar").click()
         await page.get_by_role("button", name="Terima pesanan").click()
-        await expect(page.locator("#approval")).to_have_count(0)
+        await expect(page.locator(".decision")).to_have_count(0)
 
         await page.goto("/console/home")
         await page.get_by_role("link", name="sudah dibayar?").click()
         assert await accessibility_violations(page) == []
         await page.get_by_role("button", name="Sudah, ke").first.click()
-        await expect(page.locator("[id^=question-]")).to_have_count(1)
+        await expect(page.locator(".decision")).to_have_count(1)
         await page.get_by_role("button", name="Belum").click()
-        await expect(page.locator("[id^=question-]")).to_have_count(0)
+        await expect(page.locator(".decision")).to_have_count(0)
         await context.close()
     assert (await work.must("GET", f"/orders/{paid['id']}"))["status"] == "paid"
 

@@ -235,9 +235,12 @@ class SlowBroker:
     def __init__(self) -> None:
         self.default_exchange = self
         self.answers: list[asyncio.Future[None]] = []
+        self.is_gone = False
         self._asked = asyncio.Condition()
 
     async def publish(self, message: object, routing_key: str, **_: object) -> None:
+        if self.is_gone:
+            raise ConnectionError("the channel is closed")
         answer = asyncio.get_running_loop().create_future()
         async with self._asked:
             self.answers.append(answer)
@@ -287,6 +290,8 @@ async def test_failed_publish_also_releases_the_rows_in_flight(
     await rabbitmq_bench.put(a_task("second"))
     await broker.asked(2)
 
+    # the relay may reserve a released row again before it learns of the failure
+    broker.is_gone = True
     broker.answers[0].set_exception(TimeoutError("no confirm"))
     broker.answers[1].set_exception(ConnectionError("the broker went away"))
     with pytest.raises((TimeoutError, ConnectionError)):  # whichever has given back first

@@ -183,7 +183,7 @@ async def test_role_that_bypasses_row_level_security_is_refused(
 ) -> None:
     settings = DatabaseSettings(database_url=SecretStr(getattr(test_database, role)))
 
-    with pytest.raises(UnsafeRole):
+    with pytest.raises(UnsafeRole, match="Run `ai-platform database setup ADMIN_URL`"):
         async with open_database(settings):
             pytest.fail("opened")
 

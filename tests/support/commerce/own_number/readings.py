@@ -28,7 +28,10 @@ class PhoneChat:
         await self.env.db.jump(self.ahead)
 
     async def wait_until_nine(self):
-        """Go to 09:00 in Jakarta, far from the evening alert and from a new day's budget."""
+        """Go to 09:00 in Jakarta, far from a new day's budget and from the evening alert.
+
+        The reading that is due before that alert drafts no reply, also if the chat is viewed.
+        """
         now = datetime.now(UTC)
         await self.wait((now.replace(hour=2, minute=0) + timedelta(days=1) - now).total_seconds())
 

@@ -11,7 +11,7 @@ import pytest_asyncio
 
 from ai_platform.audit.audit import audit_database
 from ai_platform.audit.rules import Bounds
-from commerce_agent.application.services.bank_lines.service import BankLineService
+from commerce_agent.application.services.bank_lines.matching.service import BankLineService
 from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.application.services.notifications.orders import OrderNotifier
@@ -40,6 +40,7 @@ from commerce_agent.domain.value_objects.payments import (
     PaymentProvider,
 )
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
+from commerce_agent.infrastructure.persistence.alerts.dispatch import SqlAlertDispatcher
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.cache.memory import MemoryCache
 from shared.inbox import InboxEvent, InboxWriter
@@ -81,6 +82,7 @@ class PaymentEnv:
         news = PaymentWebhookHandler(uow, self.gateways)
         self.bank = BankLineService(uow, random.Random(1))
         self.handlers = {
+            "alert.dispatch": SqlAlertDispatcher(self.database).handle,
             "bank_lines.match": self.bank.handle,
             "order.expire": ReservationExpiry(uow, self.checks).handle,
             "order.notice": OrderNotifier(uow, CacheChangeNotifier(MemoryCache())).handle,

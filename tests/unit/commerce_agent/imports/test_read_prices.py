@@ -6,11 +6,11 @@ from commerce_agent.application.ports.imports.list_reader import (
     ProposedChoice,
     ProposedGroup,
     ProposedList,
-    ProposedRow,
 )
 from commerce_agent.application.services.imports.reading.columns import FoundColumns
-from commerce_agent.application.services.imports.reading.prices import add_proposal, unused_lines
+from commerce_agent.application.services.imports.reading.prices import add_proposal, with_omissions
 from commerce_agent.application.services.imports.reading.rows import Reading, Stage
+from commerce_agent.domain.services.imports.price_lines import ProposedRow
 
 
 def read(text, *rows, thousands=False, currency="IDR"):
@@ -20,7 +20,9 @@ def read(text, *rows, thousands=False, currency="IDR"):
     proposal = ProposedList(rows=proposed, thousands=thousands)
     reading = add_proposal(Reading(stage=Stage.ROWS), proposal, currency, lines)
     prices = [row.price and row.price.amount for row in reading.found.rows.values()]
-    return prices, list(unused_lines(reading, lines, currency))
+    reading = with_omissions(reading, text, currency)
+    skipped = [row.source for row in reading.found.rows.values() if row.is_skipped]
+    return prices, [*reading.unused_lines, *skipped]
 
 
 @pytest.mark.parametrize(

@@ -225,4 +225,5 @@ def test_a_sheet_with_a_clear_price_goes_before_one_without():
 def test_a_count_at_the_start_of_a_line_is_no_second_price():
     lines = read_price_lines("1000 Koin = Rp 134.000\nKecil 5000 Besar Rp 8.000", "IDR")
 
-    assert [(line.name, line.price) for line in lines] == [("1000 Koin", "Rp 134.000"), ("", "")]
+    assert [line.price for line in lines] == ["Rp 134.000", ""]
+    assert lines[0].name == "1000 Koin"

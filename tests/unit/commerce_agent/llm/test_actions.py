@@ -26,10 +26,13 @@ from tests.support.fakes.scripted_model import ScriptedModel, says
 
 NUMBER = "KB-2611-0041"
 ORDER = {"order": NUMBER}
+KOPI = {"category": "Kopi"}
 P1 = {"product": "p1"}
+AGAIN = {"new_order": True}
 THREE = {"product": "p1", "quantity": 3}
 ADDED = {"items": [WantedLine("p1", 3, [])]}
 CHANGED = {"items": [WantedChange("p1", 3, None, None)]}
+QUARTER = WantedChange("p1", 0.25, None, None, unit="kg")
 TICKET = {"subject": "Paket", "description": "Bocor"}
 EXECUTORS = {}
 REGISTRY = ToolRegistry(EXECUTORS)
@@ -52,93 +55,63 @@ async def run(tool, args, executor=None, returns="ok"):
 
 
 @pytest.mark.parametrize(
-    ("tool", "args", "action", "executor", "received"),
+    ("tool", "args", "action", "received"),
     [
-        ("search_products", P1, "get_product_details", None, P1),
-        ("search_products", P1 | {"action": "send_photo"}, "send_product_image", None, P1),
-        (
-            "search_products",
-            P1 | {"action": "notify_when_back"},
-            "notify_when_back",
-            "check_stock",
-            P1 | {"notify": True},
-        ),
-        (
-            "search_products",
-            {"action": "send_price_list", "category": "Kopi"},
-            "send_price_list",
-            "price_list",
-            {"category": "Kopi"},
-        ),
-        ("add_to_order", {"repeat": NUMBER}, "fill_basket", None, ORDER | {"source": "last_order"}),
-        ("quote_total", {"items": [THREE]}, "change_basket", "quote_total", CHANGED),
-        ("change_order", ORDER | {"items": [THREE]}, "change_order", None, ORDER | CHANGED),
-        ("change_order", ORDER | {"action": "cancel"}, "cancel_order", None, ORDER),
-        (
-            "change_order",
-            ORDER | {"action": "withdraw_request"},
-            "withdraw_request",
-            "request_order_change",
-            ORDER | {"withdraw": True},
-        ),
-        ("get_order_status", ORDER, "get_order_status", None, ORDER),
-        ("get_order_status", {"about": "all_orders"}, "get_customer_orders", None, {}),
-        ("get_order_status", ORDER | {"about": "how_to_pay"}, "initiate_payment", None, ORDER),
-        ("get_order_status", ORDER | {"about": "they_paid"}, "check_payment_status", None, ORDER),
-        ("get_order_status", {"about": "tickets"}, "get_ticket_status", None, {}),
-        ("ask_staff", {"question": "Bocor", "ticket": "Paket"}, "create_ticket", None, TICKET),
-        ("ask_staff", {"question": "Ada?", "deal": "{}"}, "ask_staff", None, {"question": "Ada?"}),
-        ("update_customer_profile", {}, "get_customer_profile", None, {}),
-        (
-            "update_customer_profile",
-            {"stop_messages": "all"},
-            "stop_messages",
-            None,
-            {"scope": "all"},
-        ),
+        ("update_basket", {"repeat": NUMBER}, "fill_basket", None),
+        ("update_basket", {"items": [THREE], "agreed": True}, "change_basket", CHANGED),
+        ("update_basket", {"delivery": "pick_up"}, "quote_total", None),
+        ("change_order", ORDER | {"items": [THREE]}, "change_order", ORDER | CHANGED),
+        ("change_order", ORDER | {"withdraw": True}, "withdraw_request", None),
+        ("cancel_order", ORDER | {"reply": "Baik"}, "cancel_order", ORDER),
+        ("stay_silent", {"reason": "closing"}, "stay_silent", {}),
     ],
 )
-async def test_an_action_reaches_its_executor(tool, args, action, executor, received):
-    step, arguments = await run(tool, args, executor or action)
+async def test_a_tool_calls_the_executor_of_its_name(tool, args, action, received):
+    step, arguments = await run(tool, args)
 
-    assert arguments == received
+    assert arguments == (args if received is None else received)
     assert (step.action, step.outcome) == (action, "done")
 
 
 @pytest.mark.parametrize(
     ("tool", "args", "executor", "received"),
     [
-        ("get_product_details", P1, None, P1),
+        ("search_products", P1, "get_product_details", P1),
+        ("search_products", P1 | {"action": "send_photo"}, "send_product_image", P1),
+        ("search_products", P1 | {"action": "notify_when_back"}, "notify_when_back", P1),
+        ("search_products", KOPI | {"action": "send_price_list"}, "send_price_list", KOPI),
+        ("search_products", KOPI | {"reply": "Ada"}, None, KOPI | {"query": ""}),
         ("check_stock", P1 | {"notify": False}, "get_product_details", P1),
-        ("check_stock", P1 | {"notify": True}, None, P1 | {"notify": True}),
-        ("send_product_image", P1, None, P1),
-        ("create_order", {}, "get_order_status", {"order": None}),
-        ("create_order", {"source": "cart"}, "fill_basket", {"source": "cart"}),
-        (
-            "create_order",
-            {"source": "last_order"},
-            "fill_basket",
-            {"source": "last_order", "order": None},
-        ),
-        ("create_order", ORDER, "fill_basket", ORDER | {"source": "last_order"}),
+        ("check_stock", P1 | {"notify": True}, "notify_when_back", P1),
+        ("create_order", {}, "get_order_status", {}),
+        ("create_order", {"source": "cart"}, "update_basket", {"repeat": "cart"}),
+        ("create_order", {"source": "last_order"}, "update_basket", {"repeat": "last"} | AGAIN),
+        ("create_order", ORDER, "update_basket", {"repeat": NUMBER} | AGAIN),
+        ("add_to_order", {"repeat": NUMBER}, "update_basket", {"repeat": NUMBER} | AGAIN),
         ("add_to_order", THREE, None, ADDED),
         ("add_to_order", THREE | {"items": [THREE]}, None, ADDED),
-        ("update_order_item", THREE | {"reply": "Baik"}, "quote_total", CHANGED),
-        ("remove_from_order", P1, "quote_total", {"items": [WantedChange("p1", 0, None, None)]}),
+        ("quote_total", {"items": [THREE]}, "update_basket", CHANGED),
+        ("update_basket", {"items": [THREE]}, "quote_total", CHANGED),
+        ("update_order_item", THREE | {"reply": "Baik"}, "update_basket", CHANGED),
+        ("remove_from_order", P1, "update_basket", {"items": [WantedChange("p1", 0, None, None)]}),
         ("request_order_change", ORDER | {"items": [THREE]}, "change_order", ORDER | CHANGED),
-        ("request_order_change", ORDER | {"withdraw": True}, None, ORDER | {"withdraw": True}),
-        ("cancel_order", ORDER, None, ORDER),
-        ("get_customer_orders", {}, None, {}),
+        ("change_order", ORDER | {"action": "cancel"}, "cancel_order", ORDER),
+        ("change_order", {"action": "withdraw_request"}, None, {"withdraw": True}),
         ("get_order_status", {"list_all": True}, "get_customer_orders", {}),
-        ("initiate_payment", ORDER, None, ORDER),
-        ("check_payment_status", ORDER, None, ORDER),
-        ("create_ticket", TICKET, None, TICKET),
-        ("get_ticket_status", {}, None, {}),
-        ("get_customer_profile", {}, None, {}),
-        ("stop_messages", {"scope": "all"}, None, {"scope": "all"}),
+        ("get_order_status", {"about": "all_orders"}, "get_customer_orders", {}),
+        ("get_order_status", ORDER | {"about": "how_to_pay"}, "initiate_payment", ORDER),
+        ("get_order_status", ORDER | {"about": "they_paid"}, "check_payment_status", ORDER),
+        ("get_order_status", {"about": "tickets"}, "get_ticket_status", {}),
+        ("ask_staff", {"question": "Bocor", "ticket": "Paket"}, "create_ticket", TICKET),
+        ("ask_staff", {"question": "Ada?", "deal": {"source": "x"}}, None, {"question": "Ada?"}),
+        ("ask_staff", {"question": "Ya?", "deal": {"percent": 5}}, "propose_deal", {"percent": 5}),
+        ("update_customer_profile", {}, "get_customer_profile", {}),
+        ("update_customer_profile", {"stop_messages": "all"}, "stop_messages", {"scope": "all"}),
     ],
 )
-async def test_a_call_of_an_earlier_release_still_runs(tool, args, executor, received):
+async def test_a_call_or_an_executor_of_an_earlier_release_still_runs(
+    tool, args, executor, received
+):
     step, arguments = await run(tool, args, executor)
 
     assert arguments == received
@@ -146,29 +119,30 @@ async def test_a_call_of_an_earlier_release_still_runs(tool, args, executor, rec
 
 
 async def test_a_removed_tool_has_no_schema_but_a_program_can_still_find_it():
-    EXECUTORS["cancel_order"] = cancel = AsyncMock()
+    EXECUTORS["get_product_details"] = read = AsyncMock()
 
-    await REGISTRY.find("cancel_order", ConversationState.PAYMENT).coroutine("context", **ORDER)
+    await REGISTRY.find("check_stock", ConversationState.PAYMENT).coroutine("context", **P1)
 
-    cancel.assert_awaited_once_with("context", **ORDER)
-    assert not {schema["function"]["name"] for schema in REGISTRY.all_schemas} & {*REMOVED_TOOLS}
+    read.assert_awaited_once_with("context", **P1)
+    offered = {schema["function"]["name"] for schema in REGISTRY.all_schemas}
+    assert offered.isdisjoint({*REMOVED_TOOLS, "add_to_order"})
 
 
 async def test_a_resumed_turn_shows_the_model_only_offered_calls():
     shop = AgentShop(ScriptedModel(says("Baik.")))
     journal = shop.journal("siapa nama saya?")
-    pending = ToolRequest(id="1", name="get_customer_profile", args={})
+    pending = ToolRequest(id="1", name="update_customer_profile", args={})
     await journal.record_response(ModelResponseStep(text="", tool_calls=(pending,)))
 
     await shop.run(journal)
 
     *_, call, result = shop.seen()
-    assert call.tool_calls[0]["name"] == "update_customer_profile"
+    assert call.tool_calls[0]["name"] == "get_customer_profile"
     assert "Sari" in result.text
 
 
 def test_codes_own_step_is_recognised_under_its_old_name():
-    request = ToolRequest(id="agreed", name="cancel_order", args={})
+    request = ToolRequest(id="agreed", name="change_order", args={"action": "cancel"})
     done = ToolResultStep(request=request, result="{}", blocks=(Block(name="o", text="Batal"),))
     call = ModelResponseStep(text="", tool_calls=(request,))
 
@@ -204,17 +178,18 @@ async def test_the_results_of_released_executors_have_an_outcome(returns, outcom
             {"query": "12", "send_image": "True"},
             {"query": "12", "send_image": True},
         ),
-        ("get_order_status", {"order": "", "about": "null"}, {"order": None}),
-        ("quote_total", {"items": None, "more_follows": "false"}, {}),
+        ("get_order_status", {"order": ""}, {}),
+        ("update_basket", {"items": [P1 | {"quantity": "1/4 kg"}]}, {"items": [QUARTER]}),
+        ("update_basket", {"items": None, "more_follows": "false"}, {}),
         # an empty note deletes the old one, unless the model fills every field so
-        ("quote_total", {"note": "", "address": None, "reply": ""}, {"note": ""}),
+        ("update_basket", {"note": "", "address": None, "reply": ""}, {"note": ""}),
         (
-            "quote_total",
+            "update_basket",
             {"items": [P1 | {"note": "", "options": []}]},
             {"items": [WantedChange("p1", None, None, None, [], "")]},
         ),
-        ("quote_total", {"note": "", "sender": "", "address": "", "time": ""}, {}),
-        ("quote_total", {"items": [THREE | {"line": "", "note": "", "options": []}]}, CHANGED),
+        ("update_basket", {"note": "", "sender": "", "address": "", "time": ""}, {}),
+        ("update_basket", {"items": [THREE | {"line": "", "note": "", "options": []}]}, CHANGED),
     ],
 )
 async def test_harmless_spellings_are_decoded(tool, args, received):

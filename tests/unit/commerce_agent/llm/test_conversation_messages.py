@@ -182,13 +182,13 @@ def test_neighbouring_messages_of_the_customer_are_one() -> None:
 
 async def test_a_tool_in_the_wrong_state_is_not_carried_out() -> None:
     shop = AgentShop(
-        ScriptedModel(asks(("quote_total", {})), says("Baik.")),
+        ScriptedModel(asks(("confirm_order", {})), says("Baik.")),
         turn=a_turn(state=ConversationState.SUPPORT),
     )
     journal = shop.journal("stok?")
     await shop.run(journal)
     assert '"code":"wrong_state"' in journal.steps[2].result  # type: ignore[union-attr]
-    assert "The basket is empty" in shop.seen()[-1].text
+    assert "No recap awaits a yes" in shop.seen()[-1].text
 
 
 def test_a_picture_stands_beside_its_words_for_models_that_see() -> None:

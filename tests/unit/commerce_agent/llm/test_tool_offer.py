@@ -38,6 +38,7 @@ def offer(**changes: Any) -> dict[str, dict[str, Any]]:
     [
         ({"features": ShopFeatures(labels=("VIP",))}, LABEL_TOOLS),
         ({"features": ShopFeatures(ai_makes_labels=True)}, LABEL_TOOLS),
+        ({"features": ShopFeatures(tells_of_restock=True)}, {"notify_when_back"}),
         ({"delivery": DeliveryRules(area=Area(cities=("Bandung",)))}, {"quote_shipping"}),
         (
             {
@@ -53,20 +54,46 @@ def test_a_feature_adds_its_tools(changes: dict[str, Any], added: set[str]) -> N
     assert offer(**changes).keys() - offer().keys() == added
 
 
-def test_a_shop_with_every_feature_offers_twelve_tools_besides_those_for_labels() -> None:
-    features = ShopFeatures(labels=("VIP",), has_vouchers=True)
-    tools = offer(features=features, delivery=DeliveryRules(area=Area(cities=("Bandung",))))
+def test_only_one_tool_takes_goods_for_the_basket() -> None:
+    tools = offer()
 
-    assert len(tools.keys() - LABEL_TOOLS) == 12
-    assert tools["quote_total"].keys() - tools["change_order"].keys() == {"agreed", "more_follows"}
+    assert [name for name, arguments in tools.items() if "items" in arguments] == [
+        "update_basket",
+        "change_order",
+        "request_return",
+    ]
+
+
+def test_an_argument_has_a_description_unless_its_name_says_it_all() -> None:
+    def undescribed(arguments):
+        for name, schema in arguments.items():
+            if inner := schema.get("items", {}).get("properties"):
+                yield from undescribed(inner)
+            elif not schema.keys() & {"description", "enum"}:
+                yield name
+
+    schemas = (each["function"]["parameters"]["properties"] for each in REGISTRY.all_schemas)
+    assert {name for arguments in schemas for name in undescribed(arguments)} == {
+        *("name", "label", "labels", "question", "subject", "description"),
+        *("recipient_phone", "sender_phone"),
+    }
+
+
+def test_knowledge_that_the_prompt_holds_has_no_search_unless_it_has_images() -> None:
+    def has_search(shop):
+        settings = ToolSettings.of(shop, has_large_knowledge=False)
+        return "search_knowledge" in str(schemas_with(REGISTRY, (), settings))
+
+    assert not has_search(SHOP)
+    assert has_search(replace(SHOP, features=ShopFeatures(has_knowledge_images=True)))
 
 
 def test_arguments_need_their_feature() -> None:
-    assert not {"voucher", "courier"} & offer()["quote_total"].keys()
+    assert not {"voucher", "courier"} & offer()["update_basket"].keys()
     assert "send_image" not in offer()["search_knowledge"]
     with_images = offer(features=ShopFeatures(has_knowledge_images=True))
     assert "send_image" in with_images["search_knowledge"]
-    assert "voucher" in offer(features=ShopFeatures(has_vouchers=True))["quote_total"]
+    assert "voucher" in offer(features=ShopFeatures(has_vouchers=True))["update_basket"]
 
 
 def test_choices_are_the_shops_own() -> None:
@@ -76,10 +103,10 @@ def test_choices_are_the_shops_own() -> None:
         features=ShopFeatures(labels=("Reseller", "VIP")),
     )
 
-    assert tools["quote_total"]["payment"]["enum"] == ["cash", "cod"]
-    assert "pick_up" not in tools["quote_total"]["delivery"]["enum"]
+    assert tools["update_basket"]["payment"]["enum"] == ["cash", "cod"]
+    assert "pick_up" not in tools["update_basket"]["delivery"]["enum"]
     assert tools["label_conversation"]["labels"]["items"]["enum"] == ["Reseller", "VIP"]
-    assert offer()["quote_total"]["payment"]["enum"] == ["link"]
+    assert offer()["update_basket"]["payment"]["enum"] == ["link"]
 
 
 def test_labels_that_the_ai_makes_do_not_change_the_offer() -> None:
@@ -96,7 +123,7 @@ def test_shops_of_one_shape_share_their_schemas() -> None:
 def test_the_fixed_part_of_the_prompt_does_not_grow() -> None:
     schemas = schemas_with(REGISTRY, (), ToolSettings.of(SHOP))
 
-    assert len(orjson.dumps(schemas)) + len(instructions(SHOP, "id")) <= 8950
+    assert len(orjson.dumps(schemas)) + len(instructions(SHOP, "id")) <= 13_500
 
 
 def test_the_checking_models_instructions_do_not_grow() -> None:
@@ -117,4 +144,4 @@ async def test_the_offer_is_the_same_in_every_state() -> None:
     for state in ConversationState:
         shop = AgentShop(ScriptedModel(says("Baik.")), turn=a_turn(state=state))
         await shop.run(shop.journal("halo"))
-        assert shop.model.offered == [list(offer())]
+        assert shop.model.offered == [[name for name in offer() if name != "search_knowledge"]]

@@ -35,7 +35,8 @@ def test_no_tool_takes_a_price_a_customer_or_a_free_id(state: ConversationState)
     for schema in REGISTRY.schemas(state):
         function = schema["function"]
         parameters = function["parameters"]
-        assert not FORBIDDEN & set(parameters["properties"]), function["name"]
+        approved_by_staff = {"discount"} if function["name"] == "propose_deal" else set()
+        assert FORBIDDEN & set(parameters["properties"]) <= approved_by_staff, function["name"]
         assert function["description"]
 
 

@@ -2,8 +2,11 @@
 
 import pytest
 
-from commerce_agent.application.services.statements.accounts import choose_account
-from commerce_agent.application.services.statements.errors import AccountRequired, OtherAccount
+from commerce_agent.application.services.imports.statements.accounts import choose_account
+from commerce_agent.application.services.imports.statements.errors import (
+    AccountRequired,
+    OtherAccount,
+)
 from commerce_agent.domain.entities.money_account import AccountKind, MoneyAccount
 from shared.kernel.ids import new_id
 from tests.support.bank import statements as files

@@ -3,7 +3,7 @@
 import pytest
 
 from commerce_agent.application.ports.imports.sheets import UnreadableFile
-from commerce_agent.application.services.statements.errors import (
+from commerce_agent.application.services.imports.statements.errors import (
     BadStatement,
     BrokenBalance,
     PasswordRequired,

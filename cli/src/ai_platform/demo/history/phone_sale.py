@@ -8,6 +8,7 @@ from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.proposals.content import ProposedLine, ProposedOrder
 from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.services.text.money_format import format_money
+from commerce_agent.domain.value_objects.catalogue.options import line_amount
 from commerce_agent.domain.value_objects.delivery import PICK_UP
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.money import Money
@@ -38,7 +39,7 @@ async def play_phone_sale(
             unit=variant.unit,
         )
         lines.append(line)
-        total += variant.price * line.quantity
+        total += line_amount(variant.price, line.quantity)
 
     total_text = format_money(total, "id")
     exchanges = [(message, reply.format(total=total_text)) for message, reply in _EXCHANGES]

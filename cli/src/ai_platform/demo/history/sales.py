@@ -78,9 +78,7 @@ class Sales:
             await self._flush()
             for status in _PATHS.get(visit.outcome, ()):
                 await self._advance(visit, status)
-                # the database lets a paid order be shipped without this step
-                if status is not _S.PROCESSING or status is visit.outcome:
-                    await self._flush()
+            await self._flush()
         await insert_many(self._uow.tx.connection, ledger_entries, self._ledger)
 
     def _basket(self, visit: Visit, by_sku: Mapping[str, tuple[Product, VariantId]]) -> Order:

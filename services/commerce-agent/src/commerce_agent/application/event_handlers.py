@@ -11,7 +11,7 @@ from typing import Any, Final, Generic, TypeVar
 
 from commerce_agent.application import tasks
 from commerce_agent.application.services import expenses
-from commerce_agent.application.services.bank_links.open_credits import plan_search
+from commerce_agent.application.services.bank_lines.links.open_credits import plan_search
 from commerce_agent.application.services.conversations.ai_modes import follow_shop_settings
 from commerce_agent.application.services.conversations.order_follow_up import update_chat_states
 from commerce_agent.application.services.conversations.participants import release_assignments

@@ -3,6 +3,7 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import timedelta
+from decimal import Decimal
 from http import HTTPStatus
 from math import ceil
 from typing import Any, TypeAlias, get_args
@@ -201,4 +202,6 @@ def _escaped(part: str) -> str:
 def _to_json_value(value: Any) -> Any:
     if isinstance(value, list | tuple):
         return [_to_json_value(each) for each in value]
+    if isinstance(value, Decimal):
+        return int(value)  # down, so that a program can order what is `available`
     return value if isinstance(value, str | int | float | None) else str(value)

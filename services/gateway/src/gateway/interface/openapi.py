@@ -1,14 +1,19 @@
 """Build the OpenAPI document: FastAPI's output plus error responses, security and summaries."""
 
+import asyncio
 import json
 import re
 from collections.abc import Collection, Iterator, Mapping
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any, Final
 
 from fastapi import FastAPI
 from fastapi.dependencies.models import Dependant
 from fastapi.openapi.utils import get_openapi
 from fastapi.routing import iter_route_contexts
+from starlette.requests import Request
+from starlette.responses import Response
+from starlette.routing import Route, request_response
 
 from gateway.domain.entities.api_key import Scope
 from gateway.interface import errors
@@ -125,21 +130,39 @@ _OUTGOING_WEBHOOK: dict[str, Any] = {
 
 
 def install(app: FastAPI) -> None:
-    """Make the application serve the completed OpenAPI document."""
+    """Make the application serve the completed OpenAPI document.
+
+    Building it takes seconds, so the first request does that in a thread. The thread is the
+    application's own: concurrent requests queue for it, and then find the document built.
+    """
+    builder = ThreadPoolExecutor(max_workers=1, thread_name_prefix="openapi")
+    [route] = [
+        each for each in app.routes if isinstance(each, Route) and each.path == app.openapi_url
+    ]
+    respond = route.endpoint
 
     def document() -> dict[str, Any]:
         if app.openapi_schema is None:
-            app.openapi_schema = _completed(
-                get_openapi(
-                    title=app.title, version=app.version, description=DESCRIPTION, routes=app.routes
-                ),
-                _scopes(app),
-            )
-            _name_operations(app.openapi_schema, app)
-            _add_examples(app.openapi_schema)
+            app.openapi_schema = _build(app)
         return app.openapi_schema
 
+    async def respond_when_built(request: Request) -> Response:
+        await asyncio.get_running_loop().run_in_executor(builder, document)
+        response: Response = await respond(request)
+        return response
+
     app.openapi = document  # type: ignore[method-assign] # FastAPI's documented way
+    route.app = request_response(respond_when_built)
+
+
+def _build(app: FastAPI) -> dict[str, Any]:
+    generated = get_openapi(
+        title=app.title, version=app.version, description=DESCRIPTION, routes=app.routes
+    )
+    document = _completed(generated, _scopes(app))
+    _name_operations(document, app)
+    _add_examples(document)
+    return document
 
 
 def _name_operations(document: dict[str, Any], app: FastAPI) -> None:

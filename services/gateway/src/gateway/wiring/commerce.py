@@ -6,14 +6,17 @@ from functools import partial
 
 from commerce_agent.application.services.bank_feeds.connection import BankFeedService
 from commerce_agent.application.services.bank_feeds.webhook import FeedWebhook
-from commerce_agent.application.services.bank_lines.bookings import BankLineBookings
-from commerce_agent.application.services.bank_lines.comparisons import BankComparisonService
-from commerce_agent.application.services.bank_lines.private_lines import PrivateLineService
-from commerce_agent.application.services.bank_lines.service import BankLineService
-from commerce_agent.application.services.bank_lines.simulated import SimulatedTransfers
+from commerce_agent.application.services.bank_lines.matching.bookings import BankLineBookings
+from commerce_agent.application.services.bank_lines.matching.comparisons import (
+    BankComparisonService,
+)
+from commerce_agent.application.services.bank_lines.matching.private_lines import PrivateLineService
+from commerce_agent.application.services.bank_lines.matching.service import BankLineService
+from commerce_agent.application.services.bank_lines.matching.simulated import SimulatedTransfers
 from commerce_agent.application.services.broadcasts.broadcast_service import BroadcastService
 from commerce_agent.application.services.catalogue import ProductService
-from commerce_agent.application.services.courier_payouts.service import CourierPayoutService
+from commerce_agent.application.services.courier_payouts import CourierPayoutService
+from commerce_agent.application.services.deadlines.payment_questions import PaymentQuestionService
 from commerce_agent.application.services.delivery import DeliveryService, DeliverySettings
 from commerce_agent.application.services.expenses import ExpenseService
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
@@ -41,7 +44,6 @@ from commerce_agent.application.services.orders.hand_overs import HandOverServic
 from commerce_agent.application.services.orders.opening_balances import OpeningBalanceService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
-from commerce_agent.application.services.payment_questions import PaymentQuestionService
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.application.services.payments.payment_account_service import PaymentAccountProbe
@@ -61,7 +63,7 @@ from commerce_agent.application.services.shipments.booking import ShipmentServic
 from commerce_agent.application.services.shipments.labels import ShippingLabelService
 from commerce_agent.application.services.shipments.packing import PackingService
 from commerce_agent.application.services.shipments.tracking_numbers import TrackingService
-from commerce_agent.application.services.statements.service import StatementService
+from commerce_agent.application.services.statements import StatementService
 from commerce_agent.application.services.stock import StockService
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.application.services.variants import VariantService

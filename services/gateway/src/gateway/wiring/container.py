@@ -25,11 +25,13 @@ from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.services.ai_tests.ai_test_service import AiTestService
 from commerce_agent.application.services.bank_feeds.connection import BankFeedService
 from commerce_agent.application.services.bank_feeds.webhook import FeedWebhook
-from commerce_agent.application.services.bank_lines.bookings import BankLineBookings
-from commerce_agent.application.services.bank_lines.comparisons import BankComparisonService
-from commerce_agent.application.services.bank_lines.private_lines import PrivateLineService
-from commerce_agent.application.services.bank_lines.service import BankLineService
-from commerce_agent.application.services.bank_lines.simulated import SimulatedTransfers
+from commerce_agent.application.services.bank_lines.matching.bookings import BankLineBookings
+from commerce_agent.application.services.bank_lines.matching.comparisons import (
+    BankComparisonService,
+)
+from commerce_agent.application.services.bank_lines.matching.private_lines import PrivateLineService
+from commerce_agent.application.services.bank_lines.matching.service import BankLineService
+from commerce_agent.application.services.bank_lines.matching.simulated import SimulatedTransfers
 from commerce_agent.application.services.broadcasts.broadcast_service import BroadcastService
 from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.channels.channel_service import ChannelService
@@ -41,9 +43,10 @@ from commerce_agent.application.services.conversations.conversation_service impo
     ConversationService,
 )
 from commerce_agent.application.services.conversations.inbox_service import InboxService
-from commerce_agent.application.services.courier_payouts.service import CourierPayoutService
+from commerce_agent.application.services.courier_payouts import CourierPayoutService
 from commerce_agent.application.services.custom_tools import CustomToolCaller, CustomToolService
 from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.application.services.deadlines.payment_questions import PaymentQuestionService
 from commerce_agent.application.services.delivery import DeliveryService
 from commerce_agent.application.services.expenses import ExpenseService
 from commerce_agent.application.services.follow_ups.follow_up_service import (
@@ -74,7 +77,6 @@ from commerce_agent.application.services.orders.hand_overs import HandOverServic
 from commerce_agent.application.services.orders.opening_balances import OpeningBalanceService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
-from commerce_agent.application.services.payment_questions import PaymentQuestionService
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.application.services.payments.payment_account_service import (
@@ -88,6 +90,7 @@ from commerce_agent.application.services.payments.sandbox_page import SandboxPag
 from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.application.services.proposals.requests import ReadingRequests
 from commerce_agent.application.services.proposals.service import ProposalService
+from commerce_agent.application.services.proposals.simulated_owner import SimulatedOwner
 from commerce_agent.application.services.quick_reply_service import QuickReplyService
 from commerce_agent.application.services.reports.cash_book import CashBookService
 from commerce_agent.application.services.reports.report_service import ReportService
@@ -100,7 +103,7 @@ from commerce_agent.application.services.shipments.booking import ShipmentServic
 from commerce_agent.application.services.shipments.labels import ShippingLabelService
 from commerce_agent.application.services.shipments.packing import PackingService
 from commerce_agent.application.services.shipments.tracking_numbers import TrackingService
-from commerce_agent.application.services.statements.service import StatementService
+from commerce_agent.application.services.statements import StatementService
 from commerce_agent.application.services.stock import StockService
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.application.services.tickets.boards import (
@@ -289,6 +292,7 @@ class ConversationServices:
     sessions: WhatsAppSessions
     private_contact_step: PrivateContactStep
     simulator: SimulatorService
+    simulated_owner: SimulatedOwner
     live: LiveStream
     presence: Presence
     desk_for: Callable[[Viewer | None], HelpdeskServices]

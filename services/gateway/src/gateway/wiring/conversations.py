@@ -30,6 +30,7 @@ from commerce_agent.application.services.payments.status_sync import PaymentStat
 from commerce_agent.application.services.proposals.requests import ReadingRequests
 from commerce_agent.application.services.proposals.reviews import ProposalReviews
 from commerce_agent.application.services.proposals.service import ProposalService
+from commerce_agent.application.services.proposals.simulated_owner import SimulatedOwner
 from commerce_agent.application.services.quick_reply_service import QuickReplyService
 from commerce_agent.application.services.tickets.boards import (
     TicketBoardService,
@@ -103,6 +104,9 @@ def build_conversations(resources: Resources) -> ConversationServices:
             resources.addresses.media,
             utc_now,
             random.SystemRandom(),
+        ),
+        simulated_owner=SimulatedOwner(
+            uow, AiModeService(uow, announcements), ProposalReviews(uow, StaffOrderService(uow))
         ),
         live=LiveStream(SqlEventStream(database), cache, resources.stopping),
         presence=Presence(cache, utc_now),

@@ -9,7 +9,8 @@ from offline_model.parsing import lexicon
 from offline_model.parsing.quantities import join_measures
 
 _TOKEN = re.compile(
-    r"\d+(?:[.,]\d+)?(?:x\d+(?:[.,]\d+)?)+|\d+(?:[.,]\d+)+|[^\W_]+(?:['’-][^\W_]+)*|[,&+]"
+    r"\d+(?:[.,]\d+)?(?:x\d+(?:[.,]\d+)?)+|\d+(?:[.,]\d+)+(?:(?:kg|l|m)\b)?"
+    r"|[^\W_]+(?:['’-][^\W_]+)*|[,&+]"
 )
 _THREE_OR_MORE = re.compile(r"(.)\1{2,}")
 _JOINED_PREPOSITION = re.compile(

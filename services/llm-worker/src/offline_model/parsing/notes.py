@@ -130,9 +130,11 @@ _SPEAK = re.compile(
     r"(?P<language>inggris|english|indonesia|indonesian)\b",
     re.IGNORECASE,
 )
+_AMOUNT = r"(?P<number>\d{1,9}(?:[.,]\d{1,3}){0,3})\s*(?P<unit>rb|ribu|k|jt|juta)?\b"
+_MONEY = re.compile(rf"(?P<currency>\brp\.?\s*)?{_AMOUNT}", re.IGNORECASE)
 _BUDGET = re.compile(
     r"(?:di ?bawah|kurang dari|maksimal|max|budget|under|below|less than|cheaper than)"
-    r"\s*(?:rp\.?\s*)?(?P<number>\d{1,9}(?:[.,]\d{1,3}){0,3})\s*(?P<unit>rb|ribu|k|jt|juta)?\b",
+    rf"\s*(?:rp\.?\s*)?{_AMOUNT}",
     re.IGNORECASE,
 )
 _ASKING = ("apa", "di mana", "mana", "yang", "berapa", "what", "where", "sudah")
@@ -162,13 +164,20 @@ def budget(message: str) -> tuple[int | None, str]:
     match = _BUDGET.search(message)
     if match is None:
         return None, message
+    return _amount(match) or None, _without(message, match)
+
+
+def amounts_in(message: str) -> list[int]:
+    """Return the numbers that are marked as money: "Rp126.000", "126rb"."""
+    return [_amount(each) for each in _MONEY.finditer(message) if each["currency"] or each["unit"]]
+
+
+def _amount(match: re.Match[str]) -> int:
     unit = (match["unit"] or "").lower()
     number = match["number"]
     if unit and re.fullmatch(r"\d+[.,]\d", number):  # "1,5 jt"
-        amount = round(float(number.replace(",", ".")) * _UNITS[unit])
-    else:
-        amount = int(re.sub(r"\D", "", number)) * _UNITS.get(unit, 1)
-    return amount or None, _without(message, match)
+        return round(float(number.replace(",", ".")) * _UNITS[unit])
+    return int(re.sub(r"\D", "", number)) * _UNITS.get(unit, 1)
 
 
 def _without(message: str, match: re.Match[str]) -> str:

@@ -274,5 +274,5 @@ def _sized(item: Item) -> Item:
     return replace(item, quantity=None, sizes=(*item.sizes, str(item.quantity)))
 
 
-def _counted(change: Change, each: int | None) -> Change:
+def _counted(change: Change, each: float | None) -> Change:
     return replace(change, item=replace(change.item, quantity=change.item.quantity or each))

@@ -38,6 +38,7 @@ _MEASURED: Final = re.compile(
 )
 _MEASURE_WORDS: Final = {
     "kilo": "kg", "kilogram": "kg", "kgs": "kg", "gr": "g", "grm": "g", "gram": "g", "grams": "g",
+    "kilos": "kg", "kilograms": "kg",
     "mili": "ml", "cc": "ml", "liter": "l", "ltr": "l", "litre": "l", "litres": "l", "liters": "l",
     "inci": "inch", "senti": "cm", "kg": "kg", "ml": "ml", "cm": "cm", "mm": "mm", "inch": "inch",
     "meter": "m", "mtr": "m", "watt": "w", "gb": "gb", "tb": "tb", "giga": "gb", "mah": "mah",
@@ -54,8 +55,8 @@ _WRITTEN: Final = re.compile(
 )
 _FRACTIONS: Final = (
     (re.compile(r"\bsetengah (?:inci|inch|dim)\b"), "0.5inch"),
-    (re.compile(r"(?<!\d)1/2 ?(?:kg|kilo)\b|\b(?:setengah|half a) (?:kg|kilo)\b"), "500g"),
-    (re.compile(r"(?<!\d)1/4 ?(?:kg|kilo)\b|\bseperempat (?:kg|kilo)\b"), "250g"),
+    (re.compile(r"(?<!\d)1/2 ?(?:kg|kilo)\b|\b(?:setengah|half(?: a)?) (?:kg|kilo)\b"), "500g"),
+    (re.compile(r"(?:(?<!\d)1/4 ?|\b(?:seperempat|quarter(?: of a)?) )(?:kg|kilo)\b"), "250g"),
     (re.compile(r"\b(?:setengah|half a|1/2) (?:liter|litre)\b"), "500ml"),
     (re.compile(r"(?<![\d/.])1/2(?![\d/])"), "0.5"),
     (re.compile(r"(?<![\d/.])3/4(?![\d/])"), "0.75"),
@@ -64,6 +65,12 @@ _FRACTIONS: Final = (
     (re.compile(r"\bseliter\b|(?<!\d)(?<!\d )\bliteran\b"), "1l"),
     (re.compile(r"(?<!\d)(?<!\d )\bkiloan\b"), "1kg"),
 )
+_KILOS: Final = re.compile(
+    rf"(?<![\w.,/])(?<!puluh )(\d+|{'|'.join(_DIGITS)})"
+    r"( setengah| and a half| 1/2)? (?:kg|kilos?)\b"
+)
+_OUNCES: Final = re.compile(r"(?<![\w.,/])(\d+) ?ons\b")
+"""An Indonesian "ons" is 100 grams."""
 _PERSONS: Final = re.compile(r"\b(dua|tiga|empat|lima|two|three|four|five)[ -](?:orang|person)\b")
 _THOUSANDS: Final = re.compile(r"\d{1,3}(?:\.\d{3})+")
 _SMALL_UNITS: Final = frozenset(
@@ -122,6 +129,8 @@ Token: TypeAlias = Count | Size | ListPosition | StopWord | str
 def join_measures(text: str) -> str:
     """Rewrite "200 gr" and "setengah kilo" as one token each. Expects lower case."""
     text = _TWO_SIDES.sub(r"\1\2x", _TYPE.sub(r"type-\1", text))
+    text = _KILOS.sub(lambda m: f"{_DIGITS.get(m[1], m[1])}{'.5' if m[2] else ''}kg", text)
+    text = _OUNCES.sub(r"\g<1>00g", text)
     for pattern, size in _FRACTIONS:
         text = pattern.sub(size, text)
     text = _PERSONS.sub(lambda match: f"{_DIGITS[match[1]]}orang", text)

@@ -6,6 +6,7 @@ from typing import Any, Final
 
 from offline_model.dialogue import Result
 from offline_model.parsing.items import Item
+from offline_model.policy.measures import tidy
 from offline_model.policy.naming import matches_name
 from offline_model.policy.tools import Call
 
@@ -21,7 +22,7 @@ CHANGES: Final = frozenset({ADD, UPDATE, REMOVE})
 class Line:
     code: str
     name: str
-    quantity: int
+    quantity: float
     options: tuple[str, ...] = ()
     line: str = ""
     """The line's own code, if its variant is on several lines."""
@@ -35,7 +36,7 @@ class Basket:
     """The formatted amount still needed; 0 if reached, ``None`` if shipping is never free."""
     note: str = ""
 
-    def quantity(self, code: str) -> int:
+    def quantity(self, code: str) -> float:
         return sum(line.quantity for line in self.lines if line.code == code)
 
     def named(self, item: Item) -> list[Line]:
@@ -91,7 +92,7 @@ def expected(results: Sequence[Result], call: Call) -> Result:
             lines_before = (line for result in results for line in _lines_of(result))
             own = next(line.quantity for line in lines_before if line.line == each["line"])
             before = units.get(each["product"], 0) - own
-        units[each["product"]] = before + each.get("quantity", 0)
+        units[each["product"]] = tidy(before + each.get("quantity", 0))
     lines = [{"product": code, "name": "", "quantity": n} for code, n in units.items() if n]
     order = {"lines": lines, "delivery": basket.delivery}
     return Result(call.name, call.args, {"order": order, "block": "[[order]]" if lines else ""})
@@ -101,13 +102,13 @@ def _lines_of(result: Result) -> tuple[Line, ...]:
     return (basket_of(result) or Basket()).lines
 
 
-def quantity_before(results: Sequence[Result], code: str) -> int:
+def quantity_before(results: Sequence[Result], code: str) -> float:
     """Return the quantity at the start of the turn: the first result's, minus what it added."""
     for result in results:
         if (basket := basket_of(result)) is not None:
             added = result.args.get("items", [result.args]) if result.name == ADD else ()
             return basket.quantity(code) - sum(
-                int(e["quantity"]) for e in added if e["product"] == code
+                float(e["quantity"]) for e in added if e["product"] == code
             )
     return 0
 

@@ -65,7 +65,7 @@ def _numbered(changes: Sequence[Change], catalogue: Catalogue) -> Iterator[Chang
         yield change
 
 
-def _is_in_name(number: int, item: Item, catalogue: Catalogue) -> bool:
+def _is_in_name(number: float, item: Item, catalogue: Catalogue) -> bool:
     """Check whether a name has a model number after the item's last word, or this as a size."""
     return any(
         (each == str(number) and number >= MIN_SIZE)

@@ -20,7 +20,7 @@ class Match:
 
     product: naming.Product
     variant: naming.Variant
-    times: int = 1
+    times: float = 1
     """A quantity multiplier: "2 kg" of a product sold by the kilo is two."""
     takes_number: bool = False
     """The number selected the variant: "12 roses" is one bouquet of twelve."""

@@ -107,7 +107,7 @@ class Options:
                 return named[0]
         return None
 
-    def _count(self, requests: Sequence[_OptionRequest], maximum: int) -> int:
+    def _count(self, requests: Sequence[_OptionRequest], maximum: float) -> float:
         """Return how many units the requests are for: "yang satu less sugar"."""
         match self._words[max(requests[0].at - 2, 0) : requests[0].at]:
             case ["yang" | "yg" | "," | "but", number] if number.isdecimal() and int(number):

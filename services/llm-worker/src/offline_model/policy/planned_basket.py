@@ -8,6 +8,7 @@ from offline_model.parsing.changes import Change, Kind
 from offline_model.parsing.items import Item, is_variant_word
 from offline_model.policy import matching
 from offline_model.policy.basket import Basket, Line
+from offline_model.policy.measures import Measured, tidy
 from offline_model.policy.naming import Product, contains_word, name_of, variants_of, words_of
 from offline_model.policy.resolver import ItemResolver
 from offline_model.policy.variants import by_number, find_variants
@@ -25,7 +26,7 @@ class UnresolvedItem:
     """The sentence that named it."""
 
     @property
-    def quantity(self) -> int:
+    def quantity(self) -> float:
         return self.item.quantity or 1
 
     @property
@@ -45,17 +46,19 @@ class Shortage:
     """A variant with less stock than requested."""
 
     chosen: matching.Match
-    wanted: int
+    wanted: float
 
 
 @dataclass(slots=True)
 class Plan:
     """Target quantities by variant code, and the items that could not be planned."""
 
-    targets: dict[str, int] = field(default_factory=dict)
+    targets: dict[str, float] = field(default_factory=dict)
     names: dict[str, str] = field(default_factory=dict)
     open: list[UnresolvedItem] = field(default_factory=list)
     short: list[Shortage] = field(default_factory=list)
+    unmeasured: list[Measured] = field(default_factory=list)
+    """Goods by measure whose amount is missing, unclear or between their steps."""
     absent: list[Item] = field(default_factory=list)
     """Items that cannot be changed or removed because they are not in the basket."""
 
@@ -79,7 +82,7 @@ class PlannedBasket:
         self.before = before
         self.last = ""
         """The code of the last line changed, to which "jadi 3" refers."""
-        self.refused = 0
+        self.refused: float = 0
         """The quantity just removed, reused for a replacement: "jangan latte, cappuccino aja"."""
         self.products: dict[str, Product] = {}
         """The products selected in this turn, by variant code."""
@@ -125,18 +128,18 @@ class PlannedBasket:
         return bool(others)
 
     @property
-    def targets(self) -> Mapping[str, int]:
+    def targets(self) -> Mapping[str, float]:
         return self._plan.targets
 
-    def quantity_of(self, code: str) -> int:
+    def quantity_of(self, code: str) -> float:
         return self._plan.targets.get(code, self.before.quantity(code))
 
-    def set_target(self, code: str, name: str, quantity: int) -> None:
-        self._plan.targets[code] = quantity
+    def set_target(self, code: str, name: str, quantity: float) -> None:
+        self._plan.targets[code] = tidy(quantity)
         self._plan.names[code] = name
         self.last = code
 
-    def put(self, line: Line, quantity: int) -> None:
+    def put(self, line: Line, quantity: float) -> None:
         self.set_target(line.code, line.name, quantity)
 
     def keep(self, code: str, name: str) -> None:

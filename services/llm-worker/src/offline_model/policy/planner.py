@@ -8,8 +8,9 @@ from offline_model.parsing.items import Item
 from offline_model.policy.additions import Additions, Replacements
 from offline_model.policy.basket import Basket, Line
 from offline_model.policy.compound_names import join_compound_names
-from offline_model.policy.matching import Match
-from offline_model.policy.naming import item_named
+from offline_model.policy.matching import Match, ProductChoice
+from offline_model.policy.measures import Measured, measured
+from offline_model.policy.naming import Product, item_named, name_of
 from offline_model.policy.planned_basket import Plan, PlannedBasket
 from offline_model.policy.resolver import ItemResolver
 from offline_model.policy.selection import ItemSelector, OpenQuestions
@@ -37,7 +38,8 @@ class Planner:
             MissingCalls: something has to be looked up first.
         """
         for change in join_compound_names(changes, self._resolver.catalogue):
-            self._apply(change)
+            if counted := self._with_measure(change):
+                self._apply(counted)
         # if anything matched, unmatched words are small talk
         has_matches = bool(self._plan.targets)
         self._plan.open = [
@@ -46,6 +48,55 @@ class Planner:
             if each.is_explicit and not (each.is_small_talk and has_matches)
         ]
         return self._plan
+
+    def _with_measure(self, change: Change) -> Change | None:
+        """Make "250 gram" a quantity of goods by the kilo. Without one, plan a question."""
+        item = change.by or change.item
+        if change.kind not in (Kind.ADD, Kind.SET, Kind.LESS, Kind.REPLACE) or not change.is_plain:
+            return change
+        goods = measured(self._product_to_measure(item, change.item), item)
+        if goods is None:
+            self._plan.unmeasured += self._goods_beside(item)
+            return change
+        counted = goods.counted(item)
+        self._plan.unmeasured = [each for each in self._plan.unmeasured if each != goods]
+        if counted is None:
+            self._plan.unmeasured.append(goods)
+            return None
+
+        name = item_named(name_of(goods.product))
+        counted = replace(counted, words=counted.words or name.words)
+        if change.by is not None and item.words:
+            return replace(change, by=counted)
+        is_new_total = change.by is not None or (change.is_instead and change.kind is Kind.ADD)
+        return replace(
+            change, kind=Kind.SET if is_new_total else change.kind, item=counted, by=None
+        )
+
+    def _goods_beside(self, item: Item) -> list[Measured]:
+        """Find goods whose weight ran into another item: "granola 250 gram croissant 2"."""
+        if len(item.words) < 2 or not any(size.endswith("g") for size in item.sizes):
+            return []
+        found = self._resolver.catalogue.found(item)
+        named = (each for each in found if set(item_named(name_of(each)).words) < set(item.words))
+        return [goods for each in named if (goods := measured(each, item))]
+
+    def _product_to_measure(self, item: Item, replaced: Item) -> Product | None:
+        """Find the item's product, with no further search unless it may be sold by measure."""
+        named = item if item.words else replace(replaced, sizes=item.sizes)
+        if not (item.words or item.sizes or self._plan.unmeasured):
+            return None
+        if not named.words and self._plan.unmeasured:
+            return self._plan.unmeasured[-1].product
+        if not named.words:
+            shown = None if self._plan.targets else self._resolver.shown
+            return shown or self._basket.last_product()
+        if not any(measured(each, item) for each in self._resolver.catalogue.found(named)):
+            return None
+        resolved = self._resolver.of(replace(named, sizes=()))
+        if isinstance(resolved, ProductChoice):
+            return resolved.products[0] if len(resolved.products) == 1 else None
+        return resolved.product if resolved else None
 
     def _apply(self, change: Change) -> None:
         change = self._basket.named_by_number(change)

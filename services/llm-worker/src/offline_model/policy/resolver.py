@@ -214,7 +214,7 @@ class ItemResolver:
     def topic_product(self) -> naming.Product | None:
         return self.catalogue.product(self.topic.name) if self.topic else None
 
-    def count_of(self, name: str) -> int | None:
+    def count_of(self, name: str) -> float | None:
         """Return the last quantity that the customer gave for the product with this name."""
         mentions = (
             item for incoming in self._dialogue.earlier for item in incoming.purchase.mentions

@@ -27,6 +27,7 @@ from offline_model.policy.basket import ADD, REMOVE, UPDATE, Basket
 from offline_model.policy.basket_sources import start_basket
 from offline_model.policy.change_collector import ChangeCollector
 from offline_model.policy.lookups import STATUS
+from offline_model.policy.measures import tidy
 from offline_model.policy.naming import contains_word, item_named, words_of
 from offline_model.policy.options import Options, without_options
 from offline_model.policy.placed_orders import PlacedOrders
@@ -120,7 +121,8 @@ class Sale:
             self._order.say("left_out", name=choice.subject)
         place = corrected or places.requested_destination(self._dialogue, addresses, known)
         if basket.lines:
-            is_settled = not plan.open and all(map(self._order.was_repeated, still_open))
+            is_clear = not (plan.open or plan.unmeasured)
+            is_settled = is_clear and all(map(self._order.was_repeated, still_open))
             self._check_out(basket, place, note, is_settled=is_settled, is_same=bool(plan.targets))
         elif not (changes or self._order.closes):
             self._without_basket(place)
@@ -275,7 +277,7 @@ class Sale:
         """Return the call that brings a line to its target quantity; ``None`` if it has it."""
         results = self._tools.results
         remainder = baskets.quantity_before(results, code) - before.quantity(code)
-        target = plan.targets[code] + max(remainder, 0)
+        target = tidy(plan.targets[code] + max(remainder, 0))
         current = baskets.now(results).quantity(code) if results else before.quantity(code)
         if current == target:
             return None

@@ -14,7 +14,7 @@ from offline_model.policy import naming
 _MIN_PACK_SIZE: Final = 4
 _MIN_UNITLESS_SIZE: Final = 20
 """From this value on, a number may be a size with its unit left out."""
-_BY_WEIGHT: Final = re.compile(r"(?:per|se)\s*-?\s*(?:kg|kilo|liter)", re.IGNORECASE)
+BY_WEIGHT: Final = re.compile(r"(?:per|se)\s*-?\s*(?:kg|kilo|liter)", re.IGNORECASE)
 _MEASURE: Final = re.compile(r"(\d+(?:\.\d+)?)(\D*)")
 
 
@@ -51,7 +51,7 @@ def find_variants(
     return tuple(each for each in fitting if matched and not _is_outnamed(each, fitting, item))
 
 
-def variant_by_pack_size(product: naming.Product, number: int) -> naming.Variant | None:
+def variant_by_pack_size(product: naming.Product, number: float) -> naming.Variant | None:
     """Find the variant with this pack size: "12 stems", "Isi 10". Small numbers never match."""
     if number < _MIN_PACK_SIZE:
         return None
@@ -89,7 +89,7 @@ def counts(name: str, item: Item) -> bool:
     )
 
 
-def _with_implied_units(number: int) -> Iterator[str]:
+def _with_implied_units(number: float) -> Iterator[str]:
     """Yield the number with each unit that customers leave out: "SSD 512", "botol 250"."""
     return (f"{number}{unit}" for unit in ("gb", "tb", "ml", "g", "w", "mah"))
 
@@ -99,7 +99,7 @@ def as_quantity(product: naming.Product, item: Item) -> Item:
 
     A weight without a name may be a baby's, so the description must then say "per kilo" or similar.
     """
-    if not item.words and not _BY_WEIGHT.search(str(product.get("description") or "")):
+    if not item.words and not BY_WEIGHT.search(str(product.get("description") or "")):
         return item
     for size in item.sizes:
         wanted = _MEASURE.fullmatch(size)
@@ -111,7 +111,7 @@ def as_quantity(product: naming.Product, item: Item) -> Item:
     return item
 
 
-def times(product: naming.Product, item: Item) -> tuple[int, naming.Variant | None]:
+def times(product: naming.Product, item: Item) -> tuple[float, naming.Variant | None]:
     """Express a weight or volume as a count of one variant: "10 kg" is two 5 kg sacks.
 
     Returns ``(1, None)`` if no variant divides the requested amount.

@@ -69,6 +69,10 @@ class OrderReply:
         """End the reply with the questions about unresolved items."""
         for each in plan.open:
             self._open(each)
+        for goods in plan.unmeasured:
+            step = str(goods.step).replace(".", "," if self.dialogue.language == "id" else ".")
+            self.say("how_much", name=name_of(goods.product), step=step, unit=goods.unit)
+            self.closes = True
 
     def repeat(self, open_questions: Sequence[Choice]) -> None:
         """Ask open questions again, but only once."""
@@ -80,7 +84,7 @@ class OrderReply:
         subject = f"{choice.subject} × {choice.quantity},"
         return self.dialogue.has_repeated(subject, choice.options[0])
 
-    def which_line(self, quantity: int, names: Sequence[str]) -> None:
+    def which_line(self, quantity: float, names: Sequence[str]) -> None:
         subject = self.reply.words["sale_quantity"]
         self._ask_choice(subject, quantity, [f"**{name}**" for name in names])
 
@@ -128,7 +132,7 @@ class OrderReply:
             for each in (available or products)[:_MAX_OPTIONS]
         ]
 
-    def _ask_choice(self, subject: str, quantity: int, options: Sequence[str]) -> None:
+    def _ask_choice(self, subject: str, quantity: float, options: Sequence[str]) -> None:
         question = str(self.reply.words["sale_which"])
         text = format_choice(subject, quantity, question, options, self._options + 1)
         self._options += len(options)

@@ -27,6 +27,7 @@ INDONESIAN: Final[Mapping[str, str]] = {
     "what_else": "Mau pesan apa, kak? Tulis *katalog* untuk melihat produk, atau *admin* untuk "
     "bicara dengan tim kami.",
     "which": "mau yang mana, kak?",
+    "how_much": "**{name}** dijual dalam kelipatan {step} {unit}. Mau berapa {unit}, kak?",
     "choices": "Pilihannya",
     "quantity": "Jumlah",
     "note_refused": "Maaf kak, catatan itu tidak bisa saya tulis di pesanan.",
@@ -83,6 +84,7 @@ ENGLISH: Final[Mapping[str, str]] = {
     "what_else": "What would you like to order? Write *catalogue* to see our products, or *staff* "
     "to talk to our team.",
     "which": "which one would you like?",
+    "how_much": "**{name}** is sold in steps of {step} {unit}. How many {unit} would you like?",
     "choices": "Choices",
     "quantity": "Quantity",
     "note_refused": "Sorry, I can't put that note on the order.",

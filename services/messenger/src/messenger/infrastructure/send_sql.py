@@ -7,13 +7,7 @@ message also marks its conversation: see `undelivered`.
 
 from sqlalchemy import text
 
-from shared.channels.waiting_sql import (
-    AWAITS_APPROVAL,
-    HAS_WAITING_DEAL,
-    HAS_WAITING_REQUEST,
-    IS_PROMISED_SQL,
-    NEEDS_PERSON_SQL,
-)
+from shared.channels.waiting_sql import CUSTOMER_AWAITS_DECISION, IS_PROMISED_SQL, NEEDS_PERSON_SQL
 
 _IS_TOO_OLD = """
     CASE WHEN s.notice IS NOT NULL AND ch.active
@@ -100,8 +94,7 @@ READ_STATE = text(
     SELECT ({NEEDS_PERSON_SQL}) OR ({IS_PROMISED_SQL})
            OR (SELECT count(*) > 0 FROM orders o
                WHERE o.tenant_id = :tenant AND o.customer_id = c.customer_id
-               AND (proof_at IS NOT NULL OR ({HAS_WAITING_DEAL}) OR ({HAS_WAITING_REQUEST})
-                    OR ({AWAITS_APPROVAL})
+               AND (proof_at IS NOT NULL OR {CUSTOMER_AWAITS_DECISION}
                     OR (SELECT count(*) > 0 FROM returns WHERE tenant_id = :tenant
                         AND order_id = o.id AND status = 'requested')))
            OR (SELECT count(*) > 0 FROM unmatched_proofs WHERE tenant_id = :tenant

@@ -65,6 +65,14 @@ async def a_double_topping_was_charged_once(story: Story) -> set[str]:
     return {f"order:{story.order}"}
 
 
+@plant("order-line-misrounded")
+async def a_weighed_line_kept_the_amount_of_its_whole_steps(story: Story) -> set[str]:
+    await story.db.execute(
+        "UPDATE order_lines SET exact_quantity = quantity + 0.4, amount = unit_price * quantity"
+    )
+    return {f"order:{story.order}"}
+
+
 @plant("order-unit-wrong")
 async def a_variant_that_was_ordered_got_other_steps(story: Story) -> set[str]:
     await story.db.execute("UPDATE variants SET unit = 'kg', steps_per_unit = 20")

@@ -140,6 +140,7 @@ async def test_a_plain_yes_is_asked_for_twice_at_most(chat):
     replies = [await chat.say("hajar", consent("hajar"), says("Baik")) for _ in range(3)]
     assert ["Balas *YA*" in each for each in replies] == [True, True, False]
     assert (await chat.status(), chat.error["reason"]) == ("draft", "still_unclear")
+    assert (await chat.chat_env.conversation())["agreed_at"] is not None
 
 
 async def test_after_a_side_question_code_takes_a_yes_to_the_question_whether_to_order(chat):
@@ -175,11 +176,12 @@ async def test_the_yes_is_no_note_even_if_the_model_passes_it(chat, note):
     assert (placed["status"], placed["note"]) == ("confirmed", "")
 
 
-async def test_a_verdict_of_no_places_nothing_and_asks_nothing(chat):
+async def test_a_verdict_of_no_places_nothing_and_shows_the_recap_again(chat):
     await chat.recap()
     chat.model.verdicts(NO)
     reply = await chat.say("oke, saya ambil jam 4", consent("oke"), says("Baik, Kak."))
-    assert (await chat.status(), chat.error["code"], reply) == ("draft", "not_agreed", "Baik, Kak.")
+    assert (await chat.status(), chat.error["code"]) == ("draft", "not_agreed")
+    assert reply.startswith("Baik, Kak.\n\n🧾")
 
 
 async def test_consent_does_not_cover_what_the_model_adds(chat):

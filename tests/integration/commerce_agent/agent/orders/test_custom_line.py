@@ -22,7 +22,7 @@ async def wrapped(chat_env):
 
 async def test_it_stays_through_other_changes_and_is_not_ordered_again(open_shop: OpenShop) -> None:
     more = ("quote_total", {"items": [{"product": "p1a", "quantity": 3}]})
-    again = ("add_to_order", {"repeat": "last"})
+    again = ("update_basket", {"repeat": "last", "new_order": True})
     model = a_sale(asks(more, QUOTE), says(PRICE), asks(again), says("Siap, Kak."))
     async with open_shop(model) as chat_env:
         await wrapped(chat_env)

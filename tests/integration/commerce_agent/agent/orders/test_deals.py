@@ -33,12 +33,15 @@ def off(amount):
     return StaffDiscount(discount=Discount(amount_off=amount), reason="Langganan", actor="Ani")
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize(
     ("terms", "total"),
     [
         ({"shipping_fee": 0}, 50_000),
-        ({"goods_total": 46_000, "shipping_fee": 0, "discount": 0}, 46_000),
+        pytest.param(
+            {"goods_total": 46_000, "shipping_fee": 0, "discount": 0},
+            46_000,
+            marks=pytest.mark.quick,
+        ),
         ({"percent": 10}, 55_000),
     ],
 )

@@ -5,7 +5,7 @@ from datetime import timedelta
 
 import pytest
 
-from commerce_agent.application.services.channels.hearing import end_wait
+from commerce_agent.application.services.deadlines.outages import end_wait
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
 from shared.kernel.money import Money
@@ -22,6 +22,16 @@ HOUR = timedelta(hours=1)
 
 async def fall_behind(chat, since):
     await chat.chat_env.db.execute("UPDATE channels SET heard_until = $1", since)
+
+
+async def fail_feed(chat, since):
+    await chat.chat_env.db.execute(
+        "INSERT INTO bank_feeds (tenant_id, id, token_ciphertext, is_webhook_registered, refreshes,"
+        " accounts, poll_at, is_out_of_points, is_token_refused, failing_since)"
+        " VALUES ($1, gen_random_uuid(), '', true, false, '[]', now(), false, false, $2)",
+        chat.chat_env.tenant,
+        since,
+    )
 
 
 async def ordered_before_outage(chat, payment="bank_transfer"):
@@ -55,6 +65,21 @@ async def test_reminder_and_expiry_come_later_by_the_lost_time(coffee):
     assert await extensions(coffee) == 1
     assert REMINDER in await coffee.at(deadline, minutes=55)
     assert EXPIRED in await coffee.at(deadline + HOUR)
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize(("earlier", "later"), [(fall_behind, fail_feed), (fail_feed, fall_behind)])
+async def test_with_the_number_and_the_feed_behind_the_earlier_start_counts(coffee, earlier, later):
+    await coffee.agree("bank_transfer")
+    deadline = (await coffee.order()).expires_at
+    await earlier(coffee, deadline - timedelta(minutes=50))
+    await later(coffee, deadline + timedelta(minutes=5))
+
+    await coffee.at(deadline, minutes=10)
+    assert not (await coffee.order()).has_expired
+
+    await catch_up(coffee)
+    assert (await coffee.order()).expires_at == deadline + HOUR
 
 
 async def test_a_proof_found_after_the_deadline_is_in_time(coffee):

@@ -5,7 +5,7 @@ from datetime import timedelta
 
 import pytest
 
-from commerce_agent.application.services.payment_questions import (
+from commerce_agent.application.services.deadlines.payment_questions import (
     PaymentQuestionService,
     wait_for_staff,
 )

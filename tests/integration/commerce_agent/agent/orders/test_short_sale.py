@@ -57,4 +57,4 @@ async def test_one_call_adds_all_of_its_lines_or_none(chat):
 
 async def test_a_tool_in_the_wrong_state_says_what_to_do_instead(chat):
     await chat.say("total?", asks(quote("Ini")), says("Mau pesan apa?"))
-    assert "add_to_order" in chat.error["message"]
+    assert "Give items" in chat.error["message"]

@@ -8,82 +8,20 @@ import pytest_asyncio
 
 from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.domain.entities.catalogue.variant import VariantDraft
-from commerce_agent.domain.entities.product import ProductDraft
-from commerce_agent.domain.value_objects.catalogue.options import OptionChoice, OptionGroup
-from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice
-from commerce_agent.domain.value_objects.catalogue.units import Pack, Unit
+from commerce_agent.domain.value_objects.catalogue.units import Unit
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now
-from shared.kernel.money import Money
 from tests.support.commerce.agent import ask
 from tests.support.commerce.consent import QUOTE
 from tests.support.commerce.exchange_chat import shop_chat as shop_chat
 from tests.support.commerce.exchange_chat import staff as staff
+from tests.support.commerce.grocery import KILO, add_goods, group, idr, product
 from tests.support.commerce.own_number.readings import PhoneChat, proposes
 from tests.support.commerce.payments.receipts import fresh, transfer
 from tests.support.commerce.sales import order, results
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 
 OK = says("Baik, Kak.")
-KILO = Unit("kg", 20)
-idr = partial(Money, currency="IDR")
-
-
-def variant(sku, price, **fields):
-    return VariantDraft(sku=sku, price=idr(price), **fields)
-
-
-def group(name, *choices, price=0, **fields):
-    listed = tuple(OptionChoice(name=choice, surcharge=idr(price)) for choice in choices)
-    return OptionGroup(name=name, choices=listed, **fields)
-
-
-def product(name, *variants, **fields):
-    return ProductDraft(name=name, variants=variants, category="Warung", **fields)
-
-
-FROM_TEN = [QuantityPrice(min_quantity=10, price=idr(113_000))]
-GOODS = [
-    product("Telur", variant("TELUR", 1_400, unit=KILO, on_hand=50)),
-    product("Bawang", variant("BAWANG", 11_000, unit=Unit("kg", 4), on_hand=40)),
-    product("Daging", variant("DAGING", 6_000, unit=KILO, on_hand=200), min_quantity=2),
-    product(
-        "Indomie",
-        variant(
-            "DUS",
-            118_000,
-            name="Dus",
-            unit=Unit("dus"),
-            pack=Pack("PCS", 40),
-            quantity_prices=FROM_TEN,
-        ),
-        variant("PCS", 3_300, name="Ecer", unit=Unit("pcs"), on_hand=90),
-    ),
-    product(
-        "Beras",
-        variant("BERAS", 700, name="Curah", unit=KILO, on_hand=1000, active=False),
-        variant("KARUNG", 330_000, name="Karung", unit=Unit("karung"), pack=Pack("BERAS", 500)),
-    ),
-    product(
-        "Seblak",
-        variant("SEBLAK", 15_000, track_stock=False, not_counted=True),
-        option_groups=[
-            group("Topping", "Ceker", price=4_000, multiple=True),
-            group("Kuah", "Nyemek"),
-        ],
-    ),
-    product(
-        "Martabak",
-        variant("MARTABAK", 40_000, on_hand=5),
-        option_groups=[group("Rasa", "Keju", "Kacang", exactly=2)],
-    ),
-]
-
-
-async def add_goods(env):
-    await env.db.execute("UPDATE products SET active = false")  # so that the prompt lists the goods
-    service = ProductService(partial(SqlUnitOfWork, env.work.database), utc_now)
-    return [await service.create(env.tenant, draft) for draft in GOODS]
 
 
 def item(name, quantity, *options):
@@ -278,6 +216,53 @@ async def test_a_proposed_price_is_said_per_kilo_or_for_the_line(
     assert (eggs.quantity, eggs.unit, seblak.options[0].count) == (30, KILO, 2)
     assert eggs.agreed_price == (step_price and idr(step_price))
     assert proposal.content.has_unclear_amount is (step_price is None)
+
+
+async def test_a_weight_from_her_scale_is_proposed_to_the_gram(open_shop):
+    model = ScriptedModel()
+    async with open_shop(model) as env:
+        await add_goods(env)
+        await env.db.execute("UPDATE channels SET ai_mode = 'assist'")
+        phone = PhoneChat(env, model)
+        await phone.says("telur seplastik ya bu", "> telurnya 1,238 kg, jadi 34.500 ya", "oke bu")
+        sale = {"messages": [1, 2, 3], "items": [item("Telur", 1.238)]}
+
+        await phone.read(proposes(orders=[sale | {"total": 34_500, "goods_total": 34_500}]))
+
+        [proposal] = await phone.proposals()
+    [eggs] = proposal.content.lines
+    assert KILO.format(eggs.quantity, "id") == "1,238 kg"
+    assert proposal.content.deal.goods_total == idr(34_500)
+
+
+async def test_the_model_and_the_customer_read_which_options_are_per_kilo(chat):
+    groups = [
+        group("Bersihkan", "Fillet", price=4_000),
+        group("Bumbu", "Kuning", price=3_000, multiple=True, by_count=True),
+    ]
+    fish = product(
+        "Ikan",
+        VariantDraft(sku="IKAN", price=idr(36_001), unit=Unit("kg", 1, 20), on_hand=9),
+        option_groups=groups,
+    )
+    env = chat.chat_env
+    await ProductService(partial(SqlUnitOfWork, env.work.database), utc_now).create(
+        env.tenant, fish
+    )
+
+    await chat.say("ada ikan?", asks(("search_products", {"query": "ikan"})), OK)
+    [found] = results(chat.model.calls[-1])[-1]["products"]
+    assert [options["choices"] for options in found["options"]] == [
+        ["Fillet (+Rp4.000/kg)"], ["Kuning (+Rp3.000)"]
+    ]  # fmt: skip
+
+    wanted = add(item("Ikan", 1.5, "Fillet", "Kuning", "Kuning"))
+    recap = await chat.say("1,5 kg fillet, bumbu kuningnya 2", asks(wanted, QUOTE), OK)
+
+    assert "Ikan × 1,5 kg – Rp66.002" in recap
+    assert "Kuning ×2 (+Rp4.000/kg, +Rp6.000)" in recap
+    await chat.say("ya")
+    assert (await order(env))["subtotal"] == 66_002
 
 
 async def test_the_offline_model_sells_whole_quantities(open_shop):

@@ -70,8 +70,9 @@ async def test_other_ways_to_pay_are_offered_only_until_she_has_chosen(chat, pay
     assert "Bisa juga" not in await chat.say("jadi 3", asks(quote(items=THREE)))
 
 
-@pytest.mark.quick
-@pytest.mark.parametrize("then", [(), [("confirm_order", {"reply": ""})]])
+@pytest.mark.parametrize(
+    "then", [pytest.param((), marks=pytest.mark.quick), [("confirm_order", {"reply": ""})]]
+)
 async def test_a_yes_with_an_offered_way_to_pay_places_the_order(chat, then):
     await recap(chat)
     chat.model.verdicts(YES)
@@ -201,7 +202,10 @@ async def test_next_mornings_yes_holds_if_the_checking_model_agrees(chat, text, 
     assert (await chat.status(), last_check(chat)["delay"]) == ("confirmed", "about 14 h")
 
 
-@pytest.mark.parametrize(("minutes", "verdicts"), [(31, ["?"]), (24 * 60 + 1, [YES])])
+@pytest.mark.parametrize(
+    ("minutes", "verdicts"),
+    [pytest.param(31, ["?"], marks=pytest.mark.quick), (24 * 60 + 1, [YES])],
+)
 async def test_a_late_yes_without_a_verdict_or_after_a_day_is_asked_again(chat, minutes, verdicts):
     await recap(chat)
     await chat.wait(minutes=minutes)

@@ -105,7 +105,6 @@ async def test_a_change_closes_the_code_and_the_new_order_gets_its_own(shop):
     assert (new.code_method, new.amount) == ("bca_va", replacement.total)
 
 
-@pytest.mark.quick
 async def test_each_bank_gives_an_account_number(shop):
     codes = {}
     for bank in ("bca", "bni", "bri", "mandiri", "permata"):

@@ -7,6 +7,8 @@ import json
 import re
 from contextlib import asynccontextmanager
 from datetime import timedelta
+from decimal import Decimal
+from itertools import product
 
 import pytest
 import pytest_asyncio
@@ -19,6 +21,7 @@ from shared.messaging.platform import open_queue_runtime
 from shared.messaging.port import Queue
 from tests.support.browser import open_browser
 from tests.support.commerce.documents import MENU, a_pdf, menu_picture
+from tests.support.commerce.import_files import a_workbook
 from tests.support.console import PHONE, page_problems
 from tests.support.fakes.fake_llm import FakeLlm, Fault, Hang, Say
 from tests.support.gateway.app import JPEG, a_key, a_shop, running, settings_for
@@ -176,11 +179,12 @@ async def test_a_text_sells_only_at_prices_that_it_has_or_she_enters(
     page = await importer.page()
     assert "Rows without a certain price: 1." in page
     assert "Options without a certain price are left out: Keju." in page
-    assert "Rows that are left out: 1." in page
-    assert "<li>Rawon 20rb</li>" in page
+    assert "Rows that are left out: 2." in page
+    assert "The AI left this line out." in page
+    assert "<li>boba +3k keju +4k</li>" in page
     assert 'value="Boba"' in await text_of(http, f"{importer.address}/groups/0", owner)
     assert "price" in field_errors(await importer.post("rows", name="Rawon", price="mahal"))
-    await importer.post("rows", name="Rawon", price="20rb")
+    await importer.post("rows/6", name="Rawon", price="20rb")
     await importer.page()
     await importer.post("groups/0", name="Topping", **{"choice-1": "Keju", "surcharge-1": "4.000"})
     assert await importer.prices() == {}
@@ -202,7 +206,46 @@ async def test_a_text_sells_only_at_prices_that_it_has_or_she_enters(
     counted = await gateway_db.fetch(
         "SELECT sku FROM variants WHERE tenant_id = $1 AND track_stock", shop.id
     )
-    assert [variant["sku"] for variant in counted] == ["GULAI"]
+    assert counted == []
+    assert not products["Gulai"]["variants"][0]["in_stock"]
+
+
+async def test_what_the_model_drops_is_read_or_asked(importer, llm, worker):
+    await importer.send(
+        b"Nama,Harga\nCabe,30000\nMelon,16000\nTeh,2000\nSalak,8000\nDuku,9000\nPir,7000"
+    )
+    await importer.apply()
+    llm.script(
+        rows(
+            row("Cabe", "45rb", 1),
+            row("Melon", "17rb", 2),
+            row("Salak", "", 4, sold_out=True),
+            row("Pir", "8rb", 6),
+        )
+    )
+
+    await importer.paste(
+        "Cabe Hijau 45rb\nMelon 17rb ❌\nTeh 5rb\nKosong: salak, duku\n\n*PO BESOK*\nPir 8rb"
+    )
+
+    page = await importer.page()
+    assert "Is “Cabe Hijau” your “Cabe”?" in page
+    assert "What does “❌” mean?" in page
+    assert "What does “PO BESOK” mean?" in page
+    assert "Sold out: 2</summary>" in page
+    assert "more than double. Check them. (Teh)" in page
+    await importer.post("answers", question="name:cabehijau:CABE", answer="new")
+    prices = await importer.apply()
+    assert (prices["Cabe"], prices["Cabe Hijau"], prices["Teh"]) == (30_000, 45_000, 5000)
+
+
+async def test_a_pasted_list_in_thousands_has_one_button(importer):
+    await importer.paste("bayam 5\ntomat 17,5/ikat")
+    assert "Multiply 2 prices by 1000" in await importer.page()
+
+    await importer.post("repairs", repair="price_in_thousands")
+
+    assert await importer.apply() == {"bayam": 5000, "tomat": 17_500}
 
 
 async def test_an_exact_number_of_choices_is_shown_and_can_be_changed(
@@ -237,11 +280,45 @@ async def test_a_preview_says_what_stays_of_known_dishes(importer, worker, gatew
     )
 
     await importer.send(b"name,variant,price,not_counted\nSoto,,9500,ya\nMi,Jumbo,12000,ya")
+    assert "Is “Mi Jumbo” your “Mi”?" in await importer.page()
+    await importer.post("answers", question="name:mijumbo:MI", answer="new")
 
     page = await importer.page()
     assert "Sold out today: 1." in page
-    assert "without a name stays on sale at its own price. (Row 3)" in page
+    assert "without a name stays on sale at its own price. (Row 3: Mi Jumbo)" in page
     assert ">Yes</td>" in page
+
+
+async def test_a_workbooks_sheets_are_all_read_unless_she_chooses_one(importer):
+    header = ("Nama", "Harga")
+    await importer.send(
+        a_workbook(
+            A=[header, ("Teh", 5000)], B=[header, ("Es", 2000), ("Jus", "2-3rb")], C=[("Hai",)]
+        )
+    )
+
+    page = await importer.page()
+    assert "Sheets that are read: A, B. Sheets that are not read: C." in page
+    assert ">3 (B)</td>" in page
+    await importer.post("preview", sheet="B")
+    assert "Sheets that are not read: A, C." in await importer.page()
+    await importer.post("preview", sheet="")
+    assert await importer.apply() == {"Teh": 5000, "Es": 2000}
+
+
+async def test_a_pasted_row_can_be_edited_and_the_unlisted_sold_out(importer):
+    await importer.paste("Teh 5rb\nKopi 7rb\nSusu 9rb")
+    await importer.apply()
+    await importer.paste("Teh 6rb\nKopi 7-8rb")
+    assert "Sold out until you answer: 1" in await importer.page()
+
+    await importer.post("rows/2", name="Kopi", price="8rb")
+    await importer.page()
+    await importer.post("unlisted?sold_out=1")
+
+    page = await importer.page()
+    assert "New prices: 2" in page
+    assert "Sold out: 1</summary>" in page
 
 
 async def test_a_long_list_resumes_after_a_cut_off_a_restart_and_a_failure(
@@ -369,7 +446,8 @@ async def test_a_price_column_that_is_mostly_zero_is_questioned_but_not_replaced
 
 
 async def test_a_text_whose_commas_look_like_columns_is_read_as_rows(importer, llm, worker):
-    llm.script(Say('{"columns":{},"is_table":false}'), rows(row("Soto", "15rb", 1)))
+    soto = row("Soto", "15rb", 1, description="Bisa antar")
+    llm.script(Say('{"columns":{},"is_table":false}'), rows(soto))
     await importer.paste("Ada soto 15rb ya, bisa antar\nPesan sekarang, terima kasih")
 
     assert await importer.apply() == {"Soto": 15_000}
@@ -432,3 +510,113 @@ async def test_a_photographed_menu_sells_after_at_most_ten_taps(
         await expect(page.locator("main").get_by_role("status")).to_contain_text(
             "Sold for Rp36.000"
         )
+
+
+GOODS = (
+    "Apel", "Pir", "Melon", "Jambu", "Mangga", "Jeruk", "Pisang", "Salak", "Anggur", "Nanas",
+    "Tomat", "Wortel", "Kentang", "Terong", "Labu", "Bayam", "Kangkung", "Sawi", "Brokoli", "Jamur",
+)  # fmt: skip
+DAILY_RISE = 250
+CLIPBOARD = ["clipboard-read", "clipboard-write"]
+ANSWERS = {"❌": "Sold out", "manis": "Still for sale", "Apple": "Yes, the same"}
+SORTS = ("Lokal", "Impor", "Organik", "Malang", "Super")
+
+
+def greengrocer(day):
+    """A day's 100 lines, a model's row for each, and the prices that customers should get."""
+    lines = [f"*HARGA TANGGAL {day + 1}*"]
+    read = []
+    offered = {}
+    for position, (good, sort) in enumerate(product(GOODS, SORTS)):
+        name = f"{good} {sort}"
+        price = 5000 + 500 * position + (DAILY_RISE * day if position % 7 == 0 else 0)
+        written = f"{price:,}".replace(",", ".")
+        per, split = [
+            ("kg", {"unit": "kg", "weighed": True}),
+            ("100gr", {"variant": "100 gram"} if day % 4 else {"unit": "100gr"}),
+            ("ikat", {"variant": "1 ikat"} if day % 4 else {"unit": "ikat"}),
+        ][position % 3]
+        mark = {0: " (kosong)", 1: " ❌", 2: " (manis)"}.get((position + 3 * day) % 27, "")
+        spelled = "Apple Lokal" if position == 0 and day >= 2 else name
+        is_sold_out = mark in (" (kosong)", " ❌")
+
+        lines.append(f"{spelled} {written}/{per}{mark}")
+        read.append(row(spelled, written, len(lines), sold_out=is_sold_out, **split))
+        offered[name] = None if is_sold_out else price
+    return "\n".join(lines), read, offered
+
+
+@pytest.mark.browser
+@pytest.mark.parametrize(
+    ("with_model", "expected_taps"),
+    [
+        ("-----", [6, 4, 5, 4, 4]),
+        ("MMMMM", [5, 4, 5, 4, 4]),
+        ("M-M-M", [5, 5, 5, 4, 4]),
+    ],
+)
+async def test_five_days_of_lists_leave_no_twin_and_no_stale_price(
+    importer, llm, worker, http, gateway_db, shop, owner, with_model, expected_taps
+):
+    key = await a_key(gateway_db, shop)
+    async with open_browser() as browser, served(gateway_db) as url:
+        context = await browser.new_context(
+            viewport=PHONE, locale="en", has_touch=True, permissions=CLIPBOARD
+        )
+        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
+        await context.add_cookies([cookie])
+        page = await context.new_page()
+        taps = []
+
+        async def tap(target):
+            taps[-1] += 1
+            await target.tap()
+
+        for day, reader in enumerate(with_model):
+            text, read, offered = greengrocer(day)
+            llm.rule = lambda _, read=read: rows(*read)
+            await gateway_db.execute(
+                "UPDATE tenants SET llm_config_name = $2 WHERE id = $1",
+                *(shop.id, "own" if reader == "M" else "default"),
+            )
+            taps.append(0)
+            await page.goto(f"{url}/console/products{'' if day else '/import?paste'}")
+            await page.evaluate("text => navigator.clipboard.writeText(text)", text)
+            taps[-1] += not day  # a shop without products has another link
+            if day:
+                await tap(page.get_by_role("link", name="Paste a list"))
+            await tap(page.get_by_label("Paste today's list"))
+            await page.keyboard.press("Control+V")
+            taps[-1] += 1  # the keyboard's Paste
+
+            button = page.get_by_role("button", name=re.compile(r"Import \d+ rows"))
+            await expect(button).to_be_visible(timeout=30_000)
+            assert await page_problems(page) == []
+            for asked, answer in ANSWERS.items():
+                question = page.locator("#import-questions li", has_text=asked)
+                if await question.count():
+                    await tap(question.get_by_role("button", name=answer))
+                    await expect(question).to_have_count(0)
+                    await expect(button).to_be_visible()
+            if day:
+                await expect(page.locator("#import-changes")).to_contain_text("Back on sale")
+                await expect(button).to_be_in_viewport()
+            await tap(button)
+            await expect(page.get_by_text("The import has finished.")).to_be_visible()
+
+            listed = await http.get(f"/v1/crm/tenants/{shop.id}/products?limit=100", headers=key)
+            assert listed.json()["next_cursor"] is None
+            assert {
+                " ".join(found["name"].split()[:2]): price_of(*found["variants"])
+                for found in listed.json()["data"]
+            } == offered
+
+    assert taps == expected_taps
+    if with_model.count("M") > 1:
+        assert '["Apel Lokal",""]' in str(llm.requests[-1].messages).replace("\\", "")
+
+
+def price_of(variant):
+    step_price = variant["price"].get("exact_amount") or variant["price"]["amount"]
+    steps = variant["unit"]["steps"] if "unit" in variant else 1
+    return Decimal(str(step_price)) * steps if variant["in_stock"] else None

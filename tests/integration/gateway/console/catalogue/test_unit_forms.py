@@ -1,10 +1,12 @@
 """Units, goods by weight, packs and counting in the product forms."""
 
+import re
+from dataclasses import replace
+
 import pytest
 
 from commerce_agent.domain.value_objects.catalogue.units import Pack, Unit
-from tests.support.gateway.console import console_member, field_errors, text_of
-from tests.support.gateway.full_shop import a_full_shop
+from tests.support.gateway.console import field_errors, text_of
 from tests.support.gateway.grocery import grocery as grocery
 from tests.support.gateway.orders import orders_api as orders_api
 
@@ -91,19 +93,49 @@ async def test_numbers_are_typed_and_read_per_kilo(forms):
         assert price in log
 
 
-async def test_a_number_that_does_not_fit_the_step_is_refused_or_asked_about(forms):
+async def test_a_unit_that_does_not_fit_is_refused_or_asked_about(forms):
     for change, field, text in (
-        ({"price": "15.010"}, "price", "Rp15.000 or Rp15.020"),
-        ({"each-0": "13.999"}, "each-0", "Rp13.980 or Rp14.000"),
-        ({"stock": "1,33"}, "stock", "1.3 kg or 1.35 kg"),
+        ({"stock": "1,3333"}, "stock", "three decimals"),
         ({"unit": ""}, "unit", "need a unit"),
         ({"steps": "0"}, "unit", "divide 1000"),
     ):
         assert text in field_errors(await forms.post(NEW, RICE | change))[field]
 
-    question = await forms.question(NEW, RICE | {"cost": "12.345", "weight": "250"})
-    assert "Rp12.340/kg" in question
-    assert "260 g/kg" in question
+    assert "260 g/kg" in await forms.question(NEW, RICE | {"weight": "250"})
+
+
+async def test_any_price_cost_and_stock_of_a_kilo_is_kept(forms):
+    odd = {"price": "15.010", "each-0": "13.999", "cost": "12.345", "stock": "1,33"}
+    rice = await forms.add(RICE | odd | {"from-0": "0,33", "low_stock_at": "0,01"})
+    price_list = await forms.reseller_price(rice, "13.333")
+    undo = (await forms.post(f"{dialog(rice)}/price", {"price": "15.011"})).json()
+    assert "Rp15.011/kg" in await forms.text("/console/settings/audit-log")
+    await forms.save(undo["action"], undo["values"])
+
+    page = await forms.text(f"/console/products/{rice.id}")
+    for text in ("Rp15.010/kg", "0.33 kg or more: Rp13.999/kg", "1.33 kg"):
+        assert text in page
+    assert "Rp12.345/kg" in await forms.text(f"/console/products/stock/{rice.id}")
+    assert "Rp13.333/kg" in await forms.text(price_list)
+
+
+async def test_counted_options_on_weighed_goods_are_charged_by_count_unless_she_says_so(forms):
+    eggs = await forms.product("Telur")
+    url = f"/console/products/{eggs.id}"
+    for name, fields in (
+        ("Tray", {"multiple": "true"}),
+        ("Cuci", {}),
+        ("Rebus", {"multiple": "true", "per_unit": "true"}),
+    ):
+        choice = {"choice-0": name, "surcharge-0": "3.333", "active-0": "true"}
+        await forms.save(f"{url}/options", {"name": name} | choice | fields)
+
+    page = await forms.text(url)
+
+    assert re.findall(r"(\w+) \+Rp3.333(/kg)?", page) == [
+        ("Tray", ""), ("Cuci", "/kg"), ("Rebus", "/kg")
+    ]  # fmt: skip
+    assert "Charge the extra price per kg" in await forms.text(f"{url}/options?group=Tray")
 
 
 async def test_a_grid_and_its_copy_keep_the_unit(forms):
@@ -127,77 +159,33 @@ async def test_a_grid_and_its_copy_keep_the_unit(forms):
     assert (await forms.product("Beras")).variants[0].price.amount == 750
 
 
-async def test_another_step_keeps_every_number_of_a_kilo(forms):
+async def test_another_step_changes_nothing_else(forms):
     rice = await forms.add(RICE | {"axis-0": "Jenis", "values-0": "Putih, Merah"})
-    price_list = await forms.reseller_price(rice, "13.000")
-    sale = {"product": str(rice.id), "price": "14.500", "last_day": "2099-01-01"}
-    await forms.save("/console/products/sale", sale)
 
     form = TERMS | {"name": "Putih", "active": "true", "steps": "4", "for_all": "true"}
-    question = await forms.agree(dialog(rice), form)
+    await forms.save(dialog(rice), form)
 
-    assert "Merah will cost Rp15.000/kg, with 12.5 kg for sale." in question
-    for old, new in zip(rice.variants, (await forms.product("Beras")).variants, strict=True):
-        assert numbers(new) == [3750, 3000, 3500, 50, 250, 10, 20]
-        assert new.sale.price.amount == 3625
-        assert (new.sku, new.name, new.attributes) == (f"{old.sku}-S4", old.name, old.attributes)
-    assert "Rp13.000/kg" in await forms.text(price_list)
-    assert "Now sold in steps of 0.25 kg" in await forms.text(f"/console/products/stock/{rice.id}")
+    quarters = Unit("kg", 20, order_steps=4)
+    expected = tuple(replace(variant, unit=quarters) for variant in rice.variants)
+    assert (await forms.product("Beras")).variants == expected
+    assert "In steps of 0.25 kg" in await forms.text(f"/console/products/{rice.id}")
 
 
-async def test_an_open_order_keeps_the_variant_that_was_replaced(forms, orders_api):
+async def test_pieces_become_kilos_with_their_open_order(forms, orders_api):
     order = await orders_api.confirmed(2)
     coffee = await forms.product(orders_api.product["name"])
 
     form = {"name": "Curah", "active": "true", "unit": "kg", "steps": "10"}
     question = await forms.agree(dialog(coffee), form)
 
-    assert "Open orders keep their 2 kg" in question
-    new, old = (await forms.product(coffee.name)).variants
-    assert (new.name, new.price.amount, new.stock, new.active) == ("Curah", 6500, 80, True)
-    assert (old.name, old.on_hand, old.reserved, old.active) == ("250g (old)", 2, 2, False)
-    assert old.unit == Unit()
+    assert "will cost Rp65.000/kg, with 8 kg for sale" in question
+    [old] = coffee.variants
+    [new] = (await forms.product(coffee.name)).variants
+    assert new == replace(old, name="Curah", unit=Unit("kg", 1, order_steps=10))
     assert (await orders_api.must("GET", f"/orders/{order['id']}"))["total"] == order["total"]
 
-    history = await forms.text(f"/console/products/stock/{coffee.id}")
-    assert history.count("Moved between variants") == 2
-    assert "Record as lost" not in history
 
-
-async def test_a_waiting_customer_follows_the_replacement(http, gateway_db):
-    shop, _ = await a_full_shop(gateway_db)
-    _, owner = await console_member(gateway_db, shop)
-    forms = Forms(http, owner, None)
-    await forms.save(NEW, {"name": "Kain", "sku": "KAIN", "price": "40rb", "stock": "0"})
-    [request] = await gateway_db.fetch(
-        "UPDATE follow_ups f SET kind = 'back_in_stock', state = 'waiting',"
-        " product_id = v.product_id, variant_id = v.id FROM variants v"
-        " WHERE f.tenant_id = $1 AND v.tenant_id = $1 AND v.sku = 'KAIN' RETURNING f.*",
-        shop.id,
-    )
-
-    url = f"/console/products/{request['product_id']}/variants/{request['variant_id']}"
-    await forms.agree(url, {"active": "true", "unit": "m", "steps": "2"})
-
-    awaited = "SELECT sku FROM follow_ups f JOIN variants v ON v.id = f.variant_id WHERE f.id = $1"
-    assert [row["sku"] for row in await gateway_db.fetch(awaited, request["id"])] == ["KAIN-S2"]
-    picker = f"/console/inbox/{request['conversation_id']}/product?search=kain"
-    assert "Rp36.000/m · Reseller price" in await forms.text(picker)  # her list takes off 10%
-
-
-async def test_a_step_that_does_not_fit_changes_nothing(forms):
-    rice = await forms.add(RICE)
-    await forms.reseller_price(rice, "13.020")
-
-    for steps, cause in (("100", "A reseller price (Rp13.020/kg)"), ("1", "The stock (12.5 kg)")):
-        form = {"active": "true", "steps": steps}
-        form["agreed"] = await forms.question(dialog(rice), form)
-        assert cause in field_errors(await forms.post(dialog(rice), form))["steps"]
-
-    assert (await forms.product("Beras")).variants == rice.variants
-
-
-async def test_a_pack_follows_its_content_to_another_step(forms):
+async def test_a_pack_keeps_its_content_in_another_step(forms):
     eggs = await forms.product("Telur")
     url = f"/console/products/{eggs.id}/packs"
     tray = {"unit": "peti", "base": "TELUR", "count": "2,5", "price": "68rb"}
@@ -206,10 +194,10 @@ async def test_a_pack_follows_its_content_to_another_step(forms):
     assert "2.5 kg cost Rp70.000" in await forms.question(url, tray | {"price": "27rb"})
 
     await forms.save(url, tray)
-    await forms.agree(dialog(eggs), {"active": "true", "steps": "4"})
+    await forms.save(dialog(eggs), {"active": "true", "steps": "4"})
 
     _, pack = (await forms.product("Telur")).variants
-    assert (pack.name, pack.pack, pack.sellable) == ("Peti", Pack("TELUR-S4", 10), 4)
+    assert (pack.name, pack.pack, pack.sellable) == ("Peti", Pack("TELUR", 50), 4)
 
 
 async def test_a_variant_becomes_a_pack_with_its_stock(forms):
@@ -242,3 +230,9 @@ async def test_a_shop_that_has_stock_is_not_asked_whether_it_counts(forms):
     dish = await forms.add({"name": "Bakso", "price": "15rb", "counted": "false"})
 
     assert (dish.variants[0].stock_mode, dish.variants[0].in_stock) == ("not_counted", True)
+
+
+async def test_a_fine_order_step_leaves_a_new_variant_in_twentieths(forms):
+    [rice] = (await forms.add(RICE | {"steps": "1000"})).variants
+
+    assert (rice.unit, rice.price.amount) == (Unit("kg", 20, 1000), 750)

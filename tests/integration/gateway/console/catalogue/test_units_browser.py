@@ -40,7 +40,7 @@ async def test_goods_are_added_as_the_shop_sells_them(gateway_db, owner, tmp_pat
         await page.locator("[name=price]").fill("28.500")
         await page.get_by_text("Unit, selling by weight").click()
         await page.locator("[name=unit]").fill("kg")
-        await expect(page.locator("[name=steps] :disabled")).to_have_count(2)
+        await expect(page.locator("[name=steps] :disabled")).to_have_count(0)
         await page.locator("[name=steps]").select_option(label="Yes, in steps of 0.05 kg")
         await page.get_by_label("Count its stock").check()
         await page.get_by_label("Stock (kg)").fill("32,5")

@@ -37,6 +37,7 @@ async def test_a_sale_on_a_tab_is_handed_over_owed_and_silent(orders_api, owner,
     await placed(orders_api, owner, order_id=sale["id"], **on_tab)
 
     assert sale["is_silent"]
+    assert sale["due_date"] is not None
     assert (sale["fulfilment_status"], sale["amount_due"]["amount"]) == ("delivered", 66_000)
     assert (await stock(orders_api), await receipts(gateway_db, shop)) == ((7, 0), [])
     balance = f"/console/customers/{orders_api.customer}/balance"
@@ -44,6 +45,7 @@ async def test_a_sale_on_a_tab_is_handed_over_owed_and_silent(orders_api, owner,
     assert sale["number"] in await text_of(orders_api.http, "/console/orders?tab=unpaid", owner)
 
 
+@pytest.mark.quick
 async def test_a_tab_needs_a_name_and_the_right_to_give_credit(
     http, orders_api, owner, gateway_db, shop
 ):

@@ -2,6 +2,7 @@
 
 import csv
 import re
+from decimal import Decimal
 from urllib.parse import unquote
 
 import pytest
@@ -171,20 +172,57 @@ async def test_a_row_with_another_variant_names_it_and_drops_the_old_price(http,
 async def test_a_number_that_does_not_fit_is_refused_in_its_row(http, owner, grocery):
     form = a_form(grocery, PCS="1", TELUR="1") | {"customer": grocery.api.customer}
     for changes, field, cause in (
-        ({"quantity": ["1", "0,27"]}, "quantity/1", "0.25 kg or 0.3 kg"),
+        ({"quantity": ["1", "0,2755"]}, "quantity/1", "three decimals"),
         ({"quantity": ["1.125", "1"]}, "quantity/0", "only in whole numbers"),
         ({"quantity": ["1", "-1"]}, "quantity/1", "Write a quantity"),
         ({"quantity": ["", "1"]}, "quantity/0", "Write a quantity"),
         ({"quantity": ["1", "999999999"]}, "quantity/1", "too large"),
-        ({"agreed_price": ["", "27.510"]}, "agreed_price/1", "Rp27.500 or Rp27.520"),
     ):
         response = await http.post(NEW, data=form | changes, headers=owner)
         assert cause in field_errors(response)[field]
     assert await stock_of(grocery, "TELUR") == 200
 
-    mistyped = form | {"quantity": ["3", "0,27"]}
+    mistyped = form | {"quantity": ["3", "0,2755"]}
     removed = await http.post(f"{NEW}/preview?remove_row=1", data=mistyped, headers=owner)
     assert values_of("quantity", removed.text) == ["3"]
+
+
+async def test_any_weight_is_sold_at_any_price_corrected_and_counted(http, owner, grocery):
+    form = a_form(grocery, TELUR="1,238") | {"agreed_price": "27.250"}
+    form |= {"customer": grocery.api.customer, "method": "shipping", "address": ADDRESS}
+    member = owner | INDONESIAN
+    url = f"/console/orders/{form['order_id']}"
+
+    await saved(http, member, NEW, form)
+
+    assert "1,238 kg × Rp27.250/kg Rp33.736" in await words_of(http, owner, url)
+    for page in (
+        f"{url}/receipt",
+        f"{url}/packing-slip",
+        f"/console/customers/{grocery.api.customer}",
+        f"/console/products/stock/{grocery.product_ids['TELUR']}",
+    ):
+        assert "1,238 kg" in await words_of(http, owner, page), page
+    assert "8,762 kg" in await words_of(http, owner, "/console/products")
+
+    corrected = await correction_form(http, member, grocery, form["order_id"], TELUR="2,001")
+    await saved(http, member, f"{url}/correct", corrected)
+    assert "2,001 kg × Rp27.250/kg Rp54.527" in await words_of(http, owner, url)
+    assert "2,001 kg × Telur" in await words_of(http, owner, "/console/settings/audit-log")
+
+
+async def test_a_scale_may_show_a_point_and_less_than_the_minimum(http, owner, grocery):
+    await grocery.api.must(
+        "PATCH", f"/products/{grocery.product_ids['TELUR']}", {"min_quantity": 2}
+    )
+    order = await grocery.place(grocery.order(TELUR=40))
+    url = f"/console/orders/{order.id}"
+    member = owner | INDONESIAN
+
+    form = await correction_form(http, member, grocery, order.id, TELUR="1.850")
+    await saved(http, member, f"{url}/correct", form)
+
+    assert "1,85 kg × Rp28.000/kg Rp51.800" in await words_of(http, owner, url)
 
 
 async def test_kilos_and_their_agreed_price_stay_for_another_customer(http, owner, grocery):
@@ -225,17 +263,20 @@ async def test_a_correction_exceeds_the_stock_only_after_a_warning(http, owner, 
     assert "10,05 kg × Rp28.000/kg" in await words_of(http, owner, url)
 
 
-async def propose_eggs(grocery, chat, variant_id):
-    """Propose 10.5 kg at Rp26.000 a kilo."""
+async def propose_eggs(grocery, chat, variant_id, steps=210, total=None):
+    """Propose 10.5 kg, or other steps, at Rp26.000 a kilo."""
     line = ProposedLine(
         name="Telur",
-        quantity=210,
+        quantity=steps,
         unit=Unit("kg", 20),
         agreed_price=Money(1_300, "IDR"),
         product_id=grocery.product_ids["TELUR"],
         variant_id=variant_id,
     )
-    content = ProposedOrder(lines=(line,), delivery=PICK_UP, agreed_at=utc_now())
+    stated = total and Money(total, "IDR")
+    content = ProposedOrder(
+        lines=(line,), delivery=PICK_UP, agreed_at=utc_now(), stated_total=stated
+    )
     proposal = Proposal.create(
         tenant_id=grocery.id, conversation_id=chat.id, content=content, quoted_ids=(), at=utc_now()
     )
@@ -261,6 +302,34 @@ async def test_a_proposal_shows_kilos_and_is_recorded_beyond_the_stock(
     await saved(http, owner, f"/console/proposals/{proposal}/accept", warned)
     assert await stock_of(grocery, "TELUR") == 0
     assert "10,5 kg × Telur" in await words_of(http, owner, f"/console/inbox/{chat.id}")
+
+
+async def test_a_proposed_weight_has_its_exact_figures_in_the_api(grocery, gateway_db, shop):
+    chat = await rows.a_conversation(gateway_db, shop.id, shop.channel_id)
+    await propose_eggs(grocery, chat, grocery.variant_ids["TELUR"], Decimal("24.76"))
+
+    [proposal] = (await grocery.api.must("GET", "/proposals"))["data"]
+
+    [line] = proposal["review"]["lines"]
+    assert (line["quantity"], line["unit_price"]["amount"]) == (1, 32_188)
+    assert (line["exact"]["quantity"], line["exact"]["unit_price"]["amount"]) == (24.76, 1_300)
+
+
+@pytest.mark.parametrize(
+    ("total", "field", "value"), [(33_000, "goods_total", "32.000"), (33_500, "item_price", "312")]
+)
+async def test_the_form_of_a_proposal_starts_at_its_agreed_total(
+    http, owner, grocery, gateway_db, shop, total, field, value
+):
+    """The eggs cost Rp32.188, and the shop adds a fee of Rp1.000."""
+    chat = await rows.a_conversation(gateway_db, shop.id, shop.channel_id)
+    eggs = grocery.variant_ids["TELUR"]
+    proposal = await propose_eggs(grocery, chat, eggs, Decimal("24.76"), total)
+
+    form = await text_of(http, f"{NEW}?proposal={proposal}", owner)
+
+    assert value in values_of(field, form)
+    assert values_of("total", form) == [str(total)]
 
 
 async def test_proposed_kilos_of_a_deleted_variant_become_one_item(
@@ -292,16 +361,16 @@ async def test_fractions_and_a_sold_out_dish_are_sold_on_a_phone(gateway_db, own
         await expect(kilos).to_have_value("2")
 
         await page.get_by_label("Tunai").check()
-        await kilos.fill("0,27")
+        await kilos.fill("0,2755")
         await complete.click()
-        await expect(kilos).to_have_accessible_description(re.compile("0,25 kg atau 0,3 kg"))
-        await expect(kilos).to_have_value("0,27")
+        await expect(kilos).to_have_accessible_description(re.compile("tiga angka"))
+        await expect(kilos).to_have_value("0,2755")
         await expect(page.locator("#order-sum")).to_be_hidden()
         error = await page.locator(".field-error").bounding_box()
         bar = await page.locator(".order-bar").bounding_box()
         assert error["y"] + error["height"] <= bar["y"]
 
-        for typed in ("3", "3", "0,27"):
+        for typed in ("3", "3", "0,2755"):
             await kilos.fill(typed)
             await page.get_by_role("button", name="½ kg Telur", exact=True).click()
             assert await kilos.input_value() == "0,5", typed

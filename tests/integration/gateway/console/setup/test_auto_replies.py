@@ -31,8 +31,9 @@ async def url(gateway_db, shop):
     return f"/console/settings/numbers/{channel}/auto-replies"
 
 
-@pytest.mark.quick
-@pytest.mark.parametrize("form", [{}, {"away_text": "Kami tutup"}])
+@pytest.mark.parametrize(
+    "form", [{}, pytest.param({"away_text": "Kami tutup"}, marks=pytest.mark.quick)]
+)
 async def test_home_asks_until_she_confirms(http, owner, url, form):
     assert url in await text_of(http, "/console/home", owner)
     offered = await text_of(http, url, owner)

@@ -9,11 +9,9 @@ from hypothesis import strategies as st
 from commerce_agent.domain.value_objects.catalogue.units import (
     NO_UNIT,
     BadUnit,
-    PriceNotInSteps,
     QuantityNotInSteps,
     Unit,
     UnreadableQuantity,
-    offered_steps,
     parse_quantity,
 )
 from shared.kernel.money import Money
@@ -46,20 +44,45 @@ def test_an_unclear_quantity_is_refused(text):
         parse_quantity(text)
 
 
-def test_no_quantity_or_price_is_rounded():
-    with pytest.raises(QuantityNotInSteps, match=r"0\.3 kg or 0\.35 kg"):
-        KG.to_steps(Decimal("0.33"))
+def test_a_quantity_that_may_have_thousands_is_asked_about():
+    with pytest.raises(UnreadableQuantity, match=r"1\.238 can mean 1238 or 1,238"):
+        parse_quantity("1.238")
+
+
+def test_the_step_limits_only_what_a_customer_asks_for():
+    quarters = Unit("kg", 20, order_steps=4)
+
+    assert quarters.ordered_steps(0.75) == 15
+    with pytest.raises(QuantityNotInSteps, match=r"0\.25 kg or 0\.5 kg"):
+        quarters.ordered_steps(0.3)
     with pytest.raises(QuantityNotInSteps, match="whole numbers"):
-        NO_UNIT.to_steps(Decimal("1.5"))
-    with pytest.raises(PriceNotInSteps, match=r"Rp28\.040 or Rp28\.060"):
-        KG.step_price(Money(28_050, "IDR"))
+        Unit("kg").ordered_steps(1.5)
+    for unit in (quarters, Unit("kg"), Unit("yard", 1, order_steps=2)):
+        assert unit.to_units(unit.to_steps(1.238)) == Decimal("1.238")
 
 
-def test_only_steps_with_a_whole_price_are_offered():
-    assert offered_steps(Money(28_000, "IDR"), Money(27_250, "IDR")) == (2, 10)
+@pytest.mark.parametrize(
+    ("unit", "units", "cause"),
+    [(Unit("dus"), 1.5, "whole numbers"), (KG, 1.2385, "three decimals")],
+)
+def test_staff_record_no_part_of_a_piece_or_of_a_gram(unit, units, cause):
+    with pytest.raises(QuantityNotInSteps, match=cause):
+        unit.to_steps(units)
 
 
-@pytest.mark.parametrize("unit", [Unit("kg", 3), Unit("kg", 0), Unit(" ", 4)])
+@pytest.mark.parametrize("steps", [1, 8, 20, 1000])
+def test_any_price_of_a_whole_unit_reads_back_the_same(steps):
+    unit = Unit("kg", steps)
+    price = Money(27_333, "IDR")
+
+    assert unit.whole_price(unit.step_price(price)) == price
+
+
+def test_a_whole_price_of_a_step_is_money():
+    assert repr(KG.step_price(Money(28_000, "IDR"))) == "Money(amount=1400, currency='IDR')"
+
+
+@pytest.mark.parametrize("unit", [Unit("kg", 3), Unit("kg", 0), Unit(" ", 4), Unit("kg", 1, 3)])
 def test_steps_need_a_name_and_exact_decimals(unit):
     with pytest.raises(BadUnit):
         unit.validated()

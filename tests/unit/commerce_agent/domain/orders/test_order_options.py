@@ -15,9 +15,9 @@ from commerce_agent.domain.services.catalogue.option_choice import (
     OptionRequired,
     TooManyOptions,
     UnknownOption,
+    cheapest_options,
     choose_options,
     count_repeats,
-    least_surcharge,
 )
 from commerce_agent.domain.services.catalogue.price_sheets import PriceSheet, price_lines
 from commerce_agent.domain.services.customer_texts.orders import basket_text
@@ -27,7 +27,7 @@ from commerce_agent.domain.value_objects.catalogue.options import (
     OptionNameRepeated,
     options_text,
 )
-from commerce_agent.domain.value_objects.catalogue.units import PriceNotInSteps, Unit
+from commerce_agent.domain.value_objects.catalogue.units import Unit
 from shared.kernel.money import CurrencyMismatch, Money
 from tests.support.commerce.entities import (
     AT,
@@ -192,6 +192,10 @@ def test_a_count_is_charged_and_makes_another_line():
     assert canonical_line(double)[4] != canonical_line(single)[4] == [["Topping", "Boba"]]
 
 
+def least_surcharge(*args, **unit):
+    return sum(option.surcharge.amount for option in cheapest_options(*args, **unit))
+
+
 def test_a_repeat_counts_once_unless_repeats_are_counted():
     requests = [OptionRequest("boba"), OptionRequest("extra boba")]
 
@@ -244,21 +248,19 @@ def test_a_fraction_pays_its_share_of_a_surcharge():
     from_a_line = replace(sheet, surcharges={product.id: quarter.listed_options})
 
     assert quarter.amount.amount == (60_000 + 10_000) / 4
-    assert least_surcharge(GROUPS, double, steps=20) == 500
+    assert least_surcharge(GROUPS, double, unit=variant.unit) == 500
     assert price_lines(lines, [sheet]) == price_lines(lines, [from_a_line]) == lines
 
 
-def test_a_surcharge_must_be_whole_for_a_step_of_each_variant_on_sale():
+@pytest.mark.parametrize(("by_count", "amount", "per"), [(True, 17_500, ""), (False, 15_625, "/l")])
+def test_a_fraction_pays_a_counted_option_in_full(by_count, amount, per):
     product = a_drink()
     variant = product.add_variant(BY_LITRE, at=AT)
-    odd = [group("Topping", {"Boba": 1_250})]
+    toppings = replace(group("Topping", {"Boba": 1_250}), multiple=True, by_count=by_count)
+    product.set_option_groups([toppings], at=AT)
+    double = [OptionRequest("Boba", count=2)]
+    lines = (new_line(product, variant.id, 5, options=double), with_boba(product, 2))
 
-    with pytest.raises(PriceNotInSteps, match=r"Boba is for 1 l.*1.240 or .*1.260"):
-        product.set_option_groups(odd, at=AT)
-
-    product.change_variant(variant.id, active=False, at=AT)
-    product.set_option_groups(odd, at=AT)
-    with pytest.raises(PriceNotInSteps):
-        product.change_variant(variant.id, active=True, at=AT)
-    with pytest.raises(PriceNotInSteps):
-        product.add_variant(replace(BY_LITRE, sku="OTHER"), at=AT)
+    assert (lines[0].amount.amount, toppings.per(product.units)) == (amount, per)
+    assert lines[1].surcharge.amount == 2_500  # each piece has its own
+    assert price_lines(lines, [PriceSheet.of([product], NO_LOWER_PRICES)]) == lines

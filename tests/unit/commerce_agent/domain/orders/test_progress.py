@@ -182,4 +182,4 @@ def test_a_correction_does_not_grant_a_wish_to_cancel():
     with pytest.raises(CorrectionWaiting):
         order.approve_request()
 
-    assert order.is_asked_to_cancel
+    assert order.waiting_request.cancels

@@ -1,4 +1,4 @@
-"""A payment deadline falls in the shop's daytime."""
+"""A payment deadline falls in the shop's daytime, and makes up for an outage."""
 
 from dataclasses import replace
 from datetime import date, datetime, time, timedelta
@@ -11,6 +11,7 @@ from commerce_agent.domain.services.payments.deadlines import payment_deadline
 from commerce_agent.domain.value_objects.customers.contact import QuietHours
 from commerce_agent.domain.value_objects.tenants.service_rules import week_of
 from shared.kernel.ids import new_id
+from tests.support.commerce.entities import AT, HOLD, placed
 
 pytestmark = pytest.mark.usefixtures("shop_nights")
 
@@ -56,3 +57,14 @@ def a_shop(opens=None, closes=None, *, holidays=(), quiet=None):
 )
 def test_a_deadline_moves_to_after_the_next_opening(shop, ordered, minutes, expected):
     assert payment_deadline(shop, at(ordered), timedelta(minutes=minutes)) == at(expected)
+
+
+def test_an_outage_counts_once_and_only_within_the_time_to_pay():
+    order = placed(50_000)
+    back_at = AT + 3 * HOLD
+
+    assert order.time_lost(since=AT - HOLD, at=back_at) == 3 * HOLD
+    assert not order.time_lost(since=order.expires_at, at=back_at)
+
+    order.add_lost_time(back_at + HOLD, at=back_at)
+    assert not order.time_lost(since=AT - HOLD, at=back_at)

@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 from datetime import UTC, datetime
+from decimal import Decimal
 from types import SimpleNamespace
 
 import orjson
@@ -38,21 +39,32 @@ AT = datetime(2026, 3, 1, tzinfo=UTC)
 HOME = Delivery(method=DeliveryMethod.SHIPPING, address="Jl. Melati 5, Bandung")
 SHIRT = new_id()
 RICE = new_id()
-UNITS = (NO_UNIT, NO_UNIT, Unit("kg", 4), Unit("kg", 2), Unit("karung"))
+UNITS = (NO_UNIT, NO_UNIT, Unit("kg", 20), Unit("kg", 4, 2), Unit("kg"), Unit("karung"))
 UNIT_OF = {new_id(): unit for unit in UNITS}
 PRODUCT_OF = {variant: RICE if unit.name else SHIRT for variant, unit in UNIT_OF.items()}
-BAG = ChosenOption(group="Bungkus", choice="Plastik", surcharge=Money(400, "IDR"))
+BAG = ChosenOption(group="Bungkus", choice="Plastik", surcharge=Money(333, "IDR"))
+SACHET = ChosenOption(group="Saset", choice="Sambal", surcharge=Money(501, "IDR"), by_count=True)
 
 amounts = st.integers(1, 200).map(lambda hundreds: hundreds * 100 + 7)
 prices = amounts.map(lambda amount: Money(amount, "IDR"))
 rates = st.builds(Percent, st.sampled_from([0, 333, 1100, 5000]))
 variants = st.sampled_from(list(PRODUCT_OF))
-baskets = st.dictionaries(variants, st.integers(1, 8), min_size=1)
+weights = st.integers(1, 8_000).map(lambda grams: Decimal(grams) / 1000)
+counts = st.integers(1, 8)
+quantities = {
+    variant: (counts | weights).map(unit.to_steps) if unit.is_measured else counts
+    for variant, unit in UNIT_OF.items()
+}
+baskets = st.lists(variants, min_size=1, unique=True).flatmap(
+    lambda chosen: st.fixed_dictionaries({variant: quantities[variant] for variant in chosen})
+)
 steps = st.tuples(st.builds(QuantityPrice, min_quantity=st.integers(2, 10), price=prices))
 sheets = st.builds(
     PriceSheet,
-    regular=st.fixed_dictionaries(dict.fromkeys(PRODUCT_OF, prices)),
-    surcharges=st.just({RICE: (BAG,)}),
+    regular=st.fixed_dictionaries(
+        {key: prices.map(unit.step_price) for key, unit in UNIT_OF.items()}
+    ),
+    surcharges=st.just({RICE: (BAG, SACHET)}),
     lower=st.builds(
         LowerPrices,
         st.dictionaries(variants, steps),
@@ -85,7 +97,7 @@ def a_line(variant_id, quantity):
     """Return a line at a price of today, which no sheet has."""
     ids = {"variant_id": variant_id, "product_id": PRODUCT_OF[variant_id]}
     unit = UNIT_OF[variant_id]
-    options = (BAG.for_line(2, unit.steps),) if unit.name else ()
+    options = (BAG.for_line(2, unit), SACHET.for_line(3, unit)) if unit.name else ()
     return OrderLine(
         **ids,
         unit=unit,

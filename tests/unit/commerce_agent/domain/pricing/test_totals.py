@@ -2,10 +2,12 @@
 
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
+from decimal import Decimal
 from fractions import Fraction
+from math import floor
 
 import pytest
-from hypothesis import given, settings
+from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
 
 from commerce_agent.application.services.payments.checkout_page import payment_page
@@ -22,6 +24,7 @@ from commerce_agent.domain.services.refund_shares import (
     refundable,
 )
 from commerce_agent.domain.services.staff_adjustments import give_discount, set_shipping_fee
+from commerce_agent.domain.value_objects.catalogue.units import Unit
 from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.pricing import (
     Adjustments,
@@ -35,6 +38,7 @@ from commerce_agent.domain.value_objects.pricing import (
     StaffShippingFee,
     TaxRule,
 )
+from shared.kernel.exact import exact
 from shared.kernel.ids import new_id
 from shared.kernel.money import Money
 
@@ -59,6 +63,19 @@ def a_line(price, quantity=1, product=0, surcharge=0):
     )
 
 
+def a_weighed_line(kilo_price, grams, steps=20, product=0, sachet_price=0):
+    unit = Unit("kg", steps)
+    surcharge = Money(sachet_price, "IDR")
+    sachet = ChosenOption(group="Saset", choice="Sambal", surcharge=surcharge, by_count=True)
+    return replace(
+        a_line(0, product=product),
+        unit=unit,
+        unit_price=unit.step_price(Money(kilo_price, "IDR")),
+        quantity=unit.to_steps(Decimal(grams) / 1000),
+        options=(sachet,) if sachet_price else (),
+    )
+
+
 def an_order(*lines, voucher=None, staff=None, delivery=HOME, rule=RULE, **terms):
     order = Order.start(tenant_id=new_id(), customer_id=new_id(), currency="IDR", at=AT)
     order.lines = lines
@@ -77,6 +94,9 @@ amounts = st.integers(0, 20) | st.integers(0, 5_000_000)
 positive = amounts.map(lambda amount: amount + 1)
 percents = st.builds(Percent, st.integers(1, 10_000))
 lines = st.builds(a_line, amounts, st.integers(1, 7), st.integers(0, 2), amounts)
+weights = st.integers(1, 7_000)
+kilo_steps = st.sampled_from([1, 4, 20, 1000])
+lines |= st.builds(a_weighed_line, amounts, weights, kilo_steps, st.integers(0, 2), amounts)
 conditions = {
     "min_spend": st.just(0) | amounts,
     "product_ids": st.frozensets(st.sampled_from(PRODUCTS)),
@@ -149,7 +169,11 @@ def test_any_series_of_refunds_returns_the_total_the_tax_and_the_discount(order,
         if not left:
             break
         *of_lines, shipping, _ = refundable(order, left)
-        units = [data.draw(st.integers(0, each.quantity)) for each in of_lines]
+        least = [line.unit.smallest_record for line in order.lines]
+        units = [
+            exact(data.draw(st.integers(0, int(share.quantity / one))) * one)
+            for share, one in zip(of_lines, least, strict=True)
+        ]
         items = RefundItems(
             lines={line.id: n for line, n in zip(order.lines, units, strict=True) if n},
             shipping=bool(shipping.quantity) and data.draw(st.booleans()),
@@ -170,12 +194,21 @@ def test_any_series_of_refunds_returns_the_total_the_tax_and_the_discount(order,
         assert totals([s for each in order.refunds.done for s in each.shares]) == charged(order)
 
 
+@settings(suppress_health_check=[HealthCheck.too_slow])  # a mutant's copy has no caches
+@given(amounts, weights, kilo_steps)
+@example(27_250, 1_238, 20)
+def test_a_weighed_line_is_rounded_once(kilo_price, grams, steps):
+    line = a_weighed_line(kilo_price, grams, steps)
+
+    assert line.amount.amount == floor(Fraction(kilo_price * grams, 1000) + Fraction(1, 2))
+
+
 @given(amounts, percents, st.booleans())
 def test_tax_is_never_more_than_half_a_rupiah_off(goods, rate, included):
     _, tax = TaxRule(rate=rate, included=included).service_and_tax(goods)
 
-    exact = Fraction(goods * rate.basis_points, 10_000 + (rate.basis_points if included else 0))
-    assert -Fraction(1, 2) < tax - exact <= Fraction(1, 2)
+    unrounded = Fraction(goods * rate.basis_points, 10_000 + (rate.basis_points if included else 0))
+    assert -Fraction(1, 2) < tax - unrounded <= Fraction(1, 2)
 
 
 def test_a_restaurant_bill_taxes_the_discounted_goods_and_the_service_but_not_the_shipping():

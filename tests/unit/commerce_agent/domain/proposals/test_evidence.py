@@ -15,7 +15,9 @@ from commerce_agent.domain.entities.proposals.content import (
     ProposedPayment,
 )
 from commerce_agent.domain.entities.proposals.proposal import Proposal
+from commerce_agent.domain.services.proposals.evidence import Unfounded
 from commerce_agent.domain.services.proposals.payments import weigh_payment
+from commerce_agent.domain.services.proposals.rests import with_old_debt, with_payday
 from commerce_agent.domain.services.proposals.terms import TermsCheck
 from commerce_agent.domain.services.proposals.transcript import TranscriptLine
 from commerce_agent.domain.value_objects.delivery import PICK_UP
@@ -26,6 +28,13 @@ from shared.kernel.money import Money
 START = datetime(2027, 1, 4, 3, tzinfo=UTC)
 ABON = ProposedLine(name="Abon Sapi", quantity=2)
 SALE = ProposedOrder(lines=(ABON,), delivery=PICK_UP, agreed_at=START)
+INSTALMENT = ProposedPayment(
+    order_id=None,
+    amount=Money(100_000, "IDR"),
+    method=None,
+    paid_at=START,
+    paid_before=Money(0, "IDR"),
+)
 
 
 def rp(amount):
@@ -198,3 +207,27 @@ def test_a_total_that_she_clips_in_speech_holds_with_her_voice_note_as_its_sourc
     ).run()
 
     assert (order.stated_total, order.source_ids) == (rp(185_000), (answer.id,))
+
+
+def test_the_chat_must_name_an_old_debt_or_its_rest():
+    _, transcript = parse("tf 100rb dulu ya | > ok masuk, kurang 70rb")
+
+    assert with_old_debt(INSTALMENT, rp(170_000), transcript).old_debt_total == rp(170_000)
+    with pytest.raises(Unfounded):
+        with_old_debt(INSTALMENT, rp(250_000), transcript)
+
+
+@pytest.mark.parametrize(
+    ("chat", "source", "is_agreed"),
+    [
+        ("> 100rb masuk, sisanya akhir bulan ya", 0, True),
+        ("> 100rb masuk | sisanya akhir bulan ya", 1, False),
+    ],
+)
+def test_a_day_for_the_rest_that_only_the_customer_names_is_a_question(chat, source, is_agreed):
+    quoted, transcript = parse(chat)
+    day = START + timedelta(days=27)
+
+    payment, _ = with_payday(INSTALMENT, day, transcript[source], quoted, transcript)
+
+    assert (payment.pay_by, payment.claimed_pay_by) == ((day, None) if is_agreed else (None, day))

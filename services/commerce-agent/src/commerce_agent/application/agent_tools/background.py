@@ -46,7 +46,7 @@ _RETURN_STATES: Final = {
     ReturnStatus.REQUESTED: _UNDECIDED,
     ReturnStatus.APPROVED: "approved; the items have not arrived, nothing is refunded or sent",
     ReturnStatus.RECEIVED: "the items have arrived; nothing is refunded or sent yet",
-    ReturnStatus.COMPLETED: "completed; get_order_status (they_paid) tells of a refund",
+    ReturnStatus.COMPLETED: "completed; check_payment_status tells of a refund",
 }
 
 

@@ -37,25 +37,21 @@ class NoCart(NotFound):
 
 @dataclass(frozen=True, slots=True)
 class BasketSources:
-    """Executors of ``add_to_order`` with ``repeat``, and of ``change_order``."""
+    """Executors of ``update_basket`` with ``repeat``, and of ``change_order``."""
 
     orders: OrderService
     customer_orders: CustomerOrders
 
-    async def fill_basket(
-        self, context: AgentContext, *, source: str, order: str | None = None
-    ) -> None:
-        """Fill the basket from the ``cart`` just sent, or else from an earlier order.
+    async def repeat(self, context: AgentContext, source: str) -> ToolOutcome:
+        """Fill the basket from the ``cart`` just sent, the ``last`` order or a numbered one.
 
         Raises `NoCart`, `NoOrder`, `UnknownOrder`.
         """
-        context = await self.customer_orders.with_last_delivery(context)
-        await self.orders.fill_basket(
-            context.tenant_id,
-            context.customer_id,
-            _cart(context) if source == "cart" else await self._earlier(context, order),
-            effect=context.change(partial(_filled, context)),
+        goods = _cart(context) if source == "cart" else await self.earlier(context, source)
+        filled = await self.orders.fill_basket(
+            context.tenant_id, context.customer_id, goods, fence=context.effect()
         )
+        return _filled(context, filled)
 
     async def change_order(self, context: AgentContext, *, order: str | None = None) -> None:
         """Raises `NoOrder`, `UnknownOrder`, and as `OrderChanges.start`."""
@@ -73,9 +69,10 @@ class BasketSources:
             effect=context.change(partial(order_results.basket, context)),
         )
 
-    async def _earlier(self, context: AgentContext, number: str | None) -> Order:
-        if number is not None:
-            return await self.customer_orders.find(context, number)
+    async def earlier(self, context: AgentContext, source: str) -> Order:
+        """Return the ``last`` order or a numbered one. Raises `NoOrder`, `UnknownOrder`."""
+        if source != "last":
+            return await self.customer_orders.find(context, source)
         placed = await self.customer_orders.placed(context)
         return _first(placed, prefer=set(OrderStatus) - {OrderStatus.CANCELLED})
 
@@ -100,7 +97,7 @@ def _filled(context: AgentContext, filled: FilledBasket) -> ToolOutcome:
     left_out = [_safely_named(context, each) for each in filled.left_out]
     listed = [_left_out_data(context, each) for each in left_out]
     text = left_out_text([(each.name, each.reason) for each in left_out], context.language)
-    block = Block(name="left_out", text=text)
+    block = Block(name=order_results.LEFT_OUT, text=text)
     outcome = order_results.basket(context, filled.order)
     data = orjson.loads(outcome.result) | {"left_out": {"items": listed, "block": block.mark}}
     return replace(outcome, result=as_result(data), blocks=(block, *outcome.blocks))

@@ -32,6 +32,7 @@ from commerce_agent.domain.value_objects.catalogue.stock import StockMode
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.replies import NO_FACTS, ProductFact, TurnFacts
 from shared.kernel.errors import Conflict
+from shared.kernel.exact import nearest
 from shared.media.shop import first_image
 
 MAX_PRODUCTS = 8
@@ -100,7 +101,7 @@ class CatalogueTools:
         elif found.has_budget:
             whole = for_sale(await self.products.get_many(context.tenant_id, [r.id for r in rows]))
             if sum(len(each.variants) for each in whole) > sum(len(r.variants) for r in rows):
-                data["left_out"] = "variants outside the budget; search with `product` for all"
+                data["left_out"] = "variants outside the budget; get_product_details has all"
                 rows = await with_customer_prices(context, self.price_lists, whole)
         return replace(_outcome(context, data, rows), kind=CallOutcome.done_if(rows))
 
@@ -239,7 +240,7 @@ def _product_data(
         "name": row.name,
         **variants_data(context, row, interest, with_codes=in_focus),
         **(derived_prices(context, row)[0] if in_focus else {}),
-        **options_data(context, row.option_groups),
+        **options_data(context, row.option_groups, row.units),
         **terms_data(row),
     }
 
@@ -273,7 +274,7 @@ def product_fact(row: ProductRow, variant: VariantRow) -> ProductFact:
         surcharge_facts(row.option_groups),
         quantity_prices=tiers,
         is_made_to_order=variant.stock_mode is StockMode.MADE_TO_ORDER,
-        saving=variant.offer().saving * unit.steps,
+        saving=nearest(variant.offer().saving * unit.steps),
         is_not_counted=variant.stock_mode is StockMode.NOT_COUNTED,
         unit=unit,
         holds=variant.pack_unit.to_number(variant.pack.count) if variant.pack else 0,

@@ -42,6 +42,11 @@ from commerce_agent.domain.services.text.message_text import without_quote
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from shared.kernel.errors import Conflict
 
+DECLINED: Final = "declined"
+"""The ``reason`` of a refusal for which the checking model has said no."""
+STILL_UNCLEAR: Final = "still_unclear"
+"""The ``reason`` of a refusal after which the customer is not asked again."""
+
 _MAX_PLAIN_YES_LINES: Final = 2
 """The most requests for a plain yes to one recap. After them the agent is told to hand over."""
 
@@ -196,7 +201,7 @@ def last_reply(history: Sequence[HistoryMessage]) -> str:
 class NotAgreed(Conflict):
     code = "not_agreed"
     message = (
-        "The customer has not said yes to the present recap. Show it with quote_total and wait."
+        "The customer has not said yes to the present recap. Show it with update_basket and wait."
     )
 
 
@@ -254,7 +259,8 @@ class ProposedConsent:
         if verdict is Consent.NO:
             raise NotAgreed(
                 "Not placed: this is not a yes to the recap as it stands. If they want another way"
-                " to pay or any other change, call quote_total. Otherwise answer what they said."
+                " to pay or any other change, call update_basket. Otherwise answer what they said.",
+                reason=DECLINED,
             )
         is_prompt = is_open and not _is_late(asked, context.now)
         if verdict is Consent.YES or (
@@ -269,7 +275,7 @@ class ProposedConsent:
             raise NotAgreed(
                 "Not placed, and the customer was asked twice for a plain yes. Do not ask again: "
                 "if they want to order, call hand_over_to_human.",
-                reason="still_unclear",
+                reason=STILL_UNCLEAR,
             )
         raise UnclearConsent
 
@@ -279,7 +285,8 @@ def _require_same_terms(staff_answers: str, verdict: Consent) -> None:
     if verdict is Consent.NO:
         raise NotAgreed(
             "Not placed: this is no yes to the recap as it stands. If staff changed a price or a"
-            " fee, give that to ask_staff as deal. Make any other change, or answer the customer."
+            " fee, give that to propose_deal. Make any other change, or answer the customer.",
+            reason=DECLINED,
         )
     # A number may be a price, so no verdict is enough.
     if verdict is Consent.UNSURE or any(map(str.isdigit, staff_answers)):
@@ -334,14 +341,14 @@ def _require_no_veto(
             "Not placed: consent must be copied exactly from the customer's latest message."
         )
     if any(each.content_type in ("image", "location") for each in context.heard):
-        raise NotAgreed("Not placed: deal with the picture or pin first, then call quote_total.")
+        raise NotAgreed("Not placed: deal with the picture or pin first, then call update_basket.")
     has_transfer = PaymentMethod.BANK_TRANSFER in context.payment_settings.methods
     if method is not None and not (method.is_paid_at_hand_over or has_transfer):
         text = without_method(text, PaymentMethod.BANK_TRANSFER)  # "tf" then just means to pay
     # with both named, as in "no link? transfer then", the checking model tells which they want
     if names_other_method(text, method) and without_method(text, method) == text:
         raise NotAgreed(
-            "Not placed: the customer names another way to pay than the recap. Call quote_total "
+            "Not placed: the customer names another way to pay than the recap. Call update_basket "
             "with it as payment.",
             reason="change",
         )

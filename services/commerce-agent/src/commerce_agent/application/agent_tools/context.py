@@ -4,11 +4,12 @@ from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
-from typing import Any, Protocol, TypeAlias, TypeVar
+from typing import Any, Final, Protocol, TypeAlias, TypeVar
 
 import orjson
 
 from commerce_agent.application.agent_tools.handles import HandleRegistry
+from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.ports.turns.background import Background, PromptPassage
 from commerce_agent.application.ports.turns.shop_agent import (
@@ -19,6 +20,9 @@ from commerce_agent.application.ports.turns.shop_agent import (
     HistoryMessage,
     PendingRecap,
 )
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import BadQuantity, BelowMinimum
+from commerce_agent.domain.services.catalogue.option_choice import UnknownOption
 from commerce_agent.domain.services.delivery.rules import DeliveryRules
 from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.value_objects.catalogue.shown import ShownProduct
@@ -29,9 +33,15 @@ from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from commerce_agent.domain.value_objects.questions import OpenQuestion
 from commerce_agent.domain.value_objects.replies import NO_FACTS, Block, Fact, Question, TurnFacts
 from commerce_agent.domain.value_objects.tenants.service_rules import BusinessHours
+from shared.kernel.errors import DomainError
+from shared.kernel.exact import json_number
 from shared.kernel.ids import ConversationId, TenantId
 
 T = TypeVar("T")
+
+_LIMIT_NOTE: Final = (
+    "Nothing was changed. Tell them the limit, `most`. If they need more, call hand_over_to_human."
+)
 
 
 class Consent(StrEnum):
@@ -100,6 +110,8 @@ class AgentContext:
     """The delivery of the customer's latest shipped order, as read before the turn."""
     has_confirmed: bool = False
     """True if this turn has placed an order since."""
+    placed_lately: tuple[Order, ...] = ()
+    """The customer's standing orders of the last hours. Only the basket tool reads them in."""
     has_image: bool = False
     """True while an image of the customer is in the model's view. Code cannot read its text."""
     has_price_list: bool = False
@@ -175,7 +187,7 @@ def as_result(data: Mapping[str, Any]) -> str:
     """Serialize a tool result as JSON with ``<`` escaped, so data cannot open or close a prompt
     tag.
     """
-    return orjson.dumps(data).decode().replace("<", "\\u003c")
+    return orjson.dumps(data, default=json_number).decode().replace("<", "\\u003c")
 
 
 class ErrorResult(str):
@@ -192,3 +204,22 @@ def error_result(code: str, message: str, **data: Any) -> str:
     result.code = code
     result.data = data
     return result
+
+
+def refusal(error: DomainError) -> ToolOutcome:
+    return ToolOutcome(result=error_result(error.code, error.detail, **error_data(error)))
+
+
+def error_data(error: DomainError) -> dict[str, object]:
+    """Return the error data that the model may see: plain values in whole units, no ids."""
+    data = error.data | ({"note": _LIMIT_NOTE} if isinstance(error, BadQuantity) else {})
+    if isinstance(error, OutOfStock):
+        counts = data.keys() & {"wanted", "available"}
+        data |= {name: error.unit.to_number(data[name]) for name in counts}
+    if isinstance(error, BelowMinimum):
+        data["quantity"] = error.unit.to_number(error.steps)
+    if isinstance(error, UnknownOption):
+        data["note"] = "For a double, give the choice twice."
+    return {
+        name: value for name, value in data.items() if isinstance(value, str | int | float | list)
+    }

@@ -1,5 +1,6 @@
 """Resolves the order that a tool call refers to, among the current customer's only."""
 
+from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from commerce_agent.application.agent_tools.context import AgentContext
@@ -62,6 +63,11 @@ class CustomerOrders:
                 if order.lines and not await self._is_void(order):
                     return order
         raise NoOrder
+
+    async def basket(self, context: AgentContext) -> Order | None:
+        with suppress(NoOrder):
+            return await self.find(context, None, OrderStatus.DRAFT)
+        return None
 
     async def placed(self, context: AgentContext) -> list[Order]:
         """List the customer's latest placed orders."""

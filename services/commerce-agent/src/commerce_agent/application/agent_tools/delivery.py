@@ -48,11 +48,11 @@ from commerce_agent.application.queries.product_queries import (
 )
 from commerce_agent.application.services.delivery import DeliveryService, ShippingQuoteNeeded
 from commerce_agent.application.services.knowledge.questions import QuestionService
-from commerce_agent.application.services.order_terms import Item
 from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.price_lists import PriceListService
+from commerce_agent.application.services.pricing.order_terms import Item
 from commerce_agent.domain.entities.order import NotForSale, Order
-from commerce_agent.domain.services.catalogue.option_choice import least_surcharge
+from commerce_agent.domain.services.catalogue.option_choice import cheapest_options
 from commerce_agent.domain.services.customer_texts import delivery as texts
 from commerce_agent.domain.services.customer_texts.orders import basket_text
 from commerce_agent.domain.services.delivery.couriers import (
@@ -67,6 +67,7 @@ from commerce_agent.domain.services.delivery.routes import OutsideDeliveryArea, 
 from commerce_agent.domain.services.delivery.rules import OutsideArea
 from commerce_agent.domain.services.delivery.schedule import TimeNotAvailable
 from commerce_agent.domain.services.text.money_format import format_money
+from commerce_agent.domain.value_objects.catalogue.options import line_amount, with_surcharges
 from commerce_agent.domain.value_objects.catalogue.units import Units
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.ids import OrderId
@@ -80,15 +81,16 @@ from commerce_agent.domain.value_objects.replies import (
     TurnFacts,
 )
 from shared.kernel.errors import DomainError
+from shared.kernel.exact import Exact
 
 _MAX_NAMED_PLACES: Final = 10
 _ADVICE: Final = {
-    "service_unclear": "The block asks which courier. Pass their answer to quote_total as courier.",
+    "service_unclear": "The block asks which courier. Pass it to update_basket as courier.",
     "place_unclear": "The block asks where it is. Call again with their answer as region.",
-    "phone_needed": "The block asks for a phone number. Pass it to quote_total as recipient_phone."
+    "phone_needed": "The block asks for a number. Pass it to update_basket as recipient_phone."
     " If they will give none, call hand_over_to_human.",
-    "time_not_available": "The block asks for another time. Pass it to quote_total as time.",
-    "time_unclear": "The block asks for an exact time. Pass it to quote_total as time.",
+    "time_not_available": "The block asks for another time. Pass it to update_basket as time.",
+    "time_unclear": "The block asks for an exact time. Pass it to update_basket as time.",
     "outside_delivery_area": "The block says that the shop does not deliver there.",
 }
 _STAFF_ASKED: Final = "The block says that staff were asked for the fee. Name no fee yourself."
@@ -424,6 +426,6 @@ class DeliveryTools:
         return [item], min(_least_amount(row, variant, steps[variant.id]) for variant in variants)
 
 
-def _least_amount(row: ProductRow, variant: VariantRow, steps: int) -> int:
-    surcharge = least_surcharge(row.option_groups, steps=variant.unit.steps)
-    return (variant.offer(steps).price.amount + surcharge) * steps
+def _least_amount(row: ProductRow, variant: VariantRow, steps: Exact) -> int:
+    options = cheapest_options(row.option_groups, unit=variant.unit)
+    return line_amount(with_surcharges(variant.offer(steps).price, options), steps, options).amount

@@ -15,7 +15,7 @@ _LETTERS = "abcdefghijklmnopqrstuvwxyz"
 
 class UnknownHandle(NotFound):
     code = "unknown_product"
-    message = "No product was shown under this code in this conversation. Search for it first."
+    message = "No product has this code or listed name. Call search_products and use its code."
 
 
 class UnknownOrder(NotFound):

@@ -1,7 +1,6 @@
 """The agent tool that changes a placed order: by a new recap, or by a request to staff."""
 
 from collections.abc import Mapping
-from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
@@ -15,7 +14,6 @@ from commerce_agent.application.agent_tools.order_requests import (
 )
 from commerce_agent.application.agent_tools.orders import OrderTools
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.stages import Action
 from shared.kernel.errors import Conflict
 
@@ -45,13 +43,20 @@ class OrderChangeTool:
     requests: OrderRequestTools
 
     async def __call__(
-        self, context: AgentContext, *, order: str | None = None, **fields: Any
+        self,
+        context: AgentContext,
+        *,
+        order: str | None = None,
+        withdraw: bool = False,
+        **fields: Any,
     ) -> ToolOutcome | None:
-        """Apply the fields of ``quote_total`` to an order. Without any, reopen it as a basket.
+        """Apply the fields of ``update_basket`` to an order. Without any, reopen it as a basket.
 
         Raises `OrderUnclear`, `SeparateBasket`, `NotCorrectable`, and as `OrderChanges.start`,
         `OrderTools.quote_total` and `OrderRequestTools.request_order_change` do.
         """
+        if withdraw:
+            return await self.requests.request_order_change(context, order=order, withdraw=True)
         if not fields:
             await self.sources.change_order(context, order=order)
             return None
@@ -61,7 +66,7 @@ class OrderChangeTool:
         if needs_staff(context, target):
             wanted = _correctable(target, fields)
             return await self.requests.request_order_change(context, order=target.number, **wanted)
-        basket = await self._basket(context)
+        basket = await self.basket.customer_orders.basket(context)
         if basket and not basket.replaces and (basket.delivery or basket.deal):
             raise SeparateBasket
         await self.basket.orders.changes.start(context.tenant_id, target.id, fence=context.effect())
@@ -75,24 +80,19 @@ class OrderChangeTool:
             context.handles.show_order(each.id, str(each.number))
         if number is not None:
             return await orders.find(context, number)
-        basket = await self._basket(context)
+        basket = await orders.basket(context)
         if basket and basket.replaces:
             return basket
         changeable = [each for each in placed if _may_change(context, each)]
         if len(changeable) > 1 or (changeable and basket):
             raise OrderUnclear(
-                "Give the order's number. For the basket, call quote_total.",
+                "Give the order's number. For the basket, call update_basket.",
                 orders=[each.number for each in changeable],
             )
         target = changeable[0] if changeable else basket
         if target is None:
             raise NoOrder("None of their latest orders can be changed. See get_order_status.")
         return target
-
-    async def _basket(self, context: AgentContext) -> Order | None:
-        with suppress(NoOrder):
-            return await self.basket.customer_orders.find(context, None, OrderStatus.DRAFT)
-        return None
 
 
 def _correctable(order: Order, fields: Mapping[str, Any]) -> dict[str, Any]:

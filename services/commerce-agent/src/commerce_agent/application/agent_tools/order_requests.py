@@ -35,7 +35,7 @@ from commerce_agent.application.agent_tools.order_results import one_order, orde
 from commerce_agent.application.agent_tools.prices import change_prices, difference
 from commerce_agent.application.agent_tools.products.quantities import (
     full_name,
-    to_steps,
+    in_own_unit,
     unit_data,
 )
 from commerce_agent.application.ports.turns.actions import CallOutcome
@@ -43,7 +43,8 @@ from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.orders.correction_pricing import unpriced_order
 from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
 from commerce_agent.application.services.orders.order_service import CUSTOMER
-from commerce_agent.application.services.return_lines import price_lines, request_lines
+from commerce_agent.application.services.pricing.returns import price_lines
+from commerce_agent.application.services.returns.lines import request_lines
 from commerce_agent.application.services.returns.return_service import ReturnItem, ReturnService
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
@@ -325,9 +326,10 @@ class OrderRequestTools:
         code = item.replace_with
         wanted = await find_variant(context, self.products, code) if code else (None, None)
         line = find_line(context, order, item.product, item.line)
+        quantity = in_own_unit(item.quantity, item.unit, line.unit, line.name)
         return ReturnItem(
             line_id=line.id,
-            quantity=to_steps(item.quantity, line.unit, line.name),
+            quantity=line.unit.to_steps(quantity),
             reason=item.reason,
             note=item.note,
             wanted_product_id=wanted[0],

@@ -38,6 +38,7 @@ from commerce_agent.domain.services.customer_texts.orders import (
 from commerce_agent.domain.services.customer_texts.payment_methods import offers_other_methods
 from commerce_agent.domain.services.customer_texts.prices import minimum_text
 from commerce_agent.domain.services.customer_texts.vouchers import voucher_notice
+from commerce_agent.domain.services.orders.changes import has_same_goods
 from commerce_agent.domain.services.orders.recap_content import recap_content
 from commerce_agent.domain.services.payments.deposits import dues_of
 from commerce_agent.domain.services.payments.rules import PaymentOffer
@@ -58,6 +59,7 @@ from commerce_agent.domain.value_objects.replies import (
     TurnFacts,
 )
 from shared.kernel.errors import DomainError
+from shared.kernel.exact import nearest
 from shared.kernel.money import Money
 
 CURRENT_ORDERS: Final = "current_orders"
@@ -70,7 +72,9 @@ _AWAITS_APPROVAL: Final = (
     "Not placed yet: they said yes, and staff must approve it because it is not prepaid. Code tells"
     " them the decision. Ask for no other yes."
 )
-_NEEDS_PREPAYMENT: Final = "Staff declined it without prepayment. If they will prepay: quote_total."
+_NEEDS_PREPAYMENT: Final = (
+    "Staff declined it without prepayment. If they will prepay: update_basket."
+)
 _ROLES: Final = {role.value: role for role in AmountRole} | {
     "shipping_discount": AmountRole.DISCOUNT
 }
@@ -93,7 +97,9 @@ def order_fact(order: Order) -> OrderFact:
 def _line_fact(line: OrderLine) -> LineFact:
     unit = line.unit
     price = unit.whole_price(line.unit_price).amount
-    return LineFact(line.name, unit.to_number(line.quantity), price, line.saving * unit.steps, unit)
+    return LineFact(
+        line.name, unit.to_number(line.quantity), price, nearest(line.saving * unit.steps), unit
+    )
 
 
 def _parts(order: Order) -> dict[str, int]:
@@ -115,9 +121,7 @@ def _amounts(order: Order) -> Iterator[AmountFact]:
     for part in _parts(order).values():  # a reply may call any of them the amount to pay
         yield AmountFact(AmountRole.TOTAL, part)
     surcharges = {
-        line.unit.whole_price(option.surcharge).amount
-        for line in order.lines
-        for option in line.options
+        option.whole_surcharge(line.unit).amount for line in order.lines for option in line.options
     }
     yield from (AmountFact(AmountRole.OTHER, each) for each in sorted(surcharges) if each)
     for charge in (*order.charges, *order.included_charges):
@@ -157,6 +161,8 @@ BASKET_BLOCK = "order"
 """The name of the basket's block. Its contents, recap and removal replace each other."""
 NEEDS_DELIVERY: Final = "needs_delivery"
 """The detail of a basket whose block does not ask for the delivery that it lacks."""
+LEFT_OUT: Final = "left_out"
+"""The name of the block that lists the goods which a filled basket lacks."""
 SHIPPING_BLOCK: Final = "shipping"
 NO_ESTIMATE: Final = Block(name=SHIPPING_BLOCK, text="")
 """Withdraws an estimate made earlier in this turn, whose fee may not be the order's."""
@@ -197,6 +203,9 @@ def recap(
     # another delivery can allow other methods
     keeps_method = since is not None and since.delivery == recap_content(order).delivery
     offer = _payment_offer(context, shown, has_chosen=has_chosen_method or keeps_method)
+    others = (each for each in context.placed_lately if each.id != order.replaces)
+    same_as = next((each.number for each in others if has_same_goods(each, order)), None)
+    text = recap_text(order, shown.repriced, context.language, offer, since=since, same_as=same_as)
     outcome = _outcome(
         context,
         {
@@ -208,7 +217,7 @@ def recap(
         [order],
         Block(
             name=BASKET_BLOCK,
-            text=recap_text(order, shown.repriced, context.language, offer, since=since),
+            text=text,
             question=question,
             choices=recap_buttons(question, context.language),
         ),
@@ -309,7 +318,7 @@ def below_minimum(context: AgentContext, order: Order, error: BelowMinimum) -> T
     question = minimum_text(context.language, unit=error.unit, **data)
     block = Block(name=BASKET_BLOCK, text=f"{basket_text(order, context.language)}\n\n{question}")
     outcome = _outcome(context, {}, [order], block, state=ConversationState.ORDERING)
-    advice = "The block asks the customer to add more. Call quote_total again after that."
+    advice = "The block asks the customer to add more. Call update_basket again after that."
     return replace(outcome, result=error_result(error.code, advice, block=block.mark, **data))
 
 

@@ -13,8 +13,7 @@ from commerce_agent.application.agent_tools.basket_lines import (
     WantedChange,
     WantedLine,
     get_variant,
-    is_applied,
-    item_change,
+    item_changes,
     option_requests,
 )
 from commerce_agent.application.agent_tools.cancellation import (
@@ -55,6 +54,7 @@ from commerce_agent.application.agent_tools.order_requests import request_cancel
 from commerce_agent.application.agent_tools.products.quantities import (
     full_name,
     in_units,
+    require_their_quantity,
     shortages,
     sold_out_today,
     to_steps,
@@ -82,6 +82,7 @@ from commerce_agent.domain.services.orders.recap_content import recap_content
 from commerce_agent.domain.value_objects.catalogue.units import Units
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.orders.corrections import ItemChange
 from commerce_agent.domain.value_objects.orders.deals import DealWaiting
 from commerce_agent.domain.value_objects.orders.stages import Action
 from commerce_agent.domain.value_objects.questions import CancelQuestion
@@ -151,6 +152,7 @@ class OrderTools:
         self,
         context: AgentContext,
         *,
+        basket: Order | None = None,
         items: Sequence[WantedChange] = (),
         delivery: str | None = None,
         address: str | None = None,
@@ -167,13 +169,13 @@ class OrderTools:
     ) -> ToolOutcome | None:
         """Change the basket, then show its recap or ask what its delivery lacks.
 
-        Raises `NoOrder`, `UnsafeFreeText`, and as `item_change` and `OrderService.show` do. The
+        Raises `NoOrder`, `UnsafeFreeText`, and as `change_lines` and `OrderService.show` do. The
         lines and the delivery details are saved even if `OrderService.show` fails.
         """
         context = await self.customer_orders.with_last_delivery(context)
-        draft = await self._draft(context)
+        draft = basket or await self._draft(context)
         if items:
-            draft = await self._change_lines(context, draft, items)
+            draft = await self.change_lines(context, draft, items)
             if not draft.lines:
                 return order_results.basket(context, draft)
         if payment:
@@ -387,25 +389,39 @@ class OrderTools:
             return waiting_for_staff(context, await self._draft(context))
         return None
 
-    async def _change_lines(
-        self, context: AgentContext, draft: Order, items: Sequence[WantedChange]
+    async def change_lines(
+        self, context: AgentContext, basket: Order | None, items: Sequence[WantedChange]
     ) -> Order:
-        # a resumed turn repeats a call whose lines are already changed
-        pending = [each for each in items if not is_applied(context, draft, each)]
-        changes = [await item_change(context, self.products, draft, each) for each in pending]
-        for change in changes:
-            # a custom line's price may hold only for the quantity that staff set
-            if change.line_id and draft.line(change.line_id).is_custom and change.quantity != 0:
-                raise CustomItem
-
-        if product_ids := {change.product_id for change in changes if change.product_id}:
-            rows = await self.products.get_many(context.tenant_id, list(product_ids))
-            held = {line.variant_id for line in draft.lines}
-            if short := sold_out_today(rows, {change.variant_id for change in changes} - held):
-                raise TooFewInStock(**short[0], also_short=short[1:])
-        return await self.orders.change_lines(
-            context.tenant_id, draft.id, changes, fence=context.effect()
+        """Set lines of the basket, all or none. Raises as `checked_changes` does."""
+        changes = await self.checked_changes(context, basket, items)
+        return await self.orders.change_basket(
+            context.tenant_id, context.customer_id, changes, fence=context.effect()
         )
+
+    async def checked_changes(
+        self, context: AgentContext, basket: Order | None, items: Sequence[WantedChange]
+    ) -> list[ItemChange]:
+        """Resolve wanted changes. Raises `CustomItem`, `TooFewInStock`, and as `item_changes`."""
+        lines = basket.lines if basket else ()
+        ids = {
+            context.handles.get(code).product_id
+            for item in items
+            for code in filter(None, (item.product, item.replace_with))
+        }
+        rows = await self.products.get_many(context.tenant_id, list(ids))
+        changes = await item_changes(context, self.products, basket, items, rows)
+        custom = {line.id for line in lines if line.is_custom}
+        # a custom line's price may hold only for the quantity that staff set
+        if any(each.line_id in custom and each.quantity != 0 for each in changes):
+            raise CustomItem
+
+        held = {line.variant_id for line in lines}
+        new = [each for each in changes if each.variant_id not in held]
+        added = [OrderItem(quantity=1).changed(each) for each in new if each.line_id is None]
+        short = [shortage for row in rows for shortage in shortages(row, added)]
+        if short := short or sold_out_today(rows, {each.variant_id for each in new}):
+            raise TooFewInStock(**short[0], also_short=short[1:])
+        return changes
 
     async def _end_needless_change(self, context: AgentContext) -> bool:
         """Drop a basket that is a copy of the order which it replaces. Returns whether it did."""
@@ -423,9 +439,8 @@ class OrderTools:
         """List the basket and the orders that can still be stopped, the latest first."""
         placed = await self.customer_orders.placed(context)
         orders = [order for order in placed if _is_stoppable(context, order)]
-        with suppress(NoOrder):
-            orders.insert(0, await self._draft(context))
-        return orders
+        basket = await self.customer_orders.basket(context)
+        return [basket, *orders] if basket else orders
 
     async def _to_cancel(
         self, context: AgentContext, number: str | None, stoppable: Sequence[Order]
@@ -450,10 +465,12 @@ class OrderTools:
         self, context: AgentContext, wanted: WantedLine, rows: Sequence[ProductRow]
     ) -> OrderItem:
         row, variant = await get_variant(context, self.products, wanted.product, rows)
+        name = full_name(row, variant)
+        require_their_quantity(context, wanted.quantity, variant.unit, name)
         return OrderItem(
             product_id=row.id,
             variant_id=variant.id,
-            quantity=to_steps(wanted.quantity, variant.unit, full_name(row, variant)),
+            quantity=to_steps(wanted.quantity, variant.unit, name),
             options=option_requests(row, wanted.options),
             note=wanted.note and validate_free_text(context, wanted.note),
         )

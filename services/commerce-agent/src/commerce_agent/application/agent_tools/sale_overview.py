@@ -1,7 +1,6 @@
 """The state of a sale that the model sees without a tool call."""
 
 from collections.abc import Sequence
-from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import reduce
 from operator import or_
@@ -15,7 +14,7 @@ from commerce_agent.application.agent_tools.catalogue import (
     with_customer_prices,
 )
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
-from commerce_agent.application.agent_tools.customer_orders import CustomerOrders, NoOrder
+from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
 from commerce_agent.application.agent_tools.products.shopping_list import MAX_LIST_PRODUCTS
 from commerce_agent.application.agent_tools.products.variants import Interest
 from commerce_agent.application.queries.product_queries import ProductQueries, for_sale
@@ -26,7 +25,6 @@ from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
-from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.replies import NO_FACTS, TurnFacts
 
 SALE_OVERVIEW: Final = "sale_overview"
@@ -51,8 +49,7 @@ class SaleOverview:
     async def __call__(self, context: AgentContext) -> ToolOutcome:
         basket = None
         if context.state is not ConversationState.GREETING and context.background.may_have_basket:
-            with suppress(NoOrder):
-                basket = await self.customer_orders.find(context, None, OrderStatus.DRAFT)
+            basket = await self.customer_orders.basket(context)
         wanted = context.background.order_ids
         placed = await self.customer_orders.placed(context) if wanted else ()
         orders = [each for each in placed if each.id in wanted]

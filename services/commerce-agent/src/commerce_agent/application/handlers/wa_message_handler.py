@@ -61,10 +61,12 @@ from commerce_agent.application.tasks import repair_task, template_sync_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.channels.channel import Channel, ChannelState
 from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.services.inbound.alias_rules import addresses_of, needs_look_up
+from commerce_agent.domain.services.inbound.alias_rules import (
+    addresses_of,
+    needs_look_up,
+    read_phone,
+)
 from commerce_agent.domain.services.turn_rules import MAX_STORE_WAIT
-from commerce_agent.domain.value_objects.customers.phone import BadPhone, Phone, parse_phone
-from shared.channels.addresses import phone_of
 from shared.channels.events import (
     BROADCAST_LIST,
     AckEvent,
@@ -416,16 +418,6 @@ async def _session_status(
     if state is ChannelState.WORKING and current.capabilities.history:
         await uow.tx.enqueue(repair_task(channel.id))
     return stored_result()
-
-
-def read_phone(address: str | None) -> Phone | None:
-    """Parse the phone number of a WhatsApp address or E.164 string, or return ``None``."""
-    if not address:
-        return None
-    try:
-        return parse_phone(phone_of(address) or address)
-    except BadPhone:
-        return None
 
 
 def _accepted_secrets(secrets: ChannelSecrets, channel: Channel) -> set[str]:

@@ -13,6 +13,7 @@ from commerce_agent.domain.value_objects.catalogue.stock import Shelf
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from shared.kernel.errors import Conflict
+from shared.kernel.exact import Exact
 from shared.kernel.ids import TenantId
 
 
@@ -147,7 +148,7 @@ class Stock(Protocol):
         """Restock units that were sold but never shipped."""
         ...
 
-    async def already_counted(self, order: Order) -> Mapping[str, int]:
+    async def already_counted(self, order: Order) -> Mapping[str, Exact]:
         """Return the steps that `give_counted` would give the order, by the SKU that has them."""
         ...
 
@@ -185,6 +186,6 @@ class Stock(Protocol):
         """Return the units in the shop for each variant of these products."""
         ...
 
-    async def received(self, receipt_id: UUID) -> Mapping[VariantId, int]:
+    async def received(self, receipt_id: UUID) -> Mapping[VariantId, Exact]:
         """Return the units that a goods receipt has added; none if it is not booked."""
         ...

@@ -1,8 +1,9 @@
-"""Ports of a reading, in which the agent reads a chat that staff answer and makes proposals."""
+"""Ports of a reading, in which the agent reads a chat and makes proposals."""
 
 from collections.abc import Mapping, Sequence, Set
 from dataclasses import dataclass, field
 from datetime import datetime
+from enum import IntEnum
 from typing import Protocol
 from uuid import UUID
 
@@ -24,6 +25,24 @@ from shared.kernel.ids import ConversationId
 class ReadingFailed(Conflict):
     code = "reading_failed"
     message = "The AI model gave no usable result for this chat."
+
+
+class PurchaseSign(IntEnum):
+    """How far the stored facts show that a customer has gone."""
+
+    NONE = 0
+    LOOKED = 1
+    """A product was shown or named, or the shop knows her address."""
+    BUYING = 2
+    """There is a basket, a pin, or a number that may be a quantity or part of an address."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Ending:
+    """The last messages of a chat that the AI answered, which follow the customer's last order."""
+
+    lines: Sequence[TranscriptLine]
+    sign: PurchaseSign
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -48,6 +67,10 @@ class ChatToRead:
     must_reply: bool = False
     drafts_reply: bool = True
     """False if staff would not see a draft in time. Its check costs a model call."""
+    allows_demo_model: bool = False
+    """True for a simulated chat whose contact has the mode ``assist``."""
+    ending: Ending | None = None
+    """Set if the reading only looks for an order that the AI has failed to place."""
 
     def proposal(self, content: ProposalContent, quoted_ids: Sequence[UUID]) -> Proposal:
         """Make a proposal for this chat."""
@@ -77,13 +100,15 @@ class Reading:
     is_personal: bool = False
     is_incomplete: bool = False
     """True if an order or payment that may be real was refused, so that staff must look."""
+    is_doubted: bool = False
+    """True if it found no order in an ending, but no model that passed its test says so."""
 
 
 class ChatReader(Protocol):
     """Reads a chat with the shop's model. It changes nothing but the shop's usage."""
 
     async def read(self, chat: ChatToRead) -> Reading | None:
-        """Return ``None`` if the shop has no real model.
+        """Return ``None`` if the shop has only the demo model, and the chat does not allow it.
 
         Raises:
             AgentUnavailable: no model can answer now, or the budget is spent.
@@ -100,6 +125,14 @@ class ReadingFacts(Protocol):
 
         Greetings and notifications do not count, and a broadcast list only once it is answered.
         """
+        ...
+
+    async def has_shown_product(self, conversation_id: ConversationId, since: datetime) -> bool:
+        """Check whether a tool has shown a product in a turn that started since then."""
+        ...
+
+    async def last_ordered_at(self, customer_id: CustomerId) -> datetime | None:
+        """Return when the customer last placed an order, or one that awaits approval."""
         ...
 
     async def has_order_or_open_card(self, customer_id: CustomerId) -> bool:

@@ -1,7 +1,7 @@
 """Cursor pagination. A cursor is opaque to clients and marks where the next page begins."""
 
 import base64
-from collections.abc import Callable, Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any, Generic, TypeVar
@@ -36,6 +36,17 @@ class Page(Generic[T]):
 
     def map(self, convert: Callable[[T], U]) -> "Page[U]":
         return Page(tuple(map(convert, self.data)), self.next_cursor)
+
+
+async def all_pages(read: Callable[..., Awaitable[Page[T]]]) -> AsyncIterator[Sequence[T]]:
+    """Yield the rows of each page. ``read`` takes a ``limit`` and a ``cursor``."""
+    cursor = None
+    while True:
+        page = await read(limit=MAX_PAGE_SIZE, cursor=cursor)
+        yield page.data
+        cursor = page.next_cursor
+        if cursor is None:
+            return
 
 
 class Paging:

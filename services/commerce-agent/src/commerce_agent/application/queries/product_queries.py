@@ -1,6 +1,5 @@
 """Read models of the catalogue for the console, the REST API and agent tools."""
 
-from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -24,8 +23,9 @@ from commerce_agent.domain.value_objects.catalogue.stock import Stocked
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Pack, Unit
 from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from shared.kernel.exact import Exact, Tally
 from shared.kernel.ids import TenantId
-from shared.kernel.money import Money
+from shared.kernel.money import Money, Price
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -35,17 +35,17 @@ class VariantRow(Stocked):
     id: VariantId
     sku: str
     name: str
-    price: Money
+    price: Price
     """The regular price. Quote `offer` instead."""
-    stock: int
+    stock: Exact
     """The available quantity: on hand less reserved, or the full packs that its base makes."""
-    on_hand: int
-    reserved: int
+    on_hand: Exact
+    reserved: Exact
     attributes: Mapping[str, str]
     active: bool
     weight_grams: int = 0
     track_stock: bool = True
-    low_stock_at: int | None = None
+    low_stock_at: Exact | None = None
     quantity_prices: tuple[QuantityPrice, ...] = ()
     sale: SalePrice | None = None
     unit: Unit = NO_UNIT
@@ -54,6 +54,8 @@ class VariantRow(Stocked):
     """The unit whose steps a pack's count is in."""
     not_counted: bool = False
     sold_out_today: bool = False
+    awaits_list: bool = False
+    """A list has marked it as sold out, which does not end with the day."""
     customer: CustomerPrices | None = None
     """The price list of the customer for whom this row was read."""
 
@@ -63,15 +65,19 @@ class VariantRow(Stocked):
         return self.unit.whole_price(self.price)
 
     @property
+    def is_back_tomorrow(self) -> bool:
+        return self.sold_out_today and not self.awaits_list
+
+    @property
     def awaits_price(self) -> bool:
         return awaits_price(self.price, active=self.active)
 
-    def offer(self, quantity: int = 1) -> Offer:
+    def offer(self, quantity: Exact = 0) -> Offer:
         """Return the customer's offer for one unit, in an order of that many of the product."""
         return offer(self, self.customer, quantity)
 
     @property
-    def current_price(self) -> Money:
+    def current_price(self) -> Price:
         """The price of a single unit today."""
         return self.offer().price
 
@@ -116,15 +122,20 @@ class ProductRow:
             for variant in self.variants
         }
 
-    def offers(self, quantity: int = 1) -> list[Offer]:
+    @property
+    def units(self) -> tuple[Unit, ...]:
+        """The units of the variants that are on sale."""
+        return tuple(variant.unit for variant in self.variants if variant.active)
+
+    def offers(self, quantity: Exact = 0) -> list[Offer]:
         """Return the offer of each variant, the cheapest first."""
         offers = (variant.offer(quantity) for variant in self.variants)
         return sorted(offers, key=lambda each: each.price.amount)
 
-    def stock_by_unit(self, variants: Sequence[VariantRow]) -> dict[Unit, int]:
+    def stock_by_unit(self, variants: Sequence[VariantRow]) -> dict[Unit, Exact]:
         """Add up the counted stock from which these variants sell, so a pack's only once."""
         skus = {content_of(variant).sku for variant in variants}
-        stock: Counter[Unit] = Counter()
+        stock: Tally[Unit] = Tally()
         for variant in self.variants:
             if variant.track_stock and variant.sku in skus:
                 stock[variant.unit] += variant.stock

@@ -10,8 +10,9 @@ from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, Shelf, StockMode
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.ids import OrderId, ProductId, VariantId
+from shared.kernel.exact import Exact
 from shared.kernel.ids import TenantId
-from shared.kernel.money import Money
+from shared.kernel.money import Price
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -22,13 +23,13 @@ class StockLevel:
     variant_name: str
     sku: str
     track_stock: bool
-    on_hand: int
-    reserved: int
-    available: int
-    low_stock_at: int | None
+    on_hand: Exact
+    reserved: Exact
+    available: Exact
+    low_stock_at: Exact | None
     """The variant's own limit."""
     is_low: bool
-    cost: Money | None
+    cost: Price | None
     stock_mode: StockMode = StockMode.COUNTED
     unit: Unit = NO_UNIT
 
@@ -40,11 +41,11 @@ class StockMovement:
     variant_name: str
     sku: str
     kind: MovementKind
-    on_hand: int
+    on_hand: Exact
     """The change, like ``reserved``."""
-    reserved: int
-    on_hand_after: int
-    available_after: int
+    reserved: Exact
+    on_hand_after: Exact
+    available_after: Exact
     order_id: OrderId | None
     """On a count, the order whose sale corrected it."""
     order_number: str | None
@@ -52,11 +53,11 @@ class StockMovement:
     """The name of a member or an API key; empty for a customer or the platform."""
     via: str
     note: str
-    cost: Money | None
+    cost: Price | None
     created_at: datetime
-    lost: int = 0
+    lost: Exact = 0
     """The units that this count has recorded as lost, or negative, as found."""
-    unexplained: int = 0
+    unexplained: Exact = 0
     """The units that it could still record so."""
     explains: UUID | None = None
     """The count that had taken off the units of this movement's order."""
@@ -69,7 +70,7 @@ class UnexplainedCount:
     """Of its movement."""
     product_name: str
     variant_name: str
-    units: int
+    units: Exact
     """Those that are missing, or negative, those that may be lost ones."""
     unit: Unit = NO_UNIT
 

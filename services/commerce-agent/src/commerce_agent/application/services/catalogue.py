@@ -23,8 +23,9 @@ from commerce_agent.domain.value_objects.catalogue.units import BadUnit, Pack, U
 from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from shared.kernel.clock import Clock
+from shared.kernel.exact import Exact
 from shared.kernel.ids import TenantId
-from shared.kernel.money import Money
+from shared.kernel.money import Price
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -219,8 +220,8 @@ class ProductService:
         variant_id: VariantId,
         *,
         name: str | None = None,
-        price: Money | None = None,
-        on_hand: int | None = None,
+        price: Price | None = None,
+        on_hand: Exact | None = None,
         attributes: Mapping[str, str] | None = None,
         attribute_changes: Mapping[str, str | None] | None = None,
         active: bool | None = None,
@@ -230,8 +231,8 @@ class ProductService:
         stock_mode: StockMode | None = None,
         sold_out_today: bool | None = None,
         quantity_prices: Sequence[QuantityPrice] | None = None,
-        low_stock_at: int | EllipsisType | None = ...,
-        cost: Money | EllipsisType | None = ...,
+        low_stock_at: Exact | EllipsisType | None = ...,
+        cost: Price | EllipsisType | None = ...,
         sale: SalePrice | EllipsisType | None = ...,
         pack: Pack | EllipsisType | None = ...,
         stock_reason: CountReason = CountReason.CORRECTION,
@@ -250,7 +251,7 @@ class ProductService:
             product = await _get_at_version(uow, product_id, expected_version)
             variant = product.variant(variant_id)
             if unit and unit.steps != variant.unit.steps:
-                raise BadUnit("a variant's steps cannot change: add a new variant instead")
+                raise BadUnit("a variant's steps cannot change: set order_steps instead")
             if attribute_changes:
                 merged = {**variant.attributes, **attribute_changes}
                 attributes = {key: value for key, value in merged.items() if value is not None}
@@ -270,6 +271,7 @@ class ProductService:
                 pack=pack,
                 sale=sale,
                 unit_name=unit.name if unit else None,
+                order_steps=unit.order_steps if unit else None,
             )
             await reject_ended_sales(uow, [sale])
             change.apply_to(product, variant, at=self.now())
@@ -282,19 +284,19 @@ class ProductService:
         return product
 
     async def set_price(
-        self, tenant_id: TenantId, product_id: ProductId, variant_id: VariantId, price: Money
+        self, tenant_id: TenantId, product_id: ProductId, variant_id: VariantId, price: Price
     ) -> Product:
         """Set a variant's price."""
         return await self.update_variant(tenant_id, product_id, variant_id, price=price)
 
     async def set_stock(
-        self, tenant_id: TenantId, product_id: ProductId, variant_id: VariantId, on_hand: int
+        self, tenant_id: TenantId, product_id: ProductId, variant_id: VariantId, on_hand: Exact
     ) -> Product:
         """Set a variant's stock on hand, including reserved units."""
         return await self.update_variant(tenant_id, product_id, variant_id, on_hand=on_hand)
 
     async def set_available(
-        self, tenant_id: TenantId, product_id: ProductId, variant_id: VariantId | None, units: int
+        self, tenant_id: TenantId, product_id: ProductId, variant_id: VariantId | None, units: Exact
     ) -> Product:
         """Set the units that can still be sold, of one variant or of all that have a count.
 

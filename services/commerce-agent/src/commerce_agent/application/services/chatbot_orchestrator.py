@@ -1,8 +1,10 @@
 """Assembles the shop agent: binds its tools to services and selects the tenant's model."""
 
 from collections.abc import Callable, Mapping
+from functools import partial
 from typing import Protocol
 
+from commerce_agent.application.agent_tools.basket import BasketTool
 from commerce_agent.application.agent_tools.basket_sources import BasketSources
 from commerce_agent.application.agent_tools.catalogue import CatalogueTools
 from commerce_agent.application.agent_tools.context import ToolExecutor
@@ -141,9 +143,9 @@ class ChatbotOrchestrator:
             CURRENT_ORDERS: self._current_orders,
             CALL_CUSTOM_TOOL: self._custom,
             "search_products": self._catalogue.search_products,
-            "price_list": self._price_list.price_list,
+            "send_price_list": self._price_list.price_list,
             "get_product_details": self._catalogue.get_product_details,
-            "check_stock": self._catalogue.check_stock,
+            "notify_when_back": partial(self._catalogue.check_stock, notify=True),
             "send_product_image": self._catalogue.send_product_image,
             "search_knowledge": self._knowledge.search_knowledge,
             "ask_staff": self._knowledge.ask_staff,
@@ -155,12 +157,10 @@ class ChatbotOrchestrator:
             "create_ticket": self._helpdesk.create_ticket,
             "get_ticket_status": self._helpdesk.get_ticket_status,
             "add_to_order": self._orders.add_to_order,
-            "quote_total": self._orders.quote_total,
+            "update_basket": BasketTool(self._orders, self._sources),
             "confirm_order": self._orders.confirm_order,
             "cancel_order": self._orders.cancel_order,
-            "fill_basket": self._sources.fill_basket,
             "change_order": OrderChangeTool(self._orders, self._sources, self._requests),
-            "request_order_change": self._requests.request_order_change,
             "request_return": self._requests.request_return,
             "get_order_status": self._orders.get_order_status,
             "get_customer_orders": self._orders.get_customer_orders,

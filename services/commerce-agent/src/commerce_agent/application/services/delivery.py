@@ -11,6 +11,8 @@ from typing import Any, Final, TypeVar
 import structlog
 
 from commerce_agent.application.ports.delivery import (
+    Booking,
+    BookingRequest,
     CourierBookings,
     CourierGateway,
     CourierGateways,
@@ -19,12 +21,8 @@ from commerce_agent.application.ports.delivery import (
     Parcel,
 )
 from commerce_agent.application.ports.turns.shop_agent import EffectKey
-from commerce_agent.application.services.order_terms import Item, todays_subtotal
+from commerce_agent.application.services.pricing.order_terms import Item, todays_subtotal
 from commerce_agent.application.services.tickets.opening import open_ticket
-from commerce_agent.application.services.watched_couriers import (
-    WatchedBookings,
-    WatchedCouriers,
-)
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.catalogue.variant import Variant
 from commerce_agent.domain.entities.order import Order, OrderIncomplete, RecapOutdated
@@ -69,14 +67,78 @@ from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.domain.value_objects.ticket_texts import SystemText
-from shared.health.service_calls import UNWATCHED, OutsideService, ServiceCall, ServiceWatch
-from shared.kernel.errors import Conflict
+from shared.health.service_calls import (
+    UNWATCHED,
+    Cause,
+    OutsideService,
+    ServiceCall,
+    ServiceWatch,
+    cause_of,
+)
+from shared.kernel.errors import Conflict, Unavailable
+from shared.kernel.exact import Exact
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 from shared.security.crypto import KeyRing
 
 KEY_COLUMN: Final = {"table": "tenants", "column": "delivery"}
 _BITESHIP_KEY: Final = re.compile(r"biteship_(?:live|test)\.[!-~]{1,2000}")
+
+
+@dataclass(frozen=True, slots=True)
+class WatchedCouriers:
+    """A `CourierGateway` that records the failures of the shop's account."""
+
+    gateway: CourierGateway
+    watch: ServiceWatch
+    call: ServiceCall
+
+    async def check_key(self) -> None:
+        await self.gateway.check_key()
+
+    async def rates(self, parcel: Parcel, couriers: Sequence[str]) -> list[Rate]:
+        async with self.watch.calling(self.call, _explain):
+            return await self.gateway.rates(parcel, couriers)
+
+    async def track(self, courier: str, waybill: str) -> Tracking:
+        async with self.watch.calling(self.call, _explain):
+            return await self.gateway.track(courier, waybill)
+
+
+@dataclass(frozen=True, slots=True)
+class WatchedBookings:
+    """`CourierBookings` that record the failures of the shop's account."""
+
+    bookings: CourierBookings
+    watch: ServiceWatch
+    call: ServiceCall
+
+    async def book(self, request: BookingRequest) -> Booking:
+        # Staff see a refusal on its order, and a key that may not book yet still gives rates.
+        async with self.watch.calling(self.call, _explain_outage):
+            return await self.bookings.book(request)
+
+    async def booking(self, provider_id: str) -> Booking:
+        async with self.watch.calling(self.call, _explain):
+            return await self.bookings.booking(provider_id)
+
+    async def cancel(self, provider_id: str) -> None:
+        async with self.watch.calling(self.call, _explain):
+            await self.bookings.cancel(provider_id)
+
+
+def _explain(error: Exception) -> Cause | None:
+    if isinstance(error, CourierKeyRefused):
+        return Cause.KEY_REFUSED
+    if isinstance(error, Unavailable) and error.data.get("is_balance_empty"):
+        return Cause.NO_CREDIT
+    return _explain_outage(error)
+
+
+def _explain_outage(error: Exception) -> Cause | None:
+    """An error with the provider's ``reason`` rejects one parcel, and is no outage."""
+    is_outage = isinstance(error, Unavailable) and "reason" not in error.data
+    return cause_of(error) if is_outage else None
 
 
 @dataclass(frozen=True, slots=True)
@@ -284,7 +346,7 @@ def with_weight(items: Sequence[ItemT]) -> Sequence[ItemT]:
 
 async def _weigh_item(uow: UnitOfWork, item: Item, default: int) -> int:
     if item.is_custom:
-        return default * item.quantity
+        return ceil(default * item.quantity)
     product = await uow.products.get(item.product_id)
     variant = product.variant(item.variant_id)
     if isinstance(item, OrderLine) and item.pack:
@@ -292,10 +354,10 @@ async def _weigh_item(uow: UnitOfWork, item: Item, default: int) -> int:
     return _grams(product, variant, item.quantity, default)
 
 
-def _grams(product: Product, variant: Variant, steps: int, default: int) -> int:
+def _grams(product: Product, variant: Variant, steps: Exact, default: int) -> int:
     """Use the variant's own weight, or else its content's, its unit's or the shop's default."""
     if variant.weight_grams:
-        return variant.weight_grams * steps
+        return ceil(variant.weight_grams * steps)
     if pack := variant.pack:
         return _grams(product, product.base_of(variant), pack.count * steps, default)
     return ceil((variant.unit.grams or default) * variant.unit.to_units(steps))

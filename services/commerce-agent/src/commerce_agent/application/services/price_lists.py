@@ -19,7 +19,7 @@ from commerce_agent.domain.value_objects.ids import CustomerId, PriceListId, Var
 from commerce_agent.domain.value_objects.pricing import Percent
 from shared.kernel.errors import Detail
 from shared.kernel.ids import TenantId, new_id
-from shared.kernel.money import Money
+from shared.kernel.money import Price
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,7 +36,7 @@ class PriceListService:
         tenant_id: TenantId,
         name: str,
         percent_off: Percent,
-        prices: Mapping[VariantId, Money | None] | None = None,
+        prices: Mapping[VariantId, Price | None] | None = None,
     ) -> PriceList:
         """Raises as `change` does."""
         price_list = PriceList(id=PriceListId(new_id()), tenant_id=tenant_id, name="")
@@ -59,7 +59,7 @@ class PriceListService:
         *,
         name: str | None = None,
         percent_off: Percent | None = None,
-        prices: Mapping[VariantId, Money | None] | None = None,
+        prices: Mapping[VariantId, Price | None] | None = None,
         expected_version: int | None = None,
     ) -> PriceList:
         """Set what is given. Other single prices stay, and ``None`` removes one.
@@ -126,13 +126,14 @@ class PriceListService:
 
 
 async def _set_prices(
-    uow: UnitOfWork, price_list: PriceList, prices: Mapping[VariantId, Money | None] | None
+    uow: UnitOfWork, price_list: PriceList, prices: Mapping[VariantId, Price | None] | None
 ) -> None:
     if not prices:
         return
     currency = (await uow.tenants.get(price_list.tenant_id)).currency
+    units = await uow.price_lists.lock_units(prices.keys())
     amounts = {
-        variant_id: None if price is None else validate_price(price, currency).amount
-        for variant_id, price in prices.items()
+        key: None if price is None else validate_price(price, currency, units[key]).amount
+        for key, price in prices.items()
     }
     await uow.price_lists.set_prices(price_list.id, amounts)

@@ -5,7 +5,7 @@ from datetime import datetime
 from typing import Final
 
 from commerce_agent.application.ports.restore_review import MissedChat
-from commerce_agent.application.services.order_timers import schedule_expiry
+from commerce_agent.application.services.deadlines.timers import schedule_expiry
 from commerce_agent.application.tasks import expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order

@@ -11,17 +11,19 @@ from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.catalogue.errors import VariantNotFound
 from commerce_agent.domain.entities.catalogue.variant import Variant, validate_price, validate_stock
 from commerce_agent.domain.entities.product import Product
-from commerce_agent.domain.services.catalogue.average_cost import average_cost
+from commerce_agent.domain.services.catalogue.average_cost import average_cost, step_cost
 from commerce_agent.domain.services.catalogue.stock_use import content_of
 from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, StockCause, StockMode
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.domain.value_objects.orders.selling import SellingRules
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits
 from shared.kernel.clock import Clock
 from shared.kernel.errors import Conflict, Detail, Invalid
+from shared.kernel.exact import Exact
 from shared.kernel.ids import TenantId
-from shared.kernel.money import Money, divide_half_up
+from shared.kernel.money import Price
 
 _BATCH_SIZE = 200
 
@@ -39,8 +41,8 @@ class GoodsReceiptBooked(Conflict):
 @dataclass(frozen=True, slots=True)
 class ReceivedGoods:
     sku: str
-    quantity: int
-    cost: Money | None = None
+    quantity: Exact
+    cost: Price | None = None
     """Of one step or pack. It enters the average cost of the stock."""
 
 
@@ -50,16 +52,17 @@ class _StockChange:
 
     product: Product
     variant: Variant
-    steps: int = 0
-    costed_steps: int = 0
-    value: int = 0
+    steps: Exact = 0
+    costed_steps: Exact = 0
+    value: Exact = 0
     """The cost of all ``costed_steps``, in minor units."""
 
     @property
-    def cost(self) -> Money | None:
+    def cost(self) -> Price | None:
         if not self.costed_steps:
             return None
-        return Money(divide_half_up(self.value, self.costed_steps), self.variant.price.currency)
+        amount = step_cost(self.value, self.costed_steps, steps=self.variant.unit.steps)
+        return Price.of(amount, self.variant.price.currency)
 
     def apply(self, *, at: datetime) -> None:
         variant = self.variant
@@ -76,8 +79,10 @@ class _StockChange:
 
         if (cost := self.cost) is not None:
             before = None if variant.cost is None else variant.cost.amount
-            average = average_cost(left, before, added=self.steps, added_cost=cost.amount)
-            self.product.change_variant(variant.id, cost=replace(cost, amount=average), at=at)
+            average = average_cost(
+                left, before, added=self.steps, added_cost=cost.amount, steps=variant.unit.steps
+            )
+            self.product.change_variant(variant.id, cost=Price.of(average, cost.currency), at=at)
 
 
 def _changes(
@@ -92,11 +97,13 @@ def _changes(
         if item.sku not in by_sku:
             raise VariantNotFound(Detail("no variant has the SKU %(sku)s", sku=item.sku))
 
-        content = content_of(by_sku[item.sku].variant)
+        variant = by_sku[item.sku].variant
+        (NO_UNIT if variant.pack else variant.unit).require_recordable(item.quantity)
+        content = content_of(variant)
         change = by_sku[content.sku]
         change.steps += sign * item.quantity * content.count
         if item.cost is not None:
-            cost = validate_price(item.cost, change.variant.price.currency)
+            cost = validate_price(item.cost, variant.price.currency, variant.unit)
             change.value += item.quantity * cost.amount
             change.costed_steps += item.quantity * content.count
     return [change for change in by_sku.values() if change.steps]

@@ -1,6 +1,5 @@
 """Changes to many variants at once: a product's grid, its copy, and prices and stock in bulk."""
 
-import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -11,7 +10,6 @@ from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactor
 from commerce_agent.domain.entities.catalogue.errors import BadProduct, VariantNotFound
 from commerce_agent.domain.entities.catalogue.variant import Variant, VariantDraft
 from commerce_agent.domain.entities.product import Product, ProductDraft
-from commerce_agent.domain.services.catalogue.step_change import StepChange
 from commerce_agent.domain.services.imports.cells import make_sku
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.services.payments.deposits import start_of_day
@@ -19,17 +17,16 @@ from commerce_agent.domain.value_objects.catalogue.axes import Axis
 from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice, SalePrice
 from commerce_agent.domain.value_objects.catalogue.stock import (
     CountReason,
-    MovementKind,
     StockCause,
     StockMode,
 )
-from commerce_agent.domain.value_objects.catalogue.units import Pack, Unit
+from commerce_agent.domain.value_objects.catalogue.units import Pack
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from shared.kernel import limits
 from shared.kernel.clock import Clock
 from shared.kernel.errors import Detail
+from shared.kernel.exact import Exact
 from shared.kernel.ids import TenantId
-from shared.kernel.money import Money
+from shared.kernel.money import Price
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -37,25 +34,26 @@ class VariantChange:
     """New values for the variant with this SKU. A field that is left out stays as it is."""
 
     sku: str
-    price: Money | None = None
-    on_hand: int | None = None
-    available: int | None = None
+    price: Price | None = None
+    on_hand: Exact | None = None
+    available: Exact | None = None
     """The units that can still be sold, so without those that orders have reserved."""
-    counted: int | None = None
+    counted: Exact | None = None
     """The units in the shop, as in `Shelf.units`. `VariantService` makes it ``available``."""
     name: str | None = None
     attributes: Mapping[str, str] | None = None
     active: bool | None = None
     unit_name: str | None = None
+    order_steps: int | None = None
     weight_grams: int | None = None
     track_stock: bool | None = None
     stock_mode: StockMode | None = None
     quantity_prices: Sequence[QuantityPrice] | None = None
-    low_stock_at: int | EllipsisType | None = ...
-    cost: Money | EllipsisType | None = ...
+    low_stock_at: Exact | EllipsisType | None = ...
+    cost: Price | EllipsisType | None = ...
     sale: SalePrice | EllipsisType | None = ...
     pack: Pack | EllipsisType | None = ...
-    if_price: Money | None = None
+    if_price: Price | None = None
     """Skip the change unless the variant still has this price."""
 
     def apply_to(self, product: Product, variant: Variant, *, at: datetime) -> None:
@@ -68,6 +66,7 @@ class VariantChange:
             attributes=self.attributes,
             active=self.active,
             unit_name=self.unit_name,
+            order_steps=self.order_steps,
             weight_grams=self.weight_grams,
             track_stock=self.track_stock,
             stock_mode=self.stock_mode,
@@ -164,48 +163,6 @@ class VariantService:
             product.sort_variants()
             await uow.commit()
         return product
-
-    async def change_steps(
-        self,
-        tenant_id: TenantId,
-        product_id: ProductId,
-        changes: Sequence[VariantChange],
-        *,
-        unit: Unit,
-        old_label: str,
-        note: str,
-    ) -> None:
-        """Replace variants by new ones that are sold in the steps of ``unit``.
-
-        Each new variant has another SKU. It takes over the available stock, prices, packs and
-        back-in-stock requests, and then gets its change, whose numbers count the new steps. The
-        old one is deleted, or goes off sale if an order or a basket holds it.
-
-        Args:
-            old_label: added to the name of an old variant that stays.
-            note: the text of the entries in the stock history.
-
-        Raises:
-            BadUnit: a price or a quantity does not fit the new steps.
-            ProductNotFound, and the errors of `change_many`.
-        """
-        async with self.uow(tenant_id) as uow:
-            await uow.products.find_many([product_id], lock=True)
-            product = await uow.products.get(product_id)
-            ordered = await uow.products.ordered_variants(product)
-            by_sku = {variant.sku: variant for variant in product.variants}
-            uow.products.explain_stock(StockCause(MovementKind.REPACKED, note=note))
-            at = self.now()
-
-            for change in changes:
-                if (old := by_sku.get(change.sku)) is None:
-                    raise VariantNotFound
-                await _add_replacement(uow, product, old, change, unit.validated(), at)
-                if old.id in ordered:
-                    _retire(product, old, old_label, at)
-                else:
-                    product.replace_variants(added=(), removed=[old.id], at=at)
-            await uow.commit()
 
     async def duplicate(
         self, tenant_id: TenantId, product_id: ProductId, *, name: str, active: bool = False
@@ -308,48 +265,3 @@ async def _with_free_skus(
             sku = make_sku(f"{product_name} {number}", draft.name)
         named[sku] = replace(draft, sku=sku)
     return list(named.values())
-
-
-async def _add_replacement(
-    uow: UnitOfWork, product: Product, old: Variant, change: VariantChange, unit: Unit, at: datetime
-) -> None:
-    """Add a variant in other steps, and give it everything that refers to the old one."""
-    conversion = StepChange(old.unit, unit)
-    kept = old if change.quantity_prices is None else replace(old, quantity_prices=())
-    sku = await _sku_for_steps(uow, old.sku, unit)
-    new = product.add_variant(replace(conversion.draft_of(kept), sku=sku), at=at)
-    product.move_variant(new.id, before=old.id)
-    product.set_sold_out(new.id, old.sold_out_until, at=at)
-    change.apply_to(product, new, at=at)
-    for holder in product.packs_of(old):
-        assert holder.pack is not None
-        count = conversion.quantity(holder.pack.count, Detail("The content of a pack"))
-        product.set_pack(holder.id, Pack(sku, count), at=at)
-    await uow.flush()
-
-    await uow.follow_ups.follow_variant(source=old.id, target=new.id)
-    list_prices = await uow.price_lists.prices_of(old.id)
-    for list_id, amount in list_prices.items():
-        price = conversion.price(Money(amount, old.price.currency), Detail("A reseller price"))
-        await uow.price_lists.set_prices(list_id, {new.id: price.amount})
-
-
-def _retire(product: Product, old: Variant, label: str, at: datetime) -> None:
-    """Leave a replaced variant to its orders. It gives up its name and its cell of the grid."""
-    name = f"{old.name[: limits.VARIANT_NAME - len(label) - 1]} {label}"
-    product.change_variant(old.id, name=name, attributes={}, active=False, at=at)
-    if old.has_own_count:
-        product.set_stock(old.id, old.reserved, at=at)
-
-
-async def _sku_for_steps(uow: UnitOfWork, old_sku: str, unit: Unit) -> str:
-    """Return a free SKU that ends in the steps, so that no SKU returns with another meaning."""
-    stem = re.sub(r"-S[0-9]+$", "", old_sku)
-    ending = f"-S{unit.steps}"
-    number = 1
-    while True:
-        sku = stem[: limits.SKU - len(ending)] + ending
-        if not await uow.products.taken_skus([sku]):
-            return sku
-        number += 1
-        ending = f"-{number}-S{unit.steps}"

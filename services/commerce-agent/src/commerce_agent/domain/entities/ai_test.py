@@ -30,7 +30,7 @@ class Ending:
     words: str = ""
     """The reply, or a description of it. The checking model judges this, and code the rest."""
     order_placed: bool | None = None
-    lines: Mapping[str, int] | None = None
+    lines: Mapping[str, int | float] | None = None
     """The quantities by SKU, in steps."""
     total: int | None = None
     """In minor units, without what the payment method adds, such as a unique amount."""

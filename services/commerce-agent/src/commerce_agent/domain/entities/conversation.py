@@ -127,6 +127,12 @@ class Conversation(Aggregate):
     """Since when the customer waits for an answer that the AI said staff would give."""
     agreed_at: datetime | None = None
     """Since when an order that the customer has agreed to waits for one more answer of theirs."""
+    is_agreed_in_words: bool = False
+    """True if only the chat's words show that order, so that it waits without a basket."""
+    unchecked_since: datetime | None = None
+    """The AI's first answer since staff, or the check of a quiet chat, last saw how it ends."""
+    reads_ending: bool = False
+    """True if its pending or last reading is that of a chat which the AI answered."""
     earlier_requested_at: datetime | None = None
     """When its messages from before the number was linked were asked for."""
     earlier_loaded: bool = False
@@ -175,7 +181,8 @@ class Conversation(Aggregate):
         self.attention = frozenset()
         self.attended_at = at
         self.promised_at = None
-        self.agreed_at = None
+        self.end_agreement()
+        self.mark_ending_checked()
 
     def close_as_private(self, *, actor: str, at: datetime) -> None:
         """Resolve the chat of a private contact, and leave nothing to answer, read or review."""
@@ -193,8 +200,26 @@ class Conversation(Aggregate):
 
     def follow_agreement(self, *, is_new: bool, has_same_basket: bool, at: datetime) -> None:
         """Note an AI reply. A yes that placed nothing stays open as long as its basket."""
+        if self.is_agreed_in_words and not is_new:
+            return
         is_open = is_new or (has_same_basket and self.agreed_at is not None)
         self.agreed_at = at if is_open else None
+        self.is_agreed_in_words = False
+
+    def agree_in_words(self, *, at: datetime) -> None:
+        """Note that the customer may expect an order. It stays open until one is placed."""
+        self.agreed_at = at
+        self.is_agreed_in_words = True
+
+    def end_agreement(self) -> None:
+        self.agreed_at = None
+        self.is_agreed_in_words = False
+
+    def mark_ending_checked(self) -> None:
+        self.unchecked_since = None
+
+    def choose_reading(self, *, of_ending: bool) -> None:
+        self.reads_ending = of_ending
 
     def promise_answer(self, *, at: datetime) -> bool:
         """Record that staff owe the customer an answer. Returns False if they did already."""
@@ -240,8 +265,11 @@ class Conversation(Aggregate):
     def ask_for_reading(self, *, at: datetime) -> None:
         self.await_reading(at=at)
         self.is_reading_asked = True
+        self.reads_ending = False
 
     def finish_reading(self) -> None:
+        if self.reads_ending:
+            self.mark_ending_checked()
         self.reading_due_at = None
         self.is_reading_asked = False
         self.failed_readings = 0
@@ -495,6 +523,7 @@ class Conversation(Aggregate):
         """
         if real:
             self.failed_turns = 0
+        self.unchecked_since = self.unchecked_since or at
         self.end_incident()
         self._record(
             ConversationReplied(
@@ -509,6 +538,7 @@ class Conversation(Aggregate):
 
     def stay_silent(self, *, turn_id: TurnId, message_ids: Iterable[UUID], at: datetime) -> None:
         """Record that a turn leaves these messages without a reply, and end any incident."""
+        self.unchecked_since = self.unchecked_since or at
         self.end_incident()
         self._record(
             StayedSilent(**self._event_fields(at), turn_id=turn_id, message_ids=tuple(message_ids))
@@ -594,6 +624,9 @@ class Conversation(Aggregate):
         self.waiting_since = _earliest(self.waiting_since, gone.waiting_since)
         self.attention |= gone.attention
         self.agreed_at = _latest(self.agreed_at, gone.agreed_at)
+        self.is_agreed_in_words |= gone.is_agreed_in_words
+        self.unchecked_since = _earliest(self.unchecked_since, gone.unchecked_since)
+        self.reads_ending |= gone.reads_ending and self.reading_due_at is None
         self.staff_wrote_at = _latest(self.staff_wrote_at, gone.staff_wrote_at)
         self.attended_at = _latest(self.attended_at, gone.attended_at)
         if promised_at := _earliest(self.promised_at, gone.promised_at):

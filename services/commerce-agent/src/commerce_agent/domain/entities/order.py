@@ -8,6 +8,7 @@ from typing import Any
 from commerce_agent.domain.entities.orders.approvals import Approval
 from commerce_agent.domain.entities.orders.basket import MAX_LINES, MAX_QUANTITY, RECAP_TTL
 from commerce_agent.domain.entities.orders.deals import Negotiation
+from commerce_agent.domain.entities.orders.decisions import Hold
 from commerce_agent.domain.entities.orders.errors import (
     BadOrder,
     BadQuantity,
@@ -44,11 +45,12 @@ from commerce_agent.domain.value_objects.orders.corrections import (
 from commerce_agent.domain.value_objects.orders.deals import DealStatus
 from commerce_agent.domain.value_objects.orders.due_date import DueDate
 from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay
-from commerce_agent.domain.value_objects.orders.terms import ParcelFee
+from commerce_agent.domain.value_objects.orders.terms import EarlierTotal, ParcelFee
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import Adjustments, StaffShippingFee
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits
+from shared.kernel.exact import Exact
 from shared.kernel.ids import TenantId, new_id
 
 __all__ = [
@@ -72,6 +74,8 @@ __all__ = [
 
 _CANCELLATION_CHECK_TIMEOUT = timedelta(minutes=1)
 """Time a cancelling caller has to check the payment status before a worker takes over."""
+_MAX_EARLIER_TOTALS = 5
+"""Each one multiplies the sums that the search for a transfer's orders tries."""
 
 
 @dataclass(eq=False, kw_only=True)
@@ -134,7 +138,7 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook):
         cleaned_reason = optional_line(reason, field="reason", longest=limits.ORDER_REASON)
         if self.waiting_deal:
             self.decide_deal(DealStatus.WITHDRAWN, actor=actor, at=at)
-        self.status = OrderStatus.CANCELLED  # a waiting proof stays: its money may have arrived
+        self._move_to(OrderStatus.CANCELLED)  # a waiting proof stays: its money may have arrived
         self._record(OrderCancelled(**self._event_fields(at), actor=actor, reason=cleaned_reason))
 
     def correct(
@@ -156,12 +160,17 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook):
         assert self.delivery is not None
         assert to.delivery is not None
         previous = self.total
+        earlier_totals = self._totals_before(to)
         if self.is_on_credit and self.due_at == self.delivery.scheduled_for:
             self.due_at = to.delivery.scheduled_for or self.due_at
         elif self.is_on_credit and self.ready and to.ready and self.due_at == self.ready.starts_at:
             self.due_at = to.ready.starts_at
         if to.delivery.scheduled_for != self.delivery.scheduled_for:
             self.hand_over_proposed_at = None
+        if self.status.is_paid and to.total.amount > previous.amount:
+            self._move_to(OrderStatus.CONFIRMED)
+            self.collect_later = False
+            self.due_at = self.rest_asked_at = None
         self.lines = to.lines
         self.delivery = to.delivery
         self.note = to.note
@@ -172,11 +181,7 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook):
         self.refunds = to.refunds
         self.corrected_at = at
         self.deposit = to.deposit
-        self.terms = to.terms
-        if self.status.is_paid and self.total.amount > previous.amount:
-            self.status = OrderStatus.CONFIRMED
-            self.collect_later = False
-            self.due_at = self.rest_asked_at = None
+        self.terms = replace(to.terms, earlier_totals=earlier_totals)
         if self.is_on_credit:
             self._start_credit(at, term)
         surplus = max(self.settled - self.total.amount, 0)
@@ -202,7 +207,7 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook):
         It also keeps that one's time, unless only one of them is a request to cancel.
         """
         if request != self.waiting_request:
-            is_same_kind = self.waiting_request and self.is_asked_to_cancel == request.cancels
+            is_same_kind = self.waiting_request and self.waiting_request.cancels == request.cancels
             since = self.requested.at if self.requested and is_same_kind else at
             self.requested = RequestedCorrection(request=request, at=since)
             self._record(
@@ -216,7 +221,7 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook):
 
         Raises `NoRequestWaiting`, `CorrectionWaiting`.
         """
-        self.require_not_asked_to_cancel()
+        self.require_not_held(Hold.CHANGE)
         self._decide_request(RequestStatus.APPROVED)
 
     def decline_request(self, reason: str, *, actor: str, at: datetime) -> None:
@@ -305,7 +310,7 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook):
         self.delivery = delivery
 
     def remember_ready_days(
-        self, earlier: tuple[tuple[Mapping[ProductId, int], ReadyDay | None], ...]
+        self, earlier: tuple[tuple[Mapping[ProductId, Exact], ReadyDay | None], ...]
     ) -> None:
         """Keep the days agreed before a correction, in case a later one takes it back."""
         self.terms = replace(self.terms, earlier_ready_days=earlier)
@@ -327,6 +332,15 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook):
         self.terms = replace(self.terms, shipping_fee=fee.amount, shipping_label=fee.label)
         if self.terms.payment_label == PaymentMethod.COD.name:
             self.terms = replace(self.terms, min_payment_fee=self.delivery.courier_cod_fee)
+
+    def _totals_before(self, corrected: "Order") -> tuple[EarlierTotal, ...]:
+        """Return the earlier totals after a correction: the first one, and the latest others."""
+        earlier = self.terms.earlier_totals
+        present = EarlierTotal(self.total.amount, self.deposit)
+        if corrected.total == self.total or present in earlier:
+            return earlier
+        first, *later = (*earlier, present)
+        return (first, *later[1 - _MAX_EARLIER_TOTALS :])
 
     def _decide_request(self, status: RequestStatus, reason: str = "") -> None:
         if self.requested is None or self.waiting_request is None:

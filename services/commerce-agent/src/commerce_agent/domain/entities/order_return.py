@@ -1,6 +1,5 @@
 """Return entity: units of a shipped order that come back, for a refund or an exchange."""
 
-from collections import Counter
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -23,6 +22,7 @@ from commerce_agent.domain.value_objects.text import paragraph
 from shared.kernel import limits
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
+from shared.kernel.exact import Exact, Tally
 from shared.kernel.ids import TenantId
 
 MAX_PHOTOS: Final = 10
@@ -112,7 +112,7 @@ class WantedItem:
     variant_id: VariantId
     sku: str
     name: str
-    unit_price: int
+    unit_price: Exact
     pack: Pack | None = None
 
 
@@ -124,14 +124,14 @@ class ReturnLine:
     product_id: ProductId
     variant_id: VariantId
     name: str
-    quantity: int
+    quantity: Exact
     reason: ReturnReason
     note: str = ""
     """The customer's words."""
     wanted: WantedItem | None = None
     priced_by: str = ""
     """The member who set the wanted item's price. No discount is taken off such a price."""
-    restocked: int = 0
+    restocked: Exact = 0
     """The units that went back into stock on arrival. The others were written off."""
     unit: Unit = NO_UNIT
     """That of the order's line. The quantities count its steps."""
@@ -216,8 +216,8 @@ class Return(Aggregate):
         return self.status is ReturnStatus.CANCELLED and self.received_at is not None
 
     @property
-    def units(self) -> Counter[LineId]:
-        return Counter({each.line_id: each.quantity for each in self.lines})
+    def units(self) -> Tally[LineId]:
+        return Tally({each.line_id: each.quantity for each in self.lines})
 
     def announce(self, *, actor: str, at: datetime) -> None:
         """Record the event of the present status."""
@@ -263,7 +263,7 @@ class Return(Aggregate):
         self._become(status, actor, at)
         self.answer = answer
 
-    def receive(self, written_off: Mapping[LineId, int], *, actor: str, at: datetime) -> None:
+    def receive(self, written_off: Mapping[LineId, Exact], *, actor: str, at: datetime) -> None:
         """Record the parcel's arrival. Raises `IllegalReturnTransition`, `BadReturn`."""
         units = self.units
         if any(key not in units or not 0 <= n <= units[key] for key, n in written_off.items()):

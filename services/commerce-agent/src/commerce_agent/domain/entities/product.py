@@ -1,6 +1,5 @@
 """A product: its texts, terms and axes, and the changes to its variants."""
 
-from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
@@ -41,7 +40,6 @@ from commerce_agent.domain.value_objects.catalogue.axes import (
 )
 from commerce_agent.domain.value_objects.catalogue.options import (
     OptionGroup,
-    require_whole_surcharges,
     validate_option_groups,
 )
 from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice, SalePrice
@@ -53,8 +51,9 @@ from commerce_agent.domain.value_objects.text import line, lines, optional_line,
 from shared.kernel import limits
 from shared.kernel.errors import Detail
 from shared.kernel.events import Aggregate
+from shared.kernel.exact import Exact, Tally, exact
 from shared.kernel.ids import TenantId, new_id
-from shared.kernel.money import Money
+from shared.kernel.money import Price
 from shared.media.shop import may_choose
 
 MAX_VARIANTS = 100
@@ -103,7 +102,7 @@ class Product(Aggregate):
     """The days that the shop needs to make it."""
     min_quantity: int = 1
     """The fewest units in one order, over all variants."""
-    _repacked: Counter[VariantId] = field(default_factory=Counter, init=False, repr=False)
+    _repacked: Tally[VariantId] = field(default_factory=Tally, init=False, repr=False)
 
     def __post_init__(self) -> None:
         self._follow_bases()
@@ -151,6 +150,11 @@ class Product(Aggregate):
         raise VariantNotFound
 
     @property
+    def units(self) -> tuple[Unit, ...]:
+        """The units of the variants that are on sale."""
+        return tuple(variant.unit for variant in self.variants if variant.active)
+
+    @property
     def base_units(self) -> dict[str, Unit]:
         """The unit of each variant that is no pack, by SKU."""
         return {variant.sku: variant.unit for variant in self.variants if not variant.pack}
@@ -172,7 +176,7 @@ class Product(Aggregate):
             base for base in bases if not pack_fault(variant, Pack(base.sku, 1), self.variants)
         )
 
-    def cost_of(self, variant: Variant) -> Money | None:
+    def cost_of(self, variant: Variant) -> Price | None:
         """Return the cost of one step, which for a pack is that of its content."""
         cost = self.base_of(variant).cost
         return None if cost is None else cost * content_of(variant).count
@@ -198,12 +202,9 @@ class Product(Aggregate):
         self._fit_axes()
 
     def set_option_groups(self, groups: Sequence[OptionGroup], *, at: datetime) -> None:
-        """Replace the option groups. Raises `PriceNotInSteps`, and as `validate_option_groups`."""
+        """Replace the option groups. Raises as `validate_option_groups` does."""
         currency = self.variants[0].price.currency
-        validated = validate_option_groups(groups, currency)
-        for variant in self.variants:
-            _check_surcharges(validated, variant)
-        self._change(at, option_groups=validated)
+        self._change(at, option_groups=validate_option_groups(groups, currency))
 
     def save_option_group(self, group: OptionGroup, *, replacing: str, at: datetime) -> None:
         """Put a group in the place of the one named ``replacing``, or else at the end."""
@@ -263,18 +264,13 @@ class Product(Aggregate):
         for event, variant in (*changes, *new):
             self._record(event(**self._event_fields(at), variant_id=variant.id, sku=variant.sku))
 
-    def move_variant(self, variant_id: VariantId, *, before: VariantId) -> None:
-        others = [variant for variant in self.variants if variant.id != variant_id]
-        others.insert(others.index(self.variant(before)), self.variant(variant_id))
-        self.variants = tuple(others)
-
     def sort_variants(self) -> None:
         """Put the variants in the order of the axes. Those without a value come last."""
         self.variants = tuple(
             sorted(self.variants, key=lambda each: axis_positions(self.axes, each.attributes))
         )
 
-    def set_price(self, variant_id: VariantId, price: Money, *, at: datetime) -> None:
+    def set_price(self, variant_id: VariantId, price: Price, *, at: datetime) -> None:
         """Set a variant's price. Confirmed orders keep their prices.
 
         Raises:
@@ -283,7 +279,7 @@ class Product(Aggregate):
             CurrencyMismatch: the price is in another currency.
         """
         variant = self.variant(variant_id)
-        checked = validate_price(price, variant.price.currency)
+        checked = validate_price(price, variant.price.currency, variant.unit)
         if checked == variant.price:
             return
         self._replace_variant(replace(variant, price=checked))
@@ -302,7 +298,7 @@ class Product(Aggregate):
         if sale != before.sale:
             self._update_variant(before, before.with_sale(sale), at)
 
-    def set_stock(self, variant_id: VariantId, on_hand: int, *, at: datetime) -> None:
+    def set_stock(self, variant_id: VariantId, on_hand: Exact, *, at: datetime) -> None:
         """Set a variant's on-hand quantity, including reserved units.
 
         Raises:
@@ -312,9 +308,10 @@ class Product(Aggregate):
             StockNotTracked: the variant is made to order.
         """
         variant = self.variant(variant_id)
-        validate_stock(on_hand)
+        on_hand = validate_stock(exact(on_hand))
         if on_hand != variant.on_hand:
             variant.require_tracked()
+            variant.unit.require_recordable(on_hand - variant.reserved)
         if on_hand < variant.reserved:
             raise StockBelowReserved(sku=variant.sku, reserved=variant.reserved, wanted=on_hand)
         if on_hand == variant.on_hand:
@@ -347,7 +344,8 @@ class Product(Aggregate):
         if pack == before.pack:
             return
         if pack is None:
-            ended = replace(before, pack=None, base_stock=0, cost=self.cost_of(before))
+            cost = self.cost_of(before)
+            ended = replace(before, pack=None, base_stock=0, cost=cost and cost.rounded())
             self._update_variant(before, ended.validated(), at)
             return
         if fault := pack_fault(before, pack, self.variants):
@@ -358,12 +356,13 @@ class Product(Aggregate):
         packs = before.stock if before.has_own_count else 0
         self._update_variant(base, with_contents(base, packs, pack.count, before.cost), at)
         self._update_variant(before, after, at)
-        self._repacked.update({before.id: -packs, base.id: packs * pack.count})
+        self._repacked[before.id] -= packs
+        self._repacked[base.id] += packs * pack.count
 
-    def pull_repacked(self) -> Counter[VariantId]:
+    def pull_repacked(self) -> Tally[VariantId]:
         """Return and forget the changes to the stock on hand that `set_pack` has made."""
         repacked = self._repacked
-        self._repacked = Counter()
+        self._repacked = Tally()
         return repacked
 
     def change_variant(
@@ -377,9 +376,10 @@ class Product(Aggregate):
         weight_grams: int | None = None,
         track_stock: bool | None = None,
         quantity_prices: Sequence[QuantityPrice] | None = None,
-        low_stock_at: int | EllipsisType | None = ...,
-        cost: Money | EllipsisType | None = ...,
+        low_stock_at: Exact | EllipsisType | None = ...,
+        cost: Price | EllipsisType | None = ...,
         unit_name: str | None = None,
+        order_steps: int | None = None,
         stock_mode: StockMode | None = None,
     ) -> None:
         """Update the given fields of a variant.
@@ -399,7 +399,11 @@ class Product(Aggregate):
             else tuple(quantity_prices),
             low_stock_at=before.low_stock_at if low_stock_at is ... else low_stock_at,
             cost=before.cost if cost is ... else cost,
-            unit=before.unit if unit_name is None else replace(before.unit, name=unit_name),
+            unit=Unit(
+                before.unit.name if unit_name is None else unit_name,
+                before.unit.steps,
+                before.unit.order_steps if order_steps is None else order_steps,
+            ),
         )
         if stock_mode is not None:
             after = replace(
@@ -417,7 +421,6 @@ class Product(Aggregate):
         )
         if not fields:
             return
-        _check_surcharges(self.option_groups, after)
         self._replace_variant(after)
         self._record(VariantUpdated(**self._event_fields(at), variant_id=after.id, fields=fields))
 
@@ -425,7 +428,6 @@ class Product(Aggregate):
         if len(self.variants) >= MAX_VARIANTS:
             raise BadProduct(Detail("a product has at most %(limit)s variants", limit=MAX_VARIANTS))
         variant = Variant.create(draft, currency=currency)
-        _check_surcharges(self.option_groups, variant)
         if any(each.sku == variant.sku for each in self.variants):
             raise SkuTaken([variant.sku])
         self.variants = (*self.variants, variant)
@@ -470,11 +472,6 @@ class _EventFields(TypedDict):
     tenant_id: TenantId
     occurred_at: datetime
     product_id: ProductId
-
-
-def _check_surcharges(groups: Sequence[OptionGroup], variant: Variant) -> None:
-    if variant.active:
-        require_whole_surcharges(groups, variant.unit)
 
 
 def _lead_days(days: int) -> int:

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
+from math import ceil
 from typing import Final
 
 from commerce_agent.domain.entities.order import Order
@@ -122,7 +123,7 @@ def needs_courier(order: Order, earlier: "Shipment | None") -> bool:
 
 
 def units_to_send(order: Order) -> int:
-    return sum(each.quantity for each in order.refunds.remaining(order.lines))
+    return sum(ceil(each.quantity) for each in order.refunds.remaining(order.lines))
 
 
 @dataclass(eq=False, kw_only=True)

@@ -6,6 +6,7 @@ from typing import Any, ClassVar
 
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, VariantId
 from shared.kernel.events import DomainEvent
+from shared.kernel.exact import Exact
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -26,7 +27,7 @@ class OrderLineSet(OrderEvent):
     name: ClassVar[str] = "order.line_set"
 
     variant_id: VariantId
-    quantity: int
+    quantity: Exact
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

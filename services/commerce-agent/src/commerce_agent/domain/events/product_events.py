@@ -5,6 +5,7 @@ from typing import ClassVar
 
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from shared.kernel.events import DomainEvent
+from shared.kernel.exact import Exact
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -76,7 +77,7 @@ class PriceChanged(DomainEvent):
 
     product_id: ProductId
     variant_id: VariantId
-    amount: int
+    amount: Exact
     currency: str
 
 
@@ -86,7 +87,7 @@ class StockSet(DomainEvent):
 
     product_id: ProductId
     variant_id: VariantId
-    on_hand: int
+    on_hand: Exact
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -97,5 +98,5 @@ class StockLow(DomainEvent):
 
     product_id: ProductId
     variant_id: VariantId
-    available: int
-    limit: int
+    available: Exact
+    limit: Exact

@@ -6,7 +6,7 @@ from typing import Protocol
 from uuid import UUID
 
 from commerce_agent.domain.entities.follow_up import FollowUp, SkipReason
-from commerce_agent.domain.value_objects.ids import CustomerId, FollowUpId, VariantId
+from commerce_agent.domain.value_objects.ids import CustomerId, FollowUpId
 from shared.kernel.ids import ConversationId
 
 
@@ -25,10 +25,6 @@ class FollowUpRepository(Protocol):
 
     async def open_in(self, conversation_id: ConversationId) -> Sequence[FollowUp]:
         """List the conversation's waiting and scheduled follow-ups."""
-        ...
-
-    async def follow_variant(self, *, source: VariantId, target: VariantId) -> None:
-        """Move the open back-in-stock requests to a variant's replacement."""
         ...
 
     async def find_conversation(self, follow_up_id: FollowUpId) -> ConversationId | None:

@@ -7,7 +7,8 @@ from typing import Protocol
 from commerce_agent.domain.entities.catalogue.price_list import CustomerPrices, PriceList
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.ids import CustomerId, PriceListId, ProductId, VariantId
-from shared.kernel.money import Money
+from shared.kernel.exact import Exact
+from shared.kernel.money import Price
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -25,8 +26,8 @@ class SinglePrice:
     product_id: ProductId
     sku: str
     name: str
-    price: Money
-    regular_price: Money
+    price: Price
+    regular_price: Price
     unit: Unit = NO_UNIT
 
 
@@ -55,14 +56,14 @@ class PriceListRepository(Protocol):
         """Return a list's single prices, in the order of the products' names."""
         ...
 
-    async def prices_of(self, variant_id: VariantId) -> dict[PriceListId, int]:
-        """Return a variant's single price in each list that has one."""
+    async def lock_units(self, variant_ids: Collection[VariantId]) -> dict[VariantId, Unit]:
+        """Lock variants against deletion and return their units. Raises `VariantNotFound`."""
         ...
 
     async def set_prices(
-        self, list_id: PriceListId, prices: Mapping[VariantId, int | None]
+        self, list_id: PriceListId, prices: Mapping[VariantId, Exact | None]
     ) -> None:
-        """Set single prices; ``None`` removes one. Raises `VariantNotFound`."""
+        """Set single prices after `lock_units`; ``None`` removes one."""
         ...
 
     async def of_customer(self, customer_id: CustomerId) -> PriceList | None: ...

@@ -36,6 +36,11 @@ def may_demo_model_answer(channel: Channel) -> bool:
     return channel.ai_mode is None or channel.allows_demo_model or channel.capabilities.simulated
 
 
+def has_simulated_owner(channel: Channel, customer: Customer) -> bool:
+    """Check for the simulator's "I answer myself", the only chat that the offline model reads."""
+    return channel.capabilities.simulated and customer.ai_mode is AiMode.ASSIST
+
+
 def ai_answers_from(
     channel: Channel, customer: Customer, tenant: Tenant, *, has_demo_model: bool, at: datetime
 ) -> datetime | None:

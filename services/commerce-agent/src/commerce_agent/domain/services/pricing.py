@@ -26,9 +26,16 @@ from commerce_agent.domain.value_objects.orders.shipping_rule import (
     ShippingRule,
     TooFar,
 )
-from commerce_agent.domain.value_objects.orders.terms import KeptDiscount, ParcelFee, kept_amounts
+from commerce_agent.domain.value_objects.orders.terms import (
+    EarlierTotal,
+    KeptDiscount,
+    KeptTotal,
+    ParcelFee,
+    kept_amounts,
+)
 from commerce_agent.domain.value_objects.pricing import Adjustments, Percent, TaxRule
-from shared.kernel.money import Money, divide_half_up
+from shared.kernel.exact import Exact
+from shared.kernel.money import Money, Price, divide_half_up
 
 __all__ = [
     "MAX_FEE",
@@ -51,7 +58,7 @@ class ChargeKind(StrEnum):
     UNIQUE_AMOUNT = "unique_amount"
     """A few rupiah that tell one bank transfer from another."""
     ROUNDING = "rounding"
-    """A positive or negative adjustment to a total payable in coins, or to a near amount."""
+    """A positive or negative adjustment to a total in coins, a near amount or a kept total."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -115,9 +122,17 @@ class PriceTerms:
     """A bill that these terms may not give, such as an earlier release's. Its goods keep it."""
     earlier_parcels: Mapping[str, ParcelFee] = field(default_factory=dict)
     """The fees from before each correction, so that undoing one needs no new fee."""
-    earlier_ready_days: tuple[tuple[Mapping[ProductId, int], ReadyDay | None], ...] = ()
+    earlier_ready_days: tuple[tuple[Mapping[ProductId, Exact], ReadyDay | None], ...] = ()
     """The units and their day from before each correction that delayed the order."""
     ready: ReadyDay | None = None
+    kept_total: KeptTotal | None = None
+    """Unlike ``near_rounding``, it is part of what is asked, and stays if a payment is reversed."""
+    earlier_totals: tuple[EarlierTotal, ...] = ()
+    """Oldest first. The customer may still send one of them."""
+
+    @property
+    def weighing_rounding(self) -> int:
+        return self.kept_total.rounding if self.kept_total else 0
 
     def under(self, rule: ShippingRule, delivery: Delivery, given: Adjustments) -> "PriceTerms":
         """Add a shop's rule. A zone's or a courier's fee replaces its own. Raises as `price`."""
@@ -154,7 +169,10 @@ def price_on(terms: PriceTerms, lines: Sequence[OrderLine], adjustments: Adjustm
     bill = _asked_bill(terms, lines, adjustments)
     if not bill.total.amount:
         return bill
-    rounding = Money(terms.near_rounding, bill.total.currency)
+    kept = terms.kept_total
+    if kept and bill.deposit == kept.weighed_deposit:
+        bill = replace(bill, deposit=kept.deposit)
+    rounding = Money(terms.near_rounding + terms.weighing_rounding, bill.total.currency)
     return replace(bill, charges=add_rounding(bill.charges, rounding))
 
 
@@ -310,7 +328,7 @@ def _at_agreed_prices(
     had = Quantities.of(agreed)
     kept = [line for line in agreed if has.for_line(line) == had.for_line(line)]
 
-    def offered(line: OrderLine) -> int:
+    def offered(line: OrderLine) -> Exact:
         found = offer_on(sheets, line.variant_id, has.for_line(line))
         return (found or line.offer).price.amount
 
@@ -322,7 +340,7 @@ def _at_agreed_prices(
             if is_alike and old.list_price == line.list_price:
                 if offered(line) < min(offered(old), old.offer.price.amount):
                     return line
-                price = line.regular_unit_price + Money(-old.saving, line.amount.currency)
+                price = line.regular_unit_price + Price.of(-old.saving, line.amount.currency)
                 return replace(line, unit_price=price, price_kind=old.price_kind, saving=old.saving)
         return line
 

@@ -1,4 +1,4 @@
-"""The time at which an assisted chat is read unless it is requested sooner."""
+"""The time at which a chat is read unless it is requested sooner."""
 
 from datetime import datetime, timedelta
 from typing import Final
@@ -11,6 +11,8 @@ from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 
 CLOSING_PERIOD: Final = timedelta(days=1)
 """A message that comes later than this after the shop's last one begins a new exchange."""
+ENDED_AFTER: Final = timedelta(minutes=15)
+"""A chat that the AI answered has ended once it is quiet for this long."""
 _LEAD_TIME: Final = timedelta(minutes=10)
 """Lets the readings end before the alert that depends on them."""
 

@@ -24,6 +24,7 @@ from commerce_agent.domain.value_objects.pricing import (
     Share,
     allocate,
 )
+from shared.kernel.exact import Exact
 from shared.kernel.money import divide_half_up
 
 
@@ -34,7 +35,7 @@ def paid_shares(order: Order) -> list[Share]:
     """
     shipping_off = -sum_of(order.charges, ChargeKind.SHIPPING_DISCOUNT)
     shipping = sum_of(order.charges, ChargeKind.SHIPPING) - shipping_off
-    shares = _line_shares(order)
+    shares = _with_kept_total(order, _line_shares(order))
     shares.append(Share(item=SHIPPING, quantity=1, net=shipping, discount=shipping_off))
     fees = order.total.amount - _sum(shares)
     shares.append(Share(item=FEES, quantity=1, net=max(fees, 0)))
@@ -47,7 +48,7 @@ def refundable(order: Order, left: int) -> list[Share]:
     return _without(shares, _unrecorded(shares, left))
 
 
-def by_items(shares: Sequence[Share], quantities: Mapping[str, int]) -> list[Share]:
+def by_items(shares: Sequence[Share], quantities: Mapping[str, Exact]) -> list[Share]:
     """Take some units out of what is left. Raises `BadRefundItems`."""
     left = {each.item: each for each in shares}
     if any(item not in left or not 0 < n <= left[item].quantity for item, n in quantities.items()):
@@ -74,6 +75,8 @@ def quote_refund(order: Order, items: RefundItems, *, left: int) -> list[Share]:
     positions = {line.id: str(number) for number, line in enumerate(order.lines, start=1)}
     if not items.lines.keys() <= positions.keys():
         raise BadRefundItems
+    for line in order.lines:
+        line.require_recordable(items.lines.get(line.id, 0))
     quantities = {item: items.lines[key] for key, item in positions.items() if key in items.lines}
     quantities |= {item: 1 for item, on in ((SHIPPING, items.shipping), (FEES, items.fees)) if on}
     return by_items(refundable(order, left), quantities)
@@ -195,6 +198,19 @@ def _line_shares(order: Order) -> list[Share]:
     ]
 
 
+def _with_kept_total(order: Order, shares: list[Share]) -> list[Share]:
+    """Put a kept total's rounding on the weighed lines, so that they refund what was paid."""
+    kept = order.terms.kept_total
+    if kept is None:
+        return shares
+    lines = zip(order.lines, shares, strict=True)
+    weights = [share.net if line.id in kept.line_ids else 0 for line, share in lines]
+    if not any(weights):
+        return shares
+    parts = zip(shares, allocate(kept.rounding, weights), strict=True)
+    return [replace(share, net=max(share.net + part, 0)) for share, part in parts]
+
+
 def _after_discounts(order: Order) -> list[int]:
     """Return each line's price less its part of the discounts that cover it."""
     left = [each.amount.amount for each in order.lines]
@@ -242,7 +258,7 @@ def _unrecorded(shares: Sequence[Share], left: int) -> list[Share]:
     return by_amount(shares, missing) if missing > 0 else []
 
 
-def _take_units(share: Share, units: int) -> Share:
+def _take_units(share: Share, units: Exact) -> Share:
     amount = divide_half_up(share.amount * units, share.quantity)
     discount = divide_half_up(share.discount * units, share.quantity)
     return replace(_take(share, amount, discount=discount), quantity=units)

@@ -1,6 +1,5 @@
 """Rules of returns: which units can come back, and what they are worth."""
 
-from collections import Counter
 from collections.abc import Collection, Iterable, Sequence
 
 from commerce_agent.domain.entities.order import Order
@@ -14,9 +13,10 @@ from commerce_agent.domain.services.refund_shares import quote_refund
 from commerce_agent.domain.value_objects.ids import LineId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.pricing import Refund, RefundItems, Share
+from shared.kernel.exact import Exact, Tally
 
 
-def returnable(order: Order, returns: Collection[Return]) -> dict[LineId, int]:
+def returnable(order: Order, returns: Collection[Return]) -> dict[LineId, Exact]:
     """Return the units of each line that the customer has, and that no refund or return covers."""
     if not order.kind.rules.counts_as_sale:
         return {}
@@ -27,12 +27,12 @@ def returnable(order: Order, returns: Collection[Return]) -> dict[LineId, int]:
     return dict(kept_units(order, returns))
 
 
-def kept_units(order: Order, returns: Collection[Return]) -> Counter[LineId]:
+def kept_units(order: Order, returns: Collection[Return]) -> Tally[LineId]:
     """Count the units of each line that no refund or return covers."""
     refunded = _refunded(order) + _units(order, order.refunds.owed)
     # A completed return is among the refunds, unless its provider has refused that refund.
     used_up = (refunded | _completed(returns)) + _unbooked(order, returns, closed=True)
-    return Counter({each.id: each.quantity for each in order.lines}) - used_up
+    return Tally({each.id: each.quantity for each in order.lines}) - used_up
 
 
 def is_all_back(order: Order, returns: Collection[Return]) -> bool:
@@ -44,7 +44,7 @@ def is_all_back(order: Order, returns: Collection[Return]) -> bool:
             if each.received_at
             and not (each.replacement_id or (each.status.is_open and each.is_exchange))
         ),
-        Counter[LineId](),
+        Tally[LineId](),
     )
     return bool(back) and all(back[each.id] >= each.quantity for each in order.lines)
 
@@ -98,18 +98,18 @@ def credit_of(order: Order, order_return: Return) -> Refund | None:
     return next((each for each in order.refunds.done if each.return_id == order_return.id), None)
 
 
-def _refunded(order: Order) -> Counter[LineId]:
+def _refunded(order: Order) -> Tally[LineId]:
     return _units(order, (share for each in order.refunds.done for share in each.shares))
 
 
-def _units(order: Order, shares: Iterable[Share]) -> Counter[LineId]:
-    counts = (Counter({order.lines[int(e.item) - 1].id: e.units}) for e in shares if e.units)
-    return sum(counts, Counter())
+def _units(order: Order, shares: Iterable[Share]) -> Tally[LineId]:
+    counts = (Tally({order.lines[int(e.item) - 1].id: e.units}) for e in shares if e.units)
+    return sum(counts, Tally())
 
 
-def _unbooked(order: Order, returns: Iterable[Return], *, closed: bool) -> Counter[LineId]:
+def _unbooked(order: Order, returns: Iterable[Return], *, closed: bool) -> Tally[LineId]:
     """Count the units of open returns, and of ``closed`` ones, that are not among the refunds."""
-    units = Counter[LineId]()
+    units = Tally[LineId]()
     for each in returns:
         if each.status.is_open or (closed and each.is_closed):
             credit = credit_of(order, each)
@@ -117,5 +117,5 @@ def _unbooked(order: Order, returns: Iterable[Return], *, closed: bool) -> Count
     return units
 
 
-def _completed(returns: Iterable[Return]) -> Counter[LineId]:
-    return sum((e.units for e in returns if e.status is ReturnStatus.COMPLETED), Counter())
+def _completed(returns: Iterable[Return]) -> Tally[LineId]:
+    return sum((e.units for e in returns if e.status is ReturnStatus.COMPLETED), Tally())

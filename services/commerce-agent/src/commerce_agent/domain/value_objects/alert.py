@@ -3,14 +3,13 @@
 import base64
 from dataclasses import dataclass, field
 from enum import StrEnum
-from urllib.parse import urlsplit
 
 from cryptography.hazmat.primitives.asymmetric import ec
 
 from commerce_agent.domain.value_objects.customers.phone import Phone
 from shared.health.problems import ProblemKind
-from shared.kernel import limits
 from shared.kernel.errors import Invalid
+from shared.security.addresses import is_plain_url
 
 _AUTH_BYTES = 16
 
@@ -73,7 +72,7 @@ class PushSubscription:
     auth: str = field(repr=False)
 
     def __post_init__(self) -> None:
-        if not _is_url(self.endpoint):
+        if not is_plain_url(self.endpoint):
             raise BadPushSubscription("endpoint must be an https URL", field="endpoint")
         try:
             ec.EllipticCurvePublicKey.from_encoded_point(ec.SECP256R1(), _decode(self.p256dh, 65))
@@ -91,15 +90,3 @@ def _decode(text: str, size: int) -> bytes:
     if len(raw) != size:
         raise ValueError(f"expected {size} bytes")
     return raw
-
-
-def _is_url(url: str) -> bool:
-    if len(url) > limits.URL or not url.isascii() or not url.isprintable() or " " in url:
-        return False
-    try:
-        parts = urlsplit(url)
-        host = parts.hostname
-        _ = parts.port
-    except ValueError:
-        return False
-    return parts.scheme in ("http", "https") and bool(host) and parts.username is None

@@ -13,6 +13,7 @@ from commerce_agent.domain.value_objects.ids import ProductId, VoucherId
 from commerce_agent.domain.value_objects.text import line, optional_line
 from shared.kernel import limits
 from shared.kernel.errors import Conflict, Invalid
+from shared.kernel.exact import Exact, exact
 from shared.kernel.money import divide_half_up
 
 WHOLE = 10_000
@@ -47,7 +48,7 @@ class Percent:
         """The percentage as people write it, for display only."""
         return self.basis_points / 100
 
-    def of(self, amount: int) -> int:
+    def of(self, amount: Exact) -> int:
         """Return this share of an amount in minor units, rounded half up."""
         return divide_half_up(amount * self.basis_points, WHOLE)
 
@@ -252,7 +253,7 @@ class NothingToRestock(Invalid):
 class RefundItems:
     """What staff want to refund."""
 
-    lines: Mapping[UUID, int] = field(default_factory=dict)
+    lines: Mapping[UUID, Exact] = field(default_factory=dict)
     """Units, by line id."""
     shipping: bool = False
     fees: bool = False
@@ -266,18 +267,18 @@ class Share:
 
     item: str
     """A line's position from ``1``, `SHIPPING` or `FEES`."""
-    quantity: int = 0
+    quantity: Exact = 0
     net: int = 0
     """After discounts, and without the service charge and the tax."""
     service: int = 0
     tax: int = 0
     discount: int = 0
     """What the customer did not pay for this part, and so does not get back."""
-    restocked: int = 0
+    restocked: Exact = 0
     """The units that a refund put back into stock."""
 
     @property
-    def units(self) -> int:
+    def units(self) -> Exact:
         """The quantity, if the share is a line's."""
         return 0 if self.item in (SHIPPING, FEES) else self.quantity
 
@@ -291,7 +292,7 @@ class Share:
     def __sub__(self, taken: "Share") -> "Share":
         return Share(
             item=self.item,
-            quantity=self.quantity - taken.quantity,
+            quantity=exact(self.quantity - taken.quantity),
             net=self.net - taken.net,
             service=self.service - taken.service,
             tax=self.tax - taken.tax,
@@ -333,7 +334,7 @@ class Refunds:
     """An order's completed refunds, oldest first."""
 
     done: tuple[Refund, ...] = ()
-    asked: Mapping[str, int] = field(default_factory=dict)
+    asked: Mapping[str, Exact] = field(default_factory=dict)
     """The quantities, by item, of the refund that was last requested and is not yet done."""
     owed: tuple[Share, ...] = ()
     """What is not yet paid out of that refund. Several receipts can each pay a part of it."""
@@ -377,4 +378,4 @@ class Refunds:
             (each, each.quantity - sum(s.quantity for s in shares if s.item == str(position)))
             for position, each in enumerate(lines, start=1)
         )
-        return tuple(replace(each, quantity=units) for each, units in left if units)
+        return tuple(replace(each, quantity=exact(units)) for each, units in left if units)

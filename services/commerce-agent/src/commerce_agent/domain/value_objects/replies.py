@@ -117,7 +117,7 @@ class ProductFact:
             for minimum, price in self.quantity_prices
         ]
         variant = VariantPrices(price=Money(self.price, _NO_CURRENCY), quantity_prices=tiers)
-        return offer(variant, quantity=round(quantity * MAX_STEPS)).price.amount
+        return offer(variant, quantity=round(quantity * MAX_STEPS)).price.rounded().amount
 
 
 @dataclass(frozen=True, slots=True)

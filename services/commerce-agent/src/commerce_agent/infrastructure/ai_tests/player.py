@@ -32,6 +32,7 @@ from llm_worker.domain.services.json_values import json_value_at
 from llm_worker.infrastructure.llm.model_call import ModelCaller
 from shared.kernel import limits
 from shared.kernel.errors import DomainError
+from shared.kernel.exact import exact
 from shared.messaging.port import Handle, Postpone
 from shared.persistence.database import Database
 
@@ -71,8 +72,9 @@ class AiTestPlayer:
         try:
             async with scratch_chat(self.database, tenant.id, run) as chat:
                 played = await self._chat(chat, tenant, test, caller)
-            if played.cause or caller.authors - {model}:
-                played = replace(played, cause=played.cause or "other_model")
+            stand_in = "other_model" if caller.authors - {model} else ""
+            if cause := played.cause or stand_in or caller.outage:
+                played = replace(played, cause=cause)
             elif unmet := test.expected.unmet_in(played.found):
                 played = replace(played, verdict="failed", cause=unmet)
             elif not test.expected.words:
@@ -103,7 +105,7 @@ class AiTestPlayer:
         async with SqlUnitOfWork(chat.database, tenant.id) as uow:
             found = await read_ending(uow, chat_id, rows)
             calls = select(turn_steps.c.name).where(turn_steps.c.name.in_(custom))
-            cause = "custom_tool" if await uow.tx.connection.scalar(calls) else caller.outage
+            cause = "custom_tool" if await uow.tx.connection.scalar(calls) else ""
         return Outcome(verdict="no_verdict", cause=cause, chat=exchanges(rows), found=found)
 
     async def _describe(self, tenant: Tenant, ending: Ending) -> dict[str, Any]:
@@ -113,7 +115,7 @@ class AiTestPlayer:
 
         async with SqlUnitOfWork(self.database, tenant.id) as uow:
             units = await read_units(uow, [ending])
-        lines = {sku: units[sku].to_number(steps) for sku, steps in ending.lines.items()}
+        lines = {sku: units[sku].to_number(exact(steps)) for sku, steps in ending.lines.items()}
         return asdict(ending) | {"lines": lines}
 
 

@@ -31,7 +31,7 @@ from commerce_agent.application.services.imports.report import (
     RepairOffer,
     RowError,
 )
-from commerce_agent.application.services.statements.errors import (
+from commerce_agent.application.services.imports.statements.errors import (
     BadStatement,
     BrokenBalance,
     PasswordRequired,
@@ -89,7 +89,7 @@ def read_rows(folder: Path) -> Iterator[SheetRow]:
         for row in map(orjson.loads, file):
             cells = {k: Decimal(v) if k in _NUMBERS else v for k, v in row["cells"].items()}
             faults = [RowError(**fault) for fault in row["faults"]]
-            yield SheetRow(row["number"], cells, faults, row["part"])
+            yield SheetRow(row["number"], cells, faults, row["part"], row["names"])
 
 
 def write_report(folder: Path, report: FileReport) -> None:

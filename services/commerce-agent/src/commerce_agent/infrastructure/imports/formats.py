@@ -39,6 +39,6 @@ def read_tables(data: bytes, warnings: Warnings, *, encoding: str | None = None)
     return [read_vcards(text) if is_vcard else read_csv(text)]
 
 
-def text_of(data: bytes) -> str | None:
+def text_of(data: bytes, encoding: str | None = None) -> str | None:
     """Decode a text file; ``None`` for a workbook. Raises `UnreadableFile`."""
-    return None if data.startswith(_WORKBOOKS) else decode(data, None, Warnings())
+    return None if data.startswith(_WORKBOOKS) else decode(data, encoding, Warnings())

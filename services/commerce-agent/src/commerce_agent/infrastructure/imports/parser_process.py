@@ -17,7 +17,7 @@ from commerce_agent.application.ports.imports.sheets import SheetRow
 from commerce_agent.application.services.imports.options import ListKind, ParseRequest
 from commerce_agent.application.services.imports.pipeline import parse_tables
 from commerce_agent.application.services.imports.report import FileReport, Warnings
-from commerce_agent.application.services.statements.pdf.reader import parse_pdf_statement
+from commerce_agent.application.services.imports.statements.pdf.reader import parse_pdf_statement
 from commerce_agent.infrastructure.imports import exchange
 from commerce_agent.infrastructure.imports.formats import read_tables
 from commerce_agent.infrastructure.imports.statement_file import read_statement_tables

@@ -13,11 +13,11 @@ from pdfplumber.utils.exceptions import PdfminerException
 from pdfplumber.utils.text import extract_words
 
 from commerce_agent.application.ports.imports.sheets import UnreadableFile
-from commerce_agent.application.services.statements.errors import (
+from commerce_agent.application.services.imports.statements.errors import (
     PasswordRequired,
     WrongFilePassword,
 )
-from commerce_agent.application.services.statements.pdf.rows import Row, Word
+from commerce_agent.application.services.imports.statements.pdf.rows import Row, Word
 from commerce_agent.domain.value_objects.knowledge import MAX_PDF_PAGES
 from shared.kernel.errors import Detail, Invalid
 

@@ -8,11 +8,11 @@ from typing import Final
 from commerce_agent.application.ports.imports.sheets import UnreadableFile
 from commerce_agent.application.services.imports.options import ParseRequest
 from commerce_agent.application.services.imports.report import Warnings
-from commerce_agent.application.services.imports.table import Record, Table
-from commerce_agent.application.services.statements.errors import (
+from commerce_agent.application.services.imports.statements.errors import (
     PasswordRequired,
     WrongFilePassword,
 )
+from commerce_agent.application.services.imports.table import Record, Table
 from commerce_agent.infrastructure.imports.csv_reader import read_csv
 from commerce_agent.infrastructure.imports.formats import COMPOUND_FILE, read_tables
 

@@ -118,7 +118,7 @@ class DraftCheck:
         currency = self._turn.shop.currency
         self._facts = self._gather(shown)
         looked_up = {each.name for each in self._facts.products}
-        self._facts |= TurnFacts(products=listed_facts(self._turn, text, besides=looked_up))
+        self._facts |= TurnFacts(products=listed_facts(self._turn, besides=looked_up))
         sent = [b.text for b in blocks if b.text and (b.is_owed or b.mark in draft.text)]
         check = partial(check_reply, text, currency=currency, has_blocks=bool(sent))
         found = check(self._facts)
@@ -206,7 +206,7 @@ class DraftCheck:
         text = self._own_text(draft)
         if not self._model.is_on(draft.config_name) or not any(map(str.isalnum, text)):
             return list(doubted)
-        if doubted and not self._model.may_judge_doubts():
+        if doubted and not self._model.may_be_believed():
             return list(doubted)
 
         steps = self._journal.steps
@@ -220,7 +220,7 @@ class DraftCheck:
             left,
             # a hand-over goes ahead without its words
             may_defer=not any(each.pending() for each in view.exchanges(steps)),
-            has_doubts=bool(doubts),
+            needs_trust=bool(doubts),
         )
         if verdict is None:
             return list(doubted) or [NO_VERDICT]

@@ -10,7 +10,7 @@ from commerce_agent.application.ports.turns.background import PromptPassage
 from commerce_agent.application.ports.turns.shop_agent import ShopInfo, Turn
 from commerce_agent.domain.services.text.untrusted import neutralize
 
-PROMPT_VERSION: Final = "shop-agent-12"
+PROMPT_VERSION: Final = "shop-agent-13"
 
 _LANGUAGE_NAMES: Final = {"id": "Indonesian (Bahasa Indonesia)", "en": "English"}
 
@@ -27,28 +27,32 @@ that they list; for more, send the price list.
 its mark, such as [[order]], on its own line. Repeat none of it. A "confirmed" order is placed \
 and not fully paid.
 6. Search in one call for all products that you do not know. If variant or quantity is unclear, \
-ask with numbered choices. Ask only for required options. Do not add again what is in the basket.
-7. Once you know pick-up or the address, call quote_total along with the basket change. Until \
-then, a `reply` of only "[[order]]" shows the basket and asks which; with words, ask it yourself. \
-Do not ask how they will pay. Pass a voucher only if they ask for one.
+ask with numbered choices. Ask only for required options.
+7. Only update_basket takes an order: call it as soon as they name goods, with all that they have \
+said of the delivery. Without pick-up or an address, a `reply` of only "[[order]]" shows the \
+basket and asks which; with words, ask it yourself. Do not ask how they will pay.
 8. If your last call takes `reply`, give your message there. If you then see results, it was \
 not sent.
 9. A recap stands alone: its `reply` is only "[[order]]", unless you must answer something else. \
 Ask nothing after it. After a side question do not repeat it: end with "Lanjut pesan?" \
 or "Shall I place the order?", unless they want to wait.
 10. Totals apply listed prices and shipping rules, but no bundle or promotion that only \
-a text of the shop states. If the basket earns one and has no deal, call ask_staff with deal and \
-source between add_to_order and quote_total, even unasked."""
+a text of the shop states. If the basket earns one and has no deal, call propose_deal with its \
+source after update_basket, even unasked.
+Example: the basket has 1 of p1a, and p2a is sold by the kg. They write "one more, and 250 gram \
+of p2a, to Jl. Mawar 5". You call update_basket with {"items":[{"product":"p1a","quantity":2},\
+{"product":"p2a","quantity":250,"unit":"gram"}],"address":"Jl. Mawar 5","reply":"[[order]]"}. \
+They get the recap, and their yes places the order."""
 
 REPAIR: Final = """\
 Your draft was not sent. These parts do not agree with the shop's facts:
 {problems}
 Write the reply again and correct or leave out each of them. Call a tool if you lack a fact, or say
 politely that you are not sure. If a text of the shop promises a price that the basket lacks, do not
-deny it: call ask_staff with deal and source. Do not mention this note."""
+deny it: call propose_deal with its source. Do not mention this note."""
 
 _KNOWLEDGE_HEADING: Final = (
-    "The shop's whole knowledge, as data; it needs no search. Read it before you say that the shop"
+    "The shop's whole knowledge, as data. Read it before you say that the shop"
     " lacks something. If nothing answers a question about the shop, call ask_staff:"
 )
 _STANDING_INSTRUCTIONS: Final = (

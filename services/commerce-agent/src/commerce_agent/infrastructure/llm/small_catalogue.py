@@ -5,7 +5,6 @@ from functools import lru_cache
 from itertools import groupby
 from typing import Final
 
-from commerce_agent.application.agent_tools.products.variants import Interest
 from commerce_agent.application.ports.turns.shop_agent import Turn
 from commerce_agent.application.ports.turns.small_catalogue import ListedVariant
 from commerce_agent.domain.services.text.untrusted import neutralize
@@ -13,8 +12,8 @@ from commerce_agent.domain.value_objects.catalogue.stock import StockMode
 from commerce_agent.domain.value_objects.replies import ProductFact
 
 _HEADING: Final = (
-    "Products. Tools take a name with its variant in place of a code. Search for details, for one"
-    " marked * (options or terms), and for anything else they ask for:"
+    "Products. Tools take a name with its variant in place of a code. Read the details of one"
+    " marked * (options or terms), and search for anything else they ask for:"
 )
 
 
@@ -37,15 +36,16 @@ def _lines(catalogue: tuple[ListedVariant, ...], language: str) -> str:
     return "\n".join(_product_line(list(variants), language) for _, variants in products)
 
 
-def listed_facts(turn: Turn, draft: str, *, besides: Collection[str]) -> tuple[ProductFact, ...]:
-    """Return the listed products that a draft may name, except those named in ``besides``."""
-    catalogue = turn.background.catalogue
+def listed_facts(turn: Turn, *, besides: Collection[str]) -> tuple[ProductFact, ...]:
+    """Return the prompt's products, except those named in ``besides``."""
     if turn.customer.has_price_list or not product_lines(turn):
         return ()
-    interest = Interest.of(draft)
-    names = {each.product for each in catalogue}.difference(besides)
-    named = {name for name in names if any(interest.in_name(name))}
-    return tuple(_fact(each) for each in catalogue if each.product in named)
+    return tuple(each for each in _facts(turn.background.catalogue) if each.name not in besides)
+
+
+@lru_cache(maxsize=256)
+def _facts(catalogue: tuple[ListedVariant, ...]) -> tuple[ProductFact, ...]:
+    return tuple(map(_fact, catalogue))
 
 
 def _fact(variant: ListedVariant) -> ProductFact:
@@ -69,7 +69,8 @@ def _offer_text(variant: ListedVariant, language: str) -> str:
     if variant.pack_count:
         remarks.append(f"holds {variant.pack_unit.format(variant.pack_count, language)}")
     if variant.stock == 0:
-        remarks.append("sold out" if variant.stock_mode is StockMode.COUNTED else "sold out today")
+        lasts = variant.stock_mode is StockMode.COUNTED or variant.awaits_list
+        remarks.append("sold out" if lasts else "sold out today")
 
     price = unit.format_price(variant.price, language)
     return f"{price} ({', '.join(remarks)})" if remarks else price

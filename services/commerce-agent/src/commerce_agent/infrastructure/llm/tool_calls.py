@@ -23,11 +23,11 @@ from commerce_agent.application.agent_tools.context import (
     always_unsure,
     as_result,
     error_result,
+    refusal,
 )
 from commerce_agent.application.agent_tools.custom_tools import CALL_CUSTOM_TOOL
 from commerce_agent.application.agent_tools.handles import HandleRegistry
 from commerce_agent.application.agent_tools.sale_overview import SALE_OVERVIEW
-from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.ports.turns.shop_agent import (
     Effect,
@@ -39,13 +39,11 @@ from commerce_agent.application.ports.turns.shop_agent import (
     Turn,
 )
 from commerce_agent.application.services.turns import journal_view as view
-from commerce_agent.domain.entities.orders.errors import BadQuantity, BelowMinimum
-from commerce_agent.domain.services.catalogue.option_choice import UnknownOption
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.custom_tool import CustomTool
 from commerce_agent.domain.value_objects.replies import Question, TurnFacts
 from commerce_agent.infrastructure.llm.input_images import images_in_view
-from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments
+from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments, UnknownTool
 from commerce_agent.infrastructure.llm.tools.custom_tools import (
     MAX_CUSTOM_CALLS,
     custom_results,
@@ -56,7 +54,7 @@ from commerce_agent.infrastructure.llm.tools.decoding import decode_arguments
 from commerce_agent.infrastructure.llm.tools.offer import ToolSettings
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry, arguments_of
 from shared.compat.tools import offered_call
-from shared.kernel.errors import DomainError, Invalid, NotFound, Unavailable
+from shared.kernel.errors import DomainError, Invalid, Unavailable
 from shared.persistence.database import Contended, DatabaseUnavailable
 
 log = structlog.get_logger()
@@ -71,16 +69,6 @@ _OUTAGE_NOTE: Final = (
     " cannot do this at the moment, and answer the rest. If it cannot wait, call"
     " hand_over_to_human."
 )
-_LIMIT_NOTE: Final = (
-    "Nothing was changed. Tell them the limit, `most`. If they need more, call hand_over_to_human."
-)
-
-
-class UnknownTool(NotFound):
-    """The model called a tool that does not exist."""
-
-    code = "unknown_tool"
-    message = "There is no such tool in this state of the conversation."
 
 
 class WrongState(UnknownTool):
@@ -140,7 +128,9 @@ class ToolCalls:
     def schemas(self) -> list[dict[str, Any]]:
         """The schemas of the tools on offer, which are the same for all of the shop's customers."""
         shop = self._turn.shop
-        return schemas_with(self._tools, shop.custom_tools, ToolSettings.of(shop))
+        is_large = self._turn.background.has_large_knowledge
+        settings = ToolSettings.of(shop, has_large_knowledge=is_large)
+        return schemas_with(self._tools, shop.custom_tools, settings)
 
     async def read_overview(self) -> ToolOutcome:
         """Read the basket and the products shown earlier. Nothing is journaled."""
@@ -178,7 +168,7 @@ class ToolCalls:
         request = self._decoded(request)
         change = _EffectRecorder(self._journal, request, call, parting_words)
         try:
-            async with asyncio.timeout(TOOL_TIMEOUT_SECONDS):
+            async with asyncio.timeout(TOOL_TIMEOUT_SECONDS * self._turn.slowness):
                 outcome = await self._run(request, change)
         except (DatabaseUnavailable, Contended):
             raise  # not reported to the model: the turn is retried later
@@ -191,9 +181,7 @@ class ToolCalls:
             await self._journal.adopt(earlier.done, call=call)
             return
         except DomainError as error:
-            outcome = ToolOutcome(
-                result=error_result(error.code, error.detail, **error_data(error))
-            )
+            outcome = refusal(error)
         if outcome is None:
             assert change.step is not None
             await self._journal.adopt(change.step, call=call)
@@ -217,6 +205,8 @@ class ToolCalls:
             return await self._run_custom(custom, request, change)
         name, args = offered_call(request.name, request.args)
         tool = self._find(name)
+        if name != request.name:
+            args = self._tools.decode(name, args)
         arguments = parse_arguments(arguments_of(tool), replace(request, args=args)).given()
         assert isinstance(tool, StructuredTool)
         assert tool.coroutine is not None
@@ -369,21 +359,6 @@ def _result_step(request: ToolRequest, outcome: ToolOutcome) -> ToolResultStep:
         shows=outcome.shows,
         known=outcome.known,
     )
-
-
-def error_data(error: DomainError) -> dict[str, object]:
-    """Return the error data that the model may see: plain values in whole units, no ids."""
-    data = error.data | ({"note": _LIMIT_NOTE} if isinstance(error, BadQuantity) else {})
-    if isinstance(error, OutOfStock):
-        counts = data.keys() & {"wanted", "available"}
-        data |= {name: error.unit.to_number(data[name]) for name in counts}
-    if isinstance(error, BelowMinimum):
-        data["quantity"] = error.unit.to_number(error.steps)
-    if isinstance(error, UnknownOption):
-        data["note"] = "For a double, give the choice twice."
-    return {
-        name: value for name, value in data.items() if isinstance(value, str | int | float | list)
-    }
 
 
 def _check_readable(request: ToolRequest) -> None:

@@ -57,7 +57,6 @@ _MAX_NAME_LENGTH: Final = 50
 _DUPLICATE_ORDER_ID: Final = re.compile(
     r"order_id.*(sudah digunakan|already|taken|used)", re.IGNORECASE
 )
-_UNCHANGEABLE = 412
 _NO_FUNDS = 414
 
 

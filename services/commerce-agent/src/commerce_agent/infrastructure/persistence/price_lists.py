@@ -17,6 +17,7 @@ from sqlalchemy import (
     Uuid,
     delete,
     func,
+    or_,
     select,
 )
 from sqlalchemy.dialects.postgresql import insert as upsert
@@ -30,17 +31,20 @@ from commerce_agent.domain.entities.catalogue.price_list import (
     PriceListNotFound,
 )
 from commerce_agent.domain.repositories.price_list_repository import PriceListOverview, SinglePrice
+from commerce_agent.domain.value_objects.catalogue.units import Unit
 from commerce_agent.domain.value_objects.ids import CustomerId, PriceListId, VariantId
 from commerce_agent.domain.value_objects.pricing import Percent
+from commerce_agent.infrastructure.persistence.base.exact import exact_columns, exact_twins, stored
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
     OneRowRepository,
 )
-from commerce_agent.infrastructure.persistence.catalogue.values import to_unit
-from commerce_agent.infrastructure.persistence.tables import products, variants
+from commerce_agent.infrastructure.persistence.catalogue.values import UNIT_COLUMNS, to_unit
+from commerce_agent.infrastructure.persistence.tables import VARIANT, products, variants
+from shared.kernel.exact import Exact
 from shared.kernel.ids import TenantId
-from shared.kernel.money import Money
+from shared.kernel.money import Price
 from shared.persistence.mapping import from_row
 from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
 
@@ -65,6 +69,7 @@ list_prices = Table(
     Column("price_list_id", Uuid, nullable=False),
     Column("variant_id", Uuid, nullable=False),
     Column("price", BigInteger, nullable=False),
+    *exact_twins("price"),
     PrimaryKeyConstraint("tenant_id", "price_list_id", "variant_id"),
     belongs_to(
         "price_lists", "price_list_id", ondelete="CASCADE", name="fk_price_list_prices_list"
@@ -73,6 +78,7 @@ list_prices = Table(
     CheckConstraint("price >= 0", name="price"),
     Index("ix_price_list_prices_variant", "tenant_id", "variant_id"),
 )
+_LIST_PRICE = exact_columns(list_prices)
 
 list_customers = Table(
     "price_list_customers",
@@ -120,9 +126,9 @@ class SqlPriceListRepository(OneRowRepository[PriceList]):
     async def single_prices(self, list_id: PriceListId) -> list[SinglePrice]:
         query = (
             select(
-                list_prices,
-                *variants.c["product_id", "sku", "currency", "unit", "steps_per_unit"],
-                variants.c.price.label("regular_price"),
+                *_LIST_PRICE,
+                *VARIANT["product_id", "sku", "currency", *UNIT_COLUMNS],
+                VARIANT.price.label("regular_price"),
                 func.trim(products.c.name + " " + variants.c.name).label("name"),
             )
             .select_from(list_prices.join(variants).join(products))
@@ -133,28 +139,29 @@ class SqlPriceListRepository(OneRowRepository[PriceList]):
             from_row(
                 SinglePrice,
                 row,
-                price=Money(row["price"], row["currency"]),
-                regular_price=Money(row["regular_price"], row["currency"]),
+                price=Price.of(row["price"], row["currency"]),
+                regular_price=Price.of(row["regular_price"], row["currency"]),
                 unit=to_unit(row),
             )
             for row in (await self._connection.execute(query)).mappings()
         ]
 
-    async def prices_of(self, variant_id: VariantId) -> dict[PriceListId, int]:
-        query = select(list_prices).where(*self._own(list_prices, variant_id=variant_id))
-        return {row.price_list_id: row.price for row in await self._connection.execute(query)}
-
-    async def set_prices(
-        self, list_id: PriceListId, prices: Mapping[VariantId, int | None]
-    ) -> None:
-        known = (
-            select(variants.c.id)
-            .where(*self._own(variants), variants.c.id == func.any(list(prices)))
+    async def lock_units(self, variant_ids: Collection[VariantId]) -> dict[VariantId, Unit]:
+        query = (
+            select(*variants.c["id", *UNIT_COLUMNS])
+            .where(*self._own(variants), variants.c.id == func.any(list(variant_ids)))
             .order_by(variants.c.sku)  # the lock order that orders use
             .with_for_update(read=True, key_share=True)
         )
-        if missing := prices.keys() - set(await self._connection.scalars(known)):
+        rows = (await self._connection.execute(query)).mappings()
+        units = {row["id"]: to_unit(row) for row in rows}
+        if missing := set(variant_ids) - units.keys():
             raise VariantNotFound(variant_id=str(min(missing)))
+        return units
+
+    async def set_prices(
+        self, list_id: PriceListId, prices: Mapping[VariantId, Exact | None]
+    ) -> None:
         key = {"tenant_id": self._tenant_id, "price_list_id": list_id}
         if removed := [each for each, price in prices.items() if price is None]:
             await self._connection.execute(
@@ -163,9 +170,11 @@ class SqlPriceListRepository(OneRowRepository[PriceList]):
                     list_prices.c.variant_id == func.any(removed),
                 )
             )
-        rows = [key | {"variant_id": v, "price": p} for v, p in prices.items() if p is not None]
+        rows = [
+            key | {"variant_id": v} | stored(price=p) for v, p in prices.items() if p is not None
+        ]
         if rows:
-            await self._connection.execute(_overwrite(list_prices, "price"), rows)
+            await self._connection.execute(_overwrite(list_prices, "price", "exact_price"), rows)
 
     async def of_customer(self, customer_id: CustomerId) -> PriceList | None:
         list_id = select(list_customers.c.price_list_id).where(
@@ -186,7 +195,7 @@ class SqlPriceListRepository(OneRowRepository[PriceList]):
     ) -> CustomerPrices:
         if (price_list := await self.of_customer(customer_id)) is None:
             return CustomerPrices()
-        query = select(list_prices.c.variant_id, list_prices.c.price).where(
+        query = select(*_LIST_PRICE["variant_id", "price"]).where(
             *self._own(list_prices, price_list_id=price_list.id),
             list_prices.c.variant_id == func.any(list(variant_ids)),
         )
@@ -203,13 +212,13 @@ class SqlPriceListRepository(OneRowRepository[PriceList]):
         return [table.c[name] == value for name, value in wanted.items()]
 
 
-def _overwrite(table: Table, column: str) -> Any:
-    """Build an insert that changes ``column`` of an existing row, if it differs."""
+def _overwrite(table: Table, *columns: str) -> Any:
+    """Build an insert that changes ``columns`` of an existing row, if one differs."""
     new = upsert(table)
     return new.on_conflict_do_update(
         index_elements=list(table.primary_key),
-        set_={column: new.excluded[column]},
-        where=table.c[column] != new.excluded[column],
+        set_={column: new.excluded[column] for column in columns},
+        where=or_(*(table.c[column].is_distinct_from(new.excluded[column]) for column in columns)),
     )
 
 

@@ -4,7 +4,7 @@ Enqueuing is idempotent, so any number of sweepers may run.
 """
 
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any, Final, TypeAlias
 from uuid import UUID
 
@@ -25,6 +25,7 @@ from commerce_agent.application.tasks import (
     index_images_task,
     model_check_task,
     number_check_task,
+    reading_task,
     reconcile_task,
     repair_task,
     review_task,
@@ -34,9 +35,10 @@ from commerce_agent.application.tasks import (
     timer_task,
     turn_task,
 )
+from commerce_agent.domain.services.reading_times import ENDED_AFTER
 from commerce_agent.infrastructure.persistence.bank_feeds.store import FEEDS_TO_POLL
 from commerce_agent.infrastructure.persistence.bank_lines.tables import IS_OPEN_CREDIT
-from commerce_agent.infrastructure.persistence.catalogue.sellable import in_stock_sql
+from commerce_agent.infrastructure.persistence.catalogue.sellable import VARIANT_STOCK, in_stock_sql
 from commerce_agent.infrastructure.persistence.conversations.outbound_messages import send_task
 from commerce_agent.infrastructure.persistence.imports import SqlImportStore
 from commerce_agent.infrastructure.persistence.inbound.events import inbox_task
@@ -51,7 +53,7 @@ from commerce_agent.infrastructure.persistence.webhooks.deliveries import webhoo
 from llm_worker.infrastructure.persistence.overdue_jobs import recover_overdue_job
 from shared.channels.capabilities import kinds_with
 from shared.jobs import dispatch_events_task
-from shared.kernel.ids import TenantId
+from shared.kernel.ids import ConversationId, TenantId
 from shared.messaging.port import Task
 from shared.persistence.database import Database, SystemRole, system_transaction
 from shared.persistence.unit_of_work import Transaction
@@ -164,19 +166,30 @@ _CONVERSATION_TIMERS = text(
 )
 _QUIET_CONVERSATIONS = text(
     f"""
-    (SELECT c.tenant_id, c.id, true AS is_review FROM conversations c
+    (SELECT c.tenant_id, c.id, 'review' AS task FROM conversations c
      WHERE ({IS_UNREVIEWED_SQL}) AND c.last_message_at < platform_now() - CAST(:quiet AS interval)
        AND {_has_no_task("c", "'conversation.review'")}
      ORDER BY c.last_message_at LIMIT :most)
     UNION ALL
-    (SELECT t.id, due.id, false FROM tenants t, LATERAL (
+    (SELECT c.tenant_id, c.id, 'reading' FROM conversations c
+     WHERE c.unchecked_since IS NOT NULL AND c.reading_due_at IS NULL
+       AND c.last_message_at < platform_now() - CAST(:ended AS interval)
+       AND {_has_no_task("c", "'conversation.reading'")}
+     ORDER BY c.last_message_at LIMIT :most)
+    UNION ALL
+    (SELECT t.id, due.id, 'forget' FROM tenants t, LATERAL (
          SELECT c.id FROM conversations c
          WHERE c.tenant_id = t.id AND c.is_assisted AND c.forget_check_at <= (SELECT platform_now())
            AND {_has_no_task("c", "'conversation.forget'")}
          ORDER BY c.forget_check_at LIMIT :most) due
      WHERE t.forgets_quiet_chats AND t.status = 'active' LIMIT :most)
     """
-).bindparams(quiet=QUIET_TIME)
+).bindparams(quiet=QUIET_TIME, ended=ENDED_AFTER)
+_QUIET_TASKS: Final[Mapping[str, Callable[[ConversationId], Task]]] = {
+    "reading": reading_task,
+    "review": review_task,
+    "forget": forget_task,
+}
 _DUE_FOLLOW_UPS = text(
     f"""
     SELECT f.tenant_id, f.id FROM (
@@ -185,7 +198,7 @@ _DUE_FOLLOW_UPS = text(
         UNION
         SELECT w.tenant_id, w.id, w.due_at FROM follow_ups w
         JOIN products p ON p.tenant_id = w.tenant_id AND p.id = w.product_id AND p.active
-        JOIN variants v ON v.tenant_id = p.tenant_id AND v.product_id = p.id
+        JOIN {VARIANT_STOCK} v ON v.tenant_id = p.tenant_id AND v.product_id = p.id
         WHERE w.state = 'waiting' AND v.id = coalesce(w.variant_id, v.id)
           AND v.active AND {in_stock_sql("v")}) f
     WHERE {_has_no_task("f", "'follow_up.due'")}
@@ -330,10 +343,9 @@ class SqlSweeper:
         return await self._enqueue_found(_DUE_FOLLOW_UPS, lambda row: due_follow_up_task(row.id))
 
     async def review_quiet_chats(self) -> int:
-        """Enqueue the checks of quiet chats: for a lost sale, and later whether to forget them."""
+        """Enqueue the checks of quiet chats: for a missing order, a lost sale, and forgetting."""
         return await self._enqueue_found(
-            _QUIET_CONVERSATIONS,
-            lambda row: review_task(row.id) if row.is_review else forget_task(row.id),
+            _QUIET_CONVERSATIONS, lambda row: _QUIET_TASKS[row.task](row.id)
         )
 
     async def check_models(self) -> int:

@@ -20,6 +20,11 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB, TSVECTOR, UUID
 
+from commerce_agent.infrastructure.persistence.base.exact import (
+    exact_columns,
+    exact_table,
+    exact_twins,
+)
 from shared.channels.waiting_sql import IS_PROMISED_SQL, NEEDS_PERSON_SQL
 from shared.persistence.metadata import (
     NOW,
@@ -148,6 +153,9 @@ conversations = Table(
     Column("earlier_loaded", Boolean, nullable=False, server_default=text("false")),
     timestamp_column("promised_at"),
     timestamp_column("agreed_at"),
+    Column("is_agreed_in_words", Boolean, nullable=False, server_default=text("false")),
+    timestamp_column("unchecked_since"),
+    Column("reads_ending", Boolean, nullable=False, server_default=text("false")),
     timestamp_column("reading_due_at"),
     timestamp_column("personal_since"),
     timestamp_column("backlog_since"),
@@ -177,6 +185,11 @@ conversations = Table(
         "ix_conversations_personal",
         "tenant_id",
         postgresql_where=text("personal_since is not null"),
+    ),
+    Index(
+        "ix_conversations_unchecked",
+        "last_message_at",
+        postgresql_where=text("unchecked_since is not null"),
     ),
     Index("ix_conversations_status", "tenant_id", "status", "assignee"),
     Index(
@@ -456,13 +469,23 @@ variants = Table(
     Column("pack_sku", Text),
     Column("pack_count", Integer),
     Column("not_counted", Boolean, nullable=False, server_default=text("false")),
+    Column("order_steps", Integer),
+    *exact_twins(
+        "price", "sale_price", "cost", "on_hand", "reserved", "low_stock_at", "pack_count"
+    ),
     PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("products", "product_id"),
     UniqueConstraint("tenant_id", "sku"),
     Index("ix_variants_product", "tenant_id", "product_id", "position"),
     CheckConstraint("price >= 0", name="price"),
-    CheckConstraint("0 <= reserved and reserved <= on_hand", name="stock"),
+    CheckConstraint(
+        "0 <= coalesce(exact_reserved, reserved)"
+        " and coalesce(exact_reserved, reserved) <= coalesce(exact_on_hand, on_hand)",
+        name="stock",
+    ),
 )
+VARIANT = exact_columns(variants)
+EXACT_VARIANTS = exact_table(variants)
 
 notice_templates = Table(
     "notice_templates",

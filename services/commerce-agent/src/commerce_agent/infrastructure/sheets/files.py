@@ -27,6 +27,11 @@ class SpreadsheetFiles:
     ) -> AbstractAsyncContextManager[ParsedSheet]:
         return self._parser.parse(file, request)
 
+    def text_of(self, content: bytes, encoding: str | None = None) -> str | None:
+        from commerce_agent.infrastructure.imports.formats import text_of  # slow to import
+
+        return text_of(content, encoding)
+
     def open(self, file: BinaryIO) -> Sheet:
         return PlainSheet(file)
 

@@ -39,9 +39,7 @@ def _escape_formula(value: Value) -> Value:
 
 
 async def write_xlsx(columns: Sequence[str], pages: RowBatches) -> AsyncIterator[bytes]:
-    from openpyxl import Workbook  # takes a second, and few processes ever need it
-
-    book = Workbook(write_only=True)
+    book = await asyncio.to_thread(_new_workbook)
     table = book.create_sheet("Sheet1")
     table.append(columns)
     async for page in pages:
@@ -51,6 +49,12 @@ async def write_xlsx(columns: Sequence[str], pages: RowBatches) -> AsyncIterator
         file.seek(0)
         while chunk := file.read(_CHUNK):
             yield chunk
+
+
+def _new_workbook() -> Any:
+    from openpyxl import Workbook  # takes a second, and few processes ever need it
+
+    return Workbook(write_only=True)
 
 
 def _append(table: Any, rows: Sequence[Sequence[Value]]) -> None:

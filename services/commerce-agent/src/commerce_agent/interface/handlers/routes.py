@@ -1,13 +1,14 @@
 """Task routing: the handler of each task kind, and its clean-up when the task is given up."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from datetime import timedelta
 from typing import Any, Final, Protocol, TypeAlias
 
 from commerce_agent.application import tasks
 from commerce_agent.application.handlers.wa_message_handler import WAMessageHandler
+from commerce_agent.application.ports.conversations.notice_store import NoticeSubject
 from commerce_agent.application.ports.webhooks import EventFanOut
-from commerce_agent.application.services.bank_lines.service import BankLineService
+from commerce_agent.application.services.bank_lines.matching.service import BankLineService
 from commerce_agent.application.services.broadcasts.runner import BroadcastRunner
 from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.application.services.conversations.order_follow_up import OrderFollowUp
@@ -18,17 +19,25 @@ from commerce_agent.application.services.inbound.image_matches import ImageMatch
 from commerce_agent.application.services.inbound.voice_notes import VoiceNoteTranscription
 from commerce_agent.application.services.knowledge.documents import DocumentImport
 from commerce_agent.application.services.knowledge.search import EmbeddingUpdate
-from commerce_agent.application.services.notice_check import NoticeCheck
-from commerce_agent.application.services.notifications.orders import OrderNotifier
+from commerce_agent.application.services.notifications.confirmations import rewrite_confirmation
+from commerce_agent.application.services.notifications.notice_check import NoticeCheck, Writer
+from commerce_agent.application.services.notifications.orders import (
+    OrderNotifier,
+    rewrite_notification,
+)
 from commerce_agent.application.services.orders.deal_follow_up import DealFollowUp
 from commerce_agent.application.services.orders.reservation_expiry import ReservationExpiry
-from commerce_agent.application.services.payments.delayed_instructions import DelayedInstructions
+from commerce_agent.application.services.payments.delayed_instructions import (
+    DelayedInstructions,
+    rewrite_payment_link,
+)
 from commerce_agent.application.services.payments.reconciliation_service import (
     ReconciliationService,
 )
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.services.payments.webhooks import PaymentWebhookHandler
 from commerce_agent.application.services.proposals.reading import ReadingService
+from commerce_agent.application.services.returns.notifications import rewrite_return
 from commerce_agent.application.services.shipments.status_sync import ShipmentSync
 from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.application.services.turns.turn_service import TurnService
@@ -49,6 +58,13 @@ _FILE_DEADLINE: Final = timedelta(minutes=2)
 _AI_TEST_DEADLINE: Final = timedelta(hours=1)
 _READ_DEADLINE: Final = timedelta(minutes=20)
 """Includes the wait for an extraction process. The download and the extraction have own limits."""
+
+NOTICE_WRITERS: Final[Mapping[NoticeSubject, Writer]] = {
+    NoticeSubject.EVENT: rewrite_notification,
+    NoticeSubject.CONFIRMATION: rewrite_confirmation,
+    NoticeSubject.PAYMENT_LINK: rewrite_payment_link,
+    NoticeSubject.RETURN: rewrite_return,
+}
 
 Join: TypeAlias = Callable[[Transaction], UnitOfWork]
 """Opens a unit of work inside a transaction that the caller commits."""
@@ -88,6 +104,7 @@ def task_routes(
     """Build the commerce agent's routes, by task kind."""
     follow_up = follow_up or OrderFollowUp(notices.uow, notices.announcements)
     due_follow_ups = FollowUpDispatcher(notices.uow, notices.announcements)
+    notice_check = NoticeCheck(notices.uow, notices.announcements, NOTICE_WRITERS)
     routes = {
         **dict.fromkeys((INBOX_TASK, CLOUD_INBOX_TASK), _route(messages, join)),
         tasks.MEDIA_TASK: _route(files, join, deadline=_FILE_DEADLINE),
@@ -101,7 +118,7 @@ def task_routes(
         tasks.TICKET_TASK: Route(handle=tickets.handle),
         tasks.CLOCK_TASK: Route(handle=inbox.handle),
         tasks.NOTIFICATION_TASK: Route(handle=notices.handle),
-        NOTICE_CHECK_TASK: _route(NoticeCheck(notices.uow, notices.announcements), join),
+        NOTICE_CHECK_TASK: _route(notice_check, join),
         tasks.FOLLOW_UP_TASK: Route(handle=follow_up.handle),
         tasks.DEAL_TASK: _route(DealFollowUp(notices.uow, notices.announcements), join),
         tasks.DUE_FOLLOW_UP_TASK: _route(due_follow_ups, join),

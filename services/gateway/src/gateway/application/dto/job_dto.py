@@ -1,7 +1,7 @@
 """Data transfer objects for job submissions, job status and batches."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, fields
 from datetime import UTC, datetime, timedelta
 from typing import Any
 from uuid import UUID
@@ -117,36 +117,7 @@ class JobStatusDTO:
 
     @classmethod
     def of(cls, job: Job) -> "JobStatusDTO":
-        return cls(
-            job_id=job.id,
-            status=job.status,
-            result=job.result,
-            agent_type=job.agent_type,
-            moderation=job.moderation,
-            error=job.error,
-            error_code=job.error_code,
-            retry_count=job.retry_count,
-            max_retries=job.max_retries,
-            next_retry_at=job.next_retry_at,
-            config_name=job.config_name,
-            template_name=job.template_name,
-            template_version=job.template_version,
-            pipeline=job.pipeline,
-            priority=job.priority,
-            stream=job.stream,
-            tokens_in=job.tokens_in,
-            tokens_out=job.tokens_out,
-            cost_nanos=job.cost_nanos,
-            metadata=job.metadata,
-            retry_of=job.retry_of,
-            batch_id=job.batch_id,
-            run=job.run,
-            created_at=job.created_at,
-            started_at=job.started_at,
-            finished_at=job.finished_at,
-            updated_at=job.updated_at,
-            deadline_at=job.deadline_at,
-        )
+        return cls(job_id=job.id, **{name: getattr(job, name) for name in _COPIED_FIELDS})
 
     def completed(self, run: int, ended: Mapping[str, Any]) -> "JobStatusDTO":
         """Return a completed copy; ``ended`` is the completion payload from `shared.jobs`."""
@@ -159,6 +130,9 @@ class JobStatusDTO:
     @property
     def tokens(self) -> int:
         return self.tokens_in + self.tokens_out
+
+
+_COPIED_FIELDS = [each.name for each in fields(JobStatusDTO) if each.name != "job_id"]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -141,8 +141,10 @@ class SimulatedPhones(Protocol):
         native_id: str,
         text: str,
         content: Mapping[str, Any],
+        *,
+        from_customer: bool = True,
     ) -> None:
-        """Store a customer's message on their simulated phone."""
+        """Store a message that was typed in the simulator."""
         ...
 
     async def take_back(self, shop: SimulatedShop, native_id: str) -> None:

@@ -6,6 +6,8 @@ from enum import StrEnum
 from typing import Final
 from uuid import UUID
 
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.decisions import Decision
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.orders.stages import Rights
 from commerce_agent.domain.value_objects.tenants.role import Right as Right
@@ -187,6 +189,27 @@ class Caller:
     def require_may_collect(self, right: Right) -> None:
         """Raise `ScopeMissing` unless the caller `may_collect`."""
         if not self.may_collect(right):
+            self.require(Scope.PAYMENTS_RECORD)
+
+    def may_decide(self, decision: Decision) -> bool:
+        """Check for the decision's right, and for the scope that goes with it."""
+        right = decision.rules.right
+        if right.collects_money:
+            return self.may_collect(right)
+        return self.may(Scope.ORDERS_WRITE) and self.has_right(right)
+
+    def require_may_decide(self, decision: Decision) -> None:
+        """Raise `ScopeMissing` or `RightMissing` unless the caller `may_decide`."""
+        if not self.may_decide(decision):
+            right = decision.rules.right
+            self.require(Scope.PAYMENTS_RECORD if right.collects_money else Scope.ORDERS_WRITE)
+            self.require_right(right)
+
+    def require_may_approve(self, basket: Order) -> None:
+        """Raise `ScopeMissing` for a day to pay, unless the caller may collect later."""
+        deal = basket.waiting_deal
+        grants_credit = deal.terms.pay_on if deal else basket.adjustments.credit
+        if grants_credit:
             self.require(Scope.PAYMENTS_RECORD)
 
     @property

@@ -101,7 +101,7 @@ INSERT_MESSAGE = text(
     """
     INSERT INTO simulator_messages
         (tenant_id, channel_id, native_id, address, from_customer, body, content)
-    VALUES (:tenant, :channel, :native_id, :address, true, :body, :content)
+    VALUES (:tenant, :channel, :native_id, :address, :from_customer, :body, :content)
     """
 ).bindparams(bindparam("content", type_=JSONB))
 DELETE_MESSAGE = text(
@@ -139,7 +139,7 @@ REPLY_PARTS = text(
 CHAT_VERSION = text(
     """
     SELECT concat_ws('.', count(*), count(s.seen_at), count(m.id), max(s.created_at),
-           (SELECT owner FROM conversations WHERE tenant_id = :tenant
+           (SELECT concat(owner, reading_due_at) FROM conversations WHERE tenant_id = :tenant
             AND channel_id = :channel AND address = :address))
     FROM simulator_messages s
     LEFT JOIN messages m ON m.tenant_id = s.tenant_id AND m.channel_id = s.channel_id
@@ -230,9 +230,16 @@ class SqlSimulatedPhones:
         native_id: str,
         text: str,
         content: Mapping[str, Any],
+        *,
+        from_customer: bool = True,
     ) -> None:
         values = _parameters(
-            shop, address=address, native_id=native_id, body=text, content=dict(content)
+            shop,
+            address=address,
+            native_id=native_id,
+            body=text,
+            content=dict(content),
+            from_customer=from_customer,
         )
         async with self._connection(shop) as connection:
             await connection.execute(INSERT_MESSAGE, values)

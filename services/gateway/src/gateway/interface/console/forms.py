@@ -16,7 +16,6 @@ from starlette.responses import JSONResponse, Response
 from commerce_agent.domain.entities.catalogue.variant import MAX_STOCK
 from commerce_agent.domain.services.imports.cells import read_money
 from commerce_agent.domain.value_objects.catalogue.units import (
-    PriceNotInSteps,
     QuantityNotInSteps,
     Unit,
     UnreadableQuantity,
@@ -26,7 +25,8 @@ from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _, current_language
 from shared.kernel import limits
 from shared.kernel.errors import DomainError
-from shared.kernel.money import Money
+from shared.kernel.exact import Exact
+from shared.kernel.money import Money, Price
 
 MAX_TYPED_AMOUNT: Final = 10**14
 _WHOLE_NUMBER: Final = re.compile(r"[0-9]{1,10}|[0-9]{1,3}(?:[.,][0-9]{3}){1,3}")
@@ -97,9 +97,9 @@ def parse_count(field: str, text: str) -> int:
     raise FieldError(field, _("Enter a whole number, such as 20."))
 
 
-def parse_steps(field: str, text: str, unit: Unit) -> int:
+def parse_steps(field: str, text: str, unit: Unit) -> Exact:
     """Read a quantity such as ``1,5`` and return its steps. Raises `FieldError`."""
-    if not unit.is_divisible:
+    if not unit.is_measured:
         return parse_count(field, text)
 
     with errors_on(field, UnreadableQuantity, QuantityNotInSteps):
@@ -109,15 +109,9 @@ def parse_steps(field: str, text: str, unit: Unit) -> int:
     return steps
 
 
-def parse_step_price(field: str, text: str, currency: str, unit: Unit) -> Money:
-    """Read the price of a whole unit and return that of a step. Raises `FieldError`."""
-    with errors_on(field, PriceNotInSteps):
-        return unit.step_price(parse_money(field, text, currency))
-
-
-def parse_step_cost(field: str, text: str, currency: str, unit: Unit) -> Money:
-    """Read the cost of a whole unit and return the nearest of a step. Raises `FieldError`."""
-    return unit.step_cost(parse_money(field, text, currency))
+def parse_step_price(field: str, text: str, currency: str, unit: Unit) -> Price:
+    """Read the price or cost of a whole unit and return that of a step. Raises `FieldError`."""
+    return unit.step_price(parse_money(field, text, currency))
 
 
 def done(

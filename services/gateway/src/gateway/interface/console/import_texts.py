@@ -5,6 +5,7 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from decimal import Decimal
+from itertools import chain
 from typing import Any, Final
 
 from commerce_agent.application.ports.imports.import_store import ImportFailure, ImportRun
@@ -13,6 +14,7 @@ from commerce_agent.application.services.imports.layouts import GENERIC, UNIT_PR
 from commerce_agent.application.services.imports.options import IGNORE, ListKind, Repair
 from commerce_agent.application.services.imports.report import (
     EMPTY_COLUMN,
+    ROWS_PER_SHEET,
     FileReport,
     FileWarning,
     RepairOffer,
@@ -21,6 +23,7 @@ from commerce_agent.application.services.imports.report import (
 from commerce_agent.domain.services.imports.cells import BadCell, read_boolean, read_json_object
 from commerce_agent.domain.services.imports.changes import SkipReason
 from commerce_agent.domain.services.imports.readiness import Obstacle
+from commerce_agent.domain.services.imports.updates import ChangeKind
 from commerce_agent.domain.value_objects.tenants.locale import minor_digits
 from gateway.interface.console.forms import FieldError
 from gateway.interface.formatting.values import money
@@ -121,6 +124,12 @@ _WARNINGS: Final = {
     "sold_whole": N_(
         "Some goods by the kilo or metre are sold only whole. Change that on their pages."
     ),
+    "mark_not_applied": N_(
+        "Some marked rows stay on sale: they are packs, or they are counted and wait for your"
+        " answer."
+    ),
+    "sale_running": N_("A sale is running, so customers pay its price and not the list's."),
+    "still_off_sale": N_("Some listed products are archived or off sale, and stay so."),
     "stock_kept": N_(
         "Stock has moved since this export, so figures that you did not change are skipped."
         " To use them, delete the file's column exported_at."
@@ -177,6 +186,16 @@ _OBSTACLES: Final = {
     Obstacle.NO_PRICE: N_("Without a price"),
     Obstacle.OFF_SALE: N_("Off sale"),
 }
+CHANGES: Final = {
+    ChangeKind.WAITING: N_("Sold out until you answer"),
+    ChangeKind.PRICE: N_("New prices"),
+    ChangeKind.SOLD_OUT: N_("Sold out"),
+    ChangeKind.BACK_ON_SALE: N_("Back on sale"),
+    ChangeKind.NO_STOCK: N_("On the list, but their stock is 0"),
+    ChangeKind.NEW: N_("New"),
+    ChangeKind.OTHER: N_("Other changes"),
+    ChangeKind.NOT_LISTED: N_("Not on this list"),
+}
 _SKIP_REASONS: Final = {
     SkipReason.EDITED: N_("Edited after the import, so it was kept."),
     SkipReason.IN_USE: N_("An order, voucher or broadcast uses it, so it was archived."),
@@ -188,12 +207,14 @@ _OTHER_FIELDS: Final = {
     "active": _FIELDS["on_sale"],
     "axes": _FIELDS["variant"],
     "sale": _FIELDS["sale_price"],
+    "sold_out_until": N_("Sold out"),
     "unit_name": _FIELDS["unit"],
     "options": N_("Options"),
     "pack_sku": N_("Content of the pack"),
     "pack_count": N_("Content of the pack"),
 }
 """Fields that an error or an undo can name, but that no column is mapped to."""
+_MAX_WARNED: Final = 8
 _FLAGS: Final = ("on_sale", "track_stock", "not_counted", "opted_out")
 _POSITION: Final = re.compile(r" \((#\d+)\)$")
 """Ends the name of a column whose header the file has twice."""
@@ -241,6 +262,30 @@ def lacks_column(run: ImportRun) -> bool:
     missing = {each.column for each in faults if each.code == "missing_cell"}
     read = {"price" if column.field == UNIT_PRICE else column.field for column in columns_of(run)}
     return bool(missing - read)
+
+
+def row_text(number: int, run: ImportRun) -> int | str:
+    """Return a row's number, with its sheet if several were read."""
+    sheets = run.report.sheets_read if run.report else ()
+    position, row = divmod(number, ROWS_PER_SHEET)
+    return f"{row} ({sheets[position]})" if sheets else row
+
+
+def warned_rows(warning: FileWarning, run: ImportRun) -> str:
+    """Name a warning's first rows. A table's have their numbers too."""
+    update = run.report.update if run.report else None
+    changes = chain.from_iterable(update.changes.values()) if update else ()
+    names = {change.row: change.name for change in changes}
+    numbers = warning.rows[:_MAX_WARNED]
+    if found := run.read_list:
+        listed = {key: f"{row.name} {row.variant}".strip() for key, row in found.rows.items()}
+        text = ", ".join((names | listed).get(number, "…") for number in numbers)
+    else:
+        rows = (
+            f"{row_text(n, run)}: {names[n]}" if n in names else row_text(n, run) for n in numbers
+        )
+        text = f"{_('Row')} {', '.join(map(str, rows))}"
+    return f"{text}, …" if warning.count > len(numbers) else text
 
 
 def unused_columns(report: FileReport) -> list[str]:
@@ -322,9 +367,7 @@ def fault_groups(faults: Sequence[RowError]) -> list[list[RowError]]:
     """Group row errors by their column and cause, the largest group first."""
     groups: dict[tuple[str, str], list[RowError]] = {}
     for fault in faults:
-        # pasted text has no row numbers to look a line up by, so each line is shown
-        cause = "" if fault.code == "unread_line" else fault.message_id
-        groups.setdefault((fault.column, cause or fault.detail), []).append(fault)
+        groups.setdefault((fault.column, fault.message_id or fault.detail), []).append(fault)
     return sorted(groups.values(), key=len, reverse=True)
 
 

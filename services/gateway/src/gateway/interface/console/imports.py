@@ -168,7 +168,11 @@ def _add_report_routes(router: APIRouter, kind: ListKind, get_run: _GetRun) -> N
     @router.get("/{run_id}/errors")
     async def error_file(run: Annotated[ImportRun, Depends(get_run)]) -> Response:
         rows = [
-            (error.row, import_texts.field_name(error.column), import_texts.error_text(error))
+            (
+                import_texts.row_text(error.row, run),
+                import_texts.field_name(error.column),
+                import_texts.error_text(error),
+            )
             for error in (run.report.faults if run.report else ())
         ]
         return _csv(f"{kind}-errors", (_("Row"), _("Column"), _("Problem")), rows)
@@ -189,10 +193,10 @@ def _add_choice_routes(router: APIRouter, kind: ListKind, get_run: _GetRun) -> N
             run.options,
             columns={},
             repairs=DEFAULT_REPAIRS,
-            sheet=form.sheet,
+            sheet=form.sheet or None,
             number_format=form.number_format,
         )
-        if run.report is None or form.sheet in (None, run.report.sheet):
+        if run.report is None or options.sheet in (run.options.sheet, run.report.sheet):
             columns = import_texts.columns_of(run)
             mapping = import_texts.chosen_mapping(columns, fields, run.options.columns)
             options = replace(options, columns=mapping, repairs=run.options.repairs)

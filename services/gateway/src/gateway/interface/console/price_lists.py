@@ -25,7 +25,7 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
-from shared.kernel.money import Money
+from shared.kernel.money import Price
 
 # Members have this scope with the right to manage orders. A packer needs no prices.
 router = console_router("/console/price-lists", Scope.ORDERS_WRITE)
@@ -137,7 +137,7 @@ async def set_single_prices(
     product = await product_queries.get(view.tenant_id, product_id)
     _overview, saved = await price_lists.get(view.tenant_id, list_id)
     old = {each.variant_id: each.price for each in saved}
-    prices: dict[VariantId, Money | None] = {}
+    prices: dict[VariantId, Price | None] = {}
     new = []
     for variant in (each for each in product.variants if str(each.id) in form):
         price = money_in(form, str(variant.id), view.shop.currency, variant.unit)

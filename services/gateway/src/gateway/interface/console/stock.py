@@ -1,6 +1,5 @@
 """The stock pages: low stock, goods received, lost or sold elsewhere, and a product's history."""
 
-from collections import Counter
 from typing import Annotated
 from uuid import UUID
 
@@ -11,19 +10,20 @@ from commerce_agent.application.queries.product_queries import ProductQueries, P
 from commerce_agent.application.queries.stock_queries import StockQueries
 from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.stock import ReceivedGoods, StockService
-from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
+from commerce_agent.domain.value_objects.catalogue.units import Unit
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.catalogue.counts import counting_warning
-from gateway.interface.console.catalogue.fields import cost_in, count_in, first_filled
+from gateway.interface.console.catalogue.fields import count_in, first_filled, money_in
 from gateway.interface.console.catalogue.price_changes import cost_warnings, require_agreement
-from gateway.interface.console.forms import FormModel, done, parse_steps
+from gateway.interface.console.forms import FormModel, done, parse_count, parse_steps
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.formatting.values import quantity
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
+from shared.kernel.exact import Exact, Tally
 from shared.kernel.ids import new_id
 
 router = console_router("/console/products/stock", Scope.PRODUCTS_READ)
@@ -32,7 +32,10 @@ router = console_router("/console/products/stock", Scope.PRODUCTS_READ)
 class LimitForm(FormModel):
     low_stock_at: str = Field(default="", max_length=limits.AMOUNT)
 
-    def units(self, unit: Unit = NO_UNIT) -> int | None:
+    def whole_units(self) -> int | None:
+        return parse_count("low_stock_at", self.low_stock_at) if self.low_stock_at else None
+
+    def units(self, unit: Unit) -> Exact | None:
         return parse_steps("low_stock_at", self.low_stock_at, unit) if self.low_stock_at else None
 
 
@@ -74,7 +77,7 @@ async def set_shop_limit(
     view: CurrentView, form: Annotated[LimitForm, Form()], stock: Service[StockService]
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    await stock.set_low_stock_limit(view.tenant_id, form.units())
+    await stock.set_low_stock_limit(view.tenant_id, form.whole_units())
     return done(_("Saved"))
 
 
@@ -219,7 +222,7 @@ async def _typed_goods(
     for variant in product.variants:
         if steps := count_in(typed, f"units-{variant.id}", variant.unit):
             field = first_filled(typed, f"cost-{variant.id}", "cost") if with_costs else None
-            cost = cost_in(typed, field, view.shop.currency, variant.unit)
+            cost = money_in(typed, field, view.shop.currency, variant.unit)
             goods.append(ReceivedGoods(variant.sku, steps, cost))
     return goods
 
@@ -227,7 +230,7 @@ async def _typed_goods(
 def _total(product: ProductRow, goods: list[ReceivedGoods]) -> str:
     """Format the sum for each unit, such as ``2 dus + 5 pcs``."""
     units = {variant.sku: variant.unit for variant in product.variants}
-    totals: Counter[Unit] = Counter()
+    totals: Tally[Unit] = Tally()
     for item in goods:
         totals[units[item.sku]] += item.quantity
     return " + ".join(quantity(steps, unit) for unit, steps in totals.items())

@@ -20,7 +20,8 @@ from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.delivery import has_hour
 from gateway.interface.i18n.errors import message_for_code
 from gateway.interface.i18n.translations import _, current_language, pgettext
-from shared.kernel.money import Money
+from shared.kernel.exact import Exact
+from shared.kernel.money import Money, Price
 
 _LINK: Final = re.compile(r"https?://[^\s<>\"']+[^\s<>\"'.,;:!?)\]]")
 _STYLES: Final = (
@@ -172,16 +173,16 @@ def money(amount: Money) -> str:
     return format_money(amount, current_language.get())
 
 
-def quantity(steps: int, unit: Unit) -> str:
+def quantity(steps: Exact, unit: Unit) -> str:
     return unit.format(steps, current_language.get())
 
 
-def grouped(steps: int, unit: Unit) -> str:
+def grouped(steps: Exact, unit: Unit) -> str:
     """Format a quantity with thousands separators, as the catalogue's pages show stock."""
     return unit.format(steps, current_language.get(), grouped=True)
 
 
-def unit_price(step_price: Money, unit: Unit) -> str:
+def unit_price(step_price: Price, unit: Unit) -> str:
     return unit.format_price(step_price, current_language.get())
 
 
@@ -202,19 +203,19 @@ def money_input(amount: Money | None) -> str:
     return f"{value:,}".replace(",", ".") if amount.currency == "IDR" else str(value)
 
 
-def price_input(step_price: Money | None, unit: Unit | None) -> str:
+def price_input(step_price: Price | None, unit: Unit | None) -> str:
     """Format the price of a whole unit for an input field."""
     return "" if step_price is None else money_input((unit or NO_UNIT).whole_price(step_price))
 
 
-def quantity_input(steps: int | None, unit: Unit | None) -> str:
+def quantity_input(steps: Exact | None, unit: Unit | None) -> str:
     """Format a quantity for an input field, without its unit."""
     return "" if steps is None else (unit or NO_UNIT).number(steps, current_language.get())
 
 
 def input_mode(unit: Unit | None) -> str:
     """Return the keypad for a quantity of this unit."""
-    return "decimal" if unit and unit.is_divisible else "numeric"
+    return "decimal" if unit and unit.is_measured else "numeric"
 
 
 def decimal_sign(currency: str) -> str:

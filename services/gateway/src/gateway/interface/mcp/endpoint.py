@@ -1,5 +1,8 @@
 """The HTTP endpoint of the MCP server."""
 
+import asyncio
+from importlib import import_module
+
 from starlette.requests import Request
 from starlette.routing import Route
 from starlette.types import Receive, Scope, Send
@@ -16,7 +19,9 @@ class McpEndpoint:
         caller: Caller = request.state.caller
         if caller.tenant_id is None:
             raise Forbidden("the MCP server needs a shop's key, not an operator's")
-        from gateway.interface.mcp.server import serve  # the SDK takes half a second to import
+        # The SDK takes half a second to import, which must not hold up other requests.
+        await asyncio.to_thread(import_module, "gateway.interface.mcp.server")
+        from gateway.interface.mcp.server import serve
 
         await serve(request, caller, receive, send)
 

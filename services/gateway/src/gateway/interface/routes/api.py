@@ -102,7 +102,7 @@ from gateway.interface.controllers.whatsapp_cloud import setup as cloud_setup
 from gateway.interface.mcp.endpoint import mcp_route
 from gateway.interface.routes.crm_routes import CRM_ROUTERS
 from gateway.interface.sandbox import page as sandbox_page
-from gateway.interface.simulator import api, events, page
+from gateway.interface.simulator import api, events, owner, page
 from gateway.interface.storefront import pages as storefront_pages
 
 
@@ -216,6 +216,7 @@ def include_routes(app: FastAPI) -> None:
         console_jobs.router,
         api.router,
         events.router,
+        owner.router,
         page.router,
         sandbox_page.router,
     ):

@@ -23,8 +23,8 @@ from pydantic import (
 )
 from pydantic_core import CoreSchema, core_schema
 
-from commerce_agent.application.services.bank_lines.service import ReadingResult
-from commerce_agent.application.services.bank_lines.suggestions import Suggestions
+from commerce_agent.application.services.bank_lines.matching.service import ReadingResult
+from commerce_agent.application.services.bank_lines.matching.suggestions import Suggestions
 from commerce_agent.application.services.payments.booking import ReceiptOptions
 from commerce_agent.domain.entities.bank_line import BankLine, LineOrigin, LinkKind
 from commerce_agent.domain.services.bank_lines.candidates import Candidate
@@ -224,6 +224,9 @@ class BankCandidate(ResponseBody):
     entries: list[SuggestedEntry]
     order_ids: list[OrderId]
     expected: BankAmount = Field(description="What is recorded and due. The line's may be near it.")
+    is_earlier_total: bool = Field(
+        description="True if `expected` is what the order asked for before a correction."
+    )
     is_likely: bool = Field(description="False for what is probably a coincidence.")
     is_certain: bool = Field(description="True if it fits well and no other is as likely.")
 

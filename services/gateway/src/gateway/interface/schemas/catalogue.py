@@ -24,15 +24,33 @@ from commerce_agent.domain.value_objects.catalogue.prices import (
 )
 from commerce_agent.domain.value_objects.catalogue.stock import CountReason, StockMode
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
+from gateway.interface.schemas.common import RequestBody, ResponseBody
 from gateway.interface.schemas.deposits import DepositRuleBody
-from gateway.interface.schemas.money import AmountInput, MoneyInput
+from gateway.interface.schemas.money import MoneyInput
 from gateway.interface.schemas.options import OptionGroupResponse, OptionGroups
-from gateway.interface.schemas.units import PackBody, ShownPack, ShownUnit, UnitBody
+from gateway.interface.schemas.units import (
+    ExactInput,
+    ExactOutput,
+    PackBody,
+    PriceAmount,
+    PriceInput,
+    Rounded,
+    RoundedDown,
+    ShownPack,
+    ShownUnit,
+    UnitBody,
+    at_least,
+    exact_beside,
+    exact_of,
+    exact_or,
+)
 from shared.kernel import limits
 
 Name = Annotated[str, Field(max_length=limits.NAME)]
 OnHand = Annotated[int, Field(strict=True, ge=0, le=10**9)]
+ExactOnHand = Annotated[
+    ExactInput | None, Field(description="In place of `on_hand`: steps with decimals.")
+]
 Weight = Annotated[
     int,
     Field(strict=True, ge=0, le=10**6, description="Packed, per unit. 0 uses the shop's default."),
@@ -66,10 +84,25 @@ class QuantityPriceBody(RequestBody):
     model_config = ConfigDict(from_attributes=True)
 
     min_quantity: int = Field(strict=True, ge=2, le=10**9)
-    price: AmountInput
+    exact_min_quantity: ExactInput | None = Field(
+        default=None,
+        description="`min_quantity` with its decimals. It counts only if it rounds to that.",
+    )
+    price: PriceInput
 
     def step(self) -> QuantityPrice:
-        return QuantityPrice(min_quantity=self.min_quantity, price=self.price.money())
+        return QuantityPrice(
+            min_quantity=exact_beside(self.exact_min_quantity, self.min_quantity, least=2),
+            price=self.price.price(),
+        )
+
+
+class QuantityPriceResponse(ResponseBody):
+    """The unit price from `min_quantity` units of the product in one order."""
+
+    min_quantity: Annotated[Rounded, at_least(2)]
+    exact_min_quantity: ExactOutput = exact_of("min_quantity")
+    price: PriceAmount
 
 
 class SaleBody(RequestBody):
@@ -77,11 +110,11 @@ class SaleBody(RequestBody):
 
     model_config = ConfigDict(from_attributes=True)
 
-    price: AmountInput
+    price: PriceInput
     last_day: date = Field(description="Inclusive, in the shop's time zone.")
 
     def sale(self) -> SalePrice:
-        return SalePrice(price=self.price.money(), last_day=self.last_day)
+        return SalePrice(price=self.price.price(), last_day=self.last_day)
 
 
 Axes = Annotated[list[AxisBody], Field(max_length=MAX_AXES)]
@@ -104,14 +137,15 @@ class _StockModeBody(RequestBody):
 class VariantCreate(_StockModeBody):
     sku: str = Field(max_length=limits.SKU)
     name: str = Field(default="", max_length=limits.VARIANT_NAME)
-    price: AmountInput
+    price: PriceInput
     on_hand: OnHand = Field(default=0, validation_alias=AliasChoices("on_hand", "stock"))
+    exact_on_hand: ExactOnHand = None
     attributes: dict[str, str] = Field(default={}, max_length=limits.ATTRIBUTES)
     active: bool = True
     weight_grams: Weight = 0
     track_stock: bool = Field(default=True, description="False for goods that are made to order.")
     low_stock_at: OnHand | None = None
-    cost: AmountInput | None = None
+    cost: PriceInput | None = None
     quantity_prices: QuantityPrices = []
     sale: SaleBody | None = None
     unit: UnitBody = UnitBody()
@@ -125,11 +159,12 @@ class VariantCreate(_StockModeBody):
             VariantDraft,
             unit=self.unit.unit(),
             pack=self.pack.pack() if self.pack else None,
-            but={"stock_mode"},
+            but={"stock_mode", "exact_on_hand"},
+            on_hand=exact_or(self.exact_on_hand, self.on_hand),
             track_stock=mode is StockMode.COUNTED,
             not_counted=mode is StockMode.NOT_COUNTED,
-            price=self.price.money(),
-            cost=self.cost.money() if self.cost else None,
+            price=self.price.price(),
+            cost=self.cost.price() if self.cost else None,
             quantity_prices=[each.step() for each in self.quantity_prices],
             sale=self.sale.sale() if self.sale else None,
         )
@@ -179,6 +214,9 @@ class PriceUpdate(RequestBody):
 
     amount: int = Field(strict=True, ge=0, le=10**12)
     currency: str | None = Field(default=None, pattern=r"^[A-Z]{3}$", examples=["IDR"])
+    exact_amount: ExactInput | None = Field(
+        default=None, description="`amount` with decimals. It counts only if it rounds to `amount`."
+    )
 
 
 StockReason = Annotated[
@@ -196,6 +234,7 @@ class VariantUpdate(_StockModeBody):
     name: str | None = Field(default=None, max_length=limits.VARIANT_NAME)
     price: Annotated[PriceUpdate, MoneyInput()] | None = None
     on_hand: OnHand | None = None
+    exact_on_hand: ExactOnHand = None
     stock_reason: StockReason = CountReason.CORRECTION
     attributes: dict[str, str | None] | None = Field(
         default=None,
@@ -209,9 +248,11 @@ class VariantUpdate(_StockModeBody):
         default=None, description="Only without a count. It ends at the shop's midnight."
     )
     low_stock_at: OnHand | None = Field(default=None, description="Null for the shop's limit.")
-    cost: AmountInput | None = Field(default=None, description="Null removes it.")
+    cost: PriceInput | None = Field(default=None, description="Null removes it.")
     quantity_prices: QuantityPrices | None = Field(default=None, description="Replaces all.")
-    unit: UnitBody | None = Field(default=None, description="Its `steps` cannot change.")
+    unit: UnitBody | None = Field(
+        default=None, description="Its `steps` cannot change, but `order_steps` can."
+    )
     pack: PackBody | None = Field(
         default=None,
         description="Available stock moves to the variant that it holds. Null ends it.",
@@ -226,8 +267,9 @@ class ProductDuplicate(RequestBody):
 
 class VariantBulkChange(RequestBody):
     sku: str = Field(max_length=limits.SKU)
-    price: AmountInput | None = None
+    price: PriceInput | None = None
     on_hand: OnHand | None = Field(default=None, description="Includes reserved stock.")
+    exact_on_hand: ExactOnHand = None
     stock_mode: StockMode | None = None
     sale: SaleBody | None = Field(default=None, description="Null ends it.")
 
@@ -235,8 +277,8 @@ class VariantBulkChange(RequestBody):
         sale = self.sale.sale() if self.sale else None
         return VariantChange(
             sku=self.sku,
-            price=self.price.money() if self.price else None,
-            on_hand=self.on_hand,
+            price=self.price.price() if self.price else None,
+            on_hand=exact_or(self.exact_on_hand, self.on_hand),
             stock_mode=self.stock_mode,
             sale=sale if "sale" in self.model_fields_set else ...,
         )
@@ -251,10 +293,12 @@ class VariantResponse(ResponseBody):
     id: VariantId
     sku: str
     name: str
-    price: MoneyAmount
-    stock: int = Field(description="The quantity available for sale: on hand minus reserved.")
-    on_hand: int
-    reserved: int
+    price: PriceAmount
+    stock: RoundedDown = Field(
+        description="The quantity available for sale: on hand minus reserved."
+    )
+    on_hand: Rounded
+    reserved: Rounded
     attributes: Mapping[str, str]
     active: bool
     weight_grams: int = 0
@@ -264,14 +308,18 @@ class VariantResponse(ResponseBody):
     )
     stock_mode: StockMode = StockMode.COUNTED
     sold_out_today: bool = False
-    low_stock_at: int | None = None
+    low_stock_at: Rounded | None = None
     unit: ShownUnit = UnitBody()
     pack: ShownPack = None
-    quantity_prices: list[QuantityPriceBody] = []
+    quantity_prices: list[QuantityPriceResponse] = []
     sale: SaleBody | None = Field(default=None, description="Null once its last day is over.")
-    current_price: MoneyAmount | None = Field(
+    current_price: PriceAmount | None = Field(
         default=None, description="The lower of `price` and the sale's price."
     )
+    exact_stock: ExactOutput = exact_of("stock")
+    exact_on_hand: ExactOutput = exact_of("on_hand")
+    exact_reserved: ExactOutput = exact_of("reserved")
+    exact_low_stock_at: ExactOutput = exact_of("low_stock_at")
 
 
 class ProductResponse(ResponseBody):

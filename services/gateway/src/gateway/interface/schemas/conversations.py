@@ -14,7 +14,7 @@ from commerce_agent.application.services.inbound.attachments import BadFile
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
 from commerce_agent.domain.value_objects.ids import CustomerId, LabelId, NoteId, UserId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
-from gateway.interface.schemas.common import RequestBody, ResponseBody
+from gateway.interface.schemas.common import RequestBody, ResponseBody, read_fields
 from gateway.interface.schemas.knowledge import SourceResponse
 from shared.channels.attention import Attention
 from shared.kernel import limits
@@ -110,16 +110,8 @@ class ConversationUpdate(RequestBody):
     )
 
     def wanted(self, reader: UserId | None = None) -> InboxChanges:
-        return InboxChanges(
-            status=self.status,
-            snoozed_until=self.snoozed_until,
-            priority=self.priority,
-            assignee=self.assignee,
-            team=self.team,
-            unassign="assignee" in self.model_fields_set,
-            read=self.read,
-            reader=reader,
-        )
+        values = read_fields(self, ConversationUpdate)
+        return InboxChanges(**values, unassign="assignee" in self.model_fields_set, reader=reader)
 
 
 class BulkUpdate(ConversationUpdate):

@@ -57,7 +57,8 @@ class MoneyInput(ReadsCurrency):
                 "currency": REQUEST_CURRENCY.get(),
             }
         if isinstance(value, dict) and value.get("currency") is not None:
-            self._check_currency(MoneyAmount.model_validate(value).currency, info)
+            released = {name: part for name, part in value.items() if name != "exact_amount"}
+            self._check_currency(MoneyAmount.model_validate(released).currency, info)
         return value
 
     def _check_currency(self, given: str, info: ValidationInfo) -> None:

@@ -1,5 +1,6 @@
 """Request and response schemas for product options."""
 
+from operator import not_
 from typing import Annotated
 
 from pydantic import Field
@@ -14,6 +15,7 @@ from commerce_agent.domain.value_objects.catalogue.options import (
 )
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
 from gateway.interface.schemas.money import AmountInput
+from gateway.interface.schemas.units import PriceAmount
 from shared.kernel import limits
 from shared.kernel.money import Money
 
@@ -49,6 +51,10 @@ class OptionGroupBody(RequestBody):
         description="The counts of a line's choices must add up to this. Sets `required` and "
         "`multiple`.",
     )
+    by_count: bool = Field(
+        default=False,
+        description="Goods by weight or length pay a surcharge for each `count`, not per unit.",
+    )
     choices: list[OptionChoiceBody] = Field(min_length=1, max_length=MAX_CHOICES)
 
     def group(self, currency: str) -> OptionGroup:
@@ -58,6 +64,7 @@ class OptionGroupBody(RequestBody):
             required=self.required,
             multiple=self.multiple,
             exactly=self.exactly,
+            by_count=self.by_count,
         )
 
 
@@ -96,13 +103,14 @@ class OptionGroupResponse(ResponseBody):
     required: bool
     multiple: bool
     exactly: int | None = None
+    by_count: bool = Field(default=False, exclude_if=not_, description="Absent if false.")
     choices: list[OptionChoiceResponse]
 
 
 class ChosenOptionResponse(ResponseBody):
     group: str
     choice: str
-    surcharge: MoneyAmount = Field(
+    surcharge: PriceAmount = Field(
         description="For all of `count`. Included in the line's `unit_price`."
     )
     count: int = 1

@@ -2,10 +2,19 @@
 
 from datetime import UTC, date, datetime, time, timedelta
 from operator import not_
-from typing import Annotated, Any
+from typing import Annotated, Any, Self
 
 from fastapi import Depends, Query
-from pydantic import AliasChoices, AliasPath, AwareDatetime, Field, ValidationInfo, field_validator
+from pydantic import (
+    AliasChoices,
+    AliasPath,
+    AwareDatetime,
+    Field,
+    ModelWrapValidatorHandler,
+    ValidationInfo,
+    field_validator,
+    model_validator,
+)
 
 from commerce_agent.application.queries.order_queries import OrderFilter
 from commerce_agent.application.services.orders.items import OrderItem
@@ -13,6 +22,7 @@ from commerce_agent.application.services.orders.order_service import OrderPrevie
 from commerce_agent.application.services.orders.staff_orders import NewOrder
 from commerce_agent.domain.entities.order import MAX_LINES
 from commerce_agent.domain.entities.orders.basket import MAX_LINE_STEPS
+from commerce_agent.domain.entities.orders.line import OrderLine, in_whole_steps
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
 from commerce_agent.domain.services.pricing import MAX_TIERS, DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.catalogue.prices import PriceKind
@@ -35,7 +45,17 @@ from gateway.interface.schemas.deposits import DepositRuleBody
 from gateway.interface.schemas.money import AmountInput, MoneyInput
 from gateway.interface.schemas.options import ChosenOptionResponse, Options
 from gateway.interface.schemas.pricing import AdjustmentsResponse, DealResponse, RefundsResponse
-from gateway.interface.schemas.units import ShownPack, ShownUnit, UnitBody
+from gateway.interface.schemas.units import (
+    ExactOutput,
+    PriceAmount,
+    QuantityBody,
+    Rounded,
+    ShownPack,
+    ShownUnit,
+    UnitBody,
+    exact_of,
+    exact_or,
+)
 from shared.kernel import limits
 from shared.kernel.money import Money
 
@@ -179,7 +199,7 @@ class OrderCreate(RequestBody):
     customer_id: CustomerId
 
 
-class ItemAdd(RequestBody):
+class ItemAdd(QuantityBody):
     product_id: ProductId
     variant_id: VariantId
     quantity: int = Field(default=1, strict=True, ge=1, le=MAX_LINE_STEPS)
@@ -187,7 +207,12 @@ class ItemAdd(RequestBody):
     note: str = Field(default="", max_length=limits.LINE_NOTE)
 
     def item(self) -> OrderItem:
-        return self.build(OrderItem, options=[each.request() for each in self.options])
+        return self.build(
+            OrderItem,
+            but={"exact_quantity"},
+            quantity=exact_or(self.exact_quantity, self.quantity),
+            options=[each.request() for each in self.options],
+        )
 
 
 class CustomItemAdd(RequestBody):
@@ -209,7 +234,7 @@ class CustomItemChange(RequestBody):
         return self.unit_price.money() if self.unit_price else None
 
 
-class ItemQuantity(CustomItemChange):
+class ItemQuantity(CustomItemChange, QuantityBody):
     quantity: int = Field(strict=True, ge=0, le=MAX_LINE_STEPS, description="0 removes the line.")
     options: Options | None = Field(default=None, description="Replaces the line's options.")
     note: str | None = Field(default=None, max_length=limits.LINE_NOTE)
@@ -299,7 +324,35 @@ class Shipment(RequestBody):
     postage: PostageBody | None = Field(default=None, description="Books it as an expense.")
 
 
-class OrderLineResponse(ResponseBody):
+class ExactLineResponse(ResponseBody):
+    """The figures of a line that appears as one item. They count the steps of `unit`."""
+
+    name: str
+    quantity: float
+    unit_price: PriceAmount = Field(description="Without the options that are charged by count.")
+    unit: ShownUnit = UnitBody()
+
+
+class WholeLineResponse(ResponseBody):
+    """Base class for an order's line, which appears as one item if it has decimals."""
+
+    exact: ExactLineResponse | None = Field(
+        default=None, exclude_if=not_, description="Only if the line appears as one item."
+    )
+
+    @model_validator(mode="wrap")
+    @classmethod
+    def _as_one_item(cls, line: object, validate: ModelWrapValidatorHandler[Self]) -> Self:
+        if not isinstance(line, OrderLine) or line.is_in_whole_steps:
+            return validate(line)
+        response = validate(in_whole_steps(line))
+        response.exact = ExactLineResponse.model_validate(line)
+        return response
+
+
+class OrderLineResponse(WholeLineResponse):
+    """`unit_price` times `quantity` is `amount`. A line with decimals is therefore one item."""
+
     variant_id: VariantId
     product_id: ProductId
     sku: str
@@ -381,9 +434,10 @@ class ItemChangeResponse(ResponseBody):
     line_id: LineId | None
     product_id: ProductId | None
     variant_id: VariantId | None
-    quantity: int | None
+    quantity: Rounded | None
     options: list[OptionRequest] | None
     note: str | None
+    exact_quantity: ExactOutput = exact_of("quantity")
 
 
 class CorrectionRequestResponse(ResponseBody):
@@ -514,8 +568,8 @@ class OrderResponse(ResponseBody):
 class PriceChangeResponse(ResponseBody):
     variant_id: VariantId
     name: str
-    before: MoneyAmount
-    now: MoneyAmount
+    before: PriceAmount
+    now: PriceAmount
 
 
 class OrderRecapResponse(ResponseBody):
@@ -540,8 +594,8 @@ class OrderRecapResponse(ResponseBody):
                 PriceChangeResponse(
                     variant_id=change.line.variant_id,
                     name=change.line.name,
-                    before=MoneyAmount.model_validate(change.line.unit_price),
-                    now=MoneyAmount.model_validate(change.price),
+                    before=PriceAmount.model_validate(change.line.unit_price),
+                    now=PriceAmount.model_validate(change.price),
                 )
                 for change in shown.repriced
             ],

@@ -13,6 +13,7 @@ from commerce_agent.domain.value_objects.pricing import RefundItems
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody, from_attributes
 from gateway.interface.schemas.money import MoneyInput
 from gateway.interface.schemas.pricing import RefundLine
+from gateway.interface.schemas.units import exact_or
 from shared.kernel import limits
 from shared.kernel.money import Money
 
@@ -73,7 +74,7 @@ class Refund(RefundWay):
     def chosen_items(self) -> RefundItems | None:
         if not (self.items or self.shipping or self.fees):
             return None
-        lines = {each.line_id: each.quantity for each in self.items}
+        lines = {each.line_id: exact_or(each.exact_quantity, each.quantity) for each in self.items}
         return RefundItems(lines=lines, shipping=self.shipping, fees=self.fees)
 
 

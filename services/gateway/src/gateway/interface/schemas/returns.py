@@ -1,5 +1,6 @@
 """Request and response bodies of returns."""
 
+from collections.abc import Mapping
 from datetime import datetime
 from typing import Annotated
 
@@ -9,7 +10,7 @@ from commerce_agent.application.services.returns.counter_returns import (
     CounterReturn,
 )
 from commerce_agent.application.services.returns.return_service import ReturnItem
-from commerce_agent.domain.entities.order import MAX_LINES
+from commerce_agent.domain.entities.order import MAX_LINES, Order
 from commerce_agent.domain.entities.order_return import ReturnReason, ReturnStatus
 from commerce_agent.domain.entities.orders.basket import MAX_LINE_STEPS
 from commerce_agent.domain.services.pricing import MAX_FEE
@@ -18,13 +19,25 @@ from commerce_agent.domain.value_objects.pricing import MAX_AMOUNT
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from gateway.interface.schemas.money import MoneyInput
 from gateway.interface.schemas.payments import RefundWay
-from gateway.interface.schemas.units import ShownUnit, UnitBody
+from gateway.interface.schemas.units import (
+    ExactInput,
+    ExactOutput,
+    QuantityBody,
+    Rounded,
+    ShownUnit,
+    UnitBody,
+    exact_of,
+    exact_or,
+    meant_steps,
+    name_whole_lines,
+)
 from shared.kernel import limits
+from shared.kernel.exact import Exact, exact, nearest
 
 Answer = Annotated[str, Field(max_length=limits.RETURN_NOTE, description="Sent to the customer.")]
 
 
-class ReturnItemBody(RequestBody):
+class ReturnItemBody(QuantityBody):
     line_id: ids.LineId
     quantity: int = Field(default=1, strict=True, ge=1, le=MAX_LINE_STEPS)
     reason: ReturnReason
@@ -37,7 +50,8 @@ class ReturnItemBody(RequestBody):
     )
 
     def item(self) -> ReturnItem:
-        return ReturnItem(**self.model_dump())
+        quantity = exact_or(self.exact_quantity, self.quantity)
+        return self.build(ReturnItem, but={"exact_quantity"}, quantity=quantity)
 
 
 class ReturnCreate(RequestBody):
@@ -78,6 +92,19 @@ class ReturnArrival(RequestBody):
     written_off: dict[ids.LineId, Annotated[int, Field(strict=True)]] = Field(
         default={}, description="By line: the units that cannot be sold again."
     )
+    exact_written_off: dict[ids.LineId, ExactInput] = Field(
+        default={}, description="The same, in steps with decimals."
+    )
+
+    def written_off_steps(self, returned: Mapping[ids.LineId, Exact]) -> dict[ids.LineId, Exact]:
+        """Let the whole number that is shown for a line's ``returned`` steps mean all of them."""
+        in_full = {
+            key: steps
+            for key, steps in returned.items()
+            if self.written_off.get(key) == max(nearest(steps), 1)
+        }
+        given = {key: exact(steps) for key, steps in self.exact_written_off.items()}
+        return {**self.written_off, **in_full, **given}
 
 
 class ReturnRefund(RefundWay):
@@ -85,9 +112,21 @@ class ReturnRefund(RefundWay):
 
 
 class CounterReturnCreate(ReturnCreate, ReturnArrival, ReturnRefund):
-    def counter_return(self) -> CounterReturn:
+    def counter_return(self, order: Order) -> CounterReturn:
+        name_whole_lines(order, self.items)
         items = [each.item() for each in self.items]
-        return CounterReturn(items=items, **self.model_dump(exclude={"items"}))
+        returned = {item.line_id: item.quantity for item in items}
+        written_off = self.written_off_steps(returned)
+        for line in order.lines:
+            if line.id in self.written_off and line.id not in self.exact_written_off:
+                count = self.written_off[line.id]
+                written_off[line.id] = meant_steps(line, count, returned.get(line.id))
+        return self.build(
+            CounterReturn,
+            but={"exact_written_off"},
+            items=items,
+            written_off=written_off,
+        )
 
 
 class ReturnPolicyBody(RequestBody):
@@ -99,7 +138,8 @@ class ReturnPolicyBody(RequestBody):
 
 class ReturnableResponse(ResponseBody):
     line_id: ids.LineId
-    quantity: int
+    quantity: Rounded
+    exact_quantity: ExactOutput = exact_of("quantity")
 
 
 class WantedItemResponse(ResponseBody):
@@ -107,7 +147,8 @@ class WantedItemResponse(ResponseBody):
     variant_id: ids.VariantId
     sku: str
     name: str
-    unit_price: int = Field(description="In minor units, before discounts.")
+    unit_price: Rounded = Field(description="In minor units, before discounts.")
+    exact_unit_price: ExactOutput = exact_of("unit_price")
 
 
 class ReturnLineResponse(ResponseBody):
@@ -115,13 +156,15 @@ class ReturnLineResponse(ResponseBody):
     product_id: ids.ProductId
     variant_id: ids.VariantId
     name: str
-    quantity: int
+    quantity: Rounded
     unit: ShownUnit = UnitBody()
     reason: ReturnReason
     note: str
     wanted: WantedItemResponse | None
     priced_by: str = Field(description="Who set the wanted item's price; empty if nobody did.")
-    restocked: int = Field(description="Set on arrival. The other units were written off.")
+    restocked: Rounded = Field(description="Set on arrival. The other units were written off.")
+    exact_quantity: ExactOutput = exact_of("quantity")
+    exact_restocked: ExactOutput = exact_of("restocked")
 
 
 class ReturnAmountsResponse(ResponseBody):

@@ -7,6 +7,10 @@ from uuid import UUID
 
 from pydantic import Field, model_validator
 
+from commerce_agent.application.services.proposals.review import ProposalReview
+from commerce_agent.application.services.proposals.simulated_owner import OwnersView
+from commerce_agent.domain.entities.proposals.content import ProposedOrder
+from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.pricing import MAX_AMOUNT
 from gateway.application.ports.simulated_phone import PhoneMessage, SimulatedShop
@@ -191,6 +195,50 @@ class ChatResponse(ResponseBody):
     conversation_id: ConversationId | None = Field(
         default=None, description="The shop's conversation, once the customer has written."
     )
+
+
+class SimulatorOwnerBody(RequestBody):
+    answers: bool = Field(description="The owner answers this chat herself.")
+
+
+class SimulatorOwnerMessageBody(RequestBody):
+    text: str = Field(min_length=1, max_length=limits.MESSAGE, pattern=r"\S")
+
+
+class SimulatorCard(ResponseBody):
+    """An open proposal, worded for the simulator's page."""
+
+    kind: str = Field(description="order or payment.")
+    lines: list[str]
+    total: str | None
+    asks: bool = Field(description="Staff must answer or add something before they record it.")
+
+    @classmethod
+    def of(cls, review: ProposalReview, language: str) -> "SimulatorCard":
+        content = review.proposal.content
+        lines = content.lines if isinstance(content, ProposedOrder) else ()
+        return cls(
+            kind=content.kind,
+            lines=[f"{each.name} × {each.unit.format(each.quantity, language)}" for each in lines],
+            total=format_money(review.total, language) if review.total else None,
+            asks=bool(review.proposal.asks or review.problem or review.on_terms),
+        )
+
+
+class SimulatorOwnerResponse(ResponseBody):
+    answers: bool = Field(description="The owner answers this chat herself.")
+    is_reading: bool = Field(description="The chat has messages that the AI has not read yet.")
+    is_waiting: bool = Field(description="That reading waits until the chat is quiet.")
+    cards: list[SimulatorCard]
+
+    @classmethod
+    def of(cls, view: OwnersView, language: str) -> "SimulatorOwnerResponse":
+        return cls(
+            answers=view.answers,
+            is_reading=view.is_reading,
+            is_waiting=view.waiting_id is not None,
+            cards=[SimulatorCard.of(review, language) for review in view.cards],
+        )
 
 
 class AwaitedTransfer(ResponseBody):

@@ -1,12 +1,164 @@
-"""The schemas of a selling unit and of a pack."""
+"""Units and packs, and the prices and quantities that count their steps.
 
-from typing import Annotated
+Those can have decimals. A released field then has the nearest whole number, and ``exact_`` before
+its name has the number itself.
+"""
 
-from pydantic import ConfigDict, Field
+from collections.abc import Iterable
+from decimal import Decimal
+from typing import Annotated, Any, Protocol, Self, TypeVar, cast
+from uuid import UUID
 
+from pydantic import (
+    AfterValidator,
+    AliasChoices,
+    BeforeValidator,
+    ConfigDict,
+    Field,
+    ModelWrapValidatorHandler,
+    model_validator,
+)
+
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.value_objects.catalogue.units import MAX_STEPS, Pack, Unit
-from gateway.interface.schemas.common import RequestBody
+from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
+from gateway.interface.schemas.money import MoneyInput
 from shared.kernel import limits
+from shared.kernel.exact import Exact, exact, nearest, with_decimals
+from shared.kernel.money import Price
+
+_R = TypeVar("_R", bound=Exact | None)
+
+
+def _rounded(value: object) -> object:
+    return nearest(value) if isinstance(value, Decimal) else value
+
+
+def _rounded_down(value: object) -> object:
+    return int(value) if isinstance(value, Decimal) else value
+
+
+def at_least(least: int) -> AfterValidator:
+    """Keep a `Rounded` field at a value that a request can send back."""
+    return AfterValidator(lambda value: max(value, least))
+
+
+def _unless_whole(value: Exact | float | None) -> Decimal | None:
+    return None if value is None else with_decimals(exact(value))
+
+
+def _with_three_decimals(value: float) -> float:
+    if with_decimals(exact(value) * 1000):
+        raise ValueError("must have at most three decimals")
+    return value
+
+
+Rounded = Annotated[int, BeforeValidator(_rounded)]
+RoundedDown = Annotated[int, BeforeValidator(_rounded_down)]
+"""Stock for sale, all of which a program must be able to order."""
+ExactOutput = Annotated[float | None, BeforeValidator(_unless_whole)]
+ExactInput = Annotated[
+    float, Field(strict=True, ge=0, le=10**12), AfterValidator(_with_three_decimals)
+]
+
+
+def exact_of(name: str) -> Any:
+    """Declare a response's `ExactOutput` for its `Rounded` field of this name."""
+    return Field(
+        default=None,
+        validation_alias=AliasChoices(f"exact_{name}", name),
+        exclude_if=lambda value: value is None,
+        description=f"`{name}` with its decimals. Absent if it is whole.",
+    )
+
+
+def exact_or(given: float | None, released: _R) -> Exact | _R:
+    """Return an ``exact_`` field that takes the place of its released one, or else that one."""
+    return released if given is None else exact(given)
+
+
+def exact_beside(given: float | None, released: int, *, least: int = 0) -> Exact:
+    """Use a number only if it rounds to its released field, which a program may have changed."""
+    value = exact_or(given, released)
+    return value if max(nearest(value), least) == released else released
+
+
+class PriceAmount(MoneyAmount):
+    """The price or cost of one item or step, in the currency's minor units."""
+
+    exact_amount: ExactInput | None = Field(
+        default=None,
+        exclude_if=lambda value: value is None,
+        description="`amount` with its decimals, absent if it is whole. In a request it counts"
+        " only if it rounds to `amount`.",
+    )
+
+    @model_validator(mode="wrap")
+    @classmethod
+    def _show_any_money(cls, value: object, validate: ModelWrapValidatorHandler[Self]) -> Self:
+        if not isinstance(value, Price):
+            return validate(value)
+        decimals = with_decimals(value.amount)
+        shown = cls.model_construct(
+            amount=nearest(value.amount),
+            currency=value.currency,
+            exact_amount=None if decimals is None else float(decimals),
+        )
+        return cast(Self, shown)
+
+    def price(self) -> Price:
+        return price_of(self.amount, self.exact_amount, self.currency)
+
+
+PriceInput = Annotated[PriceAmount, MoneyInput()]
+
+
+def price_of(amount: int, exact_amount: float | None, currency: str) -> Price:
+    return Price.of(exact_beside(exact_amount, amount), currency)
+
+
+class QuantityBody(RequestBody):
+    """A body with a ``quantity`` in steps, which a program can also give with decimals."""
+
+    exact_quantity: ExactInput | None = Field(
+        default=None,
+        description="In place of `quantity`: steps with decimals, for goods by weight or length.",
+    )
+
+    @model_validator(mode="before")
+    @classmethod
+    def _needs_no_quantity(cls, value: Any) -> Any:
+        is_exact = isinstance(value, dict) and value.get("exact_quantity") is not None
+        return {"quantity": 1} | value if is_exact else value
+
+
+def meant_steps(line: OrderLine, quantity: int, left: Exact | None = None) -> Exact:
+    """Let the quantity that a program was shown mean all of a line, or all that is ``left``."""
+    steps = line.quantity if left is None else left
+    is_all = not line.is_in_whole_steps and quantity in (1, nearest(steps))
+    return steps if is_all else quantity
+
+
+class LineQuantity(Protocol):
+    """A `QuantityBody` that names a line."""
+
+    exact_quantity: float | None
+
+    @property
+    def line_id(self) -> UUID | None: ...
+    @property
+    def quantity(self) -> int | None: ...
+
+
+def name_whole_lines(order: Order, items: Iterable[LineQuantity]) -> None:
+    """Give each item the ``exact_quantity`` that its ``quantity`` means, by `meant_steps`."""
+    lines: dict[UUID | None, OrderLine] = {line.id: line for line in order.lines}
+    left = {line.id: line.quantity for line in order.refunds.remaining(order.lines)}
+    for item in items:
+        line = lines.get(item.line_id)
+        if line and item.quantity and item.exact_quantity is None:
+            item.exact_quantity = float(meant_steps(line, item.quantity, left.get(line.id)))
 
 
 class UnitBody(RequestBody):
@@ -20,11 +172,20 @@ class UnitBody(RequestBody):
         strict=True,
         ge=1,
         le=MAX_STEPS,
-        description="The steps in a whole unit: 20 sells a kilo in 0.05 kg. It divides 1000.",
+        description="The steps in a whole unit: 20 counts a kilo in 0.05 kg. It divides 1000.",
+    )
+    order_steps: int | None = Field(
+        default=None,
+        strict=True,
+        ge=1,
+        le=MAX_STEPS,
+        exclude_if=lambda steps: steps is None,
+        description="4 lets customers order quarters, whatever `steps` is. It divides 1000, and can"
+        " change. Absent if it equals `steps`.",
     )
 
     def unit(self) -> Unit:
-        return Unit(self.name, self.steps)
+        return Unit(self.name, self.steps, self.order_steps)
 
 
 ShownUnit = Annotated[
@@ -42,12 +203,23 @@ class PackBody(RequestBody):
     count: int = Field(
         strict=True, ge=1, le=limits.PACK_COUNT, description="In steps of that variant's unit."
     )
+    exact_count: ExactInput | None = Field(
+        default=None, description="`count` with its decimals. It counts only if it rounds to that."
+    )
 
     def pack(self) -> Pack:
-        return Pack(self.sku, self.count)
+        return Pack(self.sku, exact_beside(self.exact_count, self.count, least=1))
+
+
+class PackResponse(ResponseBody):
+    """The content of a pack: another variant of its product, whose stock and cost it shares."""
+
+    sku: str
+    count: Annotated[Rounded, at_least(1)] = Field(description="In steps of that variant's unit.")
+    exact_count: ExactOutput = exact_of("count")
 
 
 ShownPack = Annotated[
-    PackBody | None,
+    PackResponse | None,
     Field(exclude_if=lambda pack: pack is None, description="Absent if it is not a pack."),
 ]

@@ -5,7 +5,7 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Header, Query, Request, Response
 
-from commerce_agent.application.services.bank_lines.simulated import (
+from commerce_agent.application.services.bank_lines.matching.simulated import (
     NoAwaitedTransfer,
     SimulatedTransfers,
 )

@@ -12,6 +12,7 @@ from gateway.interface.http.console_session import require_console_session
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.pages import page
 from gateway.interface.simulator.access import Simulator, console_session, is_open
+from shared.kernel.demo import DEMO_SLUGS
 
 router = APIRouter(include_in_schema=False)
 
@@ -58,5 +59,6 @@ async def _page(shop: SimulatedShop | None, request: Request | None) -> HTMLResp
         tenant=shop.slug if shop else "",
         title=shop.name if shop else "WhatsApp simulator",
         is_test=shop is not None and shop.is_test,
+        offers_real_model=shop is not None and shop.offline and shop.slug in DEMO_SLUGS,
         form_token=session.form_token if session else "",
     )

@@ -7,6 +7,7 @@ from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit, p
 from gateway.application.services.storefront.basket import option_code, options_of
 from gateway.interface.i18n.translations import current_language
 from shared.kernel.errors import Detail, Invalid
+from shared.kernel.exact import Exact
 
 
 class QuantityAboveLimit(Invalid):
@@ -14,12 +15,12 @@ class QuantityAboveLimit(Invalid):
     message = "This quantity is too large."
 
 
-def read_steps(typed: str, unit: Unit, *, most: int, held: int = 0) -> int:
+def read_steps(typed: str, unit: Unit, *, most: int, held: Exact = 0) -> Exact:
     """Read whole units as steps. With the ``held`` steps they may reach ``most`` whole units.
 
     Raises `UnreadableQuantity`, `QuantityNotInSteps`, `QuantityAboveLimit`.
     """
-    steps = unit.to_steps(parse_quantity(typed, current_language.get()))
+    steps = unit.ordered_steps(parse_quantity(typed, current_language.get()))
     limit = unit.to_steps(most)
     if held + steps > limit:
         raise QuantityAboveLimit(
@@ -42,4 +43,4 @@ def read_options(form: FormData, product: ProductRow) -> tuple[str, ...]:
 
 
 def _count(typed: str) -> int:
-    return NO_UNIT.to_steps(parse_quantity(typed, current_language.get()))
+    return int(NO_UNIT.to_steps(parse_quantity(typed, current_language.get())))

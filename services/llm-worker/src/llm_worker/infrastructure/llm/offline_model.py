@@ -12,7 +12,14 @@ from typing import Any
 
 from langchain_core.callbacks import AsyncCallbackManagerForLLMRun, CallbackManagerForLLMRun
 from langchain_core.language_models import BaseChatModel, LanguageModelInput
-from langchain_core.messages import AIMessage, AIMessageChunk, BaseMessage, ToolCall, UsageMetadata
+from langchain_core.messages import (
+    AIMessage,
+    AIMessageChunk,
+    BaseMessage,
+    HumanMessage,
+    ToolCall,
+    UsageMetadata,
+)
 from langchain_core.outputs import ChatGeneration, ChatGenerationChunk, ChatResult
 from langchain_core.runnables import Runnable
 from langchain_core.tools import BaseTool
@@ -23,6 +30,7 @@ from llm_worker.infrastructure.llm.offline_tools import next_offered_step
 from offline_model.dialogue import read_dialogue
 from offline_model.jobs import answer_job, fill, is_job
 from offline_model.policy.tools import Call
+from offline_model.reading import PROPOSE, next_reading_step
 from offline_model.replies.phrases import OFFER_MARKS
 
 MODEL_NAME = "offline-demo"
@@ -119,6 +127,10 @@ class OfflineChatModel(BaseChatModel):
         dialogue = read_dialogue(messages, OFFER_MARKS)
         if not names and is_job(messages, dialogue):
             return [], answer_job(dialogue.language)
+        if PROPOSE in names and any("<books>" in each.text for each in messages):
+            prompt = next(each.text for each in messages if isinstance(each, HumanMessage))
+            rounds = sum(isinstance(each, AIMessage) for each in messages)
+            return list(next_reading_step(prompt, dialogue, names, rounds=rounds)), ""
         calls, text = next_offered_step(dialogue, names)
         if not calls and self.must_call and names:
             name, function = next(iter(names.items()))

@@ -6,19 +6,22 @@ from typing import Any, Final
 
 from offline_model.dialogue import Dialogue, Result
 from offline_model.policy.basket import ADD, CREATE, REMOVE, UPDATE, basket_of, expected
-from offline_model.policy.lookups import DETAILS, PROFILE, SEARCH, STOCK
+from offline_model.policy.lookups import DETAILS, STOCK
 from offline_model.policy.sale import QUOTE
 from offline_model.policy.tools import Call
 from offline_model.turn import next_step
-from shared.compat.tools import OLD_TOOLS, REMOVED_TOOLS, offered_call
+from shared.compat.tools import REMOVED_TOOLS, offered_call
 
+_BASKET: Final = REMOVED_TOOLS[QUOTE]
+_RUN_WITHOUT_OFFER: Final = (ADD, "search_knowledge")
+"""The offline model cannot work out a total, nor read the knowledge in its prompt."""
 _ERRORS_OF_RECAP: Final = ("order_incomplete", "not_their_words", "out_of_stock")
 """``quote_total`` has changed the lines before it fails with one of these, or with a block."""
 
 
 def next_offered_step(dialogue: Dialogue, offered: Collection[str]) -> tuple[Sequence[Call], str]:
     """Return the next calls to the ``offered`` tools, or the reply."""
-    if QUOTE not in offered or any(name in REMOVED_TOOLS for name in offered):
+    if _BASKET not in offered or any(name in REMOVED_TOOLS for name in offered):
         return next_step(dialogue, offered)  # a program has bound tools of its own
 
     results: list[Result] = []
@@ -26,7 +29,8 @@ def next_offered_step(dialogue: Dialogue, offered: Collection[str]) -> tuple[Seq
         results += _as_old_results(result, tuple(results))
 
     old_names = [name for name, tool in REMOVED_TOOLS.items() if tool in offered]
-    calls, text = next_step(replace(dialogue, results=tuple(results)), [*offered, *old_names])
+    tools = [*offered, *old_names, *_RUN_WITHOUT_OFFER]
+    calls, text = next_step(replace(dialogue, results=tuple(results)), tools)
     return _as_offered_calls(calls), text
 
 
@@ -37,6 +41,8 @@ def _as_offered_calls(old_calls: Sequence[Call]) -> list[Call]:
     for old in old_calls:
         name, translated = offered_call(old.name, old.args)
         args = dict(translated)
+        if name == _BASKET and "repeat" not in args:
+            name = QUOTE  # programs know the demo's trace by this name
         reply = args.pop("reply", reply)
         changed = calls[-1].args.get("items", []) if calls and calls[-1].name == QUOTE else []
         items = args.get("items", [])
@@ -59,6 +65,8 @@ def _products(items: Sequence[Mapping[str, Any]]) -> set[str]:
 def _as_old_results(result: Result, earlier: Sequence[Result]) -> Iterator[Result]:
     """Yield the results of the old calls that an offered call stands for."""
     args = result.args
+    if result.name == _BASKET:
+        result = replace(result, name=QUOTE)
     match args:
         case {"items": [{"product": _, "quantity": _}, *_]} if result.name == QUOTE:
             yield from _changed_lines(result, earlier)
@@ -66,22 +74,15 @@ def _as_old_results(result: Result, earlier: Sequence[Result]) -> Iterator[Resul
             yield Result(ADD, line, result.data)
         case {"repeat": "last"}:
             yield Result(CREATE, {"source": "last_order"}, result.data)
-        case {"product": code} if result.name == SEARCH and "action" not in args:
-            yield Result(DETAILS, args, result.data)
+        case {"product": code} if result.name == DETAILS:
+            yield result
             yield Result(STOCK, args, result.data if result.failed else _stock(result, code))
-        case _ if (result.name, args) == offered_call(PROFILE, {}):
-            yield Result(PROFILE, args, result.data)
+        case {"repeat": "cart"}:
+            yield Result(CREATE, {"source": "cart"}, result.data)
+        case _ if result.name == "notify_when_back":
+            yield Result(STOCK, {**args, "notify": True}, result.data)
         case _:
-            yield _by_fixed_arguments(result)
-
-
-def _by_fixed_arguments(result: Result) -> Result:
-    for name, rows in OLD_TOOLS.items():
-        for row in rows:
-            if row.tool == result.name and row.fixed and row.fixed.items() <= result.args.items():
-                own = {key: value for key, value in result.args.items() if key not in row.fixed}
-                return Result(name, {**own, **row.when}, result.data)
-    return result
+            yield result
 
 
 def _changed_lines(quote: Result, earlier: Sequence[Result]) -> Iterator[Result]:

@@ -25,6 +25,8 @@ class SqlDoubtTests:
         self._database = database
         self._tenant_id = tenant_id
         self._locks: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
+        self._results: dict[str, bool] = {}
+        """Lasts as long as the tenant's cached settings, which a new result replaces."""
 
     async def run_once(
         self, model_digest: str, test: Callable[[], Awaitable[bool | None]], *, max_wait: timedelta
@@ -48,11 +50,15 @@ class SqlDoubtTests:
             lock.release()
 
     async def _find(self, model_digest: str) -> bool | None:
+        if model_digest in self._results:
+            return self._results[model_digest]
         query = select(llm_doubt_tests.c.passed).filter_by(
             tenant_id=self._tenant_id, model_digest=model_digest
         )
         async with Transaction(self._database, self._tenant_id) as tx:
             passed: bool | None = await tx.connection.scalar(query)
+        if passed is not None:
+            self._results[model_digest] = passed
         return passed
 
     async def _add(self, model_digest: str, *, passed: bool) -> None:

@@ -80,7 +80,7 @@ def shown_variant(variant: VariantRow, language: str) -> texts.ShownVariant:
         in_stock=variant.in_stock,
         unit=variant.unit,
         content=pack_content(variant, language),
-        sold_out_today=variant.sold_out_today,
+        sold_out_today=variant.is_back_tomorrow,
     )
 
 
@@ -107,7 +107,7 @@ def _listed(row: ProductRow, language: str) -> texts.ListedProduct:
         minimum_unit=minimum_unit(row),
         quantity_prices=steps.pop() if len(steps) == len(units) == 1 else (),
         unit=row.variants[0].unit if len(units) == 1 else NO_UNIT,
-        sold_out_today=all(variant.sold_out_today for variant in sold_out),
+        sold_out_today=all(variant.is_back_tomorrow for variant in sold_out),
     )
 
 

@@ -1,26 +1,94 @@
 """Converts between the model's quantities, which count whole units, and a variant's steps."""
 
-from collections import Counter
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from typing import Any
 
+from commerce_agent.application.agent_tools.context import AgentContext
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.domain.services.catalogue.stock_use import Goods, sellable_beside
+from commerce_agent.domain.services.text import measures
+from commerce_agent.domain.services.text.number_words import find_numbers
 from commerce_agent.domain.value_objects.catalogue.units import QuantityNotInSteps, Unit, Units
 from commerce_agent.domain.value_objects.ids import VariantId
+from shared.kernel.errors import Invalid
+from shared.kernel.exact import Exact, Tally, exact, json_number
 
 _ASK = "Nothing was changed. Do not round it yourself: the customer chooses."
 
 
-def to_steps(quantity: Units, unit: Unit, name: str) -> int:
-    """Convert exactly. Raises `QuantityNotInSteps`, with the nearest quantities that are sold."""
+class WrongUnit(Invalid):
+    code = "wrong_unit"
+    message = (
+        "Nothing was changed: this is not the quantity that they wrote. Give their number as"
+        " quantity and their word as unit, or ask."
+    )
+
+
+def in_own_unit(
+    quantity: Units, word: str, unit: Unit, name: str, others: Iterable[Unit] = ()
+) -> Units:
+    """Convert a quantity in the customer's unit, such as 250 gram.
+
+    Raises `WrongUnit`, also for a carton of pieces if that is a unit of the product's ``others``.
+    """
+    if word.casefold() in ("", unit.key):
+        return quantity
+    ratio = measures.ratio(word, unit)
+    if ratio is None or (ratio == 1 and word.casefold() in {each.key for each in others}):
+        detail = "Nothing was changed: it is not sold in that unit. Give it in this one, or ask."
+        raise WrongUnit(detail, name=name, unit=unit.name or "pcs")
+    return json_number(exact(quantity) * ratio)
+
+
+def require_their_quantity(
+    context: AgentContext,
+    quantity: Units,
+    unit: Unit,
+    name: str,
+    *,
+    held: Units = 0,
+    has_unit: bool = False,
+) -> None:
+    """Raise `WrongUnit` if the customer wrote a weight or length that this quantity misreads.
+
+    The quantity must be one of her weights, or ``held``, the line's quantity so far, plus or minus
+    one of them. Only a shifted decimal point is refused if the model names the unit and may have
+    worked the quantity out, or if the weight is an older one.
+    """
+    if quantity == held:
+        return
+    latest = context.said if any(find_numbers(context.said)) else context.written
+    if not measures.is_metric(unit.key):
+        is_wrong = measures.is_size(quantity, latest, name)
+    elif written := measures.written(latest, unit):
+        is_theirs = bool(written & {exact(quantity), abs(exact(quantity) - exact(held))})
+        is_unfounded = not has_unit or _has_no_other_source(context, quantity, unit)
+        is_wrong = not is_theirs and (
+            is_unfounded or measures.is_shifted(quantity, written, latest)
+        )
+    else:
+        older = measures.written(context.written, unit)
+        is_wrong = exact(quantity) not in older and measures.is_shifted(quantity, older, latest)
+    if is_wrong:
+        raise WrongUnit(name=name, unit=unit.name or "pcs")
+
+
+def _has_no_other_source(context: AgentContext, quantity: Units, unit: Unit) -> bool:
+    """Check that her message has one weight alone, and no earlier one has this quantity."""
+    if measures.count_in(context.said) != 1 or measures.bare_numbers(context.said):
+        return False
+    earlier = measures.written(context.written, unit) | measures.bare_numbers(context.written)
+    return exact(quantity) not in earlier
+
+
+def to_steps(quantity: Units, unit: Unit, name: str) -> Exact:
+    """Convert a customer's quantity. Raises `QuantityNotInSteps`, with the nearest ones."""
     try:
-        return unit.to_steps(quantity)
+        return unit.ordered_steps(quantity)
     except QuantityNotInSteps as error:
-        below = max(int(quantity * unit.steps), 1)
-        possible = [unit.to_number(below), unit.to_number(below + 1)]
+        possible = [unit.to_number(steps) for steps in unit.orderable_around(quantity)]
         raise QuantityNotInSteps(
             error.detail, name=name, possible=possible, **unit_data(unit), note=_ASK
         ) from error
@@ -28,7 +96,7 @@ def to_steps(quantity: Units, unit: Unit, name: str) -> int:
 
 def unit_data(unit: Unit) -> dict[str, Any]:
     """Name the unit of a result's quantities, and its step if it has fractions."""
-    step = {"step": unit.to_number(1)} if unit.is_divisible else {}
+    step = {"step": json_number(unit.step)} if unit.is_divisible else {}
     return {"unit": unit.name, **step} if unit.name else {}
 
 
@@ -43,7 +111,7 @@ def full_name(row: ProductRow, variant: VariantRow) -> str:
 
 def shortages(row: ProductRow, items: Sequence[OrderItem]) -> Iterator[dict[str, Any]]:
     """Describe each variant of which the items need more than can be sold."""
-    wanted: Counter[VariantId] = Counter()
+    wanted: Tally[VariantId] = Tally()
     for item in items:
         wanted[item.variant_id] += item.quantity
 
@@ -84,10 +152,10 @@ def in_units(error: OutOfStock, rows: Sequence[ProductRow]) -> OutOfStock:
     return error
 
 
-def _shortage(row: ProductRow, variant: VariantRow, available: int) -> dict[str, Any]:
+def _shortage(row: ProductRow, variant: VariantRow, available: Exact) -> dict[str, Any]:
     return {
         "name": full_name(row, variant),
-        "available": variant.unit.to_number(available),
+        "available": variant.unit.to_number(variant.unit.orderable_within(available)),
         **unit_data(variant.unit),
-        **({"sold_out_today": True} if variant.sold_out_today else {}),
+        **({"sold_out_today": True} if variant.is_back_tomorrow else {}),
     }

@@ -68,7 +68,7 @@ def _line_data(
             "code": context.handles.show(row.id, ())[0],
             "name": row.name,
             **_named_variants(context, row, interest),
-            **options_data(context, row.option_groups),
+            **options_data(context, row.option_groups, row.units),
             **terms_data(row),
             **({"description": row.description} if len(rows) <= _MAX_DESCRIBED else {}),
         }
@@ -93,5 +93,5 @@ def _named_variants(context: AgentContext, row: ProductRow, interest: Interest) 
 
     best_match = interest.in_name(named[0].name)
     best = tuple(variant for variant in named if interest.in_name(variant.name) == best_match)
-    more = f"{len(best)} of {len(row.variants)} variants; search with `product` for all"
+    more = f"{len(best)} of {len(row.variants)} variants; get_product_details has all"
     return variants_data(context, replace(row, variants=best), None) | {"more": more}

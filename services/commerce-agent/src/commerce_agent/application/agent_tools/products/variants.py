@@ -79,7 +79,7 @@ def variants_data(
         data["axes"] = {name: list(dict.fromkeys(values)) for name, values in columns}
     data |= _prices(context, row.variants, coords)
     data["sold_out"] = short_names([each for each in row.variants if not each.in_stock], coords)
-    if for_today := [variant for variant in row.variants if variant.sold_out_today]:
+    if for_today := [variant for variant in row.variants if variant.is_back_tomorrow]:
         data["sold_out_today"] = short_names(for_today, coords)
     data["variants"] = [_row(context, codes[each.id], each) for each in listed]
     if with_codes:
@@ -87,14 +87,14 @@ def variants_data(
         for key, (first, *rest) in coords.items():
             groups[first].append(f"{' '.join(rest)}={codes[key]}".lstrip("="))
         data["codes"] = {first: ", ".join(each) for first, each in groups.items()}
-    data["more"] = f"{len(listed)} of {len(coords)} variants in rows; search with `product` for all"
+    data["more"] = f"{len(listed)} of {len(coords)} variants in rows; get_product_details has all"
     return data
 
 
 def stock_data(context: AgentContext, *variants: VariantRow) -> dict[str, Any]:
     """Describe the stock level, with an explicit flag if it is sold out."""
     if not any(variant.in_stock for variant in variants):
-        is_for_today = all(variant.sold_out_today for variant in variants)
+        is_for_today = all(variant.is_back_tomorrow for variant in variants)
         return {"stock": 0, "available": False} | ({"sold_out_today": True} if is_for_today else {})
     if unlimited := [variant for variant in variants if variant.sellable is None]:
         words = _NO_COUNT[unlimited[0].stock_mode]

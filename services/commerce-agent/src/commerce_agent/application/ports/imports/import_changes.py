@@ -1,6 +1,6 @@
 """Port for the record of what the last catalogue import changed."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Protocol
@@ -8,6 +8,7 @@ from uuid import UUID
 
 from commerce_agent.domain.services.imports.changes import ProductChange
 from commerce_agent.domain.services.imports.exported_stock import StockMove
+from commerce_agent.domain.services.imports.updates import Answer
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 
 
@@ -21,6 +22,14 @@ class LastImport:
 
 class ImportChanges(Protocol):
     async def add(self, import_id: UUID, changes: Sequence[ProductChange]) -> None: ...
+
+    async def answers(self) -> dict[str, Answer]:
+        """Return the owner's answers to the questions of earlier imports, by their keys."""
+        ...
+
+    async def add_answers(self, import_id: UUID, answers: Mapping[str, Answer]) -> None: ...
+
+    async def forget_answers(self, import_id: UUID) -> None: ...
 
     async def last(self) -> LastImport | None:
         """Return the import that last changed something, unless it was undone."""

@@ -78,6 +78,14 @@ class ImportRun:
         """The rows that are imported in place of the file, once all of it has been read."""
         return self.reading.found if self.reading and not self.needs_reading else None
 
+    def finished(self, report: ImportReport) -> "ImportRun":
+        """End a pass. The rows of a text become editable, as the model's are."""
+        reading = self.reading
+        if report.read_list:
+            reading = replace(reading or Reading(stage=Stage.FINISHED), found=report.read_list)
+        state = ImportState.DONE if report.applied else ImportState.PREVIEWED
+        return replace(self, state=state, report=replace(report, read_list=None), reading=reading)
+
     def failed(self, error: DomainError) -> "ImportRun":
         parts = Detail.of(error.detail).parts()
         failure = ImportFailure(error.code, data=dict(error.data), **parts)

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import Protocol
 
 from commerce_agent.application.services.imports.reading.models import ReadingModels
+from commerce_agent.domain.services.imports.price_lines import ProposedRow
 from shared.kernel.errors import Invalid
 
 
@@ -39,24 +40,6 @@ class ProposedGroup:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ProposedRow:
-    name: str
-    price: str = ""
-    """As the list writes it."""
-    line: int = 0
-    price_line: int = 0
-    """0 if the price stands in ``line``."""
-    variant: str = ""
-    category: str = ""
-    description: str = ""
-    unit: str = ""
-    weighed: bool = False
-    stock: str = ""
-    options: tuple[str, ...] = ()
-    """Ids of groups."""
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
 class ProposedList:
     """A model's unchecked answer for one picture, or one part of a text."""
 
@@ -65,17 +48,25 @@ class ProposedList:
     thousands: bool = False
 
 
+@dataclass(frozen=True, slots=True)
+class ListContext:
+    category: str
+    """That of the row before."""
+    names: Sequence[tuple[str, str]]
+    """The product's and the variant's name of what the shop sells."""
+
+
 class ListReader(Protocol):
     """Asks the shop's model, within its budget. Each method raises `ListNotRead`."""
 
     async def read_text(
-        self, models: ReadingModels, lines: Mapping[int, str], part: range, category: str
+        self, models: ReadingModels, lines: Mapping[int, str], part: range, context: ListContext
     ) -> ProposedList:
-        """Propose the rows of the lines in ``part``. ``category`` is that of the row before."""
+        """Propose the rows of the lines in ``part``."""
         ...
 
     async def read_picture(
-        self, models: ReadingModels, picture: bytes, category: str
+        self, models: ReadingModels, picture: bytes, context: ListContext
     ) -> ProposedList: ...
 
     async def read_columns(

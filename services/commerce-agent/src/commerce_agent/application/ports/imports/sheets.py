@@ -2,7 +2,7 @@
 
 from collections.abc import AsyncIterator, Iterator, Mapping, Sequence
 from contextlib import AbstractAsyncContextManager
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from decimal import Decimal
 from enum import StrEnum
 from typing import BinaryIO, Final, Protocol, TypeAlias
@@ -35,6 +35,8 @@ class SheetRow:
     """The errors that the import pipeline found in the row."""
     part: int = 0
     """Counts the rows that were made from one row of the file, which has a price for each unit."""
+    names: Mapping[str, Cell] = field(default_factory=dict)
+    """For a row with faults, which has no cells: those that may say which product it means."""
 
     @property
     def key(self) -> int:
@@ -91,6 +93,10 @@ class SheetFiles(Protocol):
             MissingColumn: it has no header with the required columns.
             BadImportOption: an option names a column, field or sheet that does not exist.
         """
+        ...
+
+    def text_of(self, content: bytes, encoding: str | None = None) -> str | None:
+        """Decode a text file. Returns ``None`` for a workbook."""
         ...
 
     def open(self, file: BinaryIO) -> Sheet:

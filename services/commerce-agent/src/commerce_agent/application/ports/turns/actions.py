@@ -1,20 +1,19 @@
 """The actions and outcomes of tool calls."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from enum import StrEnum, auto
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 from commerce_agent.application.ports.turns.tool_names import (
-    CANCEL,
-    CHECK_PAYMENT,
+    CHANGE_BASKET,
+    CHANGE_ORDER,
     FILL_BASKET,
-    PAY,
+    QUOTE_TOTAL,
+    UPDATE_BASKET,
     WITHDRAW,
 )
 from shared.compat.tools import offered_call
 
-_Arguments: TypeAlias = Mapping[str, Any]
-_Condition: TypeAlias = Callable[[_Arguments], bool]
 _OUTAGES: Final = ("tool_unavailable", "tool_failed")
 
 
@@ -44,54 +43,16 @@ class CallOutcome(StrEnum):
         return cls.DONE if has_result else cls.NOTHING
 
 
-def _is(argument: str, value: str) -> _Condition:
-    return lambda args: args.get(argument) == value
-
-
-def _has(argument: str) -> _Condition:
-    return lambda args: bool(args.get(argument))
-
-
-def _has_values(args: object, *, besides: str = "") -> bool:
-    if not isinstance(args, Mapping):
-        return False
-    return any(value is not None for name, value in args.items() if name != besides)
-
-
-_ACTIONS: Final[Mapping[str, Mapping[str, _Condition]]] = {
-    "search_products": {
-        "send_price_list": _is("action", "send_price_list"),
-        "send_product_image": _is("action", "send_photo"),
-        "notify_when_back": _is("action", "notify_when_back"),
-        "get_product_details": _has("product"),
-    },
-    "add_to_order": {FILL_BASKET: _has("repeat")},
-    "quote_total": {"change_basket": _has("items")},
-    "change_order": {
-        CANCEL: _is("action", "cancel"),
-        WITHDRAW: _is("action", WITHDRAW),
-    },
-    "request_return": {"withdraw_return": _has("withdraw")},
-    "get_order_status": {
-        PAY: _is("about", "how_to_pay"),
-        CHECK_PAYMENT: _is("about", "they_paid"),
-        "get_ticket_status": _is("about", "tickets"),
-        "get_customer_orders": _is("about", "all_orders"),
-    },
-    "ask_staff": {
-        "propose_deal": lambda args: _has_values(args.get("deal"), besides="source"),
-        "create_ticket": _has("ticket"),
-    },
-    "update_customer_profile": {
-        "stop_messages": _has("stop_messages"),
-        "get_customer_profile": lambda args: not _has_values(args),
-    },
+_ACTIONS: Final[Mapping[str, Mapping[str, str]]] = {
+    UPDATE_BASKET: {"repeat": FILL_BASKET, "items": CHANGE_BASKET},
+    CHANGE_ORDER: {"withdraw": WITHDRAW},
+    "request_return": {"withdraw": "withdraw_return"},
 }
-"""The actions of the tools that have several. The first whose condition holds applies."""
+"""The actions that an argument selects. The first whose argument is given applies."""
 
 
-def action_of(name: str, args: _Arguments) -> str:
-    """Return the action of a call of any release. A tool's main action has the tool's name."""
+def action_of(name: str, args: Mapping[str, Any]) -> str:
+    """Return the action of a call of any release. Most actions have the name of their tool."""
     tool, args = offered_call(name, args)
-    actions = _ACTIONS.get(tool, {})
-    return next((action for action, applies in actions.items() if applies(args)), tool)
+    selected = (action for argument, action in _ACTIONS.get(tool, {}).items() if args.get(argument))
+    return next(selected, QUOTE_TOTAL if tool == UPDATE_BASKET else tool)

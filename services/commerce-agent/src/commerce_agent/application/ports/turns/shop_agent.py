@@ -43,6 +43,9 @@ from shared.kernel.ids import ChannelId, ConversationId, TenantId
 
 T = TypeVar("T")
 
+_DEFAULT_DEADLINE = timedelta(seconds=90)
+"""The deadline for which the time limits inside a turn are chosen."""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Handle:
@@ -176,6 +179,11 @@ class Turn:
     allows_demo_model: bool = True
     """False if the offline model must not answer, even as a fallback."""
     background: Background = field(default_factory=Background)
+
+    @property
+    def slowness(self) -> float:
+        """The factor by which the deadline was raised for a slow model. Inner limits follow it."""
+        return max(1.0, self.deadline / _DEFAULT_DEADLINE)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

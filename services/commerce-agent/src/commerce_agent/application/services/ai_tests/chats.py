@@ -1,6 +1,5 @@
 """Reads a chat as a test sees it: messages with their replies, and how it ended."""
 
-from collections import Counter
 from collections.abc import Iterable, Sequence
 from datetime import timedelta
 from typing import Final
@@ -14,6 +13,7 @@ from commerce_agent.domain.services.text.message_text import text_for_agent
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.delivery import Location
 from shared.kernel import limits
+from shared.kernel.exact import Tally, json_number
 from shared.kernel.ids import ConversationId, TenantId
 
 _VISIT_GAP: Final = timedelta(hours=12)
@@ -64,9 +64,14 @@ async def read_ending(uow: UnitOfWork, chat: ConversationId, rows: Sequence[Mess
     if order_id is None:
         return Ending(order_placed=False, handed_over=handed_over)
     order = await uow.orders.get(order_id)
-    lines = sum((Counter({line.sku: line.quantity}) for line in order.lines), Counter[str]())
+    lines = sum((Tally({line.sku: line.quantity}) for line in order.lines), Tally[str]())
     total = total_before_payment(order.subtotal, order.charges).amount
-    return Ending(order_placed=True, lines=dict(lines), total=total, handed_over=handed_over)
+    return Ending(
+        order_placed=True,
+        lines={sku: json_number(steps) for sku, steps in lines.items()},
+        total=total,
+        handed_over=handed_over,
+    )
 
 
 async def read_units(uow: UnitOfWork, endings: Iterable[Ending]) -> dict[str, Unit]:

@@ -9,6 +9,7 @@ from commerce_agent.domain.entities.ai_test import AiTest, Ending
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.tenants.locale import Language
+from shared.kernel.exact import json_number
 
 _ORDER = (
     "Saya Sari, mau pesan {count} {item}, {delivery}.",
@@ -72,7 +73,7 @@ def starter_tests(tenant: Tenant, products: Sequence[ProductRow]) -> Iterator[Ai
     fits = {"in_stock": in_stock, "sold_out": gone, "no_consent": can_order, "order": can_order}
     endings = {
         "complaint": Ending(handed_over=True),
-        "order": Ending(order_placed=True, lines={variant.sku: steps}),
+        "order": Ending(order_placed=True, lines={variant.sku: json_number(steps)}),
     }
     for kind, texts in _TEXTS.items():
         messages, words = texts[english]

@@ -17,7 +17,7 @@ from commerce_agent.application.ports.bank_feeds import (
 )
 from commerce_agent.application.services.bank_feeds.credentials import FeedCredentials
 from commerce_agent.application.services.bank_feeds.polling import banks_of_shop
-from commerce_agent.application.services.channels.held_deadlines import end_feed_wait
+from commerce_agent.application.services.deadlines.outages import end_feed_wait
 from commerce_agent.application.tasks import feed_poll_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.bank_feeds.feed import BadBankFeed, BankFeed, BankFeedNotFound

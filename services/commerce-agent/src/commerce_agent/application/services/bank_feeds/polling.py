@@ -15,8 +15,8 @@ from commerce_agent.application.ports.bank_feeds import (
     FeedUnavailable,
 )
 from commerce_agent.application.services.bank_feeds.credentials import FeedCredentials
-from commerce_agent.application.services.bank_lines.service import BankLineService
-from commerce_agent.application.services.channels.held_deadlines import end_feed_wait
+from commerce_agent.application.services.bank_lines.matching.service import BankLineService
+from commerce_agent.application.services.deadlines.outages import end_feed_wait
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.bank_feeds.feed import BankFeed, FeedAccount
 from commerce_agent.domain.entities.tenant import Tenant

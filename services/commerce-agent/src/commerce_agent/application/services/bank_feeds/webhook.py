@@ -12,7 +12,7 @@ from pydantic import TypeAdapter
 
 from commerce_agent.application.ports.bank_feeds import FeedClient
 from commerce_agent.application.services.bank_feeds.credentials import FeedCredentials
-from commerce_agent.application.services.bank_lines.service import BankLineService
+from commerce_agent.application.services.bank_lines.matching.service import BankLineService
 from commerce_agent.application.tasks import feed_lines_task
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.bank_feeds.feed import BankFeedNotFound

@@ -1,1 +1,1 @@
-"""Storing bank lines, and matching them with orders and recorded entries."""
+"""Bank lines: payments keep their `links` right, and `matching` books payments from them."""

@@ -5,7 +5,6 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from typing import overload
 
-from commerce_agent.application.services.channels.hearing import end_wait
 from commerce_agent.application.services.channels.secrets import (
     API_KEY,
     PREVIOUS_WEBHOOK_SECRET,
@@ -13,6 +12,7 @@ from commerce_agent.application.services.channels.secrets import (
     WEBHOOK_SECRET,
     ChannelSecrets,
 )
+from commerce_agent.application.services.deadlines.outages import end_wait
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.channels.channel import (
     BadChannel,

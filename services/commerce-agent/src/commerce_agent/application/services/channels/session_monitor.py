@@ -9,7 +9,6 @@ from uuid import UUID
 
 import structlog
 
-from commerce_agent.application.handlers.wa_message_handler import read_phone
 from commerce_agent.application.ports.channels import ChannelServer, ChannelServers, SessionState
 from commerce_agent.application.services.channels.presence import (
     SessionPresence,
@@ -19,6 +18,7 @@ from commerce_agent.application.tasks import repair_task
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.channels.channel import Channel, ChannelState
 from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.services.inbound.alias_rules import read_phone
 from shared.kernel.errors import Conflict, DomainError
 from shared.kernel.ids import ChannelId
 from shared.messaging.port import Claim

@@ -7,10 +7,10 @@ from typing import Final
 
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.services.conversations.assisted_chats import apply_mode
-from commerce_agent.application.services.conversations.failed_readings import (
+from commerce_agent.application.services.conversations.hand_over import return_conversation
+from commerce_agent.application.services.conversations.readings import (
     retry_failed_readings,
 )
-from commerce_agent.application.services.conversations.hand_over import return_conversation
 from commerce_agent.application.tasks import timer_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation

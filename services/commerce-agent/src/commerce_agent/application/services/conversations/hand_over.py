@@ -82,7 +82,11 @@ async def _leave_old_messages(
 async def _morning_for(
     uow: UnitOfWork, conversation: Conversation, tenant: Tenant, at: datetime
 ) -> datetime | None:
-    """Return the end of quiet hours, if the pending messages should wait for it."""
+    """Return the end of quiet hours, if the pending messages should wait for it.
+
+    They do not wait if the customer wrote within `AWAKE_FOR`, or if the channel's service window
+    would close first.
+    """
     morning = after_quiet_hours(tenant, at)
     if morning == at:
         return None
@@ -125,7 +129,7 @@ def _return_note(conversation: Conversation, *, actor: str, at: datetime, zone: 
     return (
         f"The shop's staff had this conversation {span}{at.astimezone(zone):%d %b %H:%M}"
         f" ({conversation.owner_reason}), then {actor} gave it back to you. What they agreed with"
-        " the customer holds. If that is a price or a fee, give it to ask_staff as deal."
+        " the customer holds. If that is a price or a fee, give it to propose_deal."
     )
 
 

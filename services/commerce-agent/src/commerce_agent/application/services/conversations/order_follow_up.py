@@ -8,10 +8,10 @@ from uuid import UUID
 
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.conversations.send_store import UnannouncedOrder
-from commerce_agent.application.services.conversations.hand_over import language_for
-from commerce_agent.application.services.conversations.personal_pause import (
+from commerce_agent.application.services.conversations.assisted_chats import (
     review_pause,
 )
+from commerce_agent.application.services.conversations.hand_over import language_for
 from commerce_agent.application.services.conversations.readings import schedule_after_order
 from commerce_agent.application.services.conversations.recorded_proposals import close_recorded
 from commerce_agent.application.services.notifications.confirmations import (

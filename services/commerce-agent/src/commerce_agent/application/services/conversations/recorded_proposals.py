@@ -1,6 +1,5 @@
 """Compares a chat's proposals with the books, so that no sale or money is recorded twice."""
 
-from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence, Set
 from dataclasses import dataclass
 from datetime import datetime
@@ -34,6 +33,7 @@ from commerce_agent.domain.services.proposals.same_money import (
     unspoken_for,
 )
 from commerce_agent.domain.value_objects.ids import CustomerId, VariantId
+from shared.kernel.exact import Tally
 
 _MAX_SIMILAR: Final = 3
 
@@ -90,6 +90,8 @@ async def settle_card_messages(uow: UnitOfWork, event: ProposalClosed) -> None:
     if proposal.status is ProposalStatus.WITHDRAWN or content.kind is ProposalKind.REPLY:
         return
     conversation = await uow.conversations.get(event.conversation_id)
+    if isinstance(content, ProposedOrder) and content.is_unconfirmed:
+        conversation.end_agreement()
     if isinstance(content, ProposedOrder) and content.recap is not None:
         until = content.agreed_at
     elif conversation.is_assisted and await _quotes_all_waiting(uow, proposal):
@@ -148,7 +150,7 @@ async def _find_order(
 
 
 def _has_same_goods(order: Order, proposed: ProposedOrder) -> bool:
-    units = Counter[VariantId | str]()
+    units = Tally[VariantId | str]()
     for line in order.lines:
         units[line.name.casefold() if line.is_custom else line.variant_id] += line.quantity
     for wanted in proposed.lines:

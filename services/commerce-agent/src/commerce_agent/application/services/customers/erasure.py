@@ -1,13 +1,16 @@
-"""Erases a customer. Callers commit."""
+"""Erases a customer, and keeps WhatsApp's history from restoring the messages. Callers commit."""
+
+from datetime import datetime, timedelta
+from typing import Final
 
 from commerce_agent.application.tasks import removal_task
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.customer import (
-    Customer,
-    CustomerBusy,
-)
+from commerce_agent.domain.entities.customer import Customer, CustomerBusy
 from commerce_agent.domain.events.customer_events import CustomerForgotten
 from shared.kernel.errors import Detail
+
+FORGET_AFTER: Final = timedelta(days=30)
+"""The quiet time after which an assisted chat without trade is forgotten."""
 
 
 async def forget(uow: UnitOfWork, customer: Customer) -> None:
@@ -60,3 +63,14 @@ async def erase_private_contact(
     )
     uow.customers.add(remaining)
     return remaining
+
+
+async def is_forgotten(uow: UnitOfWork, address: str, sent_at: datetime | None) -> bool:
+    """Check whether a message was erased with its chat.
+
+    A recent one never counts, because another customer may share the address's checksum.
+    """
+    if sent_at is None or await uow.now() - sent_at < FORGET_AFTER:
+        return False
+    erased_at = await uow.history.erased_at([address])
+    return erased_at is not None and sent_at <= erased_at

@@ -7,8 +7,8 @@ from uuid import UUID
 
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.conversations.send_store import SendKind
-from commerce_agent.application.services.channels.held_deadlines import NUMBER_RECHECK_DELAY
 from commerce_agent.application.services.conversations.assisted_chats import apply_mode
+from commerce_agent.application.services.deadlines.outages import NUMBER_RECHECK_DELAY
 from commerce_agent.application.services.follow_ups.stock_requests import is_in_stock
 from commerce_agent.application.services.notifications.send import customer_values, queue_proactive
 from commerce_agent.application.tasks import RESTORE_REVIEW_DELAY
@@ -22,6 +22,7 @@ from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.entities.follow_up import FollowUp, FollowUpState, SkipReason
 from commerce_agent.domain.entities.order import Order, OrderLine
+from commerce_agent.domain.entities.orders.decisions import Hold
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.customer_texts.follow_ups import (
     RATING_LIST_LABEL,
@@ -247,6 +248,6 @@ async def _earliest_time(
         at = max(at, written_at + tenant.follow_ups[follow_up.kind].delay)
     if follow_up.kind is FollowUpKind.ABANDONED_BASKET and follow_up.order_id is not None:
         basket = await uow.orders.get(follow_up.order_id)
-        if basket.waiting_deal or basket.awaits_approval:  # the customer waits for the shop
+        if basket.held_by(Hold.BASKET_REMINDER):
             at += tenant.follow_ups[follow_up.kind].delay
     return after_quiet_hours(tenant, at)

@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date, timedelta
+from functools import partial
 from typing import Any, Final
 
 from commerce_agent.application.services.imports.options import Repair
@@ -18,11 +19,9 @@ from shared.kernel.money import Money
 
 SALE_DAYS: Final = 30
 """The length of a sale whose row gives no last day."""
-_WARNINGS: Final = {
-    "sale_not_imported": "a sale price was not imported: it is not below the price, is very low,"
-    " or does not apply today",
-    "sale_end_assumed": f"a sale price has no last day, so it lasts {SALE_DAYS} days",
-}
+_NO_SALE: Final = (
+    "a sale price was not imported: it is not below the price, is very low, or does not apply today"
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -44,52 +43,31 @@ class PriceRules:
     ) -> Mapping[str, Any]:
         """Return the values with the ``price``, ``on_sale`` and ``sale`` to store."""
         result = dict(values)
-        label = values.get("name", values["sku"])
+        ask = partial(self.repairs.ask, row=number, before=values.get("name", values["sku"]))
         if old is None and "price" not in values:
-            if self._adds_without_price(number, label, values):
+            is_named = self.has_prices and "name" in values
+            if is_named and (values[UNPRICED] or ask(Repair.MISSING_PRICE)):
                 result |= {"price": Money(0, self.currency), "on_sale": False}
             return result
 
         is_zero = "price" in values and not values["price"].amount
         erases_price = is_zero and old and old.price.amount
-        if erases_price and self.repairs.ask(Repair.PRICE_ERASED, number, label):
+        if erases_price and ask(Repair.PRICE_ERASED):
             del result["price"]
-        price: Money = result["price"] if "price" in result or old is None else old.price
+        price: Money = result["price"] if "price" in result or old is None else old.price.rounded()
 
-        if not was_on_sale:
-            if self._keeps_off_sale(number, label, values, price, old):
-                result["on_sale"] = False
-            if self._puts_on_sale(number, label, values, price, old):
-                result["on_sale"] = True
+        is_stated = "on_sale" in values
+        is_given_away = not price.amount and values.get("on_sale", old is None)
+        is_meant = self.states_on_sale and is_stated
+        if is_given_away and not (was_on_sale or is_meant) and ask(Repair.ZERO_PRICE):
+            result["on_sale"] = False
+        was_waiting = old and not was_on_sale and awaits_price(old.price, active=old.active)
+        if was_waiting and price.amount and not is_stated and ask(Repair.NEWLY_PRICED):
+            result["on_sale"] = True
 
         if "sale_price" in values and (sale := self._sale(number, values, price, old)):
             result["sale"] = sale
         return result
-
-    def _adds_without_price(self, number: int, label: str, values: Mapping[str, Any]) -> bool:
-        """Decide whether a new variant without a price is added, though not for sale."""
-        if not self.has_prices or "name" not in values:
-            return False
-        return bool(values[UNPRICED]) or self.repairs.ask(Repair.MISSING_PRICE, number, label)
-
-    def _keeps_off_sale(
-        self, number: int, label: str, values: Mapping[str, Any], price: Money, old: Variant | None
-    ) -> bool:
-        """Decide whether a variant that the row would offer for free stays off sale."""
-        is_meant = self.states_on_sale and "on_sale" in values
-        goes_on_sale = values.get("on_sale", old is None)
-        if price.amount or not goes_on_sale or is_meant:
-            return False
-        return self.repairs.ask(Repair.ZERO_PRICE, number, label)
-
-    def _puts_on_sale(
-        self, number: int, label: str, values: Mapping[str, Any], price: Money, old: Variant | None
-    ) -> bool:
-        """Decide whether a variant that waited for its price goes on sale."""
-        was_waiting = old and awaits_price(old.price, active=old.active)
-        if not was_waiting or not price.amount or "on_sale" in values:
-            return False
-        return self.repairs.ask(Repair.NEWLY_PRICED, number, label)
 
     def _sale(
         self, number: int, values: Mapping[str, Any], regular: Money, old: Variant | None
@@ -102,7 +80,7 @@ class PriceRules:
         doubt = price_warning(price, regular)
         is_lower = 0 < price.amount < regular.amount and doubt is not PriceWarning.TINY
         if not is_lower or not first_day <= self.today <= last_day:
-            self._warn("sale_not_imported", number)
+            self.warnings.add("sale_not_imported", _NO_SALE, number)
             return None
         same_sale = old.sale if old and old.sale and old.sale.price == price else None
         if doubt is PriceWarning.LARGE_CHANGE and not same_sale:
@@ -113,8 +91,6 @@ class PriceRules:
             return SalePrice(price=price, last_day=last_day)
         if same_sale:
             return same_sale
-        self._warn("sale_end_assumed", number)
+        detail = f"a sale price has no last day, so it lasts {SALE_DAYS} days"
+        self.warnings.add("sale_end_assumed", detail, number)
         return SalePrice(price=price, last_day=self.today + timedelta(days=SALE_DAYS))
-
-    def _warn(self, code: str, number: int) -> None:
-        self.warnings.add(code, _WARNINGS[code], number)

@@ -1,19 +1,23 @@
 """Import and export of the catalogue as a spreadsheet."""
 
+import asyncio
 from collections.abc import AsyncIterator, Callable, Sequence
-from dataclasses import dataclass
+from contextlib import AsyncExitStack
+from dataclasses import dataclass, replace
+from datetime import date
 from functools import partial
-from typing import BinaryIO
+from typing import BinaryIO, cast
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
 from commerce_agent.application.ports.imports.import_changes import LastImport
 from commerce_agent.application.ports.imports.sheets import (
     RowBatches,
+    Sheet,
     SheetFiles,
     SheetFormat,
 )
-from commerce_agent.application.queries.page import MAX_PAGE_SIZE
+from commerce_agent.application.queries.page import all_pages
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.imports.catalogue_prices import PriceRules
 from commerce_agent.application.services.imports.catalogue_writer import CatalogueWriter
@@ -29,20 +33,21 @@ from commerce_agent.application.services.imports.options import (
     ListKind,
     ParseRequest,
 )
+from commerce_agent.application.services.imports.reading.prices import read_without_model
+from commerce_agent.application.services.imports.reading.rows import ReadList
 from commerce_agent.application.services.imports.repairs.consent import Repairs
-from commerce_agent.application.services.imports.report import ColumnRead, Warnings
-from commerce_agent.application.services.imports.runner import (
-    SAMPLE_ROWS,
-    TEXT_SAMPLE_ROWS,
-    ImportReport,
-    SheetImport,
-)
+from commerce_agent.application.services.imports.report import ColumnRead, FileReport, Warnings
+from commerce_agent.application.services.imports.runner import ImportReport, SheetImport
 from commerce_agent.application.services.imports.table import PLAIN_TEXT
 from commerce_agent.application.services.imports.undo import NothingToUndo, UndoReport, undo_batch
 from commerce_agent.application.services.imports.units.counting import CountingRules
-from commerce_agent.domain.services.imports.readiness import ReadinessCount
+from commerce_agent.application.services.imports.updates.plan import ListUpdate
+from commerce_agent.application.services.imports.updates.shop import KnownVariant
+from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.services.imports.exported_stock import is_own_export
+from shared.kernel import limits
 from shared.kernel.clock import Clock
-from shared.kernel.ids import TenantId, new_id
+from shared.kernel.ids import TenantId
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,7 +62,7 @@ class CatalogueSheets:
     async def import_file(
         self,
         tenant_id: TenantId,
-        file: BinaryIO,
+        file: BinaryIO | ReadList,
         *,
         dry_run: bool = False,
         all_or_nothing: bool = False,
@@ -65,7 +70,7 @@ class CatalogueSheets:
         options: ImportOptions | None = None,
         import_id: UUID | None = None,
     ) -> ImportReport:
-        """Import a catalogue file. See `CatalogueWriter` for how rows are applied.
+        """Import a catalogue file, or the rows of a list. `CatalogueWriter` applies them.
 
         Calls with the same ``import_id`` are undone together.
         Raises as `SheetFiles.parse` does, before anything is changed.
@@ -73,62 +78,109 @@ class CatalogueSheets:
         async with self.imports.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
             today = (await uow.now()).astimezone(ZoneInfo(tenant.timezone)).date()
-        currency = tenant.currency
-        request = ParseRequest(ListKind.PRODUCTS, options or ImportOptions(), currency)
-        at = self.now()
-        warnings = Warnings()
-        key = import_id or new_id()
+        request = ParseRequest(ListKind.PRODUCTS, options or ImportOptions(), tenant.currency)
         repairs = Repairs(request.options.repairs)
-        readiness = ReadinessCount()
-        counting = CountingRules(
-            suggests=request.suggests,
-            answer=request.options.counts_stock,
-            shop_counts=tenant.selling.counts_stock,
-        )
-        async with self.files.parse(file, request) as sheet:
-            # Exports up to release 0.3.0 have no time, and are known by their other columns.
-            found = set(sheet.columns)
-            is_export = "exported_at" in found or found >= {"sku", "on_sale", "attributes"}
-            has_own_header = ColumnRead("on_sale", "on_sale") in sheet.report.columns_read
-            prices = PriceRules(
-                currency=currency,
-                today=today,
-                repairs=repairs,
-                warnings=warnings,
-                has_prices=bool(found & {"price", UNIT_PRICE}),
-                states_on_sale=is_export or has_own_header,
-            )
-            writer = partial(
-                CatalogueWriter,
-                warnings=warnings,
-                import_id=key,
-                is_export=is_export,
-                prices=prices,
-                counting=counting,
-                renames=all(column.field != "name" for column in sheet.report.suggestions),
-                readiness=readiness,
-            )
+        async with AsyncExitStack() as stack:
+            source, parsed = await self._read(stack, file, request)
+            is_update = request.options.updates_shop or isinstance(source, ReadList)
+            plan = await self._plan(tenant, source, request.options, repairs) if is_update else None
+            sheet = plan or cast(Sheet, source)
+            writer = self._writer(tenant, today, request, sheet, parsed, repairs)
+            writer.import_id = import_id or writer.import_id
             report = await self.imports.run(
                 tenant_id,
                 sheet,
-                lambda: writer(tenant_id, currency, at),
+                writer.restart,
                 dry_run=dry_run,
                 all_or_nothing=all_or_nothing,
                 show=show,
-                sample_rows=TEXT_SAMPLE_ROWS if sheet.report.layout == PLAIN_TEXT else SAMPLE_ROWS,
             )
+        if plan:
+            plan.describe(writer.update)
+            report.update = writer.update
+            report.read_list = source if isinstance(source, ReadList) else None
         if report.applied:
+            answers = writer.update.answers(request.options.answers)
             async with self.imports.uow(tenant_id) as uow:
-                await uow.import_changes.forget_others(key, only_earlier=True)
+                await uow.import_changes.forget_others(writer.import_id, only_earlier=True)
+                await uow.import_changes.add_answers(writer.import_id, answers)
                 await uow.commit()
-        report.describe(sheet.report)
-        report.readiness = readiness.summary()
-        # the parser's low prices include the writer's
-        named = {each.code for each in report.warnings} & {"low_price"}
-        report.warnings += [each for each in warnings.summary() if each.code not in named]
-        report.repairs = repairs.summary(report.repairs)
-        report.warnings += [offer.as_warning() for offer in report.repairs if offer.accepted]
+        report.describe(parsed)
+        _add_findings(report, writer, repairs)
         return report
+
+    def _writer(
+        self,
+        tenant: Tenant,
+        today: date,
+        request: ParseRequest,
+        sheet: Sheet,
+        parsed: FileReport,
+        repairs: Repairs,
+    ) -> CatalogueWriter:
+        is_export = is_own_export(sheet.columns)
+        prices = PriceRules(
+            currency=tenant.currency,
+            today=today,
+            repairs=repairs,
+            warnings=Warnings(),
+            has_prices=bool({"price", UNIT_PRICE}.intersection(sheet.columns)),
+            states_on_sale=is_export or ColumnRead("on_sale", "on_sale") in parsed.columns_read,
+        )
+        answers = (request.options.counts_stock, tenant.selling.counts_stock)
+        return CatalogueWriter(
+            tenant.id,
+            tenant.currency,
+            self.now(),
+            warnings=prices.warnings,
+            is_export=is_export,
+            prices=prices,
+            counting=CountingRules(request.suggests, *answers),
+            renames=all(column.field != "name" for column in parsed.suggestions),
+        )
+
+    async def variants(self, tenant_id: TenantId, limit: int | None = None) -> list[KnownVariant]:
+        """List the shop's variants. With a ``limit``, stop at the page that reaches it."""
+        variants = []
+        async for products in all_pages(partial(self.products.list, tenant_id)):
+            variants += [
+                KnownVariant(
+                    product.name, variant, product.active and variant.active, product.category
+                )
+                for product in products
+                for variant in product.variants
+            ]
+            if limit and len(variants) >= limit:
+                break
+        return variants
+
+    async def _read(
+        self, stack: AsyncExitStack, file: BinaryIO | ReadList, request: ParseRequest
+    ) -> tuple[Sheet | ReadList, FileReport]:
+        """Parse a file. For an update of the shop, plain text becomes the rows of a list."""
+        if not isinstance(file, ReadList):
+            sheet = await stack.enter_async_context(self.files.parse(file, request))
+            is_list = sheet.report.layout == PLAIN_TEXT and request.options.updates_shop
+            if not is_list or sheet.rows_expected > limits.LIST_LINES:
+                return sheet, sheet.report
+
+            file.seek(0)
+            text = await asyncio.to_thread(
+                self.files.text_of, file.read(), request.options.encoding
+            )
+            file = await asyncio.to_thread(read_without_model, text or "", request.currency)
+        return file, FileReport(expected=len(file.rows), layout=PLAIN_TEXT, header_row=0)
+
+    async def _plan(
+        self, tenant: Tenant, source: Sheet | ReadList, options: ImportOptions, repairs: Repairs
+    ) -> ListUpdate:
+        async with self.imports.uow(tenant.id) as uow:
+            answers = await uow.import_changes.answers()
+            has_counts = await uow.products.has_counted_stock()
+        counts = bool(has_counts or tenant.selling.counts_stock or options.counts_stock)
+        options = replace(options, answers=answers | dict(options.answers), counts_stock=counts)
+        variants = await self.variants(tenant.id)
+        return await asyncio.to_thread(ListUpdate, source, variants, options, repairs)
 
     async def last_import(self, tenant_id: TenantId) -> LastImport | None:
         """Return the import that `undo_import` would take back."""
@@ -146,6 +198,7 @@ class CatalogueSheets:
             if last is None or import_id not in (None, last.id):
                 raise NothingToUndo
             await uow.import_changes.forget_others(last.id, only_earlier=False)
+            await uow.import_changes.forget_answers(last.id)
             await uow.commit()
         report = UndoReport()
         has_more = True
@@ -169,10 +222,8 @@ class CatalogueSheets:
             yield part
 
     async def _pages(self, tenant_id: TenantId, fields: Sequence[Field]) -> RowBatches:
-        cursor = None
-        while True:
-            page = await self.products.list(tenant_id, limit=MAX_PAGE_SIZE, cursor=cursor)
-            ids = [each.id for each in page.data]
+        async for products in all_pages(partial(self.products.list, tenant_id)):
+            ids = [product.id for product in products]
             async with self.imports.uow(tenant_id) as uow:  # the list's rows have no costs
                 found = {each.id: each for each in await uow.products.find_many(ids, lock=False)}
                 now = (await uow.now()).isoformat()
@@ -181,6 +232,13 @@ class CatalogueSheets:
                 for product in filter(None, map(found.get, ids))
                 for variant in exported_variants(product)
             ]
-            cursor = page.next_cursor
-            if cursor is None:
-                return
+
+
+def _add_findings(report: ImportReport, writer: CatalogueWriter, repairs: Repairs) -> None:
+    """Add what the writer has found to the parser's warnings and repairs."""
+    report.readiness = writer.readiness.summary()
+    # the parser's low prices include the writer's
+    named = {each.code for each in report.warnings} & {"low_price"}
+    report.warnings += [each for each in writer.warnings.summary() if each.code not in named]
+    report.repairs = repairs.summary(report.repairs)
+    report.warnings += [offer.as_warning() for offer in report.repairs if offer.accepted]

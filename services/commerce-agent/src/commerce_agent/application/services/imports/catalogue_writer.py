@@ -20,13 +20,14 @@ from commerce_agent.application.services.imports.product_index import (
 )
 from commerce_agent.application.services.imports.products import (
     ALL_ATTRIBUTES,
+    AVAILABILITY,
     GENERATED_SKU,
     IMPLIES_NO_STOCK,
     SPARE_SKU,
     SPLITS_VARIANT,
     UNPRICED,
 )
-from commerce_agent.application.services.imports.report import RowError, Warnings
+from commerce_agent.application.services.imports.report import ROWS_PER_SHEET, RowError, Warnings
 from commerce_agent.application.services.imports.row_values import (
     fit_to_product,
     put_on_sale,
@@ -54,6 +55,13 @@ from commerce_agent.domain.services.imports.changes import ProductChange, snapsh
 from commerce_agent.domain.services.imports.exported_stock import StaleCount, stale_count
 from commerce_agent.domain.services.imports.readiness import ReadinessCount
 from commerce_agent.domain.services.imports.unit_cells import takes_fractions
+from commerce_agent.domain.services.imports.updates import (
+    Answer,
+    ChangeKind,
+    ShopUpdate,
+    describe_change,
+    set_availability,
+)
 from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, StockCause, StockMode
 from commerce_agent.domain.value_objects.ids import ProductId
 from shared.kernel.errors import Conflict, Detail, DomainError
@@ -63,13 +71,8 @@ from shared.media.shop import may_choose
 COLUMNS: Final = Columns.of(PRODUCTS, *(each.name for each in PRODUCT_FIELDS))
 _PRODUCT_FIELDS: Final = frozenset(each.name for each in PRODUCT_FIELDS if each.of_product)
 _FLAGS: Final = (GENERATED_SKU, ALL_ATTRIBUTES, SPLITS_VARIANT, UNPRICED, IMPLIES_NO_STOCK)
-_UNEXPORTED: Final = (SPARE_SKU, "sale_price", "sale_first_day", "sale_last_day")
+_UNEXPORTED: Final = (SPARE_SKU, AVAILABILITY, "sale_price", "sale_first_day", "sale_last_day")
 """Cells that only the pipeline writes, so that they need no parser."""
-_PRICE_WARNINGS: Final = {
-    PriceWarning.ZERO: "zero_price",
-    PriceWarning.TINY: "low_price",
-    PriceWarning.LARGE_CHANGE: "large_price_change",
-}
 _WARNINGS: Final = {
     "zero_price": "the price is 0, so customers can order this for nothing",
     "low_price": "the price is very low: check that no digits are missing",
@@ -80,9 +83,12 @@ _WARNINGS: Final = {
     "not_counted": "this stock is not counted, so the product can be ordered until marked sold out",
     "count_not_imported": "this variant's stock is not counted, so its figure was not read",
     "pack_stock_not_imported": "a pack shares its content's stock and cost, so these were not read",
-    "sold_whole": "a variant by the kilo or metre is sold whole: it is not new, or no part of it"
-    " has a whole price",
+    "sold_whole": "a variant by the kilo or metre is sold whole: set its step on its page",
     "unnamed_variant_kept": "the product's variant without a name stays on sale at its own price",
+    "mark_not_applied": "a marked row stays on sale: it is a pack, or it is counted and the mark is"
+    " not explained",
+    "sale_running": "a sale is running, so customers pay its price and not the listed one",
+    "still_off_sale": "a listed product is archived or off sale, and stays so",
     "stock_kept": "the stock has moved since this export, so an unchanged count was not read",
     "stock_moved": "the stock has moved since this export, and an edited count replaces it",
     "undated_export": "this export does not say when it was made, so the stock is set as written",
@@ -116,12 +122,18 @@ class CatalogueWriter:
     renames: bool = field(default=True, kw_only=True)
     """False if the column of names is only suggested: a known SKU then keeps its name."""
     readiness: ReadinessCount = field(default_factory=ReadinessCount, kw_only=True)
+    update: ShopUpdate = field(default_factory=ShopUpdate, kw_only=True)
     _seen: dict[str, int] = field(default_factory=dict)
     """The number of the first row that had each SKU."""
     _speakers: dict[ProductId, int] = field(default_factory=dict)
     """The number of the row that sets each product's own fields."""
     _unsaved: dict[str, Product] = field(default_factory=dict, init=False)
     """By SKU, the products of a preview's last batch, whose packs may be in the next."""
+
+    def restart(self) -> "CatalogueWriter":
+        """Return a writer for a new pass. An import of all or nothing passes twice."""
+        self.update = ShopUpdate()
+        return replace(self, _seen={}, _speakers={})
 
     async def take(self, uow: UnitOfWork, rows: Sequence[SheetRow], *, lock: bool) -> RowOutcomes:
         outcomes: dict[int, RowOutcome | Sequence[RowError]] = {}
@@ -136,17 +148,10 @@ class CatalogueWriter:
             else:
                 outcomes[row.key] = parsed
         uow.products.explain_stock(StockCause(MovementKind.IMPORTED))
-        index = ProductIndex(
-            await uow.products.find_listed(
-                skus={
-                    values[name]
-                    for values in parsed_rows.values()
-                    for name in values.keys() & {"sku", SPARE_SKU}
-                },
-                names=spellings(each["name"] for each in parsed_rows.values() if "name" in each),
-                lock=lock,
-            )
-        )
+        listed = parsed_rows.values()
+        skus = {values[name] for values in listed for name in values.keys() & {"sku", SPARE_SKU}}
+        names = spellings(values["name"] for values in listed if "name" in values)
+        index = ProductIndex(await uow.products.find_listed(skus=skus, names=names, lock=lock))
         if self.is_export:
             await self._keep_later_sales(uow, index, parsed_rows)
         before = {each.id: snapshot(each) for each in index.products()} if lock else {}
@@ -170,7 +175,7 @@ class CatalogueWriter:
         for key, values in rows.items():
             try:
                 identified = self._identify(index, values["row"], values)
-                outcomes[key] = self._apply_row(uow, index, values["row"], identified)
+                outcomes[key] = self._apply_listed(uow, index, identified)
                 written.add(identified["sku"])
             except DomainError as error:
                 outcomes[key] = [RowError.of(values["row"], error)]
@@ -188,10 +193,8 @@ class CatalogueWriter:
         for number, values in rows.items():
             if "on_hand" in values and (product := index.by_sku.get(values.get("sku", ""))):
                 variant = variant_of(product, values["sku"])
-                if (
-                    variant.has_own_count
-                    and variant.unit.to_units(variant.on_hand) != values["on_hand"]
-                ):
+                stock = variant.unit.to_units(variant.on_hand)
+                if variant.has_own_count and stock != values["on_hand"]:
                     differing[number] = variant
         ledgers = await uow.import_changes.stock_moves([each.id for each in differing.values()])
         for number, variant in differing.items():
@@ -215,13 +218,46 @@ class CatalogueWriter:
         elif SPARE_SKU in values:
             values = {**values, "sku": index.resolve_repaired_sku(values)}
         first = self._seen.setdefault(values["sku"], number)
+        if first // ROWS_PER_SHEET != number // ROWS_PER_SHEET:
+            raise RepeatedRow("an earlier sheet already has this product", field="name")
         if first != number:
             column = "name" if values[GENERATED_SKU] else "SKU"
+            row = first % ROWS_PER_SHEET
             raise RepeatedRow(
-                Detail("this %(column)s already appears in row %(row)s", column=column, row=first),
+                Detail("this %(column)s already appears in row %(row)s", column=column, row=row),
                 field=column.lower(),
             )
         return values
+
+    def _apply_listed(
+        self, uow: UnitOfWork, index: ProductIndex, values: Mapping[str, Any]
+    ) -> RowOutcome:
+        """Apply a row with its mark, and record what has changed."""
+        number = values["row"]
+        sku = values["sku"]
+        listed = values.get(AVAILABILITY, "")
+        old = variant_of(index.by_sku[sku], sku) if sku in index.by_sku else None
+        outcome = self._apply_row(uow, index, number, values)
+
+        product = index.by_sku[sku]
+        unmarked = variant_of(product, sku)
+        set_availability(product, unmarked, listed, at=self.at)
+        new = variant_of(product, sku)
+        if outcome is RowOutcome.UNCHANGED and new != unmarked:
+            outcome = RowOutcome.UPDATED
+        is_offered = listed == Answer.ON_SALE and old is not None and "on_sale" not in values
+        has_sale = self.prices and new.sale and new.sale.last_day >= self.prices.today
+        self._add_warnings(
+            number,
+            mark_not_applied=listed in (Answer.SOLD_OUT, Answer.OPEN) and new.is_available,
+            sale_running=is_offered and has_sale and "sale_price" not in values,
+            still_off_sale=is_offered and not (product.active and new.active),
+        )
+
+        kind, change = describe_change(number, product, old, new, listed)
+        if kind is not ChangeKind.OTHER or outcome is RowOutcome.UPDATED:
+            self.update.add(kind, change)
+        return outcome
 
     def _apply_row(
         self, uow: UnitOfWork, index: ProductIndex, number: int, values: Mapping[str, Any]
@@ -296,16 +332,10 @@ class CatalogueWriter:
             require_fit(product, candidate.variants[0], values)
             product.add_variant(replace(variant_draft(values), pack=values["pack"]), at=self.at)
             self._change(product, number, {**values, "name": product.name})
-            self._warn_of_unnamed_variant(product, number)
+            # a dish gets sizes, and its one old price stays on sale beside them
+            kept = {v.sku for v in product.variants if v.active and not v.name} - self._seen.keys()
+            self._add_warnings(number, unnamed_variant_kept=kept and self.counting.suggests)
         index.put(product)
-
-    def _warn_of_unnamed_variant(self, product: Product, number: int) -> None:
-        """Warn if a dish gets sizes, and its one old price stays on sale beside them."""
-        unnamed = {
-            variant.sku for variant in product.variants if variant.active and not variant.name
-        }
-        if self.counting.suggests and any(sku not in self._seen for sku in unnamed):
-            self.warnings.add("unnamed_variant_kept", _WARNINGS["unnamed_variant_kept"], number)
 
     def _change(self, product: Product, number: int, values: Mapping[str, Any]) -> None:
         variant = variant_of(product, values["sku"])
@@ -357,22 +387,30 @@ class CatalogueWriter:
         mode = None if new.pack else new.stock_mode
         has_stock = bool(values.get("on_hand"))
         # a 0 may mean sold out, unless she has chosen not to count this list
-        has_zero = values.get("on_hand") == 0 and self.counting.answer is None
+        is_unexplained = self.counting.answer is None and AVAILABILITY not in values
+        has_zero = values.get("on_hand") == 0 and is_unexplained
         is_measured = "step" not in values and takes_fractions(values.get("unit", ""))
-        warning = "price" in values and price_warning(values["price"], old.price if old else None)
+        warning = "price" in values and price_warning(
+            values["price"], old.price.rounded() if old else None
+        )
         if warning is PriceWarning.ZERO and not values.get("on_sale", old is None or old.active):
             warning = None
-        codes = {
-            **{code: warning is each for each, code in _PRICE_WARNINGS.items()},
-            "no_stock": old is None and mode is StockMode.COUNTED and "on_hand" not in values,
-            "stock_not_tracked": was_tracked and mode is StockMode.MADE_TO_ORDER,
-            "stock_not_imported": has_stock and mode is StockMode.MADE_TO_ORDER,
-            "not_counted": was_tracked and mode is StockMode.NOT_COUNTED,
-            "count_not_imported": (has_stock or has_zero) and mode is StockMode.NOT_COUNTED,
-            "pack_stock_not_imported": mode is None and (has_stock or "cost" in values),
-            "sold_whole": is_measured and not new.unit.is_divisible,
-        }
-        for code in (code for code, applies in codes.items() if applies):
+        self._add_warnings(
+            number,
+            zero_price=warning is PriceWarning.ZERO,
+            low_price=warning is PriceWarning.TINY,
+            large_price_change=warning is PriceWarning.LARGE_CHANGE,
+            no_stock=old is None and mode is StockMode.COUNTED and "on_hand" not in values,
+            stock_not_tracked=was_tracked and mode is StockMode.MADE_TO_ORDER,
+            stock_not_imported=has_stock and mode is StockMode.MADE_TO_ORDER,
+            not_counted=was_tracked and mode is StockMode.NOT_COUNTED,
+            count_not_imported=(has_stock or has_zero) and mode is StockMode.NOT_COUNTED,
+            pack_stock_not_imported=mode is None and (has_stock or "cost" in values),
+            sold_whole=is_measured and not new.unit.is_divisible,
+        )
+
+    def _add_warnings(self, number: int, **conditions: object) -> None:
+        for code in filter(conditions.get, conditions):
             self.warnings.add(code, _WARNINGS[code], number)
 
     def _validate(self, values: Mapping[str, Any]) -> Product:

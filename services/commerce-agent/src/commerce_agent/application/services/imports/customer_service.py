@@ -2,6 +2,7 @@
 
 from collections.abc import AsyncIterator, Callable
 from dataclasses import dataclass
+from functools import partial
 from typing import BinaryIO, Final
 
 from commerce_agent.application.ports.imports.sheets import (
@@ -11,7 +12,7 @@ from commerce_agent.application.ports.imports.sheets import (
     Value,
 )
 from commerce_agent.application.queries.customer_queries import CustomerQueries, CustomerRow
-from commerce_agent.application.queries.page import MAX_PAGE_SIZE
+from commerce_agent.application.queries.page import all_pages
 from commerce_agent.application.services.imports.customer_writer import COLUMNS, CustomerWriter
 from commerce_agent.application.services.imports.options import (
     ImportOptions,
@@ -80,18 +81,12 @@ class CustomerSheets:
         )
 
     async def _pages(self, tenant_id: TenantId, include_tests: bool) -> RowBatches:
-        cursor = None
-        while True:
-            page = await self.customers.list(
-                tenant_id, limit=MAX_PAGE_SIZE, cursor=cursor, include_tests=include_tests
-            )
+        read = partial(self.customers.list, tenant_id, include_tests=include_tests)
+        async for customers in all_pages(read):
             yield [
                 [*(getattr(row, name) for name in COLUMNS.names), *_export_only_values(row)]
-                for row in page.data
+                for row in customers
             ]
-            cursor = page.next_cursor
-            if cursor is None:
-                return
 
 
 def _export_only_values(row: CustomerRow) -> tuple[Value, ...]:

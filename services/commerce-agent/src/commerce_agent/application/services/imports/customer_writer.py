@@ -59,27 +59,20 @@ class CustomerWriter:
         phone: Phone = values["phone"]
         first = self._seen.setdefault(phone, number)
         if first != number:
-            raise RepeatedRow(
-                Detail("this number already appears in row %(row)s", row=first), field="phone"
-            )
+            detail = Detail("this number already appears in row %(row)s", row=first)
+            raise RepeatedRow(detail, field="phone")
         profile = {name: values[name] for name in _PROFILE_FIELDS if name in values}
         customer = await uow.customers.find_by_phone(phone)
+        is_new = customer is None
         if customer is None:
             customer = Customer.create(tenant_id=self.tenant_id, at=self.at, phone=phone, **profile)
             uow.customers.add(customer)
-            self._apply_opt_out(customer, values)
+        else:
+            customer.mark_entered()
+        has_changed = not is_new and customer.change_profile(at=self.at, **profile)
+        # an import never opts a customer in, because it is not their consent
+        if opts_out := values.get("opted_out") and not customer.opted_out:
+            customer.opt_out(at=self.at)
+        if is_new:
             return RowOutcome.CREATED
-        customer.mark_entered()
-        has_changed = bool(customer.change_profile(at=self.at, **profile))
-        return (
-            RowOutcome.UPDATED
-            if self._apply_opt_out(customer, values) or has_changed
-            else RowOutcome.UNCHANGED
-        )
-
-    def _apply_opt_out(self, customer: Customer, values: Mapping[str, Any]) -> bool:
-        """Apply an opt-out. An import never opts a customer in, because it is not their consent."""
-        if not values.get("opted_out") or customer.opted_out:
-            return False
-        customer.opt_out(at=self.at)
-        return True
+        return RowOutcome.UPDATED if opts_out or has_changed else RowOutcome.UNCHANGED

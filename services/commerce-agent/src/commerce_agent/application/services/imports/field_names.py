@@ -1,6 +1,6 @@
 """Field names of an import, with their aliases."""
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any, Self, TypeAlias
 
 from commerce_agent.application.ports.imports.sheets import SheetRow
@@ -10,7 +10,7 @@ from commerce_agent.application.services.imports.layouts import Layout, split_al
 from commerce_agent.application.services.imports.report import RowError
 from commerce_agent.application.services.imports.rows import MissingCell
 from commerce_agent.domain.services.imports.cells import Cell
-from shared.kernel.errors import Detail, DomainError
+from shared.kernel.errors import DomainError
 
 __all__ = ["Columns", "MissingCell", "MissingColumn", "Readers", "cell_text"]
 
@@ -31,15 +31,6 @@ class Columns:
     def of(cls, layout: Layout, *names: str) -> Self:
         """Select these fields, with the aliases that the layout gives them."""
         return cls(**{name: split_aliases(layout.aliases[name]) for name in names})
-
-    def require(self, found: Iterable[str], *needed: str) -> None:
-        """Raise `MissingColumn` for the first required field that the header lacks."""
-        present = {self._field_by_alias.get(word) for word in found}
-        for name in needed:
-            if name not in present:
-                raise MissingColumn(
-                    Detail("the first row names no column %(name)s", name=repr(name)), column=name
-                )
 
     def read(self, row: SheetRow, readers: Readers) -> dict[str, Any] | list[RowError]:
         """Parse a row into values by field name, or return all of its errors."""

@@ -133,29 +133,25 @@ def explain_incomplete(header: Header, request: ParseRequest, sheets: Sequence[s
     if len(sheets) > 1:
         listed += f" The sheets are {_quoted(sheets)}; a hidden one is read only if it is named."
     if unknown := _unmatched(header.columns, request):
-        return BadImportOption(
-            Detail(
-                "the mapped column %(name)s is not in the file. %(listed)s",
-                name=repr(unknown[0]),
-                listed=listed,
-            )
+        detail = Detail(
+            "the mapped column %(name)s is not in the file. %(listed)s",
+            name=repr(unknown[0]),
+            listed=listed,
         )
+        return BadImportOption(detail)
     field, needed = _ADVICE[request.kind]
     if request.kind is ListKind.PRODUCTS and "name" in header.fields:
         field = "price"
     elif field in header.fields:
         field = min(_REQUIRED[request.kind][0] - header.fields, default=field)
-    return MissingColumn(
-        Detail(
-            "the file names no column '%(field)s'. %(listed)s %(needed)s Rename the columns, "
-            "or map them as in 'HEADER=%(field)s'.",
-            field=field,
-            listed=listed,
-            needed=needed,
-        ),
-        column=field,
-        **header.describe(),
+    detail = Detail(
+        "the file names no column '%(field)s'. %(listed)s %(needed)s Rename the columns, "
+        "or map them as in 'HEADER=%(field)s'.",
+        field=field,
+        listed=listed,
+        needed=needed,
     )
+    return MissingColumn(detail, column=field, **header.describe())
 
 
 def read_header(row: int, last_row: int, titles: Sequence[str], request: ParseRequest) -> Header:
@@ -175,13 +171,12 @@ def _likelihood(header: Header) -> tuple[bool, int, int]:
 
 def _titles(record: Record) -> list[str]:
     if any(record.cells[MAX_COLUMNS:]):
-        raise UnreadableFile(
-            Detail(
-                "row %(row)s has more than %(limit)s columns",
-                row=record.number,
-                limit=f"{MAX_COLUMNS:,}",
-            )
+        detail = Detail(
+            "row %(row)s has more than %(limit)s columns",
+            row=record.number,
+            limit=f"{MAX_COLUMNS:,}",
         )
+        raise UnreadableFile(detail)
     return [_shown(cell or None) for cell in record.cells[:MAX_COLUMNS]]
 
 

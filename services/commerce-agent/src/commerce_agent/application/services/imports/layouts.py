@@ -186,11 +186,7 @@ LOYVERSE: Final = Layout(
 MOKA: Final = Layout(
     "moka",
     ("internal id variant (do not edit)", "items name (do not edit)", "basic - price"),
-    {
-        "name": "items name*",
-        "price": "basic - price",
-        "on_hand": "in stock",
-    },
+    {"name": "items name*", "price": "basic - price", "on_hand": "in stock"},
 )
 
 SQUARE: Final = Layout(

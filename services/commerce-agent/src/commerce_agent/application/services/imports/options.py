@@ -7,6 +7,7 @@ from enum import StrEnum
 from typing import Final
 
 from commerce_agent.domain.services.imports.number_format import NumberFormat
+from commerce_agent.domain.services.imports.updates import Answer
 from shared.kernel.errors import Detail, Invalid
 
 IGNORE: Final = "ignore"
@@ -77,9 +78,15 @@ class ImportOptions:
     """For a statement: 1 for each word of its type column that means money in, -1 for out."""
     asks_directions: bool = False
     """Refuse a statement without signs if a column has words that may give them."""
+    updates_shop: bool = False
+    """With suggestions: read every sheet, and treat the file as `ListUpdate` describes."""
+    answers: Mapping[str, Answer] = field(default_factory=dict)
+    """By the key of each `Question`. They are stored for later lists."""
+    sells_out_unlisted: bool = False
+    """Mark the uncounted variants that the file lacks as sold out."""
 
 
-PRESELECTED: Final = ImportOptions(accepts_suggestions=True)
+PRESELECTED: Final = ImportOptions(accepts_suggestions=True, updates_shop=True)
 """The options with which the console first previews a catalogue."""
 
 
@@ -104,19 +111,25 @@ class ParseRequest:
         return self.kind is ListKind.PRODUCTS and self.options.accepts_suggestions
 
 
+def parse_answers(pairs: Iterable[str]) -> dict[str, Answer]:
+    """Read ``KEY=ANSWER`` pairs. Raises `BadImportOption`."""
+    parts = [pair.rpartition("=") for pair in pairs]
+    if not all(key and answer in set(Answer) for key, _, answer in parts):
+        raise BadImportOption("write an answer as KEY=ANSWER, such as 'note:promo=on_sale'")
+    return {key: Answer(answer) for key, _, answer in parts}
+
+
 def parse_mapping(pairs: Iterable[str]) -> dict[str, str]:
     """Read ``HEADER=FIELD`` pairs. Raises `BadImportOption`."""
     mapping: dict[str, str] = {}
     for pair in pairs:
         header, _, name = (part.strip() for part in pair.rpartition("="))
         if not header or not name:
-            raise BadImportOption(
-                Detail(
-                    "write a column mapping as HEADER=FIELD, such as 'Harga Ecer=price',"
-                    " not %(pair)s",
-                    pair=repr(pair[:60]),
-                )
+            detail = Detail(
+                "write a column mapping as HEADER=FIELD, such as 'Harga Ecer=price', not %(pair)s",
+                pair=repr(pair[:60]),
             )
+            raise BadImportOption(detail)
         if mapping.setdefault(header, name.lower()) != name.lower():
             raise BadImportOption(
                 Detail("the column %(header)s is mapped to two fields", header=repr(header[:60]))

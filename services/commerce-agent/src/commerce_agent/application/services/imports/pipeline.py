@@ -4,6 +4,7 @@ It touches no database. Its rows have the column names and plain values of our o
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import replace
 from itertools import islice, takewhile
 from typing import Final
 
@@ -26,6 +27,7 @@ from commerce_agent.application.services.imports.products import ProductRows
 from commerce_agent.application.services.imports.repairs.consent import Repairs
 from commerce_agent.application.services.imports.report import (
     EMPTY_COLUMN,
+    ROWS_PER_SHEET,
     ColumnRead,
     FileReport,
     NotRead,
@@ -33,11 +35,14 @@ from commerce_agent.application.services.imports.report import (
     Warnings,
 )
 from commerce_agent.application.services.imports.rows import Rows
+from commerce_agent.application.services.imports.statements.entries import Entries
+from commerce_agent.application.services.imports.statements.reader import (
+    StatementReader,
+    read_statement,
+)
 from commerce_agent.application.services.imports.suggestions.tables import suggest_table
-from commerce_agent.application.services.imports.table import MAX_CELL_LENGTH, Table
+from commerce_agent.application.services.imports.table import MAX_CELL_LENGTH, Record, Table
 from commerce_agent.application.services.imports.tracking_numbers import tracking_rows
-from commerce_agent.application.services.statements.entries import Entries
-from commerce_agent.application.services.statements.reader import StatementReader, read_statement
 from commerce_agent.domain.value_objects.text import BadText
 from shared.kernel.errors import Detail
 
@@ -61,44 +66,53 @@ def parse_tables(
         BadStatement: a statement has a bad row, or its balances do not follow from its lines.
     """
     _check_mapping(request)
-    table, header = _pick_table(tables, request)
+    picked = _pick_tables(tables, request)
+    table, header = picked[0]
     if request.max_rows is not None:
         max_records = header.last_row + _RECORDS_PER_ROW * request.max_rows
         if next(islice(table.records(), max_records, None), None):
             return FileReport(expected=request.max_rows + 1)
-    repairs = Repairs(request.options.repairs)
-    rows, parsed = _read_rows(table, header, request, warnings, repairs)
-    count = 0
-    has_images = False
-    for row in parsed:
-        emit(_bounded(row))
-        count = count + 1
-        has_images = has_images or "images" in row.cells
-    if not count:
-        warnings.add("no_rows", "there are no rows below the header")
-    if any(column.is_suggested and not column.field for column in header.columns):
-        warnings.add("price_chosen", "several columns hold amounts: check which is the price")
 
+    names = [sheet.name or "" for sheet, _ in picked]
     report = FileReport(
-        expected=count,
         layout=table.layout or header.layout.name,
         sheet=table.name,
+        sheets_read=names if len(names) > 1 else [],
         header_row=header.row,
-        sheets_not_read=[
-            NotRead(
-                other.name or "",
-                "it is hidden" if other.hidden else "name it as the sheet to import it",
-            )
-            for other in tables
-            if other.name != table.name
-        ],
-        warnings=warnings.summary(),
-        repairs=repairs.summary(),
-        first_cells=header.first_cells(rows.columns),
-        details=parsed.details if isinstance(parsed, StatementReader) else {},
     )
-    _report_columns(report, rows, has_images=has_images)
+    for other in tables:
+        if other.name and other.name not in names:
+            reason = "it is hidden" if other.hidden else "name it as the sheet to import it"
+            report.sheets_not_read.append(NotRead(other.name, reason))
+    repairs = Repairs(request.options.repairs)
+    for position, (table, header) in enumerate(picked):
+        renumbered = _renumbered(table, header, position * ROWS_PER_SHEET)
+        rows, parsed = _read_rows(*renumbered, request, warnings, repairs)
+        has_images = False
+        for row in parsed:
+            emit(_bounded(row))
+            report.expected += 1
+            has_images = has_images or "images" in row.cells
+        report.first_cells = header.first_cells(rows.columns) | report.first_cells
+        report.details = parsed.details if isinstance(parsed, StatementReader) else {}
+        _report_columns(report, rows, has_images=has_images)
+
+    if not report.expected:
+        warnings.add("no_rows", "there are no rows below the header")
+    columns = (column for _, header in picked for column in header.columns)
+    if any(column.is_suggested and not column.field for column in columns):
+        warnings.add("price_chosen", "several columns hold amounts: check which is the price")
+    report.warnings = warnings.summary()
+    report.repairs = repairs.summary()
     return report
+
+
+def _renumbered(table: Table, header: Header, offset: int) -> tuple[Table, Header]:
+    def records() -> Iterator[Record]:
+        return (replace(record, number=record.number + offset) for record in table.records())
+
+    moved = replace(header, row=header.row + offset, last_row=header.last_row + offset)
+    return replace(table, records=records) if offset else table, moved
 
 
 def _read_rows(
@@ -122,45 +136,48 @@ def _check_mapping(request: ParseRequest) -> None:
     mapped = list(request.options.columns.values())
     for field in mapped:
         if field not in fields:
-            raise BadImportOption(
-                Detail(
-                    "%(field)s is not a field. Write a column mapping as HEADER=FIELD, with one of:"
-                    " %(fields)s",
-                    field=repr(field[:40]),
-                    fields=", ".join(fields),
-                )
+            detail = Detail(
+                "%(field)s is not a field. Write a column mapping as HEADER=FIELD, with one of:"
+                " %(fields)s",
+                field=repr(field[:40]),
+                fields=", ".join(fields),
             )
+            raise BadImportOption(detail)
         if field not in (IGNORE, *JOINED) and mapped.count(field) > 1:
             raise BadImportOption(Detail("two columns are mapped to %(field)s", field=field))
 
 
-def _pick_table(tables: Sequence[Table], request: ParseRequest) -> tuple[Table, Header]:
-    """Pick the requested sheet, else the first visible one with a complete header."""
+def _pick_tables(tables: Sequence[Table], request: ParseRequest) -> list[tuple[Table, Header]]:
+    """Pick the requested sheet, else the first visible one with a complete header.
+
+    An update of the shop also takes each further sheet that has names and prices.
+    """
     candidates = [table for table in tables if not table.hidden]
     if wanted := request.options.sheet:
         key = wanted.strip().casefold()
         candidates = [table for table in tables if (table.name or "").strip().casefold() == key]
         if not candidates:
             names = ", ".join(repr(table.name) for table in tables if table.name) or "none"
-            raise BadImportOption(
-                Detail(
-                    "the file has no sheet %(sheet)s; its sheets: %(names)s",
-                    sheet=repr(wanted[:40]),
-                    names=names,
-                )
+            detail = Detail(
+                "the file has no sheet %(sheet)s; its sheets: %(names)s",
+                sheet=repr(wanted[:40]),
+                names=names,
             )
-    found: Iterable[tuple[Table, Header | None]]
-    if request.suggests:
-        found = _suggested_tables(candidates, request)
-    else:
-        found = ((table, find_header(table, request)) for table in candidates)
-
+            raise BadImportOption(detail)
+    plain = ((table, find_header(table, request)) for table in candidates)
+    picked: list[tuple[Table, Header]] = []
     headers = []
-    for table, header in found:
-        if header:
-            if header.is_complete:
-                return table, header
-            headers.append(header)
+    for table, header in _suggested_tables(candidates, request) if request.suggests else plain:
+        if header is None:
+            continue
+        headers.append(header)
+        is_list = "name" in header.fields and header.fields & {"price", UNIT_PRICE}
+        if header.is_complete and (is_list or not picked):
+            picked.append((table, header))
+        if picked and not request.options.updates_shop:
+            break
+    if picked:
+        return picked
     if not headers:
         raise UnreadableFile("the file or sheet is empty")
     closest = max(headers, key=lambda header: len(header.fields))
@@ -196,14 +213,15 @@ def _bounded(row: SheetRow) -> SheetRow:
             detail = Detail(
                 "the text is longer than %(limit)s characters", limit=f"{MAX_CELL_LENGTH:,}"
             )
-            return SheetRow(
-                row.number, {}, [RowError.of(row.number, BadText(detail), field)], row.part
-            )
+            return replace(row, cells={}, faults=[RowError.of(row.number, BadText(detail), field)])
     return row
 
 
 def _report_columns(report: FileReport, rows: Rows | Entries, *, has_images: bool) -> None:
-    for column in sorted(rows.columns, key=lambda column: column.index):
+    reported = {read.column for read in report.columns_read}
+    reported |= {unread.name for unread in report.columns_not_read}
+    new_columns = (column for column in rows.columns if column.name not in reported)
+    for column in sorted(new_columns, key=lambda column: column.index):
         is_filled = column.index in rows.filled
         if column.field == "images" and is_filled and not has_images:
             report.columns_not_read.append(NotRead(column.name, "pictures are not downloaded"))

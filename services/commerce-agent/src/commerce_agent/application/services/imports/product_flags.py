@@ -1,16 +1,23 @@
 """Read whether a catalogue's row is on sale, and whether its stock is counted."""
 
 import re
+from collections import Counter
+from contextlib import suppress
 from typing import Final
 
-from commerce_agent.application.services.imports.layouts import SHOPIFY
+from commerce_agent.application.services.imports.columns import Column, header_words
+from commerce_agent.application.services.imports.layouts import PRODUCTS, SHOPIFY
 from commerce_agent.application.services.imports.report import Warnings
-from commerce_agent.application.services.imports.rows import Row, Rows
-from commerce_agent.domain.services.imports.cells import BadCell, Cell, read_boolean, read_keyword
-
-SOLD_OUT: Final = frozenset(
-    {"habis", "stok habis", "kosong", "sold out", "out of stock", "out_of_stock"}
+from commerce_agent.application.services.imports.rows import Row, Rows, is_number
+from commerce_agent.domain.services.imports.cells import (
+    SOLD_OUT,
+    BadCell,
+    Cell,
+    read_boolean,
+    read_keyword,
 )
+from commerce_agent.domain.services.imports.price_lines import marks_in
+
 NOT_COUNTED: Final = frozenset(
     {"po", "preorder", "pre order", "pre-order", "made to order", "unlimited", "tidak terbatas",
      "tak terbatas", "\u221e"}
@@ -29,6 +36,7 @@ _STATUSES: Final = {
         False,
     ),
 }  # fmt: skip
+_REMARK_WORDS: Final = 4
 _UNPUBLISHED: Final = ("-1", "2")
 """WooCommerce's numbers for a draft and a product that awaits review."""
 
@@ -98,6 +106,72 @@ class ProductFlags:
             )
             self._warnings.add("status_not_read", detail, row.number)
             return None
+
+
+class RowNotes:
+    """Finds the cells that may say that a row is not for sale.
+
+    A status in an unread column's header or cell is evidence. With ``asks``, so is a column of yes
+    and no, a column of remarks that most rows lack, and a mark in the name.
+    """
+
+    def __init__(self, rows: Rows, *, asks: bool) -> None:
+        self._asks = asks and rows.layout is PRODUCTS
+        # under another header than our own, such as "Ket", descriptions may be remarks
+        descriptions = (column for column in rows.columns if column.field == "description")
+        texts = [each for each in descriptions if each.title != each.field and not each.is_mapped]
+        self._flags: dict[Column, set[bool | None]] = {
+            column: set()
+            for column in rows.columns
+            if rows.layout is PRODUCTS and (column.is_unread or (asks and column in texts))
+            if asks or _named_status(column) is not None
+        }
+        self._surplus: Counter[Column] = Counter()
+        """The filled cells of each column, less its empty ones."""
+        for row in rows if self._flags else ():
+            for column, flags in self._flags.items():
+                cell = row.unread_cell(column)
+                flags.add(False if cell is None else _yes_or_no(cell))
+                self._surplus[column] += -1 if cell is None else 1
+
+    def read(self, row: Row) -> list[str]:
+        """List a row's notes. A remark follows its column's name and a tab."""
+        notes = marks_in(str(row.cell("name") or "")) if self._asks else []
+        for column in self._flags:
+            cell = row.unread_cell(column)
+            if cell is not None and column.is_unread and self._may_hide(column, cell):
+                notes.append(f"{column.name}: {str(cell).lower()}")
+            elif self._asks and self._surplus[column] <= 0 and _is_remark(column, cell):
+                notes.append(f"{column.name}\t{' '.join(str(cell).split())}")
+        return notes
+
+    def _may_hide(self, column: Column, cell: Cell) -> bool:
+        flags = self._flags[column]
+        if None in flags:  # its 0 and 1 are numbers
+            word = str(cell).lower()
+            return self._asks and (word in SOLD_OUT or _STATUSES.get(word) is False)
+
+        status = _named_status(column)
+        return flags == {True, False} if status is None else _yes_or_no(cell) != status
+
+
+def _is_remark(column: Column, cell: Cell | None) -> bool:
+    """Check for a text that is no figure, date, yes or no, and is too short to describe goods."""
+    if type(cell) is not str or is_number(cell) or _yes_or_no(cell) is not None:
+        return False
+    return cell.lower() not in SOLD_OUT and (column.is_unread or len(cell.split()) <= _REMARK_WORDS)
+
+
+def _named_status(column: Column) -> bool | None:
+    """Return whether a yes means on sale, if the header has a status such as "hidden"."""
+    words = header_words(column.title)
+    return next((_STATUSES[text] for text in (" ".join(words), *words) if text in _STATUSES), None)
+
+
+def _yes_or_no(cell: Cell) -> bool | None:
+    with suppress(BadCell):
+        return read_boolean(cell)
+    return None
 
 
 def _all(*flags: bool | None) -> bool | None:

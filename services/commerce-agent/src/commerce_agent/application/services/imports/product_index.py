@@ -69,15 +69,12 @@ class ProductIndex:
                         return {"sku": each.sku}
         owner = self.by_sku.get(sku)
         if owner and sku == make_sku(name, variant) != make_sku(owner.name, variant):
-            raise GeneratedSkuTaken(
-                Detail(
-                    "the SKU %(sku)s, made from this name, belongs to %(name)s:"
-                    " add a column of SKUs",
-                    sku=sku,
-                    name=repr(owner.name),
-                ),
-                field="name",
+            detail = Detail(
+                "the SKU %(sku)s, made from this name, belongs to %(name)s: add a column of SKUs",
+                sku=sku,
+                name=repr(owner.name),
             )
+            raise GeneratedSkuTaken(detail, field="name")
         return {"sku": sku}
 
     def resolve_repaired_sku(self, values: Mapping[str, Any]) -> str:
@@ -98,14 +95,12 @@ def require_same_axes(product: Product, columns: Mapping[str, Sequence[str]]) ->
     own = {axis.name.casefold() for axis in product.axes}
     filled = {name.casefold() for name, values in columns.items() if values}
     if filled - own and own - {name.casefold() for name in columns}:
-        raise UnclearVariant(
-            Detail(
-                "%(name)s varies by %(axes)s: give the variant columns these names",
-                name=product.name,
-                axes=", ".join(axis.name for axis in product.axes),
-            ),
-            field="variant",
+        detail = Detail(
+            "%(name)s varies by %(axes)s: give the variant columns these names",
+            name=product.name,
+            axes=", ".join(axis.name for axis in product.axes),
         )
+        raise UnclearVariant(detail, field="variant")
 
 
 def require_own_place(product: Product, values: Mapping[str, Any], listed: Container[str]) -> None:
@@ -119,26 +114,22 @@ def require_own_place(product: Product, values: Mapping[str, Any], listed: Conta
         if not each.active:
             continue
         if product.axes and parts and _is_respelled(each, values["variant"], attributes):
-            raise UnclearVariant(
-                Detail(
-                    "%(name)s already has %(variant)s: use its SKU, %(sku)s, or none",
-                    name=product.name,
-                    variant=each.name,
-                    sku=each.sku,
-                ),
-                field="sku",
+            detail = Detail(
+                "%(name)s already has %(variant)s: use its SKU, %(sku)s, or none",
+                name=product.name,
+                variant=each.name,
+                sku=each.sku,
             )
+            raise UnclearVariant(detail, field="sku")
         is_partial = set(parts) < set(_parts(each.name)) and (product.axes or not parts)
         if is_partial and values[GENERATED_SKU] and each.sku not in listed:
-            raise UnclearVariant(
-                Detail(
-                    "%(name)s has variants such as %(variant)s: name one in full,"
-                    " or give a new one a SKU",
-                    name=product.name,
-                    variant=each.name,
-                ),
-                field="variant",
+            detail = Detail(
+                "%(name)s has variants such as %(variant)s: name one in full,"
+                " or give a new one a SKU",
+                name=product.name,
+                variant=each.name,
             )
+            raise UnclearVariant(detail, field="variant")
 
 
 def _is_respelled(variant: Variant, name: str, attributes: Mapping[str, str]) -> bool:

@@ -8,14 +8,15 @@ from typing import Final, NamedTuple
 
 from commerce_agent.application.services.imports.layouts import PRODUCTS
 from commerce_agent.application.services.imports.options import ParseRequest, Repair
-from commerce_agent.application.services.imports.product_flags import NOT_COUNTED, SOLD_OUT
+from commerce_agent.application.services.imports.product_flags import NOT_COUNTED
 from commerce_agent.application.services.imports.repairs.consent import Repairs
 from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.application.services.imports.rows import Row, Rows
+from commerce_agent.application.services.imports.statements.dates import read_date
 from commerce_agent.application.services.imports.units.row_units import may_have_fractions
-from commerce_agent.application.services.statements.dates import read_date
 from commerce_agent.domain.entities.catalogue.variant import MAX_STOCK
 from commerce_agent.domain.services.imports.cells import (
+    SOLD_OUT,
     BadCell,
     Cell,
     bare_number,
@@ -64,11 +65,14 @@ class ProductNumbers:
         self._sale_prices = NumberColumn(request.currency)
         self._has_tiny_prices = self._has_fractions = self._has_large_prices = False
         self._small_count = self._large_count = 0
+        self._suggests = request.suggests
+        self.has_counts = False
         for row in rows:
             for _, price in row.cells.get("price", ()):
                 self._observe_price(self._as_typed(price))
             if (stock := row.cell("on_hand")) is not None:
                 self._stock.observe(stock)
+                self.has_counts |= any(map(str.isdigit, str(stock)))
             if (cost := row.cell("cost")) is not None:
                 self._costs.observe(self._as_typed(cost))
             if (sale_price := row.cell("sale_price")) is not None:
@@ -76,9 +80,8 @@ class ProductNumbers:
         self._is_mostly_small = (
             self._currency == "IDR" and not given and self._small_count > self._large_count
         )
-        self._is_in_thousands = (
-            self._is_mostly_small and self._has_tiny_prices and rows.layout is PRODUCTS
-        )
+        is_doubtful = self._has_tiny_prices or request.options.updates_shop
+        self._is_in_thousands = self._is_mostly_small and is_doubtful and rows.layout is PRODUCTS
         self._stock_hint = rows.layout.decimal_sign or self._prices.usual_sign
 
     def price(self, row: Row) -> Decimal | None:
@@ -261,17 +264,17 @@ class ProductNumbers:
         return (from_excel or self._has_fractions) and not self._given_sign
 
     def _check_low_price(self, price: Decimal, cell: Cell, row: Row) -> None:
-        if self._may_lack_thousands(cell, row):
-            raise AmbiguousNumber(
-                Detail(
-                    "the price is %(price)s, which may have been typed as %(price)s.000: write it"
-                    " out without separators, or set the number format if it really is Rp%(price)s",
-                    price=price,
-                )
+        is_doubtful = self._is_in_thousands or (price < MIN_RUPIAH_PRICE and not self._given_sign)
+        if self._may_lack_thousands(cell, row) or (self._suggests and is_doubtful):
+            detail = Detail(
+                "the price is %(price)s, which may have been typed as %(price)s.000: write it"
+                " out without separators, or set the number format if it really is Rp%(price)s",
+                price=price,
             )
+            raise AmbiguousNumber(detail)
         if self._has_tiny_prices or not self._has_large_prices:
-            detail = "the price is below Rp1.000: check that no thousands are missing"
-            self._warnings.add("low_price", detail, row.number)
+            advice = "the price is below Rp1.000: check that no thousands are missing"
+            self._warnings.add("low_price", advice, row.number)
 
     def _as_typed(self, cell: Cell) -> Cell:
         """A rupiah price that a workbook shows with three decimals is judged like that text."""

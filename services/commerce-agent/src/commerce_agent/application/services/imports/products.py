@@ -10,7 +10,7 @@ from commerce_agent.application.services.imports.columns import Column
 from commerce_agent.application.services.imports.fields import PRODUCT_FIELDS, as_json
 from commerce_agent.application.services.imports.layouts import PRODUCTS, SHOPIFY, WOOCOMMERCE
 from commerce_agent.application.services.imports.options import ParseRequest
-from commerce_agent.application.services.imports.product_flags import ProductFlags
+from commerce_agent.application.services.imports.product_flags import ProductFlags, RowNotes
 from commerce_agent.application.services.imports.product_numbers import ProductNumbers
 from commerce_agent.application.services.imports.repairs.consent import Repairs
 from commerce_agent.application.services.imports.repairs.identities import (
@@ -25,16 +25,19 @@ from commerce_agent.application.services.imports.repairs.texts import (
     tidy_lines,
 )
 from commerce_agent.application.services.imports.report import Warnings
-from commerce_agent.application.services.imports.rows import MissingCell, Row, Rows
+from commerce_agent.application.services.imports.rows import MissingCell, Row, Rows, RowWaits
 from commerce_agent.application.services.imports.units.row_units import RowUnits
 from commerce_agent.domain.services.imports.cells import (
+    SOLD_OUT,
     BadCell,
     Cell,
     html_to_text,
     make_sku,
     read_json_object,
 )
+from commerce_agent.domain.services.imports.updates import Answer
 from shared.kernel import limits
+from shared.kernel.errors import Detail
 
 GENERATED_SKU: Final = "generated_sku"
 """A cell that is true in a row whose SKU was derived from its names."""
@@ -44,6 +47,12 @@ UNPRICED: Final = "unpriced"
 """A cell that is true in a row whose unusable price was left out, as the caller has accepted."""
 IMPLIES_NO_STOCK: Final = "implies_no_stock"
 """A cell that is true in a row whose missing count means 0."""
+NOTES: Final = "unexplained"
+"""A cell with the marks and remarks that the owner must explain, one in each line."""
+HEADING: Final = "below_heading"
+"""A cell with the heading above the row, which may be a remark too."""
+AVAILABILITY: Final = "listed_as"
+"""A cell with the `Answer` that says whether the list offers the variant."""
 SPARE_SKU: Final = "spare_sku"
 SPLITS_VARIANT: Final = "splits_variant"
 """Cells with a `RowRepair`'s ``spare_code`` and ``splits_variant``."""
@@ -91,6 +100,8 @@ class ProductRows:
         self._numbers = ProductNumbers(rows, request, warnings, repairs)
         self._is_foreign = rows.layout is not PRODUCTS
         self._flags = ProductFlags(rows, warnings)
+        self._updates_shop = request.options.updates_shop
+        self._notes = RowNotes(rows, asks=self._updates_shop) if request.suggests else None
         self._units = RowUnits(rows, warnings)
         self._has_skus = rows.has_content("sku")
         # in our own format, which programs write, a missing SKU is their mistake
@@ -122,13 +133,18 @@ class ProductRows:
         for row in self._variant_rows():
             change = plan.changes.get(row.number) or RowRepair()
             if row.faults:
-                yield row.result({})
+                sku = row.cell("sku")
+                name = row.cell("name")
+                yield row.result({"sku": sku} if sku else {GENERATED_SKU: True, "name": name})
             elif not change.is_skipped:
-                yield from self._variants(row, change, plan.variant_column)
+                for position, (part, unit) in enumerate(self._units.split(row)):
+                    variant = self._variant(part, change, plan.variant_column, unit)
+                    yield replace(variant, part=position)
 
     def _variant_rows(self) -> Iterator[Row]:
         """Iterate from the top over the rows that are variants or are malformed."""
         self._products.clear()
+        self._heading = ""
         if self._rows.layout is WOOCOMMERCE:
             self._collect_parents()
         above = None
@@ -193,6 +209,7 @@ class ProductRows:
         ):
             is_heading = not row.cells or str(row.cell("name")).isupper()
             if is_heading:
+                self._heading = row.line("name")
                 self._warnings.add("rows_skipped", "not imported: a heading or note", row.number)
             return not is_heading
         return True
@@ -223,10 +240,6 @@ class ProductRows:
             code = parent_sku
         return code, parent_sku or row.line("handle") or product.name
 
-    def _variants(self, row: Row, change: RowRepair, variant_column: str) -> Iterator[SheetRow]:
-        for position, (part, unit) in enumerate(self._units.split(row)):
-            yield replace(self._variant(part, change, variant_column, unit), part=position)
-
     def _variant(self, row: Row, change: RowRepair, variant_column: str, unit: str) -> SheetRow:
         """Read a row. ``unit`` is added to its variant's name and SKU."""
         product = self._product(row)
@@ -236,6 +249,8 @@ class ProductRows:
         if unit:
             variation["variant"] = " / ".join(filter(None, (str(variation["variant"]), unit)))
             sku = sku and make_sku(sku, unit)
+        if self._updates_shop and row.word("price") in SOLD_OUT:
+            row.cells["status"] = row.cells.pop("price")
         price = self._numbers.price(row)
         stock = self._numbers.stock(row)
         if change.stock is not None and (stock is not None or not unit):
@@ -265,12 +280,29 @@ class ProductRows:
         }
         if self._flags.implies_no_stock(row, is_tracked=bool(values["track_stock"])):
             values[IMPLIES_NO_STOCK] = True
-        values |= _other_fields(row, values)
+        values |= {f.name: row.text(f.name) for f in PRODUCT_FIELDS if f.name not in values}
         if values["track_stock"] is False and not stock:
             values["on_hand"] = None
 
         self._report_sku(row, sku, is_generated=is_generated)
-        return row.result(values)
+        return row.result(values | self._marks(row, has_stock=bool(stock)))
+
+    def _marks(self, row: Row, *, has_stock: bool) -> dict[str, Cell | None]:
+        """Read a row's notes and "sold out". If nobody can be asked, a note keeps it out."""
+        notes = self._notes.read(row) if self._notes else []
+        if notes and not self._updates_shop:
+            detail = Detail("%(text)s may hide the product: map or ignore it", text=repr(notes[0]))
+            row.fail(RowWaits(detail))
+        if not self._updates_shop:
+            return {}
+
+        marks: dict[str, Cell | None] = {NOTES: "\n".join(notes), HEADING: self._heading}
+        words = set(map(row.word, ("on_hand", "in_stock", "status", "description")))
+        if words & SOLD_OUT and not has_stock:
+            marks[AVAILABILITY] = Answer.SOLD_OUT
+            if not self._numbers.has_counts:
+                marks["on_hand"] = None
+        return marks
 
     def _sku(
         self, row: Row, product: _Product, variant: str, change: RowRepair
@@ -351,7 +383,7 @@ class ProductRows:
         self._warn_of_lists(row, options)
 
         variant, axis_options = _name_and_axis_options(options)
-        axes = _axes(axis_options)
+        axes = {each.name: [each.value] if each.value else [] for each in axis_options if each.name}
         axis_values = {name: values[0] for name, values in axes.items() if values}
         attributes, replaces = _read_attributes(row, axis_values)
         return {
@@ -362,9 +394,8 @@ class ProductRows:
         }
 
     def _warn_of_lists(self, row: Row, options: Sequence[_Option]) -> None:
-        if self._is_foreign:
-            return
-        if any(not option.is_name and _LIST.search(option.value) for option in options):
+        has_list = any(not option.is_name and _LIST.search(option.value) for option in options)
+        if has_list and not self._is_foreign:
             detail = "a cell seems to list several choices, but each row is one variant"
             self._warnings.add("several_values", detail, row.number)
 
@@ -403,12 +434,6 @@ class ProductRows:
             del row.cells["images"]
 
 
-def _other_fields(row: Row, values: dict[str, Cell | None]) -> dict[str, Cell | None]:
-    """Read, as text, the product fields that ``values`` lacks."""
-    names = [column.name for column in PRODUCT_FIELDS if column.name not in values]
-    return {name: row.text(name) for name in names}
-
-
 def _name_and_axis_options(options: Sequence[_Option]) -> tuple[str, Sequence[_Option]]:
     """Name the variant. A name that has all the other values is kept whole, and is no axis."""
     filled = [option for option in options if option.value]
@@ -416,13 +441,7 @@ def _name_and_axis_options(options: Sequence[_Option]) -> tuple[str, Sequence[_O
     others = [option for option in filled if option is not name]
     if name and _covers(name.value, others):
         return name.value, [option for option in options if option is not name]
-    return _variant_name(filled), options
-
-
-def _axes(options: Sequence[_Option]) -> dict[str, list[str]]:
-    return {
-        option.name: [option.value] if option.value else [] for option in options if option.name
-    }
+    return " / ".join(option.value for option in filled), options
 
 
 def _read_attributes(row: Row, axis_values: dict[str, str]) -> tuple[dict[str, str], bool]:
@@ -437,10 +456,6 @@ def _read_attributes(row: Row, axis_values: dict[str, str]) -> tuple[dict[str, s
         else:
             attributes.setdefault(_attribute_name(column), cell.line("attributes"))
     return attributes, replaces
-
-
-def _variant_name(options: Sequence[_Option]) -> str:
-    return " / ".join(each.value for each in options)
 
 
 def _covers(name: str, options: Sequence[_Option]) -> bool:

@@ -8,6 +8,8 @@ from shared.kernel.errors import Detail, DomainError
 
 MAX_WARNING_ROWS: Final = 20
 EMPTY_COLUMN: Final = "it is empty"
+ROWS_PER_SHEET: Final = 10_000_000
+"""If several sheets are read, the row numbers of each start this much higher than the last's."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -80,6 +82,8 @@ class FileReport:
     """The number of data rows in the file."""
     layout: str = "generic"
     sheet: str | None = None
+    sheets_read: list[str] = field(default_factory=list)
+    """Empty unless there are several. ``sheet`` is the first."""
     header_row: int = 1
     columns_read: list[ColumnRead] = field(default_factory=list)
     columns_not_read: list[NotRead] = field(default_factory=list)

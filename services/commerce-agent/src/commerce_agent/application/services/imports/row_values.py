@@ -13,10 +13,7 @@ from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.services.imports.axes import merge_axes, spell_as_axes
 from commerce_agent.domain.services.imports.option_groups import merge_groups
 from commerce_agent.domain.value_objects.catalogue.axes import validate_axes
-from commerce_agent.domain.value_objects.catalogue.options import (
-    require_whole_surcharges,
-    validate_option_groups,
-)
+from commerce_agent.domain.value_objects.catalogue.options import validate_option_groups
 from commerce_agent.domain.value_objects.catalogue.stock import StockMode
 
 
@@ -100,12 +97,7 @@ def put_on_sale(product: Product, variant: Variant, *, on_sale: bool, at: dateti
 
 
 def require_fit(product: Product, variant: Variant, values: Mapping[str, Any]) -> None:
-    """Check a row's variant against the product's other variants and options, before any change."""
+    """Check a row's variant against the product's other variants, before any change."""
     others = [other for other in product.variants if other.sku != variant.sku]
     if values["pack"]:
         validate_packs([*others, replace(variant, pack=values["pack"])])
-
-    affected = [variant, *others] if "options" in values else [variant]
-    for checked in affected:
-        if checked.active:
-            require_whole_surcharges(values.get("options", product.option_groups), checked.unit)

@@ -55,6 +55,11 @@ class UnreadLine(Invalid):
     message = "This line is not a name followed by one price."
 
 
+class RowWaits(Invalid):
+    code = "row_waits"
+    message = "This row waits for your answer."
+
+
 class MissingCell(Invalid):
     code = "missing_cell"
     message = "A required cell in this row is empty."
@@ -118,9 +123,11 @@ class Row:
 
     def result(self, values: dict[str, Cell | None]) -> SheetRow:
         """Return the row under the export's column names."""
+        cells = {k: v for k, v in values.items() if v is not None and v != ""}
         if self.faults:
-            return SheetRow(self.number, {}, self.faults)
-        return SheetRow(self.number, {k: v for k, v in values.items() if v is not None and v != ""})
+            names = {name: str(cell)[: limits.NAME] for name, cell in cells.items()}
+            return SheetRow(self.number, {}, self.faults, names=names)
+        return SheetRow(self.number, cells)
 
     def _text(self, cell: Cell) -> str:
         return str(cell) if isinstance(cell, str) and self.marks_errors else read_text(cell)
@@ -216,7 +223,7 @@ class Rows:
         if self.layout.example and re.search(self.layout.example, row.word("category")):
             return True
         if self.layout.numeric_handles and self.fields & {"handle", "price"}:
-            return not _is_number(row.cell("handle")) and not _is_number(row.cell("price"))
+            return not is_number(row.cell("handle")) and not is_number(row.cell("price"))
 
         numbers = [row.word(name) for name in ("price", "on_hand", "phone") if name in row.cells]
         if not numbers or any(map(_may_be_data, numbers)):
@@ -237,7 +244,7 @@ class Rows:
         is_repeated = bool(cells) and all(cell == column.title for column, cell in cells)
         if is_repeated and record.number != self._header.row:
             return "the header is repeated"
-        texts = (cell for cell in record.cells if cell is not None and not _is_number(cell))
+        texts = (cell for cell in record.cells if cell is not None and not is_number(cell))
         first = next(texts, None)
         is_keyed = row.cell("sku") not in (None, first) or "phone" in row.cells
         if _TOTAL.fullmatch(str(first)) and next(texts, None) is None and not is_keyed:
@@ -299,5 +306,5 @@ def _is_zero(cell: Cell | None) -> bool:
     return cell is None or _ZERO.fullmatch(str(cell)) is not None
 
 
-def _is_number(cell: Cell | None) -> bool:
+def is_number(cell: Cell | None) -> bool:
     return re.fullmatch(r"(?:Rp\.? ?)?-?\d[\d., ]*", str(cell)) is not None

@@ -1,16 +1,19 @@
 """Runs an import in batches. An invalid row is reported and does not stop the others."""
 
 import asyncio
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, fields
+from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
+from dataclasses import dataclass, field, fields, replace
 from enum import StrEnum
+from functools import partial
 from itertools import islice
 from typing import Final, Protocol, TypeAlias
 
 from commerce_agent.application.ports.imports.sheets import Sheet, SheetRow
+from commerce_agent.application.services.imports.reading.rows import ReadList
 from commerce_agent.application.services.imports.report import FileReport, RowError
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.services.imports.readiness import Readiness
+from commerce_agent.domain.services.imports.updates import ShopUpdate
 from shared.kernel.errors import DomainError, Unavailable
 from shared.kernel.ids import TenantId
 from shared.persistence.unit_of_work import Transaction
@@ -18,8 +21,6 @@ from shared.persistence.unit_of_work import Transaction
 ROWS_PER_BATCH: Final = 200
 """Rows per transaction: few enough that orders barely wait for the stock locks."""
 SAMPLE_ROWS: Final = 5
-TEXT_SAMPLE_ROWS: Final = 200
-"""Each line of a text can be misread in its own way, so the first few prove little."""
 MAX_REPORTED_ERRORS: Final = 1000
 """Errors beyond this number are only counted."""
 
@@ -51,6 +52,9 @@ class ImportReport(FileReport):
     """In a dry run, the first valid rows as they were read."""
     readiness: Readiness | None = field(default=None, compare=False)
     """For a catalogue, the products that customers can order afterwards."""
+    update: ShopUpdate | None = field(default=None, compare=False)
+    read_list: ReadList | None = field(default=None, compare=False)
+    """With ``update``, the rows that were read from a file of plain text."""
 
     @property
     def rows(self) -> int:
@@ -69,6 +73,10 @@ class ImportReport(FileReport):
                 self.failed += 1
                 self.faults += outcome[: MAX_REPORTED_ERRORS - len(self.faults)]
         self.faults.sort(key=lambda fault: fault.row)
+
+
+ShowProgress: TypeAlias = Callable[[ImportReport], None]
+_TakeBatch: TypeAlias = Callable[[Sequence[SheetRow]], Awaitable[RowOutcomes]]
 
 
 class RowWriter(Protocol):
@@ -97,8 +105,7 @@ class SheetImport:
         *,
         dry_run: bool = False,
         all_or_nothing: bool = False,
-        show: Callable[[ImportReport], None] = lambda _: None,
-        sample_rows: int = SAMPLE_ROWS,
+        show: ShowProgress = lambda _: None,
     ) -> ImportReport:
         """Import a sheet, calling ``show`` with the progress after each batch.
 
@@ -108,25 +115,12 @@ class SheetImport:
             UnreadableFile: the file is truncated. Earlier rows stay, unless ``all_or_nothing``.
         """
         if not dry_run and not all_or_nothing:
-            return await self._import_in_batches(tenant_id, sheet, begin(), show)
-        preview = await self._dry_run(tenant_id, sheet, begin(), show, sample_rows)
+            return await _take_all(sheet, partial(self._commit_batch, tenant_id, begin()), show)
+        take = partial(self._try_batch, tenant_id, begin())
+        preview = await _take_all(sheet, take, show, applied=False)
         if dry_run or preview.failed:
             return preview
         return await self._import_atomically(tenant_id, sheet, begin(), show)
-
-    async def _import_in_batches(
-        self,
-        tenant_id: TenantId,
-        sheet: Sheet,
-        writer: RowWriter,
-        show: Callable[[ImportReport], None],
-    ) -> ImportReport:
-        report = ImportReport(applied=True, expected=sheet.rows_expected)
-        rows = sheet.rows()
-        while batch := await _next_batch(rows):
-            report.add(await self._commit_batch(tenant_id, writer, batch))
-            show(report)
-        return report
 
     async def _commit_batch(
         self, tenant_id: TenantId, writer: RowWriter, batch: Sequence[SheetRow]
@@ -146,52 +140,46 @@ class SheetImport:
             return row_outcomes
         return outcomes
 
-    async def _dry_run(
-        self,
-        tenant_id: TenantId,
-        sheet: Sheet,
-        writer: RowWriter,
-        show: Callable[[ImportReport], None],
-        sample_rows: int,
-    ) -> ImportReport:
-        report = ImportReport(applied=False, expected=sheet.rows_expected)
-        rows = sheet.rows()
-        while batch := await _next_batch(rows):
-            async with self.uow(tenant_id) as uow:
-                outcomes = await writer.take(uow, batch, lock=False)
-            report.add(outcomes)
-            valid = (row for row in batch if isinstance(outcomes.get(row.key), RowOutcome))
-            report.sample += map(_as_text, islice(valid, sample_rows - len(report.sample)))
-            show(report)
-        return report
+    async def _try_batch(
+        self, tenant_id: TenantId, writer: RowWriter, batch: Sequence[SheetRow]
+    ) -> RowOutcomes:
+        async with self.uow(tenant_id) as uow:
+            return await writer.take(uow, batch, lock=False)
 
     async def _import_atomically(
-        self,
-        tenant_id: TenantId,
-        sheet: Sheet,
-        writer: RowWriter,
-        show: Callable[[ImportReport], None],
+        self, tenant_id: TenantId, sheet: Sheet, writer: RowWriter, show: ShowProgress
     ) -> ImportReport:
         """Import everything in one transaction, which holds its row locks until the end."""
         report = ImportReport(applied=True, expected=sheet.rows_expected)
-        rows = sheet.rows()
         async with self.uow(tenant_id) as outer:
-            while batch := await _next_batch(rows):
+            async for batch in _batches(sheet):
                 batch_uow = self.join(outer.tx)  # one per batch keeps memory flat
                 report.add(await writer.take(batch_uow, batch, lock=True))
                 if report.failed:
-                    report.applied = False
-                    return report
+                    return replace(report, applied=False)
                 await batch_uow.flush()
                 show(report)
             await outer.commit()
         return report
 
 
-def _as_text(row: SheetRow) -> dict[str, str]:
-    return {name: str(cell)[:200] for name, cell in row.cells.items()}
+async def _take_all(
+    sheet: Sheet, take: _TakeBatch, show: ShowProgress, *, applied: bool = True
+) -> ImportReport:
+    report = ImportReport(applied=applied, expected=sheet.rows_expected)
+    async for batch in _batches(sheet):
+        outcomes = await take(batch)
+        report.add(outcomes)
+        if not applied:
+            valid = (row for row in batch if isinstance(outcomes.get(row.key), RowOutcome))
+            for row in islice(valid, SAMPLE_ROWS - len(report.sample)):
+                report.sample.append({name: str(cell)[:200] for name, cell in row.cells.items()})
+        show(report)
+    return report
 
 
-async def _next_batch(rows: Iterator[SheetRow]) -> Sequence[SheetRow]:
-    """Read the next batch in a thread, because the rows come from disk."""
-    return await asyncio.to_thread(lambda: list(islice(rows, ROWS_PER_BATCH)))
+async def _batches(sheet: Sheet) -> AsyncIterator[Sequence[SheetRow]]:
+    """Read each batch in a thread, because the rows come from disk."""
+    rows = sheet.rows()
+    while batch := await asyncio.to_thread(lambda: list(islice(rows, ROWS_PER_BATCH))):
+        yield batch

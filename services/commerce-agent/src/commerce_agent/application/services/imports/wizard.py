@@ -113,8 +113,6 @@ class ImportWizard:
         """
         if run.reading and run.reading.stage is Stage.COLUMNS:
             run = replace(run, reading=None)
-        if run.read_list:
-            options = replace(options, number_format=run.options.number_format)
         if run.state in (ImportState.PREVIEWED, ImportState.FAILED):
             await self._begin(replace(run, state=ImportState.CHECKING, options=options))
 
@@ -153,7 +151,7 @@ class ImportWizard:
         file = await self._store.begin(run)
         if file is None or run.is_being_read:
             return None
-        return self._start(run, run.read_list.as_csv() if run.read_list else file)
+        return self._start(run, file)
 
     def _require_capacity(self, tenant_id: TenantId) -> None:
         if list(self._running.values()).count(tenant_id) >= MAX_RUNS_PER_SHOP:
@@ -173,26 +171,21 @@ class ImportWizard:
             run = replace(run, report=replace(report, faults=[]))
 
         sheets = self._sheets[run.kind]
+        upload = BytesIO(file)
         import_file = (
-            partial(sheets.import_file, import_id=run.id)  # an import that resumes is undone whole
+            # an import that resumes is undone whole
+            partial(sheets.import_file, run.tenant_id, run.read_list or upload, import_id=run.id)
             if isinstance(sheets, CatalogueSheets)
-            else sheets.import_file
+            else partial(sheets.import_file, run.tenant_id, upload)
         )
         work = asyncio.create_task(
-            import_file(
-                run.tenant_id,
-                BytesIO(file),
-                dry_run=is_preview,
-                options=run.options,
-                show=note_progress,
-            )
+            import_file(dry_run=is_preview, options=run.options, show=note_progress)
         )
         try:
             while not (await asyncio.wait([work], timeout=_PROGRESS_SECONDS))[0]:
                 with suppress(Unavailable):
                     await self._store.save(run)
-            state = ImportState.PREVIEWED if is_preview else ImportState.DONE
-            run = replace(run, state=state, report=work.result())
+            run = run.finished(work.result())
         except DomainError as error:
             run = run.failed(error)
         except Exception:  # nobody awaits this task; the run shows as interrupted
@@ -222,10 +215,8 @@ class ImportWizard:
         if not models.for_text:
             return False
 
-        reading = Reading(stage=stage)
-        await self._store.begin(
-            replace(run, state=ImportState.CHECKING, attempt=2, reading=reading)
-        )
+        run = replace(run, state=ImportState.CHECKING, attempt=2, reading=Reading(stage=stage))
+        await self._store.begin(run)
         return True
 
 

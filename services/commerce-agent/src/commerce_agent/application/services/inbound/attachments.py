@@ -17,7 +17,7 @@ from commerce_agent.application.services.conversations.assisted_chats import (
     may_reach_model,
 )
 from commerce_agent.application.services.conversations.held_files import lock_chat_of
-from commerce_agent.application.services.inbound.late_files import read_again_if_missed
+from commerce_agent.application.services.conversations.readings import read_again_if_missed
 from commerce_agent.application.services.payments.escalations import escalate_unfiled_proof
 from commerce_agent.application.services.payments.proof_filing import (
     DIGEST,

@@ -9,7 +9,6 @@ from uuid import UUID
 import orjson
 import structlog
 
-from commerce_agent.application.handlers.wa_message_handler import read_phone
 from commerce_agent.application.ports.channels import (
     ChannelServer,
     ChannelServers,
@@ -18,14 +17,18 @@ from commerce_agent.application.ports.channels import (
     SessionState,
 )
 from commerce_agent.application.ports.inbound import OUT_OF_ORDER_RETENTION
-from commerce_agent.application.services.channels.hearing import end_wait
-from commerce_agent.application.services.conversations.forgotten_messages import is_forgotten
 from commerce_agent.application.services.customers.addresses import find_or_create_customer
+from commerce_agent.application.services.customers.erasure import is_forgotten
+from commerce_agent.application.services.deadlines.outages import end_wait
 from commerce_agent.application.services.inbound.customer_messages import open_conversation
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.channels.channel import Channel, ChannelState
 from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.services.inbound.alias_rules import addresses_of, phone_address
+from commerce_agent.domain.services.inbound.alias_rules import (
+    addresses_of,
+    phone_address,
+    read_phone,
+)
 from shared.channels.json_fields import read_timestamp
 from shared.kernel.errors import Conflict, Forbidden, Unavailable
 from shared.kernel.ids import ChannelId

@@ -1,12 +1,10 @@
 """Events about existing messages: edits, deletions, reactions and delivery receipts."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any
 
-from commerce_agent.application.ports.conversations.message_store import (
-    StoredMessage,
-)
+from commerce_agent.application.ports.conversations.message_store import NewMessage, StoredMessage
 from commerce_agent.application.ports.inbound import (
     InboxState,
     OutOfOrderEvent,
@@ -19,19 +17,20 @@ from commerce_agent.application.services.conversations.readings import (
 )
 from commerce_agent.application.services.conversations.waiting import settle_waiting
 from commerce_agent.application.services.inbound.customer_edits import CustomerEdit
+from commerce_agent.application.services.inbound.customer_messages import schedule_turn
 from commerce_agent.application.services.inbound.out_of_order_events import (
     reaction_from_json,
     reaction_to_json,
 )
 from commerce_agent.application.services.inbound.phone_replies import answer_by_reaction
-from commerce_agent.application.services.inbound.reactions import store_reaction
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
 from commerce_agent.application.services.inbound.send_statuses import apply_receipt
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.events.conversation_events import MessageChanged, SendProgressed
-from commerce_agent.domain.services.turn_rules import BufferRule
+from commerce_agent.domain.services.turn_rules import BufferRule, is_recovered
+from shared.channels.attention import Attention
 from shared.channels.events import AckEvent, EditedEvent, ReactionEvent, RevokedEvent
 from shared.kernel.ids import InboxId, new_id
 
@@ -139,7 +138,7 @@ class MessageChanges:
         if not await _same_chat(uow, conversation, addresses):
             return ignored("other_chat")
         reaction = reaction_from_json(conversation, body)
-        if not await store_reaction(uow, conversation, reaction, self.buffer, now=now):
+        if not await _store_reaction(uow, conversation, reaction, self.buffer, now=now):
             return ignored("duplicate")
         if event.from_me and event.emoji:
             await answer_by_reaction(uow, conversation, event.target_id, now=now)
@@ -265,3 +264,45 @@ async def _record_change(
         )
     )
     return stored_result(conversation.id)
+
+
+async def _store_reaction(
+    uow: UnitOfWork,
+    conversation: Conversation,
+    reaction: NewMessage,
+    buffer: BufferRule,
+    *,
+    now: datetime,
+) -> bool:
+    """Store a reaction in a locked conversation. Returns ``False`` if it is stored already.
+
+    A reaction to an open question counts as the same emoji typed in reply.
+    """
+    if not await _is_on_open_question(uow, conversation, reaction):
+        return await uow.messages.add(reaction)
+
+    is_late = is_recovered(sent_at=reaction.sent_at, now=now)
+    if reaction.body and not is_late:
+        reaction = replace(reaction, answered_how=None, seq=conversation.inbound_seq + 1)
+    if not await uow.messages.add(reaction):
+        return False
+
+    if reaction.answered_how is None:
+        conversation.record_inbound(sent_at=reaction.sent_at, now=now)
+        await schedule_turn(uow, conversation, buffer, now=now)
+    elif reaction.body:
+        conversation.need_attention(Attention.ARRIVED_LATE, at=now)
+    if await uow.messages.dismiss_replaced_reactions(conversation.id):
+        await settle_waiting(uow, conversation)
+    return True
+
+
+async def _is_on_open_question(
+    uow: UnitOfWork, conversation: Conversation, reaction: NewMessage
+) -> bool:
+    if reaction.direction == "out" or reaction.reply_to is None:
+        return False
+    if not await uow.sends.asks_open_question(conversation, reaction.reply_to):
+        return False
+    customer = await uow.customers.get(conversation.customer_id)
+    return not customer.blocked

@@ -42,8 +42,9 @@ from commerce_agent.application.tasks import schedule_download
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.events.conversation_events import MessageReceived, SendProgressed
-from commerce_agent.domain.services.ai_modes import has_mode
+from commerce_agent.domain.services.ai_modes import has_mode, has_simulated_owner
 from commerce_agent.domain.services.turn_rules import ECHO_WINDOW, is_recovered
 from commerce_agent.domain.value_objects.ids import MessageId
 from shared.channels.events import MessageEvent
@@ -87,7 +88,7 @@ class OutgoingMessageIngestor:
                 await load_broadcasts(uow, channel, customer, conversation)
                 if has_mode(channel, customer):  # only now, because an echo is found by its text
                     event = mask_event(event)
-                return await self._store(uow, channel, arrival, event, conversation)
+                return await self._store(uow, channel, arrival, event, conversation, customer)
         await self._record_echo(uow, channel, event, echo)
         return stored_result(echo.conversation_id, "echo")
 
@@ -135,6 +136,7 @@ class OutgoingMessageIngestor:
         arrival: ReceivedEvent,
         event: MessageEvent,
         conversation: Conversation,
+        customer: Customer,
     ) -> IngestResult:
         now = await uow.now()
         await apply_mode(uow, conversation, at=now)
@@ -144,6 +146,8 @@ class OutgoingMessageIngestor:
         marks: dict[str, object] = {}
         if event.source_is_api:
             marks[THROUGH_API] = True
+        elif has_simulated_owner(channel, customer):
+            pass  # that phone sends no greetings, and a visitor who plays both sides is quick
         elif detection := await recognise_auto_reply(
             uow, conversation, chat_line(message_id, event, arrival)
         ):

@@ -24,7 +24,7 @@ _MAX_THANKS_DELAY: Final = timedelta(days=1)
 _ANSWER_NOTE: Final = (
     "The message above is the staff's answer to your question, and the customer has read it. It"
     " holds: do not repeat it or ask them again. If it changes a price, a fee or the day to pay,"
-    " give that to ask_staff as deal before any recap or confirmation. Otherwise go on."
+    " give that to propose_deal before any recap or confirmation. Otherwise go on."
 )
 
 

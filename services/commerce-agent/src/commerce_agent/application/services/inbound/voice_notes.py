@@ -29,7 +29,7 @@ from commerce_agent.application.services.conversations.assisted_chats import (
     may_reach_model,
 )
 from commerce_agent.application.services.conversations.held_files import HELD_BACK, lock_chat_of
-from commerce_agent.application.services.inbound.late_files import read_again_if_missed
+from commerce_agent.application.services.conversations.readings import read_again_if_missed
 from commerce_agent.application.services.inbound.stop_requests import apply_voice_stop_request
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.events.conversation_events import MessageChanged

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.model_health import ProbeResult, ShopModels
-from commerce_agent.application.services.conversations.failed_readings import (
+from commerce_agent.application.services.conversations.readings import (
     retry_failed_readings,
 )
 from commerce_agent.application.services.model_health.outage import return_after_outage

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from uuid import UUID
 
-from commerce_agent.application.services.bank_links.entries import (
+from commerce_agent.application.services.bank_lines.links.entries import (
     link_entry,
     link_expense,
     release_entry,

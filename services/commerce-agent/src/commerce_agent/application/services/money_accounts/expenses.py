@@ -3,7 +3,7 @@
 from datetime import datetime
 from uuid import UUID
 
-from commerce_agent.application.services.bank_links.entries import link_expense, release_entry
+from commerce_agent.application.services.bank_lines.links.entries import link_expense, release_entry
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.expense import (
     BadExpense,

@@ -9,8 +9,8 @@ from commerce_agent.application.ports.conversations.notice_store import (
     NoticeSubject,
     WaitingNotice,
 )
-from commerce_agent.application.services.channels.held_deadlines import add_unannounced_time
-from commerce_agent.application.services.message_parts import text_parts, with_images
+from commerce_agent.application.services.deadlines.outages import add_unannounced_time
+from commerce_agent.application.services.notifications.message_parts import text_parts, with_images
 from commerce_agent.application.services.notifications.notice import Notice, queue_notice
 from commerce_agent.application.services.notifications.send import (
     current_instructions,

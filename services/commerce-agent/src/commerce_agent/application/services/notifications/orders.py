@@ -14,11 +14,15 @@ from commerce_agent.application.ports.conversations.notice_store import (
 )
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
-from commerce_agent.application.services.channels.held_deadlines import (
+from commerce_agent.application.services.deadlines.outages import (
     may_miss_payment,
     may_say_unpaid,
 )
-from commerce_agent.application.services.message_parts import text_parts, with_images
+from commerce_agent.application.services.deadlines.payment_questions import (
+    has_staff_written,
+    wait_for_staff,
+)
+from commerce_agent.application.services.notifications.message_parts import text_parts, with_images
 from commerce_agent.application.services.notifications.notice import Notice, queue_notice
 from commerce_agent.application.services.notifications.placeholders import order_values
 from commerce_agent.application.services.notifications.send import (
@@ -28,7 +32,6 @@ from commerce_agent.application.services.notifications.send import (
     template_part,
 )
 from commerce_agent.application.services.notifications.templates import find_custom_template
-from commerce_agent.application.services.payment_questions import has_staff_written, wait_for_staff
 from commerce_agent.application.tasks import instructions_task, notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.channels.template import TemplateValues, fill_best

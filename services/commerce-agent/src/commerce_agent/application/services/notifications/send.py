@@ -6,7 +6,7 @@ from datetime import datetime
 
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
 from commerce_agent.application.ports.payments.stores import qr_image_path
-from commerce_agent.application.services.message_parts import text_parts, with_images
+from commerce_agent.application.services.notifications.message_parts import text_parts, with_images
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.channels.template import FilledTemplate
 from commerce_agent.domain.entities.conversation import Conversation

@@ -42,11 +42,9 @@ class CashOrderService:
             pays_first = order.lacks_deposit or is_credited or not order.is_paid_at_hand_over
             if pays_first:  # its goods leave only when it is paid
                 await self.payments.book(uow, order, method=ManualMethod.CASH, actor=actor)
-                await uow.flush()
             if not order.fulfilment_status.is_dispatched:
                 await ship_order(uow, order, at=at)
             if order.fulfilment_status is not FulfilmentStatus.DELIVERED:
-                await uow.flush()  # the database checks each change of status
                 order.deliver(at=at)
             if not pays_first:
                 await self.payments.book_total(uow, order, actor=actor)

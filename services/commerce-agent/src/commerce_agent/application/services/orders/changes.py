@@ -9,6 +9,7 @@ from commerce_agent.application.services.payments.status_sync import PaymentStat
 from commerce_agent.application.tasks import check_task, instructions_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.decisions import Hold
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.orders.changes import (
     has_lapsed,
@@ -88,7 +89,7 @@ class OrderChanges:
             order = await uow.orders.get(order_id)
             require_changeable(order)
             if fence is None:  # the customer's own change, in a turn, withdraws the request
-                order.require_not_asked_to_cancel()
+                order.require_not_held(Hold.CHANGE)
             payments = [each for each in await _unpaid_attempts(uow, order) if each.status.is_open]
             for payment in payments:
                 payment.close(at=await uow.now())

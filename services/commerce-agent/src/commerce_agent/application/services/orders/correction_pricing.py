@@ -5,8 +5,8 @@ from datetime import date, datetime
 from typing import Final
 
 from commerce_agent.application.services.delivery import add_shipping_terms, weigh
-from commerce_agent.application.services.order_terms import products_in, terms_of
 from commerce_agent.application.services.orders.items import corrected_lines
+from commerce_agent.application.services.pricing.order_terms import products_in, terms_of
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.tenant import Tenant
@@ -23,13 +23,23 @@ from commerce_agent.domain.services.delivery.routes import (
 from commerce_agent.domain.services.delivery.schedule import opening_hours
 from commerce_agent.domain.services.orders.corrections import corrected_delivery
 from commerce_agent.domain.services.orders.terms import ready_day
-from commerce_agent.domain.services.pricing import NO_TERMS, ChargeKind, price_on, sum_of
+from commerce_agent.domain.services.orders.weighing import (
+    with_kept_discounts,
+    without_outdated_rounding,
+)
+from commerce_agent.domain.services.pricing import (
+    NO_TERMS,
+    ChargeKind,
+    PriceTerms,
+    price_on,
+    sum_of,
+)
 from commerce_agent.domain.services.staff_adjustments import NotShipped
 from commerce_agent.domain.value_objects.delivery import Delivery, ShippingQuote
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay
-from commerce_agent.domain.value_objects.orders.terms import ParcelFee
+from commerce_agent.domain.value_objects.orders.terms import KeptTotal, ParcelFee
 from commerce_agent.domain.value_objects.pricing import MAX_AMOUNT, Refunds, StaffShippingFee
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits
@@ -67,20 +77,27 @@ async def corrected_order(
         And as `corrected_delivery`, `corrected_lines` and `add_shipping_terms` do.
     """
     tenant = await uow.tenants.get(order.tenant_id)
-    after = await unpriced_order(uow, order, request)
+    after = await unpriced_order(uow, order, request, relaxes_minimums=warnings is not None)
     await _schedule(uow, tenant, order, after, at, warnings)
     await _ship(uow, tenant, order, after, choice, quote, at, warnings)
-    bill = price_on(after.terms, after.lines, after.adjustments)
-    # An earlier release placed orders of any size. They can be corrected, but not grow.
-    after.take_bill(
-        bill, after.terms, limit=max(MAX_AMOUNT, order.total.amount, order.subtotal.amount)
-    )
+    _price(order, after, after.terms)
     return after
+
+
+def keep_total(order: Order, after: Order, kept: KeptTotal) -> None:
+    """Price the corrected copy ``after`` again, with the rounding of a kept total."""
+    _price(order, after, replace(after.terms, kept_total=kept))
+
+
+def _price(order: Order, after: Order, terms: PriceTerms) -> None:
+    bill = price_on(terms, after.lines, after.adjustments)
+    # An earlier release placed orders of any size. They can be corrected, but not grow.
+    after.take_bill(bill, terms, limit=max(MAX_AMOUNT, order.total.amount, order.subtotal.amount))
 
 
 async def unpriced_parcel(uow: UnitOfWork, order: Order, request: CorrectionRequest) -> Order:
     """Return the basket for which couriers are asked."""
-    return _as_basket(await unpriced_order(uow, order, request))
+    return _as_basket(await unpriced_order(uow, order, request, relaxes_minimums=True))
 
 
 def quote_from(
@@ -96,8 +113,14 @@ def quote_from(
     )
 
 
-async def unpriced_order(uow: UnitOfWork, order: Order, request: CorrectionRequest) -> Order:
-    """Return a copy of the order with the request applied, but with its old charges."""
+async def unpriced_order(
+    uow: UnitOfWork, order: Order, request: CorrectionRequest, *, relaxes_minimums: bool = False
+) -> Order:
+    """Return a copy of the order with the request applied, but with its old charges.
+
+    With ``relaxes_minimums``, a weight may fall below its product's minimum, and a slightly lower
+    one keeps the order's discounts.
+    """
     tenant = await uow.tenants.get(order.tenant_id)
     delivery = corrected_delivery(order, request)
     old = order.delivery
@@ -105,11 +128,12 @@ async def unpriced_order(uow: UnitOfWork, order: Order, request: CorrectionReque
         regions = RegionChooser(tenant.delivery, tenant.selling.shipping)
         may_be_home = delivery.location is not None or not regions.is_out_of_town(old)
         delivery = regions.assume(delivery, may_be_home=may_be_home)
-    lines = await corrected_lines(uow, order, request.items)
+    lines = await corrected_lines(uow, order, request.items, takes_any_weight=relaxes_minimums)
     terms = await terms_of(uow, order, lines)
+    terms = without_outdated_rounding(terms, order.lines, lines)
     priced = price_on(terms, lines, order.adjustments).lines
 
-    adjustments = order.adjustments
+    adjustments = with_kept_discounts(order, priced) if relaxes_minimums else order.adjustments
     lapsed = None if order.used_voucher else adjustments.voucher
     if lapsed and await uow.vouchers.find(lapsed.id) is None:  # an unused one can be deleted
         adjustments = replace(adjustments, voucher=None)

@@ -6,11 +6,11 @@ from datetime import datetime
 
 from commerce_agent.application.queries.product_queries import ProductRow
 from commerce_agent.application.services.delivery import DeliveryService, ShippingQuoteNeeded
-from commerce_agent.application.services.order_terms import terms_of
 from commerce_agent.application.services.orders.correction_pricing import (
     NO_CHOICE,
     ShippingChoice,
     corrected_order,
+    keep_total,
     quote_from,
     unpriced_parcel,
 )
@@ -33,10 +33,12 @@ from commerce_agent.application.services.payments.escalations import (
 )
 from commerce_agent.application.services.payments.methods import is_amount_taken
 from commerce_agent.application.services.payments.rest import process_rest
+from commerce_agent.application.services.pricing.order_terms import terms_of
 from commerce_agent.application.services.vouchers import retake_voucher_use
 from commerce_agent.application.tasks import check_task, correction_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order, RecapOutdated
+from commerce_agent.domain.entities.orders.decisions import Hold
 from commerce_agent.domain.entities.orders.errors import NoRequestWaiting
 from commerce_agent.domain.services.catalogue.line_prices import Quantities
 from commerce_agent.domain.services.catalogue.price_sheets import offer_on
@@ -55,6 +57,7 @@ from commerce_agent.domain.services.orders.corrections import (
     require_correctable,
     require_repriceable,
 )
+from commerce_agent.domain.services.orders.weighing import KeepOffer, find_keep_offer
 from commerce_agent.domain.services.payments.deadlines import hold_for
 from commerce_agent.domain.services.refund_shares import refit_refunds
 from commerce_agent.domain.value_objects.catalogue.prices import Offer, offer
@@ -85,6 +88,11 @@ class Correction:
     """Lead times and the delivery area give warnings instead of errors."""
     corrects_stock: bool = False
     """Staff were warned of a `Shortage`, and have the goods. A count that is too low is raised."""
+    keeps_total: bool | None = False
+    """Take the `KeepOffer`, if there is one. ``None`` leaves that to the offer's default."""
+
+    def takes(self, offer: KeepOffer) -> bool:
+        return offer.is_default if self.keeps_total is None else self.keeps_total
 
     def start_warnings(self) -> Warnings | None:
         return [] if self.allows_exceptions else None
@@ -102,6 +110,15 @@ class CorrectedOrder:
     """The couriers' rates, if they were asked."""
     warnings: Sequence[Invalid] = ()
     shortages: Sequence[Shortage] = ()
+    keep_offer: KeepOffer | None = None
+
+    @property
+    def keepable_total(self) -> Money | None:
+        return self.keep_offer.total if self.keep_offer else None
+
+    @property
+    def is_total_kept(self) -> bool:
+        return self.order.total == self.keepable_total
 
     @property
     def previous_total(self) -> Money:
@@ -175,6 +192,9 @@ class CorrectionService:
             after = await corrected_order(
                 uow, order, request, wanted.shipping, quote, at=at, warnings=warnings
             )
+            keep_offer = find_keep_offer(order, after)
+            if keep_offer and wanted.takes(keep_offer):
+                keep_total(order, after, keep_offer.kept)
             changed = changed_parts(order, after)
             surplus = 0
             if wanted.expected_total not in (None, after.total.amount):
@@ -205,6 +225,7 @@ class CorrectionService:
             surplus=money,
             warnings=warnings or (),
             shortages=shortages,
+            keep_offer=keep_offer,
         )
 
 
@@ -214,8 +235,7 @@ def _request_for(order: Order, wanted: Correction) -> CorrectionRequest:
         return wanted.request
     if order.waiting_request is None:
         raise NoRequestWaiting
-    if order.is_asked_to_cancel:
-        order.require_no_request()
+    order.require_not_held(Hold.CHANGE)
     if not order.waiting_request.names_a_change:
         raise NothingToCorrect("The request has only the customer's words. Enter the change.")
     return order.waiting_request
@@ -323,7 +343,6 @@ async def _use_surplus(uow: UnitOfWork, order: Order, *, actor: str, at: datetim
         held.append((receipt, amount))
         due = max(due - amount, 0)
 
-    await uow.flush()  # the database follows the statuses one at a time
     await carry_receipts(uow, held, order, actor=actor, at=at)
     for receipt in (each for each, amount in held if amount):
         await resolve_unapplied(uow, receipt, at=at)

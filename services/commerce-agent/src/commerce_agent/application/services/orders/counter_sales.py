@@ -46,7 +46,6 @@ async def pay_at_counter(
     if method is None:
         raise BadOrder("Choose how the customer pays.")
 
-    await uow.flush()  # the database follows the statuses one at a time
     if order.total.amount:
         options = ReceiptOptions(paid_into=paid_into)
         if order.confirmed_at != at:
@@ -58,8 +57,6 @@ async def pay_at_counter(
 
 async def hand_over_goods(uow: UnitOfWork, order: Order) -> None:
     """Mark the goods of an order that is paid, or collected later, as delivered."""
-    await uow.flush()  # the database follows the statuses one at a time
     at = await uow.now()  # read again, so that the history has the payment first
     await ship_order(uow, order, at=at)
-    await uow.flush()
     order.deliver(at=at)

@@ -16,7 +16,7 @@ from commerce_agent.application.services.conversations.hand_over import (
     language_for,
     return_conversation,
 )
-from commerce_agent.application.services.message_parts import text_parts
+from commerce_agent.application.services.notifications.message_parts import text_parts
 from commerce_agent.application.services.notifications.orders import send_notice
 from commerce_agent.application.services.orders.changes import PLATFORM, find_basket
 from commerce_agent.application.services.orders.order_service import preview_order

@@ -6,7 +6,7 @@ from dataclasses import dataclass, fields, replace
 from datetime import datetime
 from enum import StrEnum
 
-from commerce_agent.application.services.order_terms import products_in, todays_sheet
+from commerce_agent.application.services.pricing.order_terms import products_in, todays_sheet
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.catalogue.variant import Variant
 from commerce_agent.domain.entities.order import (
@@ -46,7 +46,8 @@ from commerce_agent.domain.value_objects.ids import CUSTOM_PRODUCT, LineId, Prod
 from commerce_agent.domain.value_objects.orders.corrections import ItemChange
 from shared.kernel.cart import Cart, CartItem, CartOrigin
 from shared.kernel.errors import Detail
-from shared.kernel.money import Money
+from shared.kernel.exact import Exact
+from shared.kernel.money import Price
 
 _NO_VARIANT = VariantId(CUSTOM_PRODUCT)
 
@@ -57,13 +58,13 @@ class OrderItem:
 
     product_id: ProductId = CUSTOM_PRODUCT
     variant_id: VariantId = _NO_VARIANT
-    quantity: int
+    quantity: Exact
     options: Sequence[OptionRequest] = ()
     note: str = ""
     name: str | None = None
-    unit_price: Money | None = None
+    unit_price: Price | None = None
     """With ``name``, for a custom line. Only staff give them."""
-    agreed_price: Money | None = None
+    agreed_price: Price | None = None
     """A product's unit price with its options, in an order that staff make."""
 
     @property
@@ -124,8 +125,12 @@ async def change_lines(uow: UnitOfWork, order: Order, changes: Sequence[ItemChan
             added.append(item)
     # last, or "M becomes L, and L becomes XL" would first merge the M into the old L
     for item in added:
-        if item.quantity:
-            await add_to(uow, order, item)
+        try:
+            if item.quantity:
+                await add_to(uow, order, item)
+        except (OptionRequired, UnknownOption, TooManyOptions, BadQuantity) as error:
+            error.data.setdefault("name", (await uow.products.get(item.product_id)).name)
+            raise
     await price_basket(uow, order)
 
 
@@ -200,9 +205,7 @@ async def reprice(uow: UnitOfWork, order: Order, *, at: datetime) -> tuple[Price
 
 def _current_options(product: Product, line: OrderLine) -> tuple[ChosenOption, ...]:
     try:
-        return choose_options(
-            product.option_groups, requests_for(line.options), steps=line.unit.steps
-        )
+        return choose_options(product.option_groups, requests_for(line.options), unit=line.unit)
     except UnknownOption as error:
         detail = Detail("an option of %(name)s is not on sale any more", name=line.name)
         raise NotForSale(detail, sku=line.sku, **error.data) from error
@@ -215,9 +218,11 @@ def _current_options(product: Product, line: OrderLine) -> tuple[ChosenOption, .
 
 
 async def corrected_lines(
-    uow: UnitOfWork, order: Order, changes: Sequence[ItemChange]
+    uow: UnitOfWork, order: Order, changes: Sequence[ItemChange], *, takes_any_weight: bool = False
 ) -> tuple[OrderLine, ...]:
     """Return a placed order's lines after the changes, not yet priced on its terms.
+
+    With ``takes_any_weight``, measured goods may fall below their minimum, as a scale can show.
 
     Raises `LineNotFound`, `BelowMinimum`, and as `add_to` and `merged_lines` do.
     """
@@ -240,12 +245,16 @@ async def corrected_lines(
     after = replace(order, lines=merged_lines(order, wanted))
     for line in after.lines:
         order.require_currency(line.unit_price)
+        line.require_recordable(line.quantity)
         maximum = await max_units(uow, order, line.product_id)
         if after.units_of(line.variant_id) > max(
             maximum * line.unit.steps, order.units_of(line.variant_id)
         ):
             raise BadQuantity(most=maximum)
-    touched = {each.product_id for each in set(after.lines) ^ set(order.lines)}
+    changed = set(after.lines) ^ set(order.lines)
+    touched = {
+        each.product_id for each in changed if not (takes_any_weight and each.unit.is_measured)
+    }
     require_minimums(
         replace(after, lines=tuple(each for each in after.lines if each.product_id in touched)),
         products,
@@ -268,7 +277,7 @@ async def _changed(uow: UnitOfWork, line: OrderLine | None, change: ItemChange) 
     """Apply a change to a line, or to none."""
     old = OrderItem.of(line) if line else OrderItem(quantity=1)
     item = await _changed_item(uow, line, change) if line else old.changed(change)
-    if item.quantity < (0 if line else 1):
+    if item.quantity < 0 or not (line or item.quantity):
         raise BadQuantity
     if line and (not item.quantity or replace(item, quantity=old.quantity) == old):
         return replace(line, quantity=item.quantity)  # it may no longer be on sale
@@ -378,7 +387,7 @@ def _match_written(
     unclear = LeftOut(item.name, Shortfall.UNCLEAR, listed_name=name)
     try:
         units, written_name = read_quantity(item, variant.unit, language)
-        steps = variant.unit.to_steps(units)
+        steps = variant.unit.ordered_steps(units)
     except UnreadableQuantity:
         return unclear
     except QuantityNotInSteps:
@@ -386,7 +395,7 @@ def _match_written(
 
     options = _written_options(item.options, product)
     is_renamed = item.sku and lettering(written_name) != lettering(name)
-    if steps < 1 or is_renamed or options is None:
+    if steps <= 0 or is_renamed or options is None:
         return unclear
     return replace(found, quantity=steps, options=options)
 
@@ -438,7 +447,8 @@ async def _add_available(
     sellable = sellable_beside(variant, product.variants, order.lines)
     if sellable is not None:
         quantity = min(quantity, sellable)
-    if quantity < 1:
+    quantity = variant.unit.orderable_within(quantity)
+    if quantity <= 0:
         return Shortfall.UNAVAILABLE
     try:
         await add_to(uow, order, replace(item, quantity=quantity))

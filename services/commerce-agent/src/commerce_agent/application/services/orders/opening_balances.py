@@ -3,12 +3,12 @@
 from dataclasses import dataclass
 from datetime import datetime
 
-from commerce_agent.application.services.order_numbers import allocate_number
 from commerce_agent.application.services.orders.counter_sales import (
     add_walk_in_customer,
     tab_method,
 )
 from commerce_agent.application.services.orders.deposits import require_due_date
+from commerce_agent.application.services.orders.transitions import allocate_number
 from commerce_agent.application.services.payments.applications import close_outdated_links
 from commerce_agent.application.services.payments.endings import end_if_settled
 from commerce_agent.application.services.payments.escalations import resolve_overdue
@@ -66,7 +66,7 @@ class OpeningBalanceService:
             order.require_currency(amount)
             order.set_note(note)
             order.set_payment_method(await tab_method(uow))
-            await _store_draft(uow, order)
+            await _add_beside_basket(uow, order)
 
             name = opening_balance_name(tenant.language)
             number = await allocate_number(uow, tenant, order, at=at)
@@ -111,8 +111,7 @@ class OpeningBalanceService:
         return order
 
 
-async def _store_draft(uow: UnitOfWork, order: Order) -> None:
-    """Store the order beside its customer's basket: the database accepts only a draft."""
+async def _add_beside_basket(uow: UnitOfWork, order: Order) -> None:
     await add_walk_in_customer(uow)
     customer = await uow.customers.get(order.customer_id)
     if customer.is_erased:
@@ -121,4 +120,3 @@ async def _store_draft(uow: UnitOfWork, order: Order) -> None:
         raise BadOpeningBalance("A test customer from the simulator cannot have an old debt.")
     order.place_beside_basket()
     uow.orders.add(order)
-    await uow.flush()

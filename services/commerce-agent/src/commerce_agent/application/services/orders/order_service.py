@@ -56,6 +56,7 @@ from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.questions import Question
 from shared.kernel.cart import Cart
 from shared.kernel.errors import DomainError
+from shared.kernel.exact import Exact
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 
@@ -152,9 +153,10 @@ class OrderService:
         source: Cart | Order,
         *,
         effect: Effect[items.FilledBasket] | None = None,
+        fence: EffectKey | None = None,
     ) -> items.FilledBasket:
         """Fill the basket from a catalogue cart or an earlier order, and report what is missing."""
-        async with self.uow(tenant_id, effect) as uow:
+        async with self.uow(tenant_id, effect or fence) as uow:
             order = await self._get_or_create_draft(uow, tenant_id, customer_id)
             if isinstance(source, Cart):
                 filled = await items.fill_from_cart(uow, order, source)
@@ -170,7 +172,7 @@ class OrderService:
         *,
         product_id: ProductId,
         variant_id: VariantId,
-        quantity: int,
+        quantity: Exact,
         options: Sequence[OptionRequest] = (),
         note: str = "",
     ) -> Order:
@@ -206,7 +208,7 @@ class OrderService:
         *,
         product_id: ProductId | None = None,
         by: VariantId | None = None,
-        quantity: int,
+        quantity: Exact,
         effect: Effect[Order] | None = None,
         options: Sequence[OptionRequest] | None = None,
         note: str | None = None,
@@ -240,7 +242,7 @@ class OrderService:
         tenant_id: TenantId,
         order_id: OrderId,
         variant_id: VariantId | LineId,
-        quantity: int,
+        quantity: Exact,
         *,
         effect: Effect[Order] | None = None,
     ) -> Order:
@@ -261,17 +263,17 @@ class OrderService:
             await uow.commit(journal_step_for(effect, order))
         return order
 
-    async def change_lines(
+    async def change_basket(
         self,
         tenant_id: TenantId,
-        order_id: OrderId,
+        customer_id: CustomerId,
         changes: Sequence[ItemChange],
         *,
         fence: EffectKey | None = None,
     ) -> Order:
-        """Change a basket's lines, all or none. Raises as `set_quantity` and `add_item` do."""
+        """Change the basket's lines, all or none. Raises as `open_draft` and `add_item` do."""
         async with self.uow(tenant_id, fence) as uow:
-            order = await uow.orders.get(order_id)
+            order = await self._get_or_create_draft(uow, tenant_id, customer_id)
             await items.change_lines(uow, order, changes)
             await uow.commit()
         return order

@@ -5,8 +5,8 @@ from datetime import datetime
 from zoneinfo import ZoneInfo
 
 from commerce_agent.application.services.delivery import add_shipping_terms
-from commerce_agent.application.services.order_terms import products_in
 from commerce_agent.application.services.payments.methods import with_payment_terms
+from commerce_agent.application.services.pricing.order_terms import products_in
 from commerce_agent.application.services.vouchers import refresh_voucher
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order, RecapOutdated

@@ -5,14 +5,14 @@ from datetime import datetime, timedelta
 from typing import Final
 from uuid import UUID
 
-from commerce_agent.application.services.channels.held_deadlines import (
+from commerce_agent.application.services.deadlines.outages import (
     NUMBER_RECHECK_DELAY,
     is_waiting,
     unheard_since,
 )
+from commerce_agent.application.services.deadlines.payment_questions import wait_for_staff
 from commerce_agent.application.services.orders.order_service import CUSTOMER
 from commerce_agent.application.services.orders.transitions import open_payment
-from commerce_agent.application.services.payment_questions import wait_for_staff
 from commerce_agent.application.services.payments.cod.collections import follow_collection
 from commerce_agent.application.services.payments.endings import cancel_order
 from commerce_agent.application.services.payments.escalations import (

@@ -1,6 +1,5 @@
 """The goods that an order wants beyond what can be sold."""
 
-from collections import Counter
 from dataclasses import dataclass
 
 from commerce_agent.application.ports.catalogue import OutOfStock
@@ -10,6 +9,7 @@ from commerce_agent.domain.services.catalogue.stock_use import content_of, first
 from commerce_agent.domain.services.orders.changes import has_lapsed
 from commerce_agent.domain.value_objects.catalogue.units import Unit
 from shared.kernel.errors import Detail
+from shared.kernel.exact import Exact, Tally
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -19,8 +19,8 @@ class Shortage:
     sku: str
     name: str
     unit: Unit
-    wanted: int
-    available: int
+    wanted: Exact
+    available: Exact
     """In steps, with those that the order already has."""
     is_counted: bool
     """False for goods that are sold out today."""
@@ -33,7 +33,7 @@ async def find_shortages(
 ) -> list[Shortage]:
     """List an order's shortages, without a lock. It keeps the goods of the order that it was."""
     wanted = _stock_of(order)
-    kept = _stock_of(had) if had and not has_lapsed(had) else Counter()
+    kept = _stock_of(had) if had and not has_lapsed(had) else Tally()
     kept.update(await uow.stock.already_counted(order))
 
     shortages = []
@@ -74,5 +74,5 @@ async def require_not_sold_out(uow: UnitOfWork, order: Order, *, had: Order | No
             )
 
 
-def _stock_of(order: Order) -> Counter[str]:
+def _stock_of(order: Order) -> Tally[str]:
     return stock_used(order.refunds.remaining(order.lines))

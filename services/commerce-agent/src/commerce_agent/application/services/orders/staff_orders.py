@@ -6,7 +6,6 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from enum import Enum, auto
 
-from commerce_agent.application.services.order_terms import products_in
 from commerce_agent.application.services.orders.counter_sales import (
     add_walk_in_customer,
     hand_over_goods,
@@ -25,6 +24,7 @@ from commerce_agent.application.services.orders.transitions import confirm_order
 from commerce_agent.application.services.payments.applications import complete_sale
 from commerce_agent.application.services.payments.methods import require_method
 from commerce_agent.application.services.payments.proof_placement import take_waiting_proofs
+from commerce_agent.application.services.pricing.order_terms import products_in
 from commerce_agent.application.services.vouchers import apply_voucher
 from commerce_agent.application.tasks import expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -209,7 +209,7 @@ class StaffOrderService:
             if expected_total not in (None, order.total.amount):
                 raise RecapOutdated("A price or fee has changed. Check the new total.")
             uow.orders.add(order)
-            await uow.flush()  # the database accepts a new order only as a draft
+            await uow.flush()  # its stock movements refer to its row
             basket_id = basket.id if basket else None
             await confirm_order(
                 uow,
@@ -244,7 +244,6 @@ class StaffOrderService:
                     uow, order, paid_into=new.paid_into, actor=actor, at=at, rng=self.rng
                 )
             case Checkout.TAB if not (order.total.amount or order.status.is_paid):
-                await uow.flush()  # the database follows the statuses one at a time
                 await complete_sale(uow, order, at=at)
             case _:
                 await _set_time_to_pay(uow, order, new, actor=actor, at=at)

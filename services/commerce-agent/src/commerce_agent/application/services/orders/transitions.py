@@ -6,8 +6,7 @@ Each runs in the caller's transaction.
 from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
-from commerce_agent.application.services.order_numbers import allocate_number
-from commerce_agent.application.services.order_timers import schedule_expiry
+from commerce_agent.application.services.deadlines.timers import schedule_expiry
 from commerce_agent.application.services.orders.changes import PLATFORM, find_replaced
 from commerce_agent.application.services.orders.shortages import require_not_sold_out
 from commerce_agent.application.services.payments.applications import (
@@ -24,6 +23,7 @@ from commerce_agent.application.services.vouchers import take_voucher_use
 from commerce_agent.application.tasks import notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import CancellationRequest, Order, RecapOutdated
+from commerce_agent.domain.entities.orders.decisions import Hold
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
@@ -103,7 +103,6 @@ async def confirm_order(
     if replaced is not None:
         _carry_credit(replaced, order, in_chat=in_chat, at=at)
     if any(amount for _, amount in carried):
-        await uow.flush()  # the database follows the statuses one at a time
         await carry_receipts(uow, carried, order, actor=PLATFORM, at=at)
 
     if order.status.is_paid or order.at_counter:
@@ -112,12 +111,20 @@ async def confirm_order(
     await _await_payment(uow, tenant, order, hold=hold, at=at)
 
 
+async def allocate_number(uow: UnitOfWork, tenant: Tenant, order: Order, *, at: datetime) -> str:
+    """Allocate the order's number. Test orders have a sequence of their own."""
+    if order.is_test:
+        # No real order is of this month, so the number is unique whatever the shop's prefix.
+        return f"TEST-0000-{await uow.orders.next_number('0000'):04d}"
+    return tenant.order_number(await uow.orders.next_number(tenant.month(at)), at=at)
+
+
 async def _require_confirmable(
     uow: UnitOfWork, tenant: Tenant, order: Order, replaced: Order | None, *, in_chat: bool
 ) -> None:
     """Check the rules that need more than the order itself."""
     if replaced is not None and not in_chat:
-        replaced.require_not_asked_to_cancel()
+        replaced.require_not_held(Hold.CHANGE)
     # A customer who changes a recorded sale in the chat does so on the chat's terms.
     takes_charges = in_chat or order.takes_charges
     adds_hold = takes_charges and replaced is None
@@ -161,7 +168,6 @@ async def _await_payment(
     """Start the wait for a confirmed order's money, or complete the sale if it costs nothing."""
     # Free items in a shop that offers only links stay confirmed, as they always have.
     if not order.total.amount and (order.charges or order.payment_method):
-        await uow.flush()  # the database follows the statuses one at a time
         await complete_sale(uow, order, at=at)
     elif (credit := order.adjustments.credit) and not (order.collect_later or order.exceeds_credit):
         due_at = datetime.combine(credit.pay_on, DUE_TIME, ZoneInfo(tenant.timezone))

@@ -53,7 +53,6 @@ async def book_applied(
 
     await complete_sale(uow, order, at=at, keeps_proof=keeps_proof)
     if not order.gross_paid and order.refunds.done[-1].is_paid_out:
-        await uow.flush()  # the database follows the statuses one at a time
         order.refund(at=at)  # all of its money went back before it came
 
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import TypedDict
 
-from commerce_agent.application.services.bank_links import entries as bank_links
+from commerce_agent.application.services.bank_lines.links import entries as bank_links
 from commerce_agent.application.services.payments.applications import (
     book_applied,
     close_outdated_links,
@@ -35,7 +35,11 @@ from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.payments.proof import ProofStatus
 from commerce_agent.domain.services.optimistic_lock import expect_version
-from commerce_agent.domain.services.payments.near_amounts import accept_near
+from commerce_agent.domain.services.payments.near_amounts import (
+    accept_near,
+    round_order,
+    settles_as_earlier,
+)
 from commerce_agent.domain.services.payments.receipt_shares import (
     BadFee,
     ReceiptShare,
@@ -68,6 +72,8 @@ class ReceiptOptions(TypedDict, total=False):
     """For `ManualPaymentService`, which then calls `offset_kept_shipping`."""
     accept_near: bool
     """Let a near amount settle what is due. It then counts as no part and no surplus."""
+    accept_earlier: bool
+    """Do the same for one order's total before a correction, if it `settles_as_earlier`."""
     allow_partial: bool
     """Book less than is due. The deposit that was asked for does not need it."""
     waive_rest: str
@@ -275,8 +281,12 @@ def _shares(
         require_payable(order)
         if order.is_test != first.is_test:
             raise BadReceipt("Test orders and real orders cannot share money.", field="orders")
+    paid = _with_fee(amount, options)
+    takes_earlier = options.get("accept_earlier") and len(claims) == 1
+    if takes_earlier and settles_as_earlier(first, paid, method):
+        round_order(first, paid - first.outstanding.amount)
     if options.get("accept_near"):
-        claims = accept_near(claims, _with_fee(amount, options), method)
+        claims = accept_near(claims, paid, method)
     is_deposit = len(claims) == 1 and amount == first.due_now
     return share_receipt(
         claims,

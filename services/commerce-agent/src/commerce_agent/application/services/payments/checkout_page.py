@@ -17,8 +17,8 @@ def payment_page(
         PaymentItem(
             code=line.sku or "custom",
             name=line.name,
-            unit_price=line.unit_price,
-            quantity=line.quantity,
+            unit_price=line.unit_price.rounded(),
+            quantity=line.item_count,
         )
         for line in map(in_pieces, order.lines)
     ]

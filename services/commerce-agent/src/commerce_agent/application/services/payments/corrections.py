@@ -7,7 +7,10 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Final
 
-from commerce_agent.application.services.bank_links.entries import follow_correction, release_entry
+from commerce_agent.application.services.bank_lines.links.entries import (
+    follow_correction,
+    release_entry,
+)
 from commerce_agent.application.services.payments.applications import (
     close_outdated_links,
     lock_orders,

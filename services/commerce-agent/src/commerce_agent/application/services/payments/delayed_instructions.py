@@ -17,7 +17,7 @@ from commerce_agent.application.ports.payments.gateway import (
     ProviderUnavailable,
 )
 from commerce_agent.application.services.conversations.hand_over import language_for
-from commerce_agent.application.services.message_parts import text_parts, with_images
+from commerce_agent.application.services.notifications.message_parts import text_parts, with_images
 from commerce_agent.application.services.notifications.notice import Notice, queue_notice
 from commerce_agent.application.services.notifications.send import how_to_pay
 from commerce_agent.application.services.payments.escalations import (

@@ -59,7 +59,7 @@ async def end_if_settled(
         await take_back_order(uow, order, CancellationRequest(actor=actor, reason="", at=at))
     else:
         await complete_sale(uow, order, at=at, by_credit=by_credit)
-    await uow.flush()  # the database follows the statuses one at a time
+    await uow.flush()  # its events come before those of a refund that follows
 
 
 async def take_back_order(

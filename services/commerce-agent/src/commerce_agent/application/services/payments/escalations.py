@@ -99,7 +99,7 @@ async def keep_unapplied(uow: UnitOfWork, order: Order, payment: Payment) -> Non
         return
     key = _source_key(payment, KEPT)
     await escalate_to_staff(uow, order, payment, PaymentIssue.UNAPPLIED, source_key=key)
-    await uow.flush()  # the database follows the statuses one at a time
+    await uow.flush()  # a ticket is stored open before it is resolved
     await _resolve(uow, key, await uow.now())
 
 

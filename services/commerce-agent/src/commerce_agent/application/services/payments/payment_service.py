@@ -13,7 +13,7 @@ from commerce_agent.application.ports.payments.gateway import (
     ProviderUnavailable,
 )
 from commerce_agent.application.ports.turns.shop_agent import EffectKey
-from commerce_agent.application.services.channels.held_deadlines import add_lost_time_so_far
+from commerce_agent.application.services.deadlines.outages import add_lost_time_so_far
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.escalations import (
     escalate_missing_account,

@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Final
 
-from commerce_agent.application.services.bank_links.entries import confirmed_receipts
+from commerce_agent.application.services.bank_lines.links.entries import confirmed_receipts
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.escalations import (
     escalate_sold_out_proof,

@@ -7,7 +7,7 @@ from datetime import datetime
 
 from commerce_agent.application.ports.payments.gateway import TransactionState, TransactionStatus
 from commerce_agent.application.ports.payments.stores import ProviderOperation
-from commerce_agent.application.services.bank_links.entries import retry_settlements
+from commerce_agent.application.services.bank_lines.links.entries import retry_settlements
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment

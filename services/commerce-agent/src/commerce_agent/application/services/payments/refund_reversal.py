@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from commerce_agent.application.ports.catalogue import OutOfStock
-from commerce_agent.application.services.bank_links.entries import release_entry
+from commerce_agent.application.services.bank_lines.links.entries import release_entry
 from commerce_agent.application.services.payments.applications import (
     book_applied,
     lock_orders,
@@ -33,6 +33,7 @@ from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 from commerce_agent.domain.value_objects.pricing import Refunds, Share
 from shared.kernel.errors import Detail
+from shared.kernel.exact import Exact, Tally
 
 
 def find_payout(payment: Payment, refund_id: RefundId) -> Payout:
@@ -209,12 +210,12 @@ async def _undo_sale_refund(
 async def _take_units(uow: UnitOfWork, order: Order, shares: Sequence[Share]) -> None:
     """Take a refund's units for the order again. Raises `OutOfStock`."""
 
-    def part(units: Mapping[str, int]) -> Order:
+    def part(units: Mapping[str, Exact]) -> Order:
         lines = (replace(order.lines[int(key) - 1], quantity=n) for key, n in units.items() if n)
         return replace(order, lines=tuple(lines), refunds=Refunds())
 
-    refunded = Counter[str]()
-    restocked = Counter[str]()
+    refunded = Tally[str]()
+    restocked = Tally[str]()
     for each in shares:
         refunded[each.item] += each.units
         restocked[each.item] += each.restocked

@@ -6,7 +6,7 @@ Each function runs in the caller's transaction. `outcomes.refund` books a part o
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
-from commerce_agent.application.services.bank_links.entries import link_refund
+from commerce_agent.application.services.bank_lines.links.entries import link_refund
 from commerce_agent.application.services.payments.applications import (
     bear_fee,
     lock_orders,

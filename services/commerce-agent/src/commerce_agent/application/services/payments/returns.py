@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from commerce_agent.application.services.return_lines import price_lines
+from commerce_agent.application.services.pricing.returns import price_lines
 from commerce_agent.application.services.tickets.returns import sync_ticket
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order

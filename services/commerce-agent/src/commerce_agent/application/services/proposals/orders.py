@@ -14,7 +14,7 @@ from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.pricing import Adjustments
 from shared.kernel import limits
-from shared.kernel.money import Money
+from shared.kernel.money import Money, Price
 
 
 class DifferenceKind(StrEnum):
@@ -29,8 +29,8 @@ class Difference:
     """An amount from the chat beside code's. The order has a said price or fee, but no total."""
 
     kind: DifferenceKind
-    said: Money
-    computed: Money
+    said: Price
+    computed: Price
     name: str = ""
     """The line's label, for a price."""
     unit: Unit = NO_UNIT
@@ -105,7 +105,7 @@ def usual_fee(order: Order) -> Money | None:
 def _items(lines: Sequence[ProposedLine]) -> list[OrderItem]:
     """Convert the lines. A second price for one item, as for a free extra, needs its own note."""
     items = []
-    first_prices: dict[object, Money | None] = {}
+    first_prices: dict[object, Price | None] = {}
     for position, line in enumerate(lines, start=1):
         item = _item(line)
         key = (item.variant_id, frozenset(item.options), item.note)

@@ -15,16 +15,22 @@ from commerce_agent.application.ports.readings import ChatReader, ChatToRead, Re
 from commerce_agent.application.ports.turns.shop_agent import AgentMisconfigured, AgentUnavailable
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.services.conversations.assisted_chats import may_reach_model
-from commerce_agent.application.services.conversations.failed_readings import (
+from commerce_agent.application.services.conversations.readings import (
+    MAX_BATCH_PERIOD,
     record_failure,
     resolve_failure_tickets,
     retry_failed_readings,
 )
-from commerce_agent.application.services.conversations.readings import MAX_BATCH_PERIOD
 from commerce_agent.application.services.model_health.outage import (
     open_model_ticket,
     record_outage,
     suspect_model,
+)
+from commerce_agent.application.services.proposals.endings import (
+    expects_order,
+    find_ending,
+    start_ending_check,
+    tell_staff,
 )
 from commerce_agent.application.services.proposals.files import prepare_files, record_files
 from commerce_agent.application.services.proposals.recaps import (
@@ -50,6 +56,7 @@ from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.content import ProposalKind
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
 from commerce_agent.domain.entities.ticket import INCOMPLETE_TICKET, PLATFORM, TicketDraft
+from commerce_agent.domain.services.ai_modes import has_simulated_owner
 from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, TurnId
@@ -106,14 +113,16 @@ class ReadingService:
         """
         async with self.uow(claim.tenant_id) as uow:
             conversation = await uow.conversations.find(ConversationId(UUID(claim.key)))
-            if conversation is None or not await _should_read(uow, conversation):
+            loaded = await self._begin(uow, conversation, claim) if conversation else None
+            if conversation is None or loaded is None:
                 uow.tx.finish_with_commit(claim)
                 await uow.commit()
                 return
-            chat, version = await self._load(uow, conversation, claim)
-            if delay := await prepare_files(uow, chat):
-                await uow.commit()
-                raise Postpone(delay)
+            chat, version = loaded
+            delay = await prepare_files(uow, chat)
+            await uow.commit()
+        if delay:
+            raise Postpone(delay)
         chat = await self._with_books(chat, conversation.customer_id)
 
         try:
@@ -123,6 +132,23 @@ class ReadingService:
                 await self.give_up(uow, claim, error.code)
                 uow.tx.finish_with_commit(claim)
                 await uow.commit()
+
+    async def _begin(
+        self, uow: UnitOfWork, conversation: Conversation, claim: Claim
+    ) -> tuple[ChatToRead, _ChatVersion] | None:
+        """Load a chat that is to be read. An ending without a sign of a purchase is not."""
+        is_new_ending = await start_ending_check(uow, conversation)
+        if not await _should_read(uow, conversation):
+            return None
+        chat, version = await self._load(uow, conversation, claim)
+        if not conversation.reads_ending:
+            return chat, version
+
+        ending = await find_ending(uow, conversation, chat)
+        if not ending.sign and (is_new_ending or not open_proposals(chat)):
+            conversation.finish_reading()
+            return None
+        return replace(chat, ending=ending, may_reply=False), version
 
     async def _read(self, claim: Claim, chat: ChatToRead, version: _ChatVersion) -> None:
         try:
@@ -142,9 +168,16 @@ class ReadingService:
                 await uow.commit()
 
     async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
-        """Plan a failed reading's retry, and tell the owner once a day. The caller commits."""
+        """Plan a failed reading's retry, and tell the owner once a day. The caller commits.
+
+        An ending is not tried again: its customer may be waiting, so staff get the chat at once.
+        """
         conversation = await uow.conversations.find(ConversationId(UUID(claim.key)))
         if conversation is None or conversation.reading_due_at is None:
+            return
+        if conversation.reads_ending and not await uow.proposals.of_conversation(conversation.id):
+            await tell_staff(uow, conversation)
+            conversation.finish_reading()
             return
         await record_failure(
             uow,
@@ -188,7 +221,10 @@ class ReadingService:
         )
         is_with_staff = conversation.owner is not Owner.AI
         must_reply = bool(claim.payload.get("must_reply"))
+        channel = await uow.channels.get(conversation.channel_id)
+        customer = await uow.customers.get(conversation.customer_id)
         chat = ChatToRead(
+            allows_demo_model=has_simulated_owner(channel, customer),
             turn=turn,
             unanswered=message_steps(snapshot),
             transcript=transcript,
@@ -256,18 +292,22 @@ class ReadingService:
             if conversation is not None and await _should_read(uow, conversation):
                 stored = await uow.proposals.of_conversation(conversation.id)
                 if _ChatVersion.of(conversation, stored) == version:
+                    if reading is not None and chat.ending and expects_order(reading):
+                        await tell_staff(uow, conversation)
                     await renew_proposals(uow, conversation, chat, stored, reading)
-                    if reading is not None:
-                        await record_files(uow, chat, reading)
-                    is_cut = len(chat.transcript) >= _MAX_BACKLOG_LINES
-                    if reading is not None and (reading.is_incomplete or is_cut):
-                        await _report_incomplete(uow, chat, self.public_url)
+                    if reading is not None and not chat.ending:
+                        await self._report_unread(uow, chat, reading)
                 elif conversation.reading_due_at == version.reading_due_at:
                     raise Postpone(timedelta(0))  # only a message enqueues the task again
             if claim is not None:
                 uow.tx.finish_with_commit(claim)
             await uow.commit()
         await self.announcements.conversation_changed(turn.tenant_id, turn.conversation_id)
+
+    async def _report_unread(self, uow: UnitOfWork, chat: ChatToRead, reading: Reading) -> None:
+        await record_files(uow, chat, reading)
+        if reading.is_incomplete or len(chat.transcript) >= _MAX_BACKLOG_LINES:
+            await _report_incomplete(uow, chat, self.public_url)
 
 
 async def _should_read(uow: UnitOfWork, conversation: Conversation) -> bool:

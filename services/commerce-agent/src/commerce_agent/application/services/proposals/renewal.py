@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from commerce_agent.application.ports.conversations.message_store import MessageResolution
 from commerce_agent.application.ports.readings import ChatToRead, Reading
 from commerce_agent.application.ports.turns.sent_questions import PendingRecap
-from commerce_agent.application.services.conversations.personal_pause import (
+from commerce_agent.application.services.conversations.assisted_chats import (
     pause_if_no_trade,
 )
 from commerce_agent.application.services.conversations.waiting import settle_waiting

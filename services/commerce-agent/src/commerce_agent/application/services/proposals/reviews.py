@@ -4,7 +4,7 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import Final
 
-from commerce_agent.application.services.bank_links.candidates import find_lines_for_proposal
+from commerce_agent.application.services.bank_lines.links.candidates import find_lines_for_proposal
 from commerce_agent.application.services.conversations.recorded_proposals import (
     find_in_books,
     in_recording_order,

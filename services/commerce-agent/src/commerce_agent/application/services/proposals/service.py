@@ -9,7 +9,7 @@ from typing import Unpack
 from uuid import UUID
 
 from commerce_agent.application.services.conversations.conversation_service import queue_staff_reply
-from commerce_agent.application.services.message_parts import text_parts
+from commerce_agent.application.services.notifications.message_parts import text_parts
 from commerce_agent.application.services.orders.changes import OrderChanges
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.booking import ReceiptOptions, book_receipts

@@ -49,7 +49,8 @@ class AiShareRow:
     solved_by_ai: int = field(
         metadata={
             "description": "Chats that the AI answered, with no hand-over, take-over or staff"
-            " message that day, and no open work of that day for which the customer still waits."
+            " message that day, no open work of that day for which the customer still waits, and no"
+            " order that staff recorded because the AI had failed to place it."
         }
     )
     needed_staff: int = field(

@@ -1,11 +1,14 @@
 """The rows of the reports on products that were sold or returned."""
 
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from decimal import ROUND_UP, Decimal
 from typing import Any, TypedDict
 
 from commerce_agent.application.services.reports.figures import Amount
+from commerce_agent.domain.value_objects.catalogue.units import Unit
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from shared.kernel.exact import Exact, Tally
 
 
 def _optional(description: str) -> Any:
@@ -17,7 +20,7 @@ def _optional(description: str) -> Any:
 
 
 _EXACT = "The quantity, if it has a fraction. The whole number beside it is then rounded up."
-_UNIT = "The name of the unit, if all the variants have the same."
+_UNIT = "The name of the unit, if the goods of the row have only one."
 
 
 class Units(TypedDict):
@@ -29,6 +32,25 @@ def units_of(quantity: Decimal) -> Units:
     """Return a row's fields for a quantity in whole units."""
     units = int(quantity.to_integral_value(ROUND_UP))
     return {"units": units, "exact_units": None if units == quantity else float(quantity)}
+
+
+@dataclass(frozen=True, slots=True)
+class UnitQuantity:
+    unit: str
+    quantity: float
+
+
+def by_unit(quantities: Iterable[tuple[Unit, Exact]]) -> tuple[UnitQuantity, ...]:
+    """Add up steps in whole units, separately for each unit's name."""
+    names: dict[str, str] = {}
+    sums = Tally[str]()
+    for unit, steps in quantities:
+        sums[names.setdefault(unit.key, unit.name)] += unit.to_units(steps)
+    return tuple(UnitQuantity(name, float(total)) for name, total in sums.items())
+
+
+def common_unit(parts: Sequence[UnitQuantity]) -> str | None:
+    return (parts[0].unit or None) if len(parts) == 1 else None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -44,6 +66,13 @@ class TopProductRow:
     sales: Amount = field(metadata={"description": "Their price after discounts."})
     exact_units: float | None = _optional(_EXACT)
     unit: str | None = _optional(_UNIT)
+    by_unit: tuple[UnitQuantity, ...] = field(
+        default=(),
+        metadata={
+            "description": "The parts of `units`. Absent unless they have different units.",
+            "exclude_if": lambda parts: len(parts) < 2,
+        },
+    )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -43,6 +43,9 @@ from commerce_agent.application.services.reports.product_rows import (
     ReturnedVariantRow,
     ReturnReasonRow,
     TopProductRow,
+    UnitQuantity,
+    by_unit,
+    common_unit,
     units_of,
 )
 from commerce_agent.application.services.reports.profit_rows import GrossProfitRow, UnpaidSalesRow
@@ -167,15 +170,18 @@ class Reports:
     async def top_products(self) -> Ranking[TopProductRow]:
         units = await self._top_units(Metric.PRODUCT_UNITS)
         sales = await self._top_keys(Metric.PRODUCT_SALES, keys=list(units))
+        products = await self._products(units)
+        parts = await self._sold_by_unit(products)
         rows = tuple(
             TopProductRow(
                 product_id=product.id,
                 name=product.name,
                 **units_of(units[str(product.id)]),
-                unit=_unit_name(product),
+                unit=_unit_name(product) or common_unit(parts[product.id]),
+                by_unit=parts[product.id],
                 sales=Amount(sales.get(str(product.id), 0), self.shop.currency),
             )
-            for product in await self._products(units)
+            for product in products
         )
         return Ranking(period=self.period, rows=rows)
 
@@ -287,6 +293,22 @@ class Reports:
         return await self.totals.units_by_key(
             self.shop.id, metric, self.period, limit=self.limit, keys=keys
         )
+
+    async def _sold_by_unit(
+        self, products: Sequence[ProductRow]
+    ) -> dict[ProductId, tuple[UnitQuantity, ...]]:
+        keys = [str(variant.id) for product in products for variant in product.variants]
+        steps = await self.totals.units_by_key(
+            self.shop.id, Metric.VARIANT_UNITS, self.period, limit=len(keys), keys=keys
+        )
+        return {
+            product.id: by_unit(
+                (each.unit, steps[str(each.id)])
+                for each in product.variants
+                if str(each.id) in steps
+            )
+            for product in products
+        }
 
     async def _series(
         self, row_of: Callable[[date, Sums], T], *metrics: Metric, more: Sequence[DayTotal] = ()

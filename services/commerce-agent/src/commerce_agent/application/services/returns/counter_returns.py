@@ -5,7 +5,8 @@ from dataclasses import dataclass, field, replace
 
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.refunds import orders_concerned
-from commerce_agent.application.services.return_lines import ReturnItem, price_lines, request_lines
+from commerce_agent.application.services.pricing.returns import price_lines
+from commerce_agent.application.services.returns.lines import ReturnItem, request_lines
 from commerce_agent.application.services.returns.return_service import ReturnService
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
@@ -14,6 +15,7 @@ from commerce_agent.domain.entities.ticket import PLATFORM
 from commerce_agent.domain.services.orders.return_credits import drop_credits
 from commerce_agent.domain.value_objects.ids import LineId, OrderId, ReturnId
 from commerce_agent.domain.value_objects.payments import ManualMethod
+from shared.kernel.exact import Exact
 from shared.kernel.ids import TenantId
 from shared.persistence.unit_of_work import all_or_nothing
 
@@ -24,7 +26,7 @@ class CounterReturn:
 
     order_id: OrderId
     items: Sequence[ReturnItem]
-    written_off: Mapping[LineId, int] = field(default_factory=dict)
+    written_off: Mapping[LineId, Exact] = field(default_factory=dict)
     by_hand: bool = False
     method: ManualMethod | None = None
     paid_from: str | None = None

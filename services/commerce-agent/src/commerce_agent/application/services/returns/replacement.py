@@ -6,8 +6,8 @@ it can be corrected, cancelled, refunded and returned, and a reversed payment re
 
 from datetime import datetime
 
-from commerce_agent.application.services.order_numbers import allocate_number
 from commerce_agent.application.services.orders.counter_sales import hand_over_goods
+from commerce_agent.application.services.orders.transitions import allocate_number
 from commerce_agent.application.services.payments.applications import (
     carry_receipts,
     complete_sale,
@@ -59,7 +59,7 @@ async def place_replacement(
     if (at_counter or order.is_walk_in) and draft.is_pick_up and may_leave:
         draft.sell_at_counter()
     uow.orders.add(draft)
-    await uow.flush()  # the database accepts a new order only as a draft
+    await uow.flush()  # its stock movements refer to its row
     number = await allocate_number(uow, tenant, draft, at=at)
     draft.confirm(draft.recap, number=number, hold=hold_for(tenant, draft, at), at=at)
     await uow.stock.release_wanted(order, order_return)
@@ -70,11 +70,10 @@ async def place_replacement(
         draft.allow_collect_later(at=at, due_at=due_at, term=term, actor=actor)
     if was_unpaid and not order.outstanding.amount:
         await complete_sale(uow, order, at=at, by_credit=True)
-        await uow.flush()
     await advance_missing(uow, order, draft.adjustments.carried, actor=actor, at=at)
     credit = record_exchange(order, items, at=at) if items.lines else 0
     parts = await take_off(uow, order, credit, actor=actor, at=at)
-    await uow.flush()  # the database follows the statuses one at a time
+    await uow.flush()  # the original's events come before the replacement's
     await carry_receipts(uow, parts, draft, actor=actor, at=at)
     if not draft.total.amount:
         await complete_sale(uow, draft, at=at)

@@ -15,10 +15,9 @@ from commerce_agent.application.services.payments.refunds import (
     orders_concerned,
     refund_order,
 )
-from commerce_agent.application.services.return_lines import (
+from commerce_agent.application.services.pricing.returns import exchange_sheet, price_lines
+from commerce_agent.application.services.returns.lines import (
     ReturnItem,
-    exchange_sheet,
-    price_lines,
     repriced_lines,
     request_lines,
     require_on_sale,
@@ -63,6 +62,7 @@ from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.pricing import Share
 from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
+from shared.kernel.exact import Exact
 from shared.kernel.ids import TenantId, new_id
 
 __all__ = ["ReturnItem", "ReturnService"]
@@ -108,7 +108,7 @@ class ReturnService:
             await uow.commit()
         return policy
 
-    async def returnable(self, tenant_id: TenantId, order_id: OrderId) -> dict[LineId, int]:
+    async def returnable(self, tenant_id: TenantId, order_id: OrderId) -> dict[LineId, Exact]:
         """Return the units that can still come back, by line. Raises `OrderNotFound`."""
         async with self.uow(tenant_id) as uow:
             return returnable(await uow.orders.get(order_id), await uow.returns.of_order(order_id))
@@ -191,7 +191,7 @@ class ReturnService:
         return_id: ReturnId,
         *,
         wanted: Mapping[LineId, VariantId | None] | None = None,
-        unit_prices: Mapping[LineId, int] | None = None,
+        unit_prices: Mapping[LineId, Exact] | None = None,
         shipping_fee: int = 0,
     ) -> ReturnAmounts:
         """Return the amounts that `approve` would fix, or after it, that `replace` would book.
@@ -253,7 +253,7 @@ class ReturnService:
         *,
         actor: str,
         wanted: Mapping[LineId, VariantId | None] | None = None,
-        unit_prices: Mapping[LineId, int] | None = None,
+        unit_prices: Mapping[LineId, Exact] | None = None,
         shipping_fee: int = 0,
         answer: str = "",
         expected_version: int | None = None,
@@ -333,7 +333,7 @@ class ReturnService:
         return_id: ReturnId,
         *,
         actor: str,
-        written_off: Mapping[LineId, int] | None = None,
+        written_off: Mapping[LineId, Exact] | None = None,
     ) -> Return:
         """Restock the parcel's units, except those that are ``written_off``. Raises `BadReturn`.
 

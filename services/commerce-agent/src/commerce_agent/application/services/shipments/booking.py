@@ -319,7 +319,7 @@ def _booking_item(line: OrderLine, grams: int) -> BookingItem:
     listed = in_pieces(line)
     return BookingItem(
         name=listed.name,
-        value=listed.unit_price.amount,
-        grams=grams // listed.quantity,
-        quantity=listed.quantity,
+        value=listed.unit_price.rounded().amount,
+        grams=grams // listed.item_count,
+        quantity=listed.item_count,
     )

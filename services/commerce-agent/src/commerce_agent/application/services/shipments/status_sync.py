@@ -235,7 +235,6 @@ async def _move_order(uow: UnitOfWork, order: Order, shipment: Shipment, at: dat
             return
         await ship_order(uow, order, at=at, has_left=True)
         await process_rest(uow, order, at=at)
-        await uow.flush()  # the database checks each change of status
     if shipment.status is Status.DELIVERED and order.fulfilment_status is FulfilmentStatus.SHIPPED:
         await deliver_order(uow, order, at=at)
 

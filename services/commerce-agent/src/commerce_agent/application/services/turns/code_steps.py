@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from itertools import dropwhile
-from typing import Final
+from typing import Any, Final
 
 from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.ports.turns.shop_agent import (
@@ -14,15 +14,20 @@ from commerce_agent.application.ports.turns.shop_agent import (
 )
 from commerce_agent.application.ports.turns.tool_names import (
     ASK_STAFF,
+    CANCEL,
     CHANGE_ORDER,
     CHECK_PAYMENT,
     CONFIRM,
     HAND_OVER,
-    ORDER_STATUS,
+    PAY,
+    QUOTE_SHIPPING,
     REPLY,
     SEARCH_KNOWLEDGE,
+    UPDATE_BASKET,
 )
 from commerce_agent.application.services.turns import journal_view as view
+from commerce_agent.domain.services.delivery.regions import find_region
+from commerce_agent.domain.services.intents.order_confirmation import is_plain_yes
 from commerce_agent.domain.services.intents.safety import is_safety_question
 from commerce_agent.domain.services.intents.staff_request import asks_for_staff, hand_over_reason
 from commerce_agent.domain.services.knowledge.terms import topic_of
@@ -32,6 +37,7 @@ from commerce_agent.domain.services.text.message_text import (
     PAYMENT_PROOF,
     without_quote,
 )
+from commerce_agent.domain.value_objects.questions import OpenQuestion, RegionQuestion
 from shared.kernel import limits
 
 CONFIRM_STEP: Final = ModelResponseStep(
@@ -40,10 +46,13 @@ CONFIRM_STEP: Final = ModelResponseStep(
 """Places the order after a yes. The checking model judges one that is not plain."""
 CONFIRM_CHANGED: Final = ToolRequest(id="changed", name=CONFIRM, args={})
 """Tries the customer's words as a yes to a recap that this turn has changed."""
+SHOW_RECAP: Final = ToolRequest(id="recap", name=UPDATE_BASKET, args={})
+"""Adds the recap to a draft that follows a refused order."""
 CANCEL_STEP: Final = ModelResponseStep(
-    text="", tool_calls=(ToolRequest(id="agreed", name=CHANGE_ORDER, args={"action": "cancel"}),)
+    text="", tool_calls=(ToolRequest(id="agreed", name=CANCEL, args={}),)
 )
 """Cancels the order that code has asked about, after a plain yes."""
+REGION_CALL: Final = "region"
 
 
 def payment_step(last: view.Exchange | None) -> ModelResponseStep | None:
@@ -57,14 +66,9 @@ def payment_step(last: view.Exchange | None) -> ModelResponseStep | None:
     *earlier, placed = last.done.values()
     has_unread_results = any(done.outcome is not CallOutcome.SHOWED_RECAP for done in earlier)
     if not isinstance(reply, str) or last.heard or has_unread_results:
-        return _call("placed", ORDER_STATUS, about="how_to_pay")
+        return _call("placed", PAY)
     marks = (each.mark for each in placed.blocks if each.text)
-    return _call(
-        "placed",
-        ORDER_STATUS,
-        about="how_to_pay",
-        reply="\n".join((strip_placeholders(reply), *marks)),
-    )
+    return _call("placed", PAY, reply="\n".join((strip_placeholders(reply), *marks)))
 
 
 def cart_step(steps: Sequence[JournalStep]) -> ModelResponseStep | None:
@@ -72,13 +76,13 @@ def cart_step(steps: Sequence[JournalStep]) -> ModelResponseStep | None:
     carts = [each for each in steps if isinstance(each, CustomerMessageStep) and each.cart]
     if not carts:
         return None
-    step = _call(f"cart{len(carts)}", "add_to_order", repeat="cart")
+    step = _call(f"cart{len(carts)}", UPDATE_BASKET, repeat="cart")
     is_taken = any(_is_one_of(exchange.spoken, step) for exchange in view.exchanges(steps))
     return None if is_taken else step
 
 
 _CHECK_STEP: Final = ModelResponseStep(
-    text="", tool_calls=(ToolRequest(id="proof", name=ORDER_STATUS, args={"about": "they_paid"}),)
+    text="", tool_calls=(ToolRequest(id="proof", name=CHECK_PAYMENT, args={}),)
 )
 
 
@@ -87,6 +91,40 @@ def proof_step(steps: Sequence[JournalStep]) -> ModelResponseStep | None:
     has_proof = any(each.content_type == PAYMENT_PROOF for each in view.customer_messages(steps))
     is_due = has_proof and not view.called_tool_since_last_message(steps, CHECK_PAYMENT)
     return _CHECK_STEP if is_due else None
+
+
+def region_step(
+    question: OpenQuestion | None, messages: Sequence[CustomerMessageStep]
+) -> ModelResponseStep | None:
+    """Repeat the call that asked, with the region, if the messages do nothing but choose one."""
+    if not isinstance(question, RegionQuestion):
+        return None
+    codes = {_chosen_code(question, each) for each in messages}
+    region = find_region(codes.pop()) if len(codes) == 1 else None
+    if region is None:
+        return None
+
+    args: dict[str, Any] = {"region": region.code}
+    tool = UPDATE_BASKET
+    if question.is_estimate:
+        args = {"place": region.label, "product": question.product, "quantity": question.quantity}
+        tool = QUOTE_SHIPPING
+    elif question.order:
+        args["order"] = question.order
+        tool = CHANGE_ORDER
+    return ModelResponseStep(
+        text="", tool_calls=(ToolRequest(id=REGION_CALL, name=tool, args=args),)
+    )
+
+
+def _chosen_code(question: RegionQuestion, message: CustomerMessageStep) -> str:
+    """Return the code that a message chooses, or an empty one."""
+    text = without_quote(message.text).strip(" .")
+    for number, code in enumerate(question.codes, start=1):
+        if message.choice_id == question.choice_id(code) or text == str(number):
+            return code
+    is_yes = len(question.codes) == 1 and message.choice_id is None and is_plain_yes(text, "")
+    return question.codes[0] if is_yes else ""
 
 
 def is_answered_by_block(steps: Sequence[JournalStep], *, has_returns: bool = False) -> bool:

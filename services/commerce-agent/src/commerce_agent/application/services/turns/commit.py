@@ -1,5 +1,8 @@
 """Commits a turn's reply or its silence, provided that the conversation has not changed."""
 
+from datetime import datetime
+
+from commerce_agent.application.agent_tools.order_results import BASKET_BLOCK
 from commerce_agent.application.ports.conversations.message_store import (
     MessageResolution,
     ReplyRecord,
@@ -7,13 +10,15 @@ from commerce_agent.application.ports.conversations.message_store import (
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
 from commerce_agent.application.ports.turns.shop_agent import Draft, Silence
 from commerce_agent.application.ports.turns.store import TurnOutcome
+from commerce_agent.application.ports.turns.tool_names import CANCEL
 from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
-from commerce_agent.application.services.message_parts import text_parts, with_images
+from commerce_agent.application.services.notifications.message_parts import text_parts, with_images
 from commerce_agent.application.services.turns.bursts import has_unstored_messages
 from commerce_agent.application.services.turns.context import TurnContext
 from commerce_agent.application.services.turns.journal_view import (
     customer_messages,
     has_placed_order,
+    tool_result_steps,
 )
 from commerce_agent.application.services.turns.open_question import with_open_question
 from commerce_agent.application.tasks import turn_task
@@ -147,9 +152,7 @@ async def _queue_reply(
         conversation, parts, kind=SendKind.AI, reply_id=reply_id, turn_id=context.turn_id
     )
     await _link_recaps(uow, draft, reply_id)
-    conversation.follow_agreement(
-        is_new=draft.has_agreed, has_same_basket=_has_same_basket(context), at=commit_context.now
-    )
+    _follow_agreement(conversation, context, draft, at=commit_context.now)
     await uow.turns.end(
         context.turn_id,
         TurnOutcome.REPLIED,
@@ -169,10 +172,20 @@ async def _queue_reply(
     return True
 
 
-def _has_same_basket(context: TurnContext) -> bool:
-    """Check that the customer had a basket before this turn, and that the turn did not place it."""
+def _follow_agreement(
+    conversation: Conversation, context: TurnContext, draft: Draft, *, at: datetime
+) -> None:
+    """Note whether the customer waits for an order that the turn has not placed."""
     steps = [entry.body for entry in context.entries]
-    return context.turn.background.may_have_basket and not has_placed_order(steps)
+    results = tool_result_steps(steps)
+    had_basket = context.turn.background.may_have_basket
+    has_basket = had_basket or any(block.name == BASKET_BLOCK for block in draft.blocks)
+    if has_placed_order(steps) or any(done.action == CANCEL and not done.error for done in results):
+        conversation.end_agreement()
+    elif draft.has_agreed and not has_basket:
+        conversation.agree_in_words(at=at)
+    else:
+        conversation.follow_agreement(is_new=draft.has_agreed, has_same_basket=had_basket, at=at)
 
 
 async def _link_recaps(uow: UnitOfWork, draft: Draft, reply_id: ReplyId) -> None:

@@ -26,7 +26,7 @@ from commerce_agent.application.ports.turns.tool_names import CANCEL, CONFIRM, H
 from commerce_agent.application.services.turns import (
     code_steps,
     recap_answer,
-    region_answer,
+    refused_orders,
     restore_review,
 )
 from commerce_agent.application.services.turns import journal_view as view
@@ -92,7 +92,7 @@ def _take_receipt(now: Situation) -> Action | None:
 
 
 def _check_waiting_draft(now: Situation) -> Action | None:
-    return Work.CHECK_DRAFT if now.last and now.last.is_waiting_draft else None
+    return _check_draft(now) if now.last and now.last.is_waiting_draft else None
 
 
 def _place_order_on_yes(now: Situation) -> Action | None:
@@ -114,8 +114,8 @@ def _cancel_on_yes(now: Situation) -> Action | None:
 def _take_chosen_region(now: Situation) -> Action | None:
     """Take a tap, a number or a yes for a region, and reply with the blocks that follow."""
     if now.last is None:
-        return region_answer.region_step(now.turn.open_question, now.messages)
-    result = now.last.done.get(region_answer.CALL_ID)
+        return code_steps.region_step(now.turn.open_question, now.messages)
+    result = now.last.done.get(code_steps.REGION_CALL)
     is_answered = result and result.blocks and not (now.last.heard or now.last.discarded)
     return now.draft("") if is_answered else None
 
@@ -125,7 +125,12 @@ def _say_how_to_pay(now: Situation) -> Action | None:
 
 
 def _check_reply_of_call(now: Situation) -> Action | None:
-    return Work.CHECK_DRAFT if now.unchecked_draft else None
+    return _check_draft(now) if now.unchecked_draft else None
+
+
+def _check_draft(now: Situation) -> Action:
+    """Check the model's words. After a refused order, code first adds the recap to them."""
+    return refused_orders.recap_step(now) or Work.CHECK_DRAFT
 
 
 def _ask_staff_after_refusals(now: Situation) -> Action | None:

@@ -9,12 +9,18 @@ from commerce_agent.application.ports.turns.shop_agent import (
 )
 from commerce_agent.application.ports.turns.tool_names import (
     CANCEL,
+    CHANGE_BASKET,
     CHANGE_ORDER,
     CONFIRM,
     QUOTE_TOTAL,
 )
 from commerce_agent.application.services.turns import journal_view as view
-from commerce_agent.application.services.turns.code_steps import CONFIRM_CHANGED, customer_text
+from commerce_agent.application.services.turns import refused_orders
+from commerce_agent.application.services.turns.code_steps import (
+    CONFIRM_CHANGED,
+    SHOW_RECAP,
+    customer_text,
+)
 from commerce_agent.application.services.turns.situation import Situation
 from commerce_agent.domain.services.intents.consent import opens_with_yes
 from commerce_agent.domain.services.text.blocks import strip_placeholders
@@ -65,10 +71,13 @@ def has_agreed_in_vain(now: Situation) -> bool:
     results = list(view.tool_result_steps(now.steps))
     if view.has_placed_order(now.steps) or any(result.action == CANCEL for result in results):
         return False
-    if confirmation.agreed_recap(now.turn, now.messages):
+    if confirmation.agreed_recap(now.turn, now.messages) or refused_orders.needs_staff(now):
         return True
     if not any(block.name == BASKET_BLOCK for block in now.owed_blocks):
         return False
+    has_added_recap = any(result.request == SHOW_RECAP for result in results)
+    if has_added_recap:
+        return not refused_orders.has_declined(now)
     if (now.turn.asked or now.turn.last_recap) and opens_with_yes(customer_text(now.steps)):
         return True
     return any(_implies_yes(result.request) for result in results)
@@ -83,7 +92,9 @@ def _implies_yes(request: ToolRequest) -> bool:
 def _ends_with_recap(exchange: view.Exchange) -> bool:
     calls = exchange.spoken.tool_calls
     is_current = not (exchange.heard or exchange.discarded or exchange.checked)
-    return is_current and bool(calls) and calls[-1].name == QUOTE_TOTAL
+    if not (is_current and calls) or SHOW_RECAP in calls:
+        return False
+    return calls[-1].action in (CHANGE_BASKET, QUOTE_TOTAL)
 
 
 def _has_refusal(now: Situation) -> bool:

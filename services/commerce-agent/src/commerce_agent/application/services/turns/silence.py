@@ -12,6 +12,7 @@ from commerce_agent.application.agent_tools.context import (
 )
 from commerce_agent.application.ports.turns.shop_agent import CustomerMessageStep, Silence
 from commerce_agent.application.ports.turns.tool_names import STAY_SILENT
+from commerce_agent.application.services.turns.refused_orders import has_refused_order
 from commerce_agent.application.services.turns.situation import Situation
 from commerce_agent.domain.services.text.message_text import EDIT
 
@@ -38,7 +39,7 @@ def allowed_silence(now: Situation) -> Silence | None:
     if now.last is None or now.last.heard or now.last.discarded:
         return None
     for done in now.last.done.values():
-        if done.action == STAY_SILENT and not done.error:
+        if done.action == STAY_SILENT and not done.error and not has_refused_order(now):
             return Silence(reason=str(done.request.args["reason"]))
     return None
 

@@ -18,7 +18,11 @@ from commerce_agent.application.ports.turns.shop_agent import (
     have_staff_just_answered,
 )
 from commerce_agent.application.services.turns import journal_view as view
-from commerce_agent.application.services.turns.code_steps import CONFIRM_CHANGED, customer_text
+from commerce_agent.application.services.turns.code_steps import (
+    CONFIRM_CHANGED,
+    SHOW_RECAP,
+    customer_text,
+)
 from commerce_agent.domain.services.customer_texts.consent import GO_ON_LINES
 from commerce_agent.domain.services.customer_texts.delivery import method_question
 from commerce_agent.domain.services.customer_texts.orders import not_found_text
@@ -84,9 +88,9 @@ class Situation:
         """The model's latest draft, or the reply that came with its tool calls."""
         if self.last is None:
             return None
-        if self.last.is_waiting_draft:
-            return self.last.spoken
-        exchange = view.exchanges(self.steps)[-2] if _was_no_yes(self.last) else self.last
+        exchange = view.exchanges(self.steps)[-2] if _keeps_draft(self.last) else self.last
+        if exchange.is_waiting_draft:
+            return exchange.spoken
         text = view.prepared_reply(exchange)
         return replace(exchange.spoken, text=text, tool_calls=()) if text else None
 
@@ -158,9 +162,13 @@ class Situation:
         )
 
 
-def _was_no_yes(exchange: view.Exchange) -> bool:
-    """Check that code tried a change as a yes in vain, so that the reply to the change holds."""
+def _keeps_draft(exchange: view.Exchange) -> bool:
+    """Check that code only added a recap, or tried a change as a yes in vain."""
     if exchange.heard or exchange.checked or exchange.discarded:
         return False
     results = exchange.done.values()
-    return any(done.request == CONFIRM_CHANGED and done.error == NotAgreed.code for done in results)
+    return any(
+        done.request == SHOW_RECAP
+        or (done.request == CONFIRM_CHANGED and done.error == NotAgreed.code)
+        for done in results
+    )

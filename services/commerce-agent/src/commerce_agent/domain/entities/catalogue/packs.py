@@ -9,7 +9,8 @@ from commerce_agent.domain.services.catalogue.average_cost import average_with_p
 from commerce_agent.domain.value_objects.catalogue.units import Pack
 from shared.kernel import limits
 from shared.kernel.errors import Detail
-from shared.kernel.money import Money
+from shared.kernel.exact import Exact, exact
+from shared.kernel.money import Price
 
 
 def validate_packs(variants: Sequence[Variant]) -> None:
@@ -35,16 +36,17 @@ def pack_fault(variant: Variant, pack: Pack, variants: Sequence[Variant]) -> str
         return Detail("Another pack holds %(sku)s, so it cannot be a pack itself.", sku=sku)
     if variant.unit.is_divisible:
         return Detail("%(sku)s is sold in fractions, so it cannot be a pack.", sku=sku)
-    if not 1 <= pack.count <= limits.PACK_COUNT:
+    least = base.unit.smallest_record
+    if not least <= pack.count <= limits.PACK_COUNT or pack.count % least:
         return Detail(
             "A pack holds between %(least)s and %(most)s.",
-            least=base.unit.detail(1),
+            least=base.unit.detail(least),
             most=base.unit.detail(limits.PACK_COUNT),
         )
     return None
 
 
-def with_contents(base: Variant, packs: int, count: int, pack_cost: Money | None) -> Variant:
+def with_contents(base: Variant, packs: Exact, count: Exact, pack_cost: Price | None) -> Variant:
     """Return a base with the contents of some packs added. Raises `BadPack`, `BadProduct`."""
     if packs and not base.track_stock:
         text = Detail(
@@ -57,7 +59,12 @@ def with_contents(base: Variant, packs: int, count: int, pack_cost: Money | None
     if pack_cost is not None and (packs or cost is None):
         old = None if cost is None else cost.amount
         average = average_with_packs(
-            base.stock, old, packs=packs, count=count, pack_cost=pack_cost.amount
+            base.stock,
+            old,
+            packs=packs,
+            count=count,
+            pack_cost=pack_cost.amount,
+            steps=base.unit.steps,
         )
-        cost = replace(pack_cost, amount=average)
-    return replace(base, on_hand=validate_stock(base.on_hand + packs * count), cost=cost)
+        cost = Price.of(average, pack_cost.currency)
+    return replace(base, on_hand=validate_stock(exact(base.on_hand + packs * count)), cost=cost)

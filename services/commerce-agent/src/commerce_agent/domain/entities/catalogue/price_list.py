@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from decimal import Decimal
 
 from commerce_agent.domain.value_objects.ids import PriceListId, VariantId
 from commerce_agent.domain.value_objects.pricing import WHOLE, Percent
@@ -9,8 +10,9 @@ from commerce_agent.domain.value_objects.text import line
 from shared.kernel import limits
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
+from shared.kernel.exact import Exact, with_decimals
 from shared.kernel.ids import TenantId
-from shared.kernel.money import Money
+from shared.kernel.money import Price
 
 MAX_PRICE_LISTS = 50
 
@@ -56,10 +58,16 @@ class CustomerPrices:
     """A customer's list prices for some variants. The default lowers nothing."""
 
     percent_off: Percent = field(default_factory=Percent)
-    single: Mapping[VariantId, int] = field(default_factory=dict)
+    single: Mapping[VariantId, Exact] = field(default_factory=dict)
     """Prices in minor units that take the place of the percentage."""
 
-    def price_of(self, variant_id: VariantId, regular: Money) -> Money:
-        """Return the customer's price, which is never above ``regular``."""
-        amount = self.single.get(variant_id, regular.amount - self.percent_off.of(regular.amount))
-        return Money(min(amount, regular.amount), regular.currency)
+    def price_of(self, variant_id: VariantId, regular: Price) -> Price:
+        """Return the customer's price, which is never above ``regular``.
+
+        A whole price stays whole. One with decimals is rounded only in a line's amount.
+        """
+        off: Exact = self.percent_off.of(regular.amount)
+        if with_decimals(regular.amount):
+            off = Decimal(regular.amount * self.percent_off.basis_points) / WHOLE
+        amount = self.single.get(variant_id, regular.amount - off)
+        return Price.of(min(amount, regular.amount), regular.currency)

@@ -5,6 +5,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from itertools import pairwise
+from typing import TypeVar
 
 from commerce_agent.domain.entities.catalogue.errors import (
     BadProduct,
@@ -24,13 +25,17 @@ from commerce_agent.domain.value_objects.tenants.locale import currency as read_
 from commerce_agent.domain.value_objects.text import line, optional_line
 from shared.kernel import limits
 from shared.kernel.errors import Detail
+from shared.kernel.exact import Exact, exact, with_decimals
 from shared.kernel.ids import new_id
-from shared.kernel.money import CurrencyMismatch, Money
+from shared.kernel.money import CurrencyMismatch, Price
 
 MAX_PRICE = 10**12
 """In minor units. A higher price is assumed to be a typing error."""
 MAX_STOCK = 10**9
 MAX_WEIGHT_GRAMS = 10**6
+
+_P = TypeVar("_P", bound=Price)
+_N = TypeVar("_N", bound=Exact)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -38,15 +43,15 @@ class VariantDraft:
     """Unvalidated input for a variant."""
 
     sku: str
-    price: Money
+    price: Price
     name: str = ""
-    on_hand: int = 0
+    on_hand: Exact = 0
     attributes: Mapping[str, str] = field(default_factory=dict)
     active: bool = True
     weight_grams: int = 0
     track_stock: bool = True
-    low_stock_at: int | None = None
-    cost: Money | None = None
+    low_stock_at: Exact | None = None
+    cost: Price | None = None
     quantity_prices: Sequence[QuantityPrice] = ()
     sale: SalePrice | None = None
     unit: Unit = NO_UNIT
@@ -62,9 +67,9 @@ class Variant(Stocked):
     sku: str
     name: str
     """Empty for a product with only one variant."""
-    price: Money
-    on_hand: int = 0
-    reserved: int = 0
+    price: Price
+    on_hand: Exact = 0
+    reserved: Exact = 0
     """Units reserved for confirmed orders and approved exchanges. Only they change it."""
     attributes: Mapping[str, str] = field(default_factory=dict)
     active: bool = True
@@ -72,20 +77,20 @@ class Variant(Stocked):
     """The packed weight of one unit; 0 for the shop's default."""
     track_stock: bool = True
     """False for goods that have no count. They are made to order, unless `not_counted`."""
-    low_stock_at: int | None = None
+    low_stock_at: Exact | None = None
     """The available units at which staff are alerted. ``None`` if the shop's limit applies."""
-    cost: Money | None = None
+    cost: Price | None = None
     """What one unit costs the shop. Customers and the model never see it."""
     quantity_prices: tuple[QuantityPrice, ...] = ()
     sale: SalePrice | None = None
     unit: Unit = NO_UNIT
-    """All of the variant's numbers count its steps, which therefore never change."""
+    """All of the variant's numbers count its steps."""
     pack: Pack | None = None
     not_counted: bool = False
     """True for goods without a count that are not made to order."""
     sold_out_until: datetime | None = None
     """Only without a count. A time that has passed is loaded as ``None``."""
-    base_stock: int = field(default=0, compare=False)
+    base_stock: Exact = field(default=0, compare=False)
     """The counted `stock` of the variant that a pack holds. Its product keeps it current."""
 
     @classmethod
@@ -95,7 +100,7 @@ class Variant(Stocked):
             id=VariantId(new_id()),
             sku=_sku(draft.sku),
             name=draft.name,
-            price=validate_price(draft.price, currency),
+            price=validate_price(draft.price, currency, draft.unit),
             on_hand=validate_stock(draft.on_hand) if draft.track_stock else 0,
             attributes=draft.attributes,
             active=draft.active,
@@ -110,11 +115,17 @@ class Variant(Stocked):
         )
         if variant.on_hand:
             variant.require_own_stock()
-        return variant.validated().with_sale(draft.sale)
+        variant = variant.validated()
+        variant.unit.require_recordable(variant.on_hand)
+        return variant.with_sale(draft.sale)
 
     def with_sale(self, sale: SalePrice | None) -> "Variant":
         """Return the variant with another sale, or none. Raises as `create` does."""
-        if sale and validate_price(sale.price, self.price.currency).amount >= self.price.amount:
+        if (
+            sale
+            and validate_price(sale.price, self.price.currency, self.unit).amount
+            >= self.price.amount
+        ):
             raise BadProduct(
                 Detail("the sale price of %(sku)s must be below its regular price", sku=self.sku)
             )
@@ -125,6 +136,7 @@ class Variant(Stocked):
         if self.cost is not None or self.low_stock_at is not None:
             self.require_own_stock()
 
+        unit = self.unit.validated()
         currency = self.price.currency
         return replace(
             self,
@@ -132,9 +144,9 @@ class Variant(Stocked):
             attributes=_attributes(self.attributes),
             weight_grams=_weight(self.weight_grams),
             low_stock_at=self.low_stock_at and validate_stock(self.low_stock_at),
-            cost=None if self.cost is None else validate_price(self.cost, currency),
-            quantity_prices=_quantity_prices(self.quantity_prices, currency),
-            unit=self.unit.validated(),
+            cost=None if self.cost is None else validate_price(self.cost, currency, unit),
+            quantity_prices=_quantity_prices(self.quantity_prices, currency, unit),
+            unit=unit,
             not_counted=self.not_counted and not self.track_stock,
             sold_out_until=None if self.track_stock else self.sold_out_until,
         )
@@ -157,16 +169,16 @@ class Variant(Stocked):
         )
 
     @property
-    def current_price(self) -> Money:
+    def current_price(self) -> Price:
         """The price of a single unit today, without a price list."""
         return offer(self).price
 
     @property
-    def stock(self) -> int:
+    def stock(self) -> Exact:
         """The counted steps that no order holds, or the full packs that those of its base make."""
         if self.pack:
-            return self.base_stock // self.pack.count
-        return self.on_hand - self.reserved
+            return int(self.base_stock // self.pack.count)
+        return exact(self.on_hand - self.reserved)
 
     @property
     def sold_out_today(self) -> bool:
@@ -206,7 +218,7 @@ class Variant(Stocked):
             )
 
 
-def awaits_price(price: Money, *, active: bool) -> bool:
+def awaits_price(price: Price, *, active: bool) -> bool:
     """Check for a variant that is off sale at 0, as an import leaves one without a price."""
     return not active and not price.amount
 
@@ -227,7 +239,8 @@ def _sku(text: str) -> str:
     return sku
 
 
-def validate_price(price: Money, currency: str) -> Money:
+def validate_price(price: _P, currency: str, unit: Unit = NO_UNIT) -> _P:
+    """Check the price of one step of ``unit``. Raises `BadProduct`, `CurrencyMismatch`."""
     if read_currency(price.currency) != currency:
         raise CurrencyMismatch(
             Detail(
@@ -238,10 +251,12 @@ def validate_price(price: Money, currency: str) -> Money:
         )
     if not 0 <= price.amount <= MAX_PRICE:
         raise BadProduct("a price must not be negative or have more than 12 digits")
+    if with_decimals(price.amount * unit.steps):
+        raise BadProduct("the price of a whole unit must be a whole amount")
     return price
 
 
-def validate_stock(number: int) -> int:
+def validate_stock(number: _N) -> _N:
     if not 0 <= number <= MAX_STOCK:
         raise BadProduct("stock must be between 0 and one billion")
     return number
@@ -266,15 +281,17 @@ def _attributes(given: Mapping[str, str]) -> dict[str, str]:
     }
 
 
-def _quantity_prices(given: Sequence[QuantityPrice], currency: str) -> tuple[QuantityPrice, ...]:
+def _quantity_prices(
+    given: Sequence[QuantityPrice], currency: str, unit: Unit
+) -> tuple[QuantityPrice, ...]:
     steps = tuple(sorted(given, key=lambda step: step.min_quantity))
     if len(steps) > MAX_QUANTITY_PRICES:
         raise BadProduct(
             Detail("a variant has at most %(limit)s quantity prices", limit=MAX_QUANTITY_PRICES)
         )
     for step in steps:
-        validate_price(step.price, currency)
-        if not 2 <= step.min_quantity <= MAX_STOCK:
+        validate_price(step.price, currency, unit)
+        if not min(1, unit.smallest_order) < step.min_quantity <= MAX_STOCK:
             raise BadProduct("a quantity price starts at 2 units or more")
     for fewer, more in pairwise(steps):
         if fewer.min_quantity == more.min_quantity or more.price.amount >= fewer.price.amount:

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 
+from commerce_agent.domain.entities.orders.decisions import Hold
 from commerce_agent.domain.entities.orders.errors import (
     BadOrder,
     BadQuantity,
@@ -43,14 +44,14 @@ from commerce_agent.domain.value_objects.catalogue.units import MAX_STEPS, Pack
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.ids import LineId, ProductId, ReplyId, VariantId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.orders.deals import DealWaiting
 from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import MAX_AMOUNT, Adjustments, AppliedVoucher
 from commerce_agent.domain.value_objects.text import line, optional_line
 from shared.kernel import limits
 from shared.kernel.errors import Detail
-from shared.kernel.money import CurrencyMismatch, Money
+from shared.kernel.exact import Exact, exact, json_number
+from shared.kernel.money import CurrencyMismatch, Price
 
 MAX_LINES = 50
 MAX_QUANTITY = limits.QUANTITY
@@ -80,11 +81,10 @@ class Basket(OrderState):
         return Recap.of(self._canonical())
 
     @property
-    def pack_contents(self) -> list[tuple[str, str, int]]:
+    def pack_contents(self) -> list[tuple[str, str, int | float]]:
         """The SKU of each ordered pack, with the SKU and the count that it holds."""
-        return sorted(
-            {(line.sku, line.pack.sku, line.pack.count) for line in self.lines if line.pack}
-        )
+        packs = {(line.sku, line.pack) for line in self.lines if line.pack}
+        return sorted((sku, pack.sku, json_number(pack.count)) for sku, pack in packs)
 
     @property
     def priced_packs(self) -> dict[VariantId, Pack]:
@@ -108,11 +108,11 @@ class Basket(OrderState):
             raise LineAmbiguous(lines=[str(each.id) for each in found])
         return found[0]
 
-    def units_of(self, variant_id: VariantId) -> int:
+    def units_of(self, variant_id: VariantId) -> Exact:
         """Return a variant's quantity over all its lines."""
         return sum(each.quantity for each in self.lines if each.variant_id == variant_id)
 
-    def require_currency(self, *amounts: Money | None) -> None:
+    def require_currency(self, *amounts: Price | None) -> None:
         """Raise `CurrencyMismatch` if an amount is not in the order's currency."""
         if any(each is not None and each.currency != self.currency for each in amounts):
             raise CurrencyMismatch(
@@ -123,7 +123,7 @@ class Basket(OrderState):
         self,
         product: Product,
         variant_id: VariantId,
-        quantity: int,
+        quantity: Exact,
         *,
         most: int,
         at: datetime,
@@ -136,7 +136,7 @@ class Basket(OrderState):
 
         Raises:
             OrderNotOpen: the order is not a draft.
-            BadQuantity: the quantity is below 1, or the variant's lines would exceed ``most``.
+            BadQuantity: the quantity is not positive, or the variant's lines would exceed ``most``.
             BadOrder, OrderTooLarge: it would exceed `MAX_LINES` or `MAX_AMOUNT`.
             CurrencyMismatch: the product is priced in another currency.
             And as `new_line` does.
@@ -161,13 +161,13 @@ class Basket(OrderState):
         return added
 
     def set_quantity(
-        self, variant_id: VariantId | LineId, quantity: int, *, most: int, at: datetime
+        self, variant_id: VariantId | LineId, quantity: Exact, *, most: int, at: datetime
     ) -> OrderLine:
         """Set the quantity of a line. Raises `OrderNotOpen`, `BadQuantity`, and as `line`."""
         self._require_open()
         existing = self.line(variant_id)
         others = self.units_of(existing.variant_id) - existing.quantity
-        changed = replace(existing, quantity=quantity)
+        changed = replace(existing, quantity=exact(quantity))
         _validate_quantity(changed, most, others=others)
         if changed != existing:
             self._set_lines(changed if each is existing else each for each in self.lines)
@@ -211,7 +211,7 @@ class Basket(OrderState):
 
     def reprice(
         self,
-        asked: Mapping[VariantId, Money],
+        asked: Mapping[VariantId, Price],
         *,
         at: datetime,
         options: Mapping[LineId, tuple[ChosenOption, ...]] | None = None,
@@ -297,8 +297,7 @@ class Basket(OrderState):
         """
         self._require_open()
         bill = self.bill(rule, terms)
-        if self.waiting_deal:
-            raise DealWaiting
+        self.require_not_held(Hold.RECAP)
         assert self.delivery is not None
         self.take_bill(
             bill, replace(terms.under(rule, self.delivery, self.adjustments), ready=None)
@@ -351,11 +350,12 @@ class Basket(OrderState):
             RecapOutdated: the recap differs from the order or is older than `RECAP_TTL`.
         """
         self._take_yes(agreed, at=at, in_chat=in_chat, note=note, scheduled_for=scheduled_for)
-        self.status = OrderStatus.CONFIRMED
+        self._move_to(OrderStatus.CONFIRMED)
         self.number = line(number, field="number", longest=limits.ORDER_NUMBER)
         deadline = self.reservation_start(at) + hold
         self.expires_at = deadline if self.kind.rules.expires else None
         self.confirmed_at = placed_at or at
+        self.is_silent |= not self.kind.rules.notifies
         self._record(
             OrderConfirmed(
                 **self._event_fields(at),
@@ -464,7 +464,8 @@ def _has_moved(before: Delivery, after: Delivery) -> bool:
     return old != new or not after.region_code.startswith(before.region_code)
 
 
-def _validate_quantity(line: OrderLine, max_quantity: int, *, others: int) -> None:
+def _validate_quantity(line: OrderLine, max_quantity: int, *, others: Exact) -> None:
     """Check a quantity, with the ``others`` steps of the same variant, against the limit."""
-    if not 1 <= line.quantity <= min(max_quantity, MAX_QUANTITY) * line.unit.steps - others:
+    line.require_recordable(line.quantity)
+    if not 0 < line.quantity <= min(max_quantity, MAX_QUANTITY) * line.unit.steps - others:
         raise BadQuantity(most=max_quantity)

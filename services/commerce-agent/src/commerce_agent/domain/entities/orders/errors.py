@@ -4,6 +4,7 @@ from typing import Any
 
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from shared.kernel.errors import Conflict, Detail, Invalid, NotFound
+from shared.kernel.exact import Exact
 
 
 class OrderNotFound(NotFound):
@@ -35,11 +36,11 @@ class BelowMinimum(Conflict):
     message = "The order has less of a product than its minimum quantity."
 
     def __init__(
-        self, detail: str = "", /, *, unit: Unit = NO_UNIT, steps: int = 0, **data: Any
+        self, detail: str = "", /, *, unit: Unit = NO_UNIT, steps: Exact = 0, **data: Any
     ) -> None:
         super().__init__(detail, **data)
         self.unit = unit
-        self.steps: int = steps or data.get("quantity", 0)
+        self.steps: Exact = steps or data.get("quantity", 0)
         """The order's exact quantity, in steps of ``unit``. That in ``data`` has no fraction."""
 
 
@@ -125,6 +126,10 @@ class NoRequestWaiting(Conflict):
 class CorrectionWaiting(Conflict):
     code = "correction_waiting"
     message = "The customer has asked for a change. Approve or decline it first."
+
+
+class CancellationWaiting(CorrectionWaiting):
+    message = "The customer has asked to cancel. Cancel or refund the order, or decline it."
 
 
 def illegal_transition(status: str, target: str) -> IllegalOrderTransition:

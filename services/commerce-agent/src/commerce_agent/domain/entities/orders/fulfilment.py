@@ -2,8 +2,8 @@
 
 from datetime import datetime
 
+from commerce_agent.domain.entities.orders.decisions import Hold
 from commerce_agent.domain.entities.orders.errors import (
-    CorrectionWaiting,
     IllegalOrderTransition,
     RestUnpaid,
     illegal_transition,
@@ -17,7 +17,6 @@ from commerce_agent.domain.events.order_events import (
     OrderTrackingSet,
 )
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
-from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, RequestStatus
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits
@@ -42,37 +41,12 @@ class Fulfilment(Settlement):
         is_unpaid = self.status is OrderStatus.CONFIRMED and self.missing_deposit.amount > 0
         return is_unpaid and self.is_in_shop and not self.collect_later
 
-    @property
-    def waiting_request(self) -> CorrectionRequest | None:
-        """The correction or cancellation that the customer has asked for, until staff decide."""
-        requested = self.requested
-        return (
-            requested.request if requested and requested.status is RequestStatus.WAITING else None
-        )
-
-    @property
-    def is_asked_to_cancel(self) -> bool:
-        return self.waiting_request is not None and self.waiting_request.cancels
-
     def require_goods(self) -> None:
         """Raise `IllegalOrderTransition` for an opening balance."""
         if not self.kind.rules.counts_as_sale:
             raise IllegalOrderTransition(
                 "An old debt has no items. Correct its amount instead.", status=self.status.value
             )
-
-    def require_not_asked_to_cancel(self) -> None:
-        """Raise `CorrectionWaiting` while the customer's request to cancel is undecided."""
-        if self.is_asked_to_cancel:
-            raise CorrectionWaiting(
-                "The customer has asked to cancel. Cancel or refund the order, or decline it."
-            )
-
-    def require_no_request(self) -> None:
-        """Raise `CorrectionWaiting` while the customer waits for a decision."""
-        self.require_not_asked_to_cancel()
-        if self.waiting_request is not None:
-            raise CorrectionWaiting
 
     def require_paid_for(self, target: FulfilmentStatus) -> None:
         """Raise `RestUnpaid` if an unpaid order's goods must wait for money to take this step."""
@@ -158,8 +132,7 @@ class Fulfilment(Settlement):
         if self.is_in_shop and not has_left:
             self.require_paid_for(target)
             if target in (FulfilmentStatus.SHIPPED, FulfilmentStatus.DELIVERED):
-                self.require_no_request()
-        if not keeps_status:
-            self.status = OrderStatus(target.value)
+                self.require_not_held(Hold.DISPATCH)
+        self._move_to(self.status if keeps_status else OrderStatus(target.value))
         self.fulfilment_status = target
         self.expires_at = None

@@ -80,6 +80,7 @@ class HandOver(Fulfilment):
 
     def give_credit_at_hand_over(self, *, at: datetime, term: timedelta | None, actor: str) -> None:
         """Let what is unpaid become a debt, due on the day that was agreed or after ``term``."""
+        self._move_to(self.status)  # the order falls due in this step, before its goods leave
         if self.is_due_at_hand_over:
             self.due_at = None
         self.allow_collect_later(at=at, term=term, actor=actor)

@@ -9,7 +9,12 @@ from uuid import uuid5
 from commerce_agent.domain.entities.orders.errors import BadOrder, NotForSale
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest, choose_options
-from commerce_agent.domain.value_objects.catalogue.options import ChosenOption, options_text
+from commerce_agent.domain.value_objects.catalogue.options import (
+    ChosenOption,
+    line_amount,
+    options_text,
+    with_surcharges,
+)
 from commerce_agent.domain.value_objects.catalogue.prices import Offer, PriceKind
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Pack, Unit
 from commerce_agent.domain.value_objects.ids import CUSTOM_PRODUCT, LineId, ProductId, VariantId
@@ -17,7 +22,8 @@ from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.domain.value_objects.text import line as required_line
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits
-from shared.kernel.money import Money
+from shared.kernel.exact import Exact, json_number, with_decimals
+from shared.kernel.money import Money, Price
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -31,13 +37,13 @@ class OrderLine:
     product_id: ProductId
     sku: str
     name: str
-    unit_price: Money
-    """The variant's price plus the surcharges of the options."""
-    quantity: int
+    unit_price: Price
+    """The variant's price plus the surcharges of the options that are not charged by count."""
+    quantity: Exact
     options: tuple[ChosenOption, ...] = ()
     note: str = ""
     price_kind: PriceKind = PriceKind.REGULAR
-    saving: int = 0
+    saving: Exact = 0
     """How far the unit price is below the regular one, in minor units."""
     unit: Unit = NO_UNIT
     """The quantity counts its steps, and the unit price is that of one step."""
@@ -59,14 +65,19 @@ class OrderLine:
         return self.product_id == CUSTOM_PRODUCT
 
     @property
-    def surcharge(self) -> Money:
+    def surcharge(self) -> Price:
         """The part of the unit price that the options add."""
-        return sum((each.surcharge for each in self.options), Money(0, self.unit_price.currency))
+        return with_surcharges(Money(0, self.unit_price.currency), self.options)
+
+    @property
+    def counted_extras(self) -> Money:
+        """The sum of the line's options that are charged by count."""
+        return line_amount(self.unit_price, 0, self.options)
 
     @property
     def listed_options(self) -> tuple[ChosenOption, ...]:
         """The options as a price sheet lists them: once each, and priced for a whole unit."""
-        return tuple(option.as_listed(self.unit.steps) for option in self.options)
+        return tuple(option.as_listed(self.unit) for option in self.options)
 
     @property
     def repeated_options(self) -> tuple[ChosenOption, ...]:
@@ -74,12 +85,12 @@ class OrderLine:
         return tuple(option for option in self.options for _ in range(option.count))
 
     @property
-    def regular_unit_price(self) -> Money:
+    def regular_unit_price(self) -> Price:
         """The unit price without a sale, a quantity price or a price list."""
-        return Money(self.unit_price.amount + self.saving, self.unit_price.currency)
+        return Price.of(self.unit_price.amount + self.saving, self.unit_price.currency)
 
     @property
-    def list_price(self) -> Money:
+    def list_price(self) -> Price:
         """The variant's regular price, without options."""
         return self.regular_unit_price + self.surcharge * -1
 
@@ -100,13 +111,28 @@ class OrderLine:
         return f"{self.name} ({self.details})" if self.details else self.name
 
     @property
+    def is_in_whole_steps(self) -> bool:
+        """True if its amount is a whole unit price times a whole quantity."""
+        has_decimals = with_decimals(self.quantity) or with_decimals(self.unit_price.amount)
+        return not has_decimals and not any(option.by_count for option in self.options)
+
+    @property
+    def is_weighed(self) -> bool:
+        """True if it is one weight or length, instead of a number of pieces."""
+        return self.unit.is_divisible or not self.is_in_whole_steps
+
+    @property
     def item_count(self) -> int:
         """The number of things to hand over. Weighed or measured goods are one."""
-        return 1 if self.unit.is_divisible else self.quantity
+        return 1 if self.is_weighed else int(self.quantity)
+
+    def require_recordable(self, quantity: Exact) -> None:
+        """Raise `QuantityNotInSteps` for a part of a pack, or as `Unit.require_recordable`."""
+        (NO_UNIT if self.pack else self.unit).require_recordable(quantity)
 
     @property
     def amount(self) -> Money:
-        return self.unit_price * self.quantity
+        return line_amount(self.unit_price, self.quantity, self.options)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -114,7 +140,7 @@ class PriceChange:
     """A line whose price the shop has changed since it was added."""
 
     line: OrderLine
-    price: Money
+    price: Price
 
 
 def price_changes(
@@ -131,7 +157,7 @@ def price_changes(
 def new_line(
     product: Product,
     variant_id: VariantId,
-    quantity: int,
+    quantity: Exact,
     *,
     options: Sequence[OptionRequest] = (),
     note: str = "",
@@ -157,11 +183,11 @@ def new_line(
         unit=variant.unit,
         pack=variant.pack,
     )
-    chosen = choose_options(product.option_groups, options, steps=variant.unit.steps)
+    chosen = choose_options(product.option_groups, options, unit=variant.unit)
     return with_price(line, variant.price, chosen)
 
 
-def custom_line(name: str | None, unit_price: Money | None, quantity: int) -> OrderLine:
+def custom_line(name: str | None, unit_price: Price | None, quantity: Exact) -> OrderLine:
     """Build a line that is not in the catalogue. Its name and price give its id.
 
     Raises `BadOrder`, `BadText`.
@@ -181,16 +207,41 @@ def custom_line(name: str | None, unit_price: Money | None, quantity: int) -> Or
 
 def in_pieces(line: OrderLine) -> OrderLine:
     """Return a line for a provider's list of items, which has neither units nor fractions."""
-    if not line.unit.is_divisible:
+    if not line.is_weighed:
         return replace(line, name=f"{line.name} ({line.unit.name})") if line.unit.name else line
 
-    name = f"{line.unit.format(line.quantity, Language.INDONESIAN)} {line.name}"
-    return replace(line, name=name, unit_price=line.amount, quantity=1, unit=NO_UNIT)
+    return _as_one_item(line)
 
 
-def with_price(line: OrderLine, price: Money, options: tuple[ChosenOption, ...]) -> OrderLine:
+def in_whole_steps(line: OrderLine) -> OrderLine:
+    """Return a line for programs, to which its amount is a whole price times a whole quantity."""
+    return line if line.is_in_whole_steps else _as_one_item(line)
+
+
+def _as_one_item(line: OrderLine) -> OrderLine:
+    options = tuple(
+        replace(
+            option,
+            surcharge=line_amount(option.surcharge, 1 if option.by_count else line.quantity),
+            by_count=False,
+        )
+        for option in line.options
+    )
+    regular = line_amount(line.regular_unit_price, line.quantity, line.options)
+    return replace(
+        line,
+        name=f"{line.unit.format(line.quantity, Language.INDONESIAN)} {line.name}",
+        unit_price=line.amount,
+        quantity=1,
+        unit=NO_UNIT,
+        options=options,
+        saving=regular.amount - line.amount.amount,
+    )
+
+
+def with_price(line: OrderLine, price: Price, options: tuple[ChosenOption, ...]) -> OrderLine:
     """Return the line with these options, priced at the variant's ``price`` plus surcharges."""
-    unit_price = sum((each.surcharge for each in options), price)
+    unit_price = with_surcharges(price, options)
     return replace(
         line, options=options, unit_price=unit_price, price_kind=PriceKind.REGULAR, saving=0
     )
@@ -198,8 +249,10 @@ def with_price(line: OrderLine, price: Money, options: tuple[ChosenOption, ...])
 
 def canonical_line(line: OrderLine) -> list[Any]:
     """Return what the recap's hash covers. A line lists only as much as it needs."""
-    plain = [line.sku, line.name, line.unit_price.amount, line.quantity]
+    plain = [line.sku, line.name, json_number(line.unit_price.amount), json_number(line.quantity)]
     options = [[option.group, option.choice] for option in line.repeated_options]
+    if any(option.by_count for option in line.options):
+        plain.append(line.amount.amount)
     if line.saving:
-        return [*plain, options, line.note, line.price_kind, line.saving]
+        return [*plain, options, line.note, line.price_kind, json_number(line.saving)]
     return [*plain, options, line.note] if options or line.note else plain

@@ -28,13 +28,14 @@ class OpeningBalance(Settlement):
         self, amount: Money, *, name: str, number: str, at: datetime
     ) -> None:
         """Turn an empty draft into a debt, without a sale's events. Raises `BadOpeningBalance`."""
-        self.lines = (_debt_line(name, amount),)
+        debt = _debt_line(name, amount)
+        self._move_to(OrderStatus.CONFIRMED)
+        self.lines = (debt,)
         self.is_opening_balance = True
         self.is_recorded = True
         self.is_silent = not self.kind.rules.notifies
         self.number = number
         self.confirmed_at = at
-        self.status = OrderStatus.CONFIRMED
         self.delivery = PICK_UP
         self.fulfilment_status = FulfilmentStatus.DELIVERED
 
@@ -51,7 +52,7 @@ class OpeningBalance(Settlement):
         if amount.amount < self.settled:
             raise BadOpeningBalance("More than that has been paid. Reverse the payment first.")
         if not amount.amount:
-            self.status = OrderStatus.CANCELLED
+            self._move_to(OrderStatus.CANCELLED)
             self.fulfilment_status = FulfilmentStatus.UNFULFILLED
             self._record(OrderCancelled(**self._event_fields(at), actor=actor, reason=""))
             return

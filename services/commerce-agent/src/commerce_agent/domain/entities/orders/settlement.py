@@ -151,7 +151,12 @@ class Settlement(OrderState):
     def unpaid_progress(self) -> OrderStatus | None:
         """The status that an unpaid order, once begun, would have if it were paid."""
         started = self.fulfilment_status is not FulfilmentStatus.UNFULFILLED
-        return OrderStatus(self.fulfilment_status.value) if self.runs_unpaid and started else None
+        return self._paid_status if self.runs_unpaid and started else None
+
+    @property
+    def _paid_status(self) -> OrderStatus:
+        is_begun = self.fulfilment_status is not FulfilmentStatus.UNFULFILLED
+        return OrderStatus(self.fulfilment_status.value) if is_begun else OrderStatus.PAID
 
     @property
     def _has_no_deadline(self) -> bool:
@@ -238,6 +243,16 @@ class Settlement(OrderState):
         if is_deposit_next and 0 < self.missing_deposit.amount < self.outstanding.amount:
             return self.missing_deposit
         return self.outstanding
+
+    @property
+    def earlier_dues(self) -> list[int]:
+        """The other amounts that would be due by the totals and deposits before corrections."""
+        if not self.outstanding.amount:
+            return []
+        totals = self.terms.earlier_totals
+        asked = {amount for earlier in totals for amount in (earlier.total, earlier.deposit)}
+        dues = {amount - self.settled for amount in asked if amount > self.settled}
+        return sorted(dues - {self.due_now.amount, self.outstanding.amount})
 
     def require_not_covered(self) -> None:
         """Raise `IllegalOrderTransition` if a return has left nothing to collect."""
@@ -328,7 +343,7 @@ class Settlement(OrderState):
         self._require_transition(OrderStatus.EXPIRED)
         if not self.is_overdue(at):
             raise IllegalOrderTransition("the order's stock reservation has not expired yet")
-        self.status = OrderStatus.EXPIRED
+        self._move_to(OrderStatus.EXPIRED)
         self._record(OrderExpired(**self._event_fields(at), number=self.number or ""))
 
     def receive(
@@ -357,7 +372,7 @@ class Settlement(OrderState):
         self.uncollected = min(uncollected, self.outstanding.amount)
         if not self.outstanding.amount:
             return
-        self.status = OrderStatus.CONFIRMED
+        self._move_to(OrderStatus.CONFIRMED)
         self._start_credit(at, term)
         self._record(
             OrderPartPaid(
@@ -474,12 +489,10 @@ class Settlement(OrderState):
         says that a return covered the rest, so that no money came.
         """
         self._require_transition(OrderStatus.PAID)
-        self.status = OrderStatus.PAID
+        self._move_to(self._paid_status)
         self.expires_at = None
         if not (keeps_proof or self.is_paid_at_hand_over):
             self.proof_at = None
-        if self.fulfilment_status is not FulfilmentStatus.UNFULFILLED:
-            self.status = OrderStatus(self.fulfilment_status.value)
         self._record(
             OrderPaid(
                 **self._event_fields(at),
@@ -494,7 +507,7 @@ class Settlement(OrderState):
     def refund(self, *, at: datetime) -> None:
         """Mark the order as fully refunded. Raises `IllegalOrderTransition`."""
         self._require_transition(OrderStatus.REFUNDED)
-        self.status = OrderStatus.REFUNDED
+        self._move_to(OrderStatus.REFUNDED)
         self._record(
             OrderRefunded(
                 **self._event_fields(at),
@@ -506,14 +519,13 @@ class Settlement(OrderState):
 
     def resume(self, *, at: datetime) -> None:
         """Undo `refund`. This change is outside the `OrderStatus` transitions."""
-        is_begun = self.fulfilment_status is not FulfilmentStatus.UNFULFILLED
-        self.status = OrderStatus(self.fulfilment_status.value) if is_begun else OrderStatus.PAID
+        self._move_to(self._paid_status)
         self._record(OrderResumed(**self._event_fields(at), number=self.number or ""))
 
     def reverse(self, *, at: datetime) -> None:
         """Mark the order as refunded by a provider reversal. Raises `IllegalOrderTransition`."""
         self._require_transition(OrderStatus.REFUNDED)
-        self.status = OrderStatus.REFUNDED
+        self._move_to(OrderStatus.REFUNDED)
         self.is_reversed = True
         self._record(
             OrderReversed(
@@ -543,7 +555,7 @@ class Settlement(OrderState):
             raise IllegalOrderTransition(
                 Detail("an order that is %(status)s cannot be reopened", status=self.status.value)
             )
-        self.status = OrderStatus.CONFIRMED
+        self._move_to(OrderStatus.CONFIRMED)
         self.close_payment_question(at=at)
         self._take_back(WriteOffKind.WAIVED, self.written_off_as(WriteOffKind.WAIVED), at)
         if self.is_sent_cod:

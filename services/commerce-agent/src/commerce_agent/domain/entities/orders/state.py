@@ -1,10 +1,12 @@
 """The fields of an order, and what its basket, settlement and fulfilment all read."""
 
+from copy import copy
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import TypedDict
+from typing import Self, TypedDict
 from uuid import UUID
 
+from commerce_agent.domain.entities.orders.decisions import Decision, Hold
 from commerce_agent.domain.entities.orders.errors import illegal_transition
 from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.entities.orders.write_off import WriteOff
@@ -19,7 +21,11 @@ from commerce_agent.domain.value_objects.ids import (
 )
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.orders.cancellation import CancellationRequest
-from commerce_agent.domain.value_objects.orders.corrections import RequestedCorrection
+from commerce_agent.domain.value_objects.orders.corrections import (
+    CorrectionRequest,
+    RequestedCorrection,
+    RequestStatus,
+)
 from commerce_agent.domain.value_objects.orders.deals import Deal, DealStatus
 from commerce_agent.domain.value_objects.orders.due_date import DueDate
 from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay, not_before
@@ -135,6 +141,7 @@ class OrderState(Aggregate):
     """While staff record that the goods have left: by when they had. It is not stored."""
     is_beside_basket: bool = field(default=False, init=False)
     """True while it is placed for a customer who may keep another draft. It is not stored."""
+    _steps: tuple[Self, ...] = field(default_factory=tuple, init=False, repr=False)
 
     @property
     def kind(self) -> SaleKind:
@@ -149,6 +156,36 @@ class OrderState(Aggregate):
     def takes_charges(self) -> bool:
         """True if the shop's payment terms apply. At the counter, staff take any payment."""
         return self.kind.rules.takes_charges and not self.at_counter
+
+    @property
+    def decisions(self) -> tuple[Decision, ...]:
+        """The decisions that wait for staff. Indexes repeat these conditions in SQL."""
+        request = self.waiting_request
+        is_confirmed = self.status is OrderStatus.CONFIRMED
+        is_waiting = {
+            Decision.CORRECTION: request and not request.cancels,
+            Decision.CANCELLATION: request and request.cancels,
+            Decision.APPROVAL: self.awaits_approval,
+            Decision.DEAL: self.waiting_deal,
+            Decision.PAYMENT_QUESTION: is_confirmed and self.payment_question_at,
+        }
+        return tuple(decision for decision in Decision if is_waiting[decision])
+
+    def held_by(self, step: Hold) -> Decision | None:
+        return next((decision for decision in self.decisions if step in decision.rules.holds), None)
+
+    def require_not_held(self, step: Hold) -> None:
+        """Raise the `refusal` of the decision that holds a step back."""
+        if decision := self.held_by(step):
+            raise decision.rules.refusal
+
+    @property
+    def waiting_request(self) -> CorrectionRequest | None:
+        """The correction or cancellation that the customer has asked for, until staff decide."""
+        requested = self.requested
+        return (
+            requested.request if requested and requested.status is RequestStatus.WAITING else None
+        )
 
     @property
     def waiting_deal(self) -> Deal | None:
@@ -239,6 +276,22 @@ class OrderState(Aggregate):
         """Count from the agreed time or ready day for cash and COD, which are paid no earlier."""
         agreed = scheduled_for or (self.delivery.scheduled_for if self.delivery else None)
         return not_before(self.ready, max(at, agreed or at)) if self.is_paid_at_hand_over else at
+
+    def pull_steps(self) -> tuple[Self, ...]:
+        """Return and forget how the order stood before each of its steps, oldest first."""
+        steps = self._steps
+        self._steps = ()
+        return steps
+
+    def continue_from(self, saved: Self) -> None:
+        """Take over what saving the previous step has assigned."""
+        self.version = saved.version
+        self.due_date = saved.due_date
+
+    def _move_to(self: Self, status: OrderStatus) -> None:
+        """Begin a step, which may keep the status. Call it before the step changes any field."""
+        self._steps += (copy(self),)
+        self.status = status
 
     def _require_transition(self, target: OrderStatus) -> None:
         if not self.status.can_transition_to(target):

@@ -13,7 +13,8 @@ from commerce_agent.domain.value_objects.ids import OrderId, ProductId, VariantI
 from commerce_agent.domain.value_objects.orders.deals import NO_DEAL, DealTerms
 from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
-from shared.kernel.money import Money
+from shared.kernel.exact import Exact
+from shared.kernel.money import Money, Price
 
 
 class ProposalKind(StrEnum):
@@ -38,12 +39,12 @@ class ProposedLine:
     """A variant or, without ids, an item that the catalogue lacks."""
 
     name: str
-    quantity: int
+    quantity: Exact
     product_id: ProductId | None = None
     variant_id: VariantId | None = None
     options: tuple[OptionRequest, ...] = ()
     note: str = ""
-    agreed_price: Money | None = None
+    agreed_price: Price | None = None
     """The price of one step with its options, if staff named one."""
     unit: Unit = NO_UNIT
     """The quantity counts its steps."""
@@ -92,6 +93,8 @@ class ProposedOrder:
     """True if only the customer has called it off. Staff are asked."""
     source_ids: tuple[UUID, ...] = ()
     """The pictures, voice notes and quoted posts that give an amount which code cannot prove."""
+    is_unconfirmed: bool = False
+    """True if the customer ordered it from the AI, which placed nothing. Staff are asked."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -140,8 +140,10 @@ class Proposal(Aggregate):
     def asks(self) -> bool:
         """True if staff must say whether money came or what it is for, or whether a sale holds."""
         content = self.content
-        if not isinstance(content, ProposedPayment):
-            return isinstance(content, ProposedOrder) and content.is_called_off
+        if isinstance(content, ProposedOrder):
+            return content.is_called_off or content.is_unconfirmed
+        if isinstance(content, ProposedReply):
+            return False
         return content.is_question or content.order_id is None
 
     @property

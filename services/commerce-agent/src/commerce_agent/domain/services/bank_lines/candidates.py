@@ -26,12 +26,15 @@ from commerce_agent.domain.services.payments.near_amounts import (
     divide,
     max_distance,
     near_due_now,
+    near_earlier,
     near_outstanding,
     near_range,
     near_receipt,
     near_sum,
+    settles_as_earlier,
 )
 from commerce_agent.domain.value_objects.ids import WALK_IN, OrderId
+from commerce_agent.domain.value_objects.payments import ManualMethod
 from shared.kernel.money import Money
 
 SEARCHED_WITHIN: Final = timedelta(days=31)
@@ -64,6 +67,7 @@ class OpenOrder:
     placed_at: datetime
     due_now: int
     outstanding: int
+    earlier_dues: tuple[int, ...]
     collect_later: bool
     needs_proof: bool
     has_payment_method: bool
@@ -104,6 +108,8 @@ class Candidate:
     """As `PayerHints.count` gives it. It never changes the confidence."""
     fits_other_line: bool = False
     """True if its entries could as well be corrected to another unexplained line."""
+    is_earlier_total: bool = False
+    """True if its dues have an amount that an order asked for before a correction."""
     is_repeat: bool = False
     """True if its order already has a receipt of the line's amount."""
     paid_by: PaidByLine | None = None
@@ -183,6 +189,11 @@ class Candidate:
         return len(self.entries) + len(self.dues) > 1
 
     @property
+    def is_plain(self) -> bool:
+        """True for one entry or order with just the line's amount, which needs no explanation."""
+        return self.is_exact and not (self.is_sum or self.is_earlier_total)
+
+    @property
     def is_likely(self) -> bool:
         return self.confidence > Confidence.WEAK
 
@@ -219,7 +230,19 @@ class Candidate:
         return bool(self.dues) and self.amount not in self.expected
 
     @property
+    def difference(self) -> int:
+        """What an earlier total pays too much, or if negative too little, beyond a rounding."""
+        if not self.is_earlier_total:
+            return 0
+        transfer = ManualMethod.BANK_TRANSFER
+        if not self.is_sum and settles_as_earlier(self.orders[0], self.amount, transfer):
+            return 0
+        return self.amount - sum(order.outstanding.amount for order in self.orders)
+
+    @property
     def can_be_accepted(self) -> bool:
+        if self.is_earlier_total and (self.is_sum or self.difference > 0):
+            return False  # staff have to say which order stays unpaid, or what the surplus is
         is_due = not self.is_repeat and all(order.is_payable for order in self.orders)
         return is_due and self.proposal is None and self.amount in self.expected
 
@@ -240,12 +263,13 @@ class Candidate:
         return self.paid_by is not None and is_owing and not self.orders[0].is_payable
 
     def claims(self) -> dict[OrderId, Money | None]:
-        """Return each deposit's share of `new_money`, and ``None`` for an order paid in full."""
+        """Return each part payment's share of `new_money`, or ``None`` if it pays in full."""
         shares = divide(self.new_money, list(self.dues.values()))
         claims: dict[OrderId, Money | None] = {}
         for (order, due), share in zip(self.dues.items(), shares, strict=True):
             is_deposit = due.exact < order.outstanding.amount
-            claims[order.id] = Money(share, order.currency) if is_deposit else None
+            is_part = self.difference < 0 if self.is_earlier_total else is_deposit
+            claims[order.id] = Money(share, order.currency) if is_part else None
         return claims
 
 
@@ -289,7 +313,8 @@ class OpenCredits:
             asked = {item: _exact_ranges(item, currency) for item in own}
             first_fits: dict[int, Fit[Item]] = {}
             for fit in find_fits(unusual, asked):
-                first_fits.setdefault(fit.amount, fit)
+                if not _adds_earlier_due_to_entry(fit):
+                    first_fits.setdefault(fit.amount, fit)
             claims |= {item.id: fit.amount for fit in first_fits.values() for item in fit.parts}
         return cls(amounts, claims)
 
@@ -307,19 +332,50 @@ def to_candidate(
     """Check a rough fit against the amounts that its orders and receipts accept."""
     entries = tuple(item for item in fit.parts if isinstance(item, RecordedEntry))
     dues = {}
+    is_earlier_total = False
     for item, asked in fit.parts.items():
-        if isinstance(item, OpenOrder):
-            order = orders[item.id]
+        if not isinstance(item, OpenOrder):
+            continue
+        order = orders[item.id]
+        if asked in (item.due_now, item.outstanding):
             dues[order] = near_due_now(order) if asked == item.due_now else near_outstanding(order)
+        elif earlier := _earlier_range(order, asked, fit):
+            dues[order] = earlier
+            is_earlier_total = True
+        else:
+            return None
 
+    if _adds_earlier_due_to_entry(fit):
+        return None
     candidate = Candidate(
         amount=fit.amount,
         entries=entries,
         recorded=near_sum(_correctable(entry, orders, receipts) for entry in entries),
         dues=dues,
         payer=next(iter(fit.parts)).payer,
+        is_earlier_total=is_earlier_total,
     )
     return candidate if fit.amount in candidate.expected else None
+
+
+def _adds_earlier_due_to_entry(fit: Fit[Item]) -> bool:
+    """Check for a sum that is never offered, and so must not keep an entry from its own line."""
+    return any(isinstance(item, RecordedEntry) for item in fit.parts) and any(
+        isinstance(item, OpenOrder) and asked not in (item.due_now, item.outstanding)
+        for item, asked in fit.parts.items()
+    )
+
+
+def _earlier_range(order: Order, asked: int, fit: Fit[Item]) -> NearRange | None:
+    """Return the range of an earlier due. A sum has to be exact.
+
+    If the amount is also near today's due, only the earlier one's code speaks for that one.
+    """
+    is_identified = fit.is_exact and not is_round(fit.amount, order.currency)
+    fits_today = fit.amount in near_due_now(order) or fit.amount in near_outstanding(order)
+    if (fits_today and not is_identified) or (len(fit.parts) > 1 and not fit.is_exact):
+        return None
+    return next((near for near in near_earlier(order) if near.exact == asked), None)
 
 
 def recorded_payouts(line: BankLine, entries: Sequence[RecordedEntry]) -> Iterator[Candidate]:
@@ -431,13 +487,14 @@ def _exact_ranges(item: Item, currency: str) -> list[NearRange]:
 def _widest_ranges(item: Item, currency: str) -> list[NearRange]:
     distance = max_distance(currency)
     if isinstance(item, OpenOrder):
-        amounts = {item.due_now, item.outstanding} - {0}
+        today = {item.due_now, item.outstanding} - {0}
+        amounts = [*sorted(today), *item.earlier_dues]
     elif item.kind is LinkKind.RECEIPT and not item.is_from_courier:
-        amounts = {item.amount}
+        amounts = [item.amount]
         distance *= 2 * len(item.order_ids)  # it may itself be at either end of their range
     else:
         return [NearRange.only(item.amount)]
-    return [NearRange(due, max(due - distance, 1), due + distance) for due in sorted(amounts)]
+    return [NearRange(due, max(due - distance, 1), due + distance) for due in amounts]
 
 
 def _correctable(

@@ -23,6 +23,7 @@ class PayerHints:
         """Learn from each linked line's customer and words.
 
         A line has no field for its sender. The bank's own words are those that customers share.
+        A payer's remark counts among her words, so a new line without it may be missed.
         """
         customers = defaultdict(set)
         for customer_id, words in linked:

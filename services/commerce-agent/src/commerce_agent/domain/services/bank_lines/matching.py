@@ -73,7 +73,10 @@ class RecordedEntry:
         return is_dated_before or self.was_recorded_before(line)
 
     def is_newer_than(self, line: BankLine, calendar: BankCalendar) -> bool:
-        """Check whether a line came before both the receipt's order and its stated date."""
+        """Check whether a line came before both the receipt's order and its stated date.
+
+        Such a line is not linked by itself, unless staff date the payment that early.
+        """
         if self.placed_at is None:
             return False
         return is_older(line, min(self.placed_at, self.at), calendar)

@@ -18,7 +18,7 @@ from commerce_agent.domain.services.proposals.estimates import estimate_goods, e
 from commerce_agent.domain.value_objects.catalogue.prices import offer
 from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
-from shared.kernel.money import Money
+from shared.kernel.money import Price
 
 
 class CustomersProposal(NamedTuple):
@@ -70,12 +70,15 @@ class OpenProposal:
 
 
 def asked_amounts(order: ProposedOrder, variants: Mapping[VariantId, Variant]) -> frozenset[int]:
-    """Return a proposed order's deposit, and the total that the shop named or else an estimate."""
+    """Return a proposed order's deposit, and the total that the shop named or else an estimate.
+
+    The estimate has the agreed or catalogue prices, without options, vouchers or tax.
+    """
     goods = estimate_goods(order.lines, [_list_price(line, variants) for line in order.lines])
     total = order.stated_total or estimate_total(goods, order.deal)
     return frozenset(asked.amount for asked in (total, order.deposit) if asked and asked.amount > 0)
 
 
-def _list_price(line: ProposedLine, variants: Mapping[VariantId, Variant]) -> Money | None:
+def _list_price(line: ProposedLine, variants: Mapping[VariantId, Variant]) -> Price | None:
     variant = variants.get(line.variant_id) if line.variant_id else None
     return offer(variant, None, line.quantity).price if variant else None

@@ -1,6 +1,5 @@
 """Prices an order's lines by `offer`, from the prices that the order keeps."""
 
-from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
@@ -19,12 +18,13 @@ from commerce_agent.domain.value_objects.catalogue.prices import (
 )
 from commerce_agent.domain.value_objects.catalogue.units import Unit
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from shared.kernel.money import Money
+from shared.kernel.exact import Exact, Tally, exact
+from shared.kernel.money import Price
 
 
-def units_by_product(lines: Iterable[OrderLine]) -> Counter[ProductId]:
+def units_by_product(lines: Iterable[OrderLine]) -> Tally[ProductId]:
     """Add up each product's stored quantities, whatever their units."""
-    units: Counter[ProductId] = Counter()
+    units: Tally[ProductId] = Tally()
     for line in lines:
         units[line.product_id] += line.quantity
     return units
@@ -43,15 +43,15 @@ class Quantities:
             quantities.add(line.product_id, line.unit, line.quantity)
         return quantities
 
-    def add(self, product_id: ProductId, unit: Unit, steps: int) -> None:
+    def add(self, product_id: ProductId, unit: Unit, steps: Exact) -> None:
         key = (product_id, unit.key)
         self._whole_units[key] = self._whole_units.get(key, 0) + unit.to_units(steps)
 
-    def steps(self, product_id: ProductId, unit: Unit) -> int:
-        """Return the full steps of ``unit`` that the product's variants of that unit make."""
-        return int(self._whole_units.get((product_id, unit.key), 0) * unit.steps)
+    def steps(self, product_id: ProductId, unit: Unit) -> Exact:
+        """Return the steps of ``unit`` that the product's variants of that unit make."""
+        return exact(self._whole_units.get((product_id, unit.key), 0) * unit.steps)
 
-    def for_line(self, line: OrderLine) -> int:
+    def for_line(self, line: OrderLine) -> Exact:
         """Return the steps that count towards a line's quantity price."""
         return self.steps(line.product_id, line.unit)
 
@@ -62,7 +62,7 @@ class LowerPrices:
 
     by_quantity: Mapping[VariantId, Sequence[QuantityPrice]] = field(default_factory=dict)
     for_customer: CustomerPrices = field(default_factory=CustomerPrices)
-    on_sale: Mapping[VariantId, Money] = field(default_factory=dict)
+    on_sale: Mapping[VariantId, Price] = field(default_factory=dict)
     """The prices of the sales that were running when these prices were read."""
 
     @classmethod
@@ -79,7 +79,7 @@ class LowerPrices:
         quantities = Quantities.of(lines)
         return tuple(self._priced(line, quantities.for_line(line)) for line in lines)
 
-    def offer(self, variant_id: VariantId, regular: Money, units: int) -> Offer:
+    def offer(self, variant_id: VariantId, regular: Price, units: Exact) -> Offer:
         """Return a variant's offer at these prices. A sale that an order keeps has no last day."""
         sale_price = self.on_sale.get(variant_id, regular)
         variant = VariantPrices(
@@ -90,7 +90,7 @@ class LowerPrices:
         )
         return replace(offer(variant, self.for_customer, units), last_day=None)
 
-    def _priced(self, line: OrderLine, units: int) -> OrderLine:
+    def _priced(self, line: OrderLine, units: Exact) -> OrderLine:
         if line.is_custom:
             return line
         offered = self.offer(line.variant_id, line.list_price, units)

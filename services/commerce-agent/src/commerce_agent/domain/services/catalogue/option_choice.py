@@ -12,6 +12,7 @@ from commerce_agent.domain.value_objects.catalogue.options import (
     OptionGroup,
     counted_name,
 )
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from shared.kernel.errors import Detail, Invalid
 
 
@@ -65,15 +66,15 @@ _FILLERS: Final = frozenset({"pakai", "pake", "dengan", "with", "plus", "yang", 
 
 
 def choose_options(
-    groups: Sequence[OptionGroup], requests: Iterable[OptionRequest], *, steps: int = 1
+    groups: Sequence[OptionGroup], requests: Iterable[OptionRequest], *, unit: Unit = NO_UNIT
 ) -> tuple[ChosenOption, ...]:
     """Return the requested options in the product's order, with current surcharges.
 
-    A repeated choice counts once, with its largest count. ``steps`` is that of the variant's unit.
+    A repeated choice counts once, with its largest count.
 
     Raises `UnknownOption`, `TooManyOptions`, `OptionRequired`.
     """
-    chosen = _resolve(groups, requests, steps)
+    chosen = _resolve(groups, requests, unit)
     for group in groups:
         _check_count(group, _count_in(group, chosen))
 
@@ -97,20 +98,21 @@ def count_repeats(
     )
 
 
-def least_surcharge(
-    groups: Sequence[OptionGroup], requests: Iterable[OptionRequest] = (), *, steps: int = 1
-) -> int:
-    """Add up, for one step, the requested options and the cheapest for each choice still required.
+def cheapest_options(
+    groups: Sequence[OptionGroup], requests: Iterable[OptionRequest] = (), *, unit: Unit = NO_UNIT
+) -> tuple[ChosenOption, ...]:
+    """Return the requested options, and the cheapest for each choice that is still required.
 
     Raises `UnknownOption`, and `TooManyOptions` for a count that is out of range.
     """
-    chosen = _resolve(groups, requests, steps)
-    total = sum(option.surcharge.amount for option in chosen)
+    chosen = _resolve(groups, requests, unit)
+    added = []
     for group in groups:
         missing = group.min_count - _count_in(group, chosen)
         if missing > 0:
-            total += min(choice.surcharge.amount for choice in group.available) // steps * missing
-    return total
+            cheapest = min(group.available, key=lambda choice: choice.surcharge.amount)
+            added.append(ChosenOption.listed(group, cheapest).for_line(missing, unit))
+    return (*chosen, *added)
 
 
 def find_option(groups: Sequence[OptionGroup], request: OptionRequest) -> ChosenOption:
@@ -136,7 +138,7 @@ def requests_for(options: Iterable[ChosenOption]) -> tuple[OptionRequest, ...]:
 
 
 def _resolve(
-    groups: Sequence[OptionGroup], requests: Iterable[OptionRequest], steps: int
+    groups: Sequence[OptionGroup], requests: Iterable[OptionRequest], unit: Unit
 ) -> tuple[ChosenOption, ...]:
     counts: Counter[ChosenOption] = Counter()
     for request in requests:
@@ -149,7 +151,7 @@ def _resolve(
         counts[option] = max(counts[option], request.count)
 
     chosen = (option for option in _offered(groups) if option in counts)
-    return tuple(option.for_line(counts[option], steps) for option in chosen)
+    return tuple(option.for_line(counts[option], unit) for option in chosen)
 
 
 def _count_in(group: OptionGroup, options: Iterable[ChosenOption]) -> int:
@@ -174,11 +176,7 @@ def _check_count(group: OptionGroup, count: int) -> None:
 
 
 def _offered(groups: Sequence[OptionGroup]) -> list[ChosenOption]:
-    return [
-        ChosenOption(group=group.name, choice=choice.name, surcharge=choice.surcharge)
-        for group in groups
-        for choice in group.available
-    ]
+    return [ChosenOption.listed(group, choice) for group in groups for choice in group.available]
 
 
 def _is_named(option: ChosenOption, request: OptionRequest) -> bool:

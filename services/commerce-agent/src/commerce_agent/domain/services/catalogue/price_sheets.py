@@ -10,7 +10,8 @@ from commerce_agent.domain.value_objects.catalogue.options import ChosenOption
 from commerce_agent.domain.value_objects.catalogue.prices import Offer
 from commerce_agent.domain.value_objects.catalogue.units import Pack
 from commerce_agent.domain.value_objects.ids import LineId, ProductId, VariantId
-from shared.kernel.money import Money
+from shared.kernel.exact import Exact
+from shared.kernel.money import Money, Price
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -20,7 +21,7 @@ class AgreedPrice:
     line_id: LineId
     variant_ids: frozenset[VariantId]
     """The line's variant, and the others that may take its place at this price."""
-    price: Money
+    price: Price
     """Without the options, so it is negative if they cost more than was agreed."""
 
 
@@ -28,7 +29,7 @@ class AgreedPrice:
 class PriceSheet:
     """One customer's prices for all variants and options of some products, at one time."""
 
-    regular: Mapping[VariantId, Money]
+    regular: Mapping[VariantId, Price]
     surcharges: Mapping[ProductId, tuple[ChosenOption, ...]] = field(default_factory=dict)
     lower: LowerPrices = NO_LOWER_PRICES
     agreed: tuple[AgreedPrice, ...] = ()
@@ -38,7 +39,7 @@ class PriceSheet:
 
     @classmethod
     def of(cls, products: Iterable[Product], lower: LowerPrices) -> "PriceSheet":
-        regular: dict[VariantId, Money] = {}
+        regular: dict[VariantId, Price] = {}
         surcharges = {}
         packs: dict[VariantId, Pack] = {}
         for product in products:
@@ -46,7 +47,7 @@ class PriceSheet:
             packs |= {variant.id: variant.pack for variant in product.variants if variant.pack}
             if product.option_groups:
                 surcharges[product.id] = tuple(
-                    ChosenOption(group=group.name, choice=each.name, surcharge=each.surcharge)
+                    ChosenOption.listed(group, each)
                     for group in product.option_groups
                     for each in group.choices
                 )
@@ -77,7 +78,7 @@ def at_catalogue_prices(
     return priced
 
 
-def offer_on(sheets: Sequence[PriceSheet], variant_id: VariantId, units: int) -> Offer | None:
+def offer_on(sheets: Sequence[PriceSheet], variant_id: VariantId, units: Exact) -> Offer | None:
     """Return a variant's offer on the first sheet that has it, for ``units`` of its product."""
     for sheet in sheets:
         if variant_id in sheet.regular:
@@ -100,8 +101,11 @@ def _at_agreed_price(line: OrderLine, agreed: Sequence[AgreedPrice]) -> OrderLin
     price = max((each.price for each in found), key=lambda price: price.amount)
     if price.amount >= 0:
         return with_price(line, price, line.options)
-    unit_price = Money(max(price.amount + line.surcharge.amount, 0), price.currency)
-    free = tuple(replace(option, surcharge=Money(0, price.currency)) for option in line.options)
+    unit_price = Price.of(max(price.amount + line.surcharge.amount, 0), price.currency)
+    nothing = Money(0, price.currency)
+    free = tuple(
+        option if option.by_count else replace(option, surcharge=nothing) for option in line.options
+    )
     return with_price(line, unit_price, free)
 
 
@@ -113,7 +117,7 @@ def _at_regular_price(
     options = []
     for option in line.options:
         listed = _listed(line, option, sheets)
-        options.append(listed.for_line(option.count, line.unit.steps) if listed else option)
+        options.append(listed.for_line(option.count, line.unit) if listed else option)
     return with_price(line, sheet.regular[line.variant_id], tuple(options))
 
 

@@ -1,10 +1,10 @@
 """The stock that lines use. A carton and loose pieces use the same stock, so they add up."""
 
-from collections import Counter
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple, Protocol
 
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Pack, Unit
+from shared.kernel.exact import Exact, Tally, exact
 
 
 class Item(Protocol):
@@ -20,12 +20,12 @@ class Item(Protocol):
 
 class Line(Item, Protocol):
     @property
-    def quantity(self) -> int: ...
+    def quantity(self) -> Exact: ...
 
 
 class StockedItem(Item, Protocol):
     @property
-    def sellable(self) -> int | None: ...
+    def sellable(self) -> Exact | None: ...
 
 
 class Goods(NamedTuple):
@@ -33,7 +33,7 @@ class Goods(NamedTuple):
 
     sku: str
     pack: Pack | None
-    quantity: int
+    quantity: Exact
     unit: Unit = NO_UNIT
 
 
@@ -42,9 +42,14 @@ def content_of(item: Item) -> Pack:
     return item.pack or Pack(item.sku, 1)
 
 
-def stock_used(lines: Iterable[Line]) -> Counter[str]:
+def sellable_from(stock: Exact, pack: Pack | None) -> Exact:
+    """Return what can be sold from these steps of stock: the full packs, or else all of it."""
+    return exact(stock // pack.count if pack else stock)
+
+
+def stock_used(lines: Iterable[Line]) -> Tally[str]:
     """Return the steps that lines take, by the SKU that has the stock. Custom lines take none."""
-    used: Counter[str] = Counter()
+    used: Tally[str] = Tally()
     for line in lines:
         content = content_of(line)
         if content.sku:
@@ -54,7 +59,7 @@ def stock_used(lines: Iterable[Line]) -> Counter[str]:
 
 def sellable_beside(
     variant: StockedItem, variants: Iterable[StockedItem], lines: Iterable[Line]
-) -> int | None:
+) -> Exact | None:
     """Return the steps of a variant that can be sold beside other lines; ``None`` for no limit.
 
     ``variants`` are those of its product. Without a pack's base, only whole packs count as stock.
@@ -65,16 +70,16 @@ def sellable_beside(
     content = content_of(variant)
     of_base = next((other.sellable for other in variants if other.sku == content.sku), None)
     stock = of_base or variant.sellable * content.count
-    return max(stock - stock_used(lines)[content.sku], 0) // content.count
+    return sellable_from(max(stock - stock_used(lines)[content.sku], 0), variant.pack)
 
 
-def first_short(lines: Sequence[Line], sku: str, available: int) -> tuple[Goods, int] | None:
+def first_short(lines: Sequence[Line], sku: str, available: Exact) -> tuple[Goods, Exact] | None:
     """Find the first variant that the stock of ``sku`` does not cover, and the steps it leaves."""
     sharing = {line.sku: line for line in lines if content_of(line).sku == sku}
     for item in sharing.values():
         quantity = sum(line.quantity for line in lines if line.sku == item.sku)
         count = content_of(item).count
-        left = available // count
+        left = sellable_from(available, item.pack)
         if quantity > left:
             return Goods(item.sku, item.pack, quantity, item.unit), left
         available -= quantity * count

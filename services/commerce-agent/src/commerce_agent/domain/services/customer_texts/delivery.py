@@ -82,7 +82,7 @@ _TEXTS: Final = {
         "days": "{span} days",
         "hours": "{span} hours",
         "no_cod": "no COD",
-        "which_method": "Will you pick it up, or shall we send it? If so, to which address?",
+        "which_method": "Will you pick it up, or shall we send it? For delivery, to which address?",
         "which_address": "Which address shall we send it to?",
         "will_pick_up": "Will you pick it up at the shop?",
         "which_service": "Which courier would you like?",

@@ -63,6 +63,7 @@ _TEXTS: Final = {
         "point": "Titik di peta",
         "note": "Catatan: {note}",
         "repriced": "⚠️ Harga {name} berubah dari {was} menjadi {now}.",
+        "same_as": "⚠️ Barang yang sama sudah dipesan di {number}. Ini pesanan tambahan.",
         "ask": "Balas *YA* untuk memesan.",
         "placed": "✅ Pesanan *{number}* sudah kami catat.\nTotal: {total}",
         "hold": "Barangnya kami simpan sampai {until}.",
@@ -114,6 +115,7 @@ _TEXTS: Final = {
         "point": "Point on the map",
         "note": "Note: {note}",
         "repriced": "⚠️ The price of {name} has changed from {was} to {now}.",
+        "same_as": "⚠️ Order {number} already has the same goods. This would be another order.",
         "ask": "Reply *YES* to order.",
         "placed": "✅ We have your order *{number}*.\nTotal: {total}",
         "hold": "We keep it for you until {until}.",
@@ -215,11 +217,13 @@ def recap_text(
     payment: PaymentOffer | None = None,
     *,
     since: RecapContent | None = None,
+    same_as: str | None = None,
 ) -> str:
     """Format the recap and the request to confirm it. Call it after `Order.show`.
 
     It has at most seven lines beside its items. Only warnings about this showing come on top.
     ``since`` is the recap that the customer has read. A small change to it takes one line.
+    ``same_as`` is the number of her recent order with the same goods.
     """
     assert order.shown is not None
     words = _words(language)
@@ -232,6 +236,8 @@ def recap_text(
         for change in repriced
     ]
     warnings.append(voucher_notice(order, language))
+    if same_as:
+        warnings.append(words["same_as"].format(number=same_as))
     others = ""
     if payment is not None:
         warnings.append(refusal_text(payment, order.currency, language))
@@ -529,16 +535,23 @@ def _item(line: OrderLine, language: str) -> str:
     parts = [f"{line.name} × {quantity} – {format_money(line.amount, language)}"]
     if line.saving:
         parts.append(lower_price_text(line, language))
-    elif unit.is_divisible:
+    elif line.is_weighed:
         parts.append(unit.format_price(line.list_price, language))
     if line.options:
-        extra = (
-            f" (+{unit.format_price(line.surcharge, language)})" if line.surcharge.amount else ""
-        )
-        parts.append(f"{options_text(line.options)}{extra}")
+        parts.append(f"{options_text(line.options)}{_extras(line, language)}")
     if line.note:
         parts.append(_words(language)["note"].format(note=line.note))
     return _one_line(*parts)
+
+
+def _extras(line: OrderLine, language: str) -> str:
+    """Format what the options add to each unit, and to the line: `` (+Rp4.000/kg, +Rp6.000)``."""
+    extras = []
+    if line.surcharge.amount:
+        extras.append(line.unit.format_price(line.surcharge, language))
+    if line.counted_extras.amount:
+        extras.append(format_money(line.counted_extras, language))
+    return f" (+{', +'.join(extras)})" if extras else ""
 
 
 def _hand_over(order: Order, language: str) -> Iterator[str]:

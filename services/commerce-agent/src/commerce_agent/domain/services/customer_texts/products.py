@@ -7,7 +7,7 @@ from typing import Final, NamedTuple
 
 from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
-from shared.kernel.money import Money
+from shared.kernel.money import Money, Price
 
 _MAX_NAMES_LENGTH: Final = 160
 """The most characters for the variants of one product. Longer ones are summed up."""
@@ -72,7 +72,7 @@ class ShownVariant(NamedTuple):
     """A variant in a product's text. The price is that of one step."""
 
     name: str
-    price: Money
+    price: Price
     in_stock: bool
     unit: Unit = NO_UNIT
     content: str = ""

@@ -26,6 +26,7 @@ from commerce_agent.domain.value_objects.catalogue.units import (
 )
 from shared.kernel import limits
 from shared.kernel.cart import MAX_CART_ITEMS, Cart, CartItem, CartOrigin
+from shared.kernel.exact import Exact
 
 _WORDS: Final = {
     "id": ("Halo {shop}, saya mau pesan:", "Dari katalog {url}"),
@@ -61,10 +62,10 @@ def read_option_line(written: str) -> tuple[int, str]:
     return (int(counted[1]), counted[2]) if counted else (1, written)
 
 
-def with_quantity(item: CartItem, steps: int, unit: Unit, language: str) -> CartItem:
+def with_quantity(item: CartItem, steps: Exact, unit: Unit, language: str) -> CartItem:
     """Give an item its quantity, as the message writes it."""
     if not unit.name:
-        return replace(item, quantity=steps)
+        return replace(item, quantity=int(steps))
     return replace(item, name=f"{unit.format(steps, language)} x {item.name}", quantity=_NO_COUNT)
 
 

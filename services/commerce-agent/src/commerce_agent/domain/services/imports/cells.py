@@ -56,6 +56,9 @@ _ERRORS: Final = frozenset(
     {"#N/A", "#REF!", "#VALUE!", "#DIV/0!", "#NAME?", "#NULL!", "#NUM!", "#SPILL!", "#CALC!"}
 )
 """Excel's formula error values."""
+SOLD_OUT: Final = frozenset(
+    {"habis", "stok habis", "kosong", "sold out", "out of stock", "out_of_stock"}
+)
 _YES: Final = frozenset({"yes", "y", "true", "1", "on", "active", "ya", "aktif", "benar"})
 _NO: Final = frozenset({"no", "n", "false", "0", "off", "inactive", "tidak", "nonaktif", "salah"})
 
@@ -109,13 +112,12 @@ def read_money(
     """
     amount = read_number(cell, currency, decimal_sign).scaleb(minor_digits(currency))
     if amount != amount.to_integral_value() and not rounded:
-        raise BadCell(
-            Detail(
-                "%(text)s has a fraction that %(currency)s does not have",
-                text=repr(read_text(cell)[:40]),
-                currency=currency,
-            )
+        detail = Detail(
+            "%(text)s has a fraction that %(currency)s does not have",
+            text=repr(read_text(cell)[:40]),
+            currency=currency,
         )
+        raise BadCell(detail)
     return Money(round(amount), currency)
 
 
@@ -200,13 +202,12 @@ def read_number(cell: Cell, currency: str, decimal_sign: str) -> Decimal:
     scaled = _SCALED.fullmatch(bare) if currency else None
     values = possible_values(scaled[1] if scaled else bare)
     if not values or len(text) > _MAX_NUMBER_LENGTH:
-        raise BadCell(
-            Detail(
-                "%(text)s is not a number%(advice)s",
-                text=repr(text[:40]),
-                advice=_advice(bare, currency),
-            )
+        detail = Detail(
+            "%(text)s is not a number%(advice)s",
+            text=repr(text[:40]),
+            advice=_advice(bare, currency),
         )
+        raise BadCell(detail)
     if decimal_sign and decimal_sign not in values:
         name = "point" if decimal_sign == "." else "comma"
         raise BadCell(
@@ -218,14 +219,13 @@ def read_number(cell: Cell, currency: str, decimal_sign: str) -> Decimal:
         return EXCEL_PRECISION.plus(values.get(decimal_sign, high))
     scale = _SCALES[scaled[2].lower()]
     if low != high and scale == 1000 and not decimal_sign:
-        raise BadCell(
-            Detail(
-                "%(text)s can mean %(low)s or %(high)s: write it out",
-                text=repr(text),
-                low=f"{low * scale:.0f}",
-                high=f"{high * scale:.0f}",
-            )
+        detail = Detail(
+            "%(text)s can mean %(low)s or %(high)s: write it out",
+            text=repr(text),
+            low=f"{low * scale:.0f}",
+            high=f"{high * scale:.0f}",
         )
+        raise BadCell(detail)
     return values.get(decimal_sign, low) * scale
 
 

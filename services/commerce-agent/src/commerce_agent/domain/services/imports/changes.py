@@ -15,7 +15,8 @@ from commerce_agent.domain.value_objects.catalogue.prices import SalePrice
 from commerce_agent.domain.value_objects.catalogue.stock import StockMode
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from shared.kernel.errors import DomainError
-from shared.kernel.money import Money
+from shared.kernel.exact import exact, json_number
+from shared.kernel.money import Money, Price
 
 Snapshot: TypeAlias = dict[str, dict[str, Any]]
 """The fields of a product and of each variant as JSON values, by their id."""
@@ -62,11 +63,12 @@ class ProductChange:
         change = cls(product.id, product.name)
         for key, now in snapshot(product).items():
             if key not in earlier:
-                # a sale ends by itself, which must not count as an edit of what was created
+                # these end by themselves, which must not count as an edit of what was created
                 change.after[key] = {
                     name: value
                     for name, value in now.items()
-                    if name != "sale" and (name, value) not in _UNUSED.items()
+                    if name not in ("sale", "sold_out_until")
+                    and (name, value) not in _UNUSED.items()
                 }
             elif names := [name for name in now if now[name] != earlier[key][name]]:
                 change.before[key] = {name: earlier[key][name] for name in names}
@@ -94,10 +96,7 @@ def snapshot(product: Product) -> Snapshot:
         "axes": [asdict(axis) | {"values": list(axis.values)} for axis in product.axes],
         "lead_days": product.lead_days,
         "min_quantity": product.min_quantity,
-        "options": [
-            asdict(group) | {"choices": list(map(asdict, group.choices))}
-            for group in product.option_groups
-        ],
+        "options": list(map(_group_fields, product.option_groups)),
         # no import sets a deposit, so its presence shows a manual edit
         "has_terms": bool(product.deposit),
     }
@@ -105,23 +104,36 @@ def snapshot(product: Product) -> Snapshot:
 
 
 def _fields(variant: Variant) -> dict[str, Any]:
+    until = variant.sold_out_until
     return {
-        "on_hand": variant.on_hand,  # first, since only a tracked variant's count can go back
+        "on_hand": json_number(
+            variant.on_hand
+        ),  # first, since only a tracked variant's count can go back
         "name": variant.name,
-        "price": variant.price.amount,
+        "price": json_number(variant.price.amount),
         # after the price, which it must be below
-        "sale": variant.sale and [variant.sale.price.amount, variant.sale.last_day.isoformat()],
-        "cost": None if variant.cost is None else variant.cost.amount,
+        "sale": variant.sale
+        and [json_number(variant.sale.price.amount), variant.sale.last_day.isoformat()],
+        "cost": None if variant.cost is None else json_number(variant.cost.amount),
         "attributes": dict(variant.attributes),
         "active": variant.active,
         "weight_grams": variant.weight_grams,
         # a pack follows its base in these two
         "track_stock": variant.has_own_count,
         "not_counted": variant.not_counted and not variant.pack,
+        "sold_out_until": None if variant.pack else until and until.isoformat(),
         "unit_name": variant.unit.name,
-        "pack": variant.pack and asdict(variant.pack),
+        "pack": variant.pack
+        and {"sku": variant.pack.sku, "count": json_number(variant.pack.count)},
         "has_terms": bool(variant.quantity_prices) or variant.low_stock_at is not None,
     }
+
+
+def _group_fields(group: OptionGroup) -> dict[str, Any]:
+    fields = asdict(group) | {"choices": list(map(asdict, group.choices))}
+    if not group.by_count:
+        del fields["by_count"]  # release 0.6.0 fails on it
+    return fields
 
 
 def _option_group(stored: dict[str, Any]) -> OptionGroup:
@@ -154,13 +166,11 @@ class Reversal:
                 return list(variants)
             self.skip(SkipReason.EDITED)
             return []
-        removable = []
-        for variant in variants:
-            if self.change.created(variant.id) and self._is_edited(str(variant.id)):
-                self.skip(SkipReason.EDITED, variant.sku)
-            elif self.change.created(variant.id):
-                removable.append(variant)
-        return removable
+        created = [variant for variant in variants if self.change.created(variant.id)]
+        edited = [variant for variant in created if self._is_edited(str(variant.id))]
+        for variant in edited:
+            self.skip(SkipReason.EDITED, variant.sku)
+        return [variant for variant in created if variant not in edited]
 
     def restore(self, *, at: datetime) -> int:
         """Put back the fields that nobody has edited, and count the variants that this affects."""
@@ -206,23 +216,27 @@ class Reversal:
     def _restore_variant(self, variant: Variant, name: str, at: datetime) -> None:
         old = self.change.before[str(variant.id)][name]
         if name == "on_hand":
-            wanted = variant.on_hand + old - self.change.after[str(variant.id)][name]
+            wanted = variant.on_hand + exact(old) - exact(self.change.after[str(variant.id)][name])
             self.product.set_stock(variant.id, min(max(wanted, variant.reserved), MAX_STOCK), at=at)
             if wanted < variant.reserved:
                 self.skip(SkipReason.STOCK_SOLD, variant.sku, name)
         elif name == "price":
-            self.product.set_price(variant.id, Money(old, variant.price.currency), at=at)
+            self.product.set_price(variant.id, Price.of(old, variant.price.currency), at=at)
         elif name == "sale":
             sale = old and SalePrice(
-                price=Money(old[0], variant.price.currency), last_day=date.fromisoformat(old[1])
+                price=Price.of(old[0], variant.price.currency), last_day=date.fromisoformat(old[1])
             )
             self.product.set_sale(variant.id, sale, at=at)
         elif name == "not_counted":
             if not self.product.variant(variant.id).track_stock:
                 mode = StockMode.NOT_COUNTED if old else StockMode.MADE_TO_ORDER
                 self.product.change_variant(variant.id, stock_mode=mode, at=at)
+        elif name == "sold_out_until":
+            self.product.set_sold_out(variant.id, old and datetime.fromisoformat(old), at=at)
         elif name == "cost" and old is not None:
-            self.product.change_variant(variant.id, cost=Money(old, variant.price.currency), at=at)
+            self.product.change_variant(
+                variant.id, cost=Price.of(old, variant.price.currency), at=at
+            )
         else:
             self.product.change_variant(variant.id, **{name: old}, at=at)
 

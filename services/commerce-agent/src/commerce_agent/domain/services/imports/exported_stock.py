@@ -1,16 +1,18 @@
 """The stock cell of an export that is imported again after the stock has moved."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import Final, NamedTuple
+
+from shared.kernel.exact import Exact
 
 _RECENT: Final = timedelta(days=30)
 
 
 class StockMove(NamedTuple):
     at: datetime
-    units: int
+    units: Exact
 
 
 class StaleCount(StrEnum):
@@ -23,7 +25,11 @@ class StaleCount(StrEnum):
 
 
 def stale_count(
-    count: int, exported_at: datetime | None, on_hand: int, moves: Sequence[StockMove], at: datetime
+    count: Exact,
+    exported_at: datetime | None,
+    on_hand: Exact,
+    moves: Sequence[StockMove],
+    at: datetime,
 ) -> StaleCount | None:
     """Compare a cell that differs from the stock with the variant's moves."""
     if exported_at is None:
@@ -33,3 +39,8 @@ def stale_count(
     if not later:
         return None
     return StaleCount.UNCHANGED if count == on_hand - sum(later) else StaleCount.EDITED
+
+
+def is_own_export(fields: Collection[str]) -> bool:
+    """Check a file's fields. Exports up to release 0.3.0 have no time, but these three columns."""
+    return "exported_at" in fields or set(fields) >= {"sku", "on_sale", "attributes"}

@@ -102,15 +102,14 @@ class NumberColumn:
         if sign := self._infer(match[1], hint):
             return sign
         low, high = sorted(possible_values(number).values())
-        raise AmbiguousNumber(
-            Detail(
-                "%(cell)s can mean %(low)s or %(high)s: write it without separators, or set the"
-                " number format to decimal_point or decimal_comma",
-                cell=repr(cell),
-                low=f"{low.normalize():f}",
-                high=high,
-            )
+        detail = Detail(
+            "%(cell)s can mean %(low)s or %(high)s: write it without separators, or set the"
+            " number format to decimal_point or decimal_comma",
+            cell=repr(cell),
+            low=f"{low.normalize():f}",
+            high=high,
         )
+        raise AmbiguousNumber(detail)
 
     def _infer(self, sign: str, hint: str) -> str:
         """The decimal sign of values such as ``24.000``, whose only separator is ``sign``."""

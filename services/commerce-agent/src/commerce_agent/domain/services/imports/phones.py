@@ -57,12 +57,11 @@ def read_phone(text: str) -> Phone:
         return parse_phone(candidates[0])
     if national.startswith("+628"):
         return national
-    raise BadPhone(
-        Detail(
-            "the country of %(text)s is unclear: start it with + and the country code",
-            text=repr(text[:40]),
-        )
+    detail = Detail(
+        "the country of %(text)s is unclear: start it with + and the country code",
+        text=repr(text[:40]),
     )
+    raise BadPhone(detail)
 
 
 def is_mobile(phone: str) -> bool:

@@ -10,6 +10,7 @@ from typing import Final
 
 from commerce_agent.domain.services.imports.cells import (
     SCALE_PATTERN,
+    SOLD_OUT,
     BadCell,
     Cell,
     currency_pattern,
@@ -35,40 +36,95 @@ _WITH_COUNT: Final = re.compile(r"(.+?) ?\(\d+ ([^()]+)\)")
 _STRUCK_OUT: Final = re.compile(r"~[^~\s][^~]*~")
 _PHONE_END: Final = re.compile(r"(?:\+\d|\b0\d)[\d .()-]{8,}$|\d{3,}[ -]\d{3,}[ -]\d{3,}$")
 _RANGE_START: Final = re.compile(r"\b(\d+)(?:[.,]\d+)?( ?)(?:[-/~\u2013]|s/?d) ?$")
+_UNIT: Final = r"(?:[.,]?-+)?(?: ?(?:/|per\b) ?((?:\d[\d.,/]* ?)?[a-z]{1,20}))?"
+_IN_BRACKETS: Final = re.compile(r" ?[(\[]([^\d()\[\]]+)[)\]]")
+_SOLD_OUT_WORD: Final = re.compile(rf"\b(?:{'|'.join(sorted(SOLD_OUT))})\b", re.IGNORECASE)
+_BETWEEN_NAMES: Final = re.compile(r"[:;&]|,(?!\d)| dan | and ", re.IGNORECASE)
+_UP_TO_BARE_PRICE: Final = re.compile(
+    r"(?i).*(?:[^\W\d]|[)*])[\s:=@.-]+[1-9]\d{0,2}(?:[.,]\d\d?)?"
+    rf"(?=\s*(?:/ ?(?:1|\d\d+)? ?[a-z]|per\b|\(|\W*$|{_SOLD_OUT_WORD.pattern}))"
+)
+"""Matches "tomat 17,5" in "tomat 17,5/kg", but nothing in "Beras 5 kg" or "Senin 4 Januari"."""
 
 
-@dataclass(frozen=True, slots=True)
-class PriceLine:
-    """A line that is no heading."""
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ProposedRow:
+    """An unchecked row of a price list, from the model or from `read_price_lines`."""
 
-    number: int
-    text: str
-    name: str = ""
+    name: str
     price: str = ""
-    """As written. Empty if the line could not be read."""
-    unit: str = ""
+    """As the list writes it. Empty if the line could not be read."""
+    line: int = 0
+    price_line: int = 0
+    """0 if the price stands in ``line``."""
+    text: str = ""
+    variant: str = ""
     category: str = ""
+    description: str = ""
+    unit: str = ""
+    weighed: bool = False
+    stock: str = ""
+    sold_out: bool = False
+    notes: tuple[str, ...] = ()
+    """The marks and remarks that the reader cannot explain."""
+    options: tuple[str, ...] = ()
+    """Ids of groups."""
 
 
-def read_price_lines(text: str, currency: str) -> list[PriceLine]:
-    """Read each line that has a letter or digit. One with several prices is left unread."""
+def read_price_lines(text: str, currency: str, *, asks: bool = False) -> list[ProposedRow]:
+    """Read each line that has a letter or digit. One with several prices is left unread.
+
+    With ``asks``, someone can explain notes. Words after a price or in brackets are then notes too.
+    """
     lines = [
-        _read_line(number, line.strip(), currency)
+        _read_line(number, line.strip(), currency, asks=asks)
         for number, line in enumerate(text.splitlines(), start=1)
         if any(map(str.isalnum, line))
     ]
-    numbers = {line.number for line in lines}
+    if asks and currency == "IDR":
+        lines = _with_bare_prices(lines)
+    numbers = {line.line for line in lines}
     lines = _without_summary(lines)
+    decoration = set() if asks else _decoration([line.text for line in lines if line.price])
 
     result = []
     category = ""
     for line, below in zip_longest(lines, lines[1:]):
-        starts_block = line.number - 1 not in numbers
-        if below and _is_heading(line, below, currency, starts_block=starts_block):
+        starts_block = line.line - 1 not in numbers
+        names_goods = asks and says_sold_out(line.text) and re.search(r"[:,] *\w", line.text)
+        if below and not names_goods and _is_heading(line, below, currency, starts_block):
             category = _title(line)
         else:
-            result.append(replace(line, category=category))
+            marks = [symbol for symbol in _symbols(line.text) if symbol not in decoration]
+            heading = [category] if says_sold_out(category) and not asks else []
+            result.append(replace(line, category=category, notes=(*line.notes, *marks, *heading)))
     return result
+
+
+def without_notes(name: str) -> str:
+    """Return "Gulai" for "Gulai (besok)" or "Gulai HABIS"."""
+    return _SOLD_OUT_WORD.sub("", _IN_BRACKETS.sub("", name)).strip(_EDGES) or name
+
+
+def split_names(line: str) -> list[str]:
+    """Return "salak Kosong" and "nanas Kosong" for "Kosong: salak, nanas"."""
+    word = "".join(_SOLD_OUT_WORD.findall(line)[:1])
+    parts = (part.strip(_EDGES) for part in _BETWEEN_NAMES.split(line))
+    names = (part for part in parts if part and part.casefold() not in SOLD_OUT)
+    return [name if says_sold_out(name) else f"{name} {word}".strip() for name in names] or [line]
+
+
+def marks_in(name: str) -> list[str]:
+    """List the emoji and the "sold out" in a table's name. Its brackets are usually sizes."""
+    return list(filter(None, (_note_in(name, asks=False), *_symbols(name))))
+
+
+def without_marks(name: str) -> str:
+    return re.sub(r"[(\[] *[)\]]", "", _SOLD_OUT_WORD.sub("", _plain(name))).strip(_EDGES) or name
+
+
+def says_sold_out(text: str) -> bool:
+    return _SOLD_OUT_WORD.search(text) is not None
 
 
 def find_amount(cell: Cell, currency: str) -> Decimal | None:
@@ -101,28 +157,84 @@ def _price_pattern(currency: str) -> str:
     )
 
 
-def _read_line(number: int, text: str, currency: str) -> PriceLine:
-    unread = PriceLine(number, text)
+def _read_line(number: int, text: str, currency: str, *, asks: bool) -> ProposedRow:
     if len(text) > _MAX_LINE_LENGTH:
-        return unread
+        return _unread(number, text)
 
     plain = _BULLET.sub("", _plain(text))
-    ending = r"(?:[.,]?-+)?(?: ?(?:/|per\b) ?((?:\d[\d.,/]* ?)?[a-z]{1,20}))?[ .,;!|)\]]*$"
-    match = re.search(f"({_price_pattern(currency)}){ending}", plain, re.IGNORECASE)
-    if match is None or _PHONE_END.search(plain):
-        return unread
+    priced = f"({_price_pattern(currency)}){_UNIT}"
+    matches = [re.search(rf"{priced}[ .,;!|)\]]*$", plain, re.IGNORECASE)]
+    if asks:
+        matches += re.finditer(priced, plain, re.IGNORECASE)
 
-    before = plain[: match.start()]
-    price, unit = match.groups("")
-    name = before.rstrip(_EDGES).lstrip("| ")
-    is_clear = _is_only_price(price, before, currency) and not _has_price(unit, currency)
-    if not is_clear or not any(map(str.isalpha, name)):
-        return unread
+    for match in () if _PHONE_END.search(plain) else filter(None, matches):
+        before = plain[: match.start()]
+        after = plain[match.end() :].strip(_EDGES + "!)]")
+        price, unit = match.groups("")
+        name = before.rstrip(_EDGES).lstrip("| ")
+        has_other_amount = _has_price(f"{unit} {after}", currency) or re.match(r"\W*\d", after)
+        is_clear = _is_only_price(price, before, currency) and not has_other_amount
+        if not is_clear or not any(map(str.isalpha, name)):
+            continue
 
-    unit = re.sub(r"^1 ?(?=[A-Za-z])", "", unit)
-    if unit[:1].isdigit():  # "/250 gr" is the size of one piece
-        return PriceLine(number, text, f"{name} {unit}", price)
-    return PriceLine(number, text, name, price, unit)
+        signs = _stray_signs(text) if asks else ()
+        name = name.lstrip("".join(signs) + " ")
+        notes = tuple(filter(None, (_note_in(name, asks=asks), after, *signs)))
+        unit = re.sub(r"^1 ?(?=[A-Za-z])", "", unit)
+        if unit[:1].isdigit():  # "/250 gr" is the size of one piece
+            name = f"{name} {unit}"
+            unit = ""
+        return ProposedRow(line=number, text=text, name=name, price=price, unit=unit, notes=notes)
+    return _unread(number, text)
+
+
+def _with_bare_prices(lines: list[ProposedRow]) -> list[ProposedRow]:
+    """Read "bayam 5" as a name and a price, if most of a rupiah list is written so."""
+    bare = {}
+    for line in lines:
+        start = _UP_TO_BARE_PRICE.match(line.text[:_MAX_LINE_LENGTH])
+        if start and not line.price and not _HEADING.fullmatch(line.text):
+            scaled = f"{start[0]}rb{line.text[start.end() :]}"
+            read = _read_line(line.line, scaled, "IDR", asks=True)
+            if read.price:
+                bare[line] = replace(read, text=line.text, price=read.price.removesuffix("rb"))
+    is_usual = len(bare) > sum(bool(line.price) for line in lines)
+    return [bare.get(line, line) for line in lines] if is_usual else lines
+
+
+def _unread(number: int, text: str) -> ProposedRow:
+    plain = _plain(text[:_MAX_LINE_LENGTH].replace("~", " "))
+    return ProposedRow(line=number, text=text, name=_BULLET.sub("", plain))
+
+
+def _note_in(name: str, *, asks: bool) -> str:
+    """Find a remark in a name. "Roti kosong" may be a dish, so all of that name is the note."""
+    has_word = says_sold_out(name)
+    brackets = _IN_BRACKETS.search(name)
+    if brackets and (asks or has_word):
+        return brackets[1].strip()
+    return name if has_word else ""
+
+
+def _stray_signs(text: str) -> list[str]:
+    """List the signs at a line's ends that are no bullet, emphasis or punctuation."""
+    line = _BULLET.sub("", text)
+    first = [sign for sign in line[:1] if unicodedata.category(sign) == "Sm" and sign not in "|~"]
+    unpaired = ["*"] * (line.count("*") % 2)
+    return [*first, *unpaired, *re.findall(r"\([-?!]+\)$", line)]
+
+
+def _symbols(text: str) -> list[str]:
+    """List a text's emoji and similar signs, apart from the plain shapes that are bullets."""
+    signs = dict.fromkeys(unicodedata.normalize("NFKC", text[:_MAX_LINE_LENGTH]))
+    symbols = (sign for sign in signs if unicodedata.category(sign) == "So" and sign not in "©®°")
+    return [sign for sign in symbols if not "■" <= sign <= "◿"]
+
+
+def _decoration(texts: list[str]) -> set[str]:
+    """Return the symbols at the start if every line has one. Two kinds may mean yes and no."""
+    first = {text[0] for text in texts}
+    return first if len(texts) > 1 and len(first) != 2 and all(map(_symbols, first)) else set()
 
 
 def _is_only_price(price: str, before: str, currency: str) -> bool:
@@ -153,33 +265,33 @@ def _has_price(text: str, currency: str) -> bool:
     return any(looks_like_money(price, currency) for price in found)
 
 
-def _without_summary(lines: list[PriceLine]) -> list[PriceLine]:
+def _without_summary(lines: list[ProposedRow]) -> list[ProposedRow]:
     """Leave a section unread if several lines count other ones, as "Pasta (3 items) 45K" does."""
-    sections: list[list[PriceLine]] = []
+    sections: list[list[ProposedRow]] = []
     for line in lines:
         if not sections or (not line.price and _HEADING.fullmatch(line.text)):
             sections.append([])
         sections[-1].append(line)
     titles = {_title(section[0]).casefold() for section in sections}
 
-    result: list[PriceLine] = []
+    result: list[ProposedRow] = []
     for section in sections:
         is_summary = len(set(map(_counted_name, section)) & titles) > 1
-        result += [PriceLine(line.number, line.text) for line in section] if is_summary else section
+        result += [_unread(line.line, line.text) for line in section] if is_summary else section
     return result
 
 
-def _counted_name(line: PriceLine) -> str | None:
+def _counted_name(line: ProposedRow) -> str | None:
     """Return "pasta" for "Pasta (3 items)". A size, as in "Dimsum (4 pcs)", is no such count."""
-    match = _WITH_COUNT.fullmatch(line.name.casefold())
+    match = _WITH_COUNT.fullmatch(line.name.casefold()) if line.price else None
     return match[1] if match and not is_piece(match[2]) and not is_measure(match[2]) else None
 
 
-def _title(line: PriceLine) -> str:
+def _title(line: ProposedRow) -> str:
     return _plain(line.text[:_MAX_LINE_LENGTH]).strip(_EDGES + "]")
 
 
-def _is_heading(line: PriceLine, below: PriceLine, currency: str, *, starts_block: bool) -> bool:
+def _is_heading(line: ProposedRow, below: ProposedRow, currency: str, starts_block: bool) -> bool:
     """Check for a short line without a price that is set apart from the list below it."""
     plain = _plain(line.text[:_MAX_LINE_LENGTH])
     if line.price or len(plain) > limits.CATEGORY or _has_price(plain, currency):
@@ -196,7 +308,7 @@ def _is_heading(line: PriceLine, below: PriceLine, currency: str, *, starts_bloc
     if _BULLET.match(line.text) or any(map(str.isdigit, plain)):
         return False
 
-    stands_out = plain.isupper() and not below.name.isupper()
+    stands_out = plain.isupper() and not (below.price and below.name.isupper())
     is_short = len(plain.split()) <= _MAX_HEADING_WORDS
     return is_short and (starts_block or stands_out)
 

@@ -7,6 +7,7 @@ from enum import StrEnum
 
 from commerce_agent.domain.entities.catalogue.variant import Variant, awaits_price
 from commerce_agent.domain.entities.product import Product
+from commerce_agent.domain.services.imports.updates import UNTIL_OFFERED
 
 
 class Obstacle(StrEnum):
@@ -59,6 +60,6 @@ def _obstacle(product: Product, variant: Variant) -> Obstacle | None:
         return Obstacle.NO_PRICE
     if not product.active or not variant.active:
         return Obstacle.OFF_SALE
-    if variant.sold_out_today:
+    if variant.sold_out_until not in (None, UNTIL_OFFERED):
         return Obstacle.SOLD_OUT_TODAY
     return None if variant.in_stock else Obstacle.SOLD_OUT

@@ -9,6 +9,7 @@ from contextlib import suppress
 
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.value_objects.customers.phone import BadPhone, Phone, parse_phone
+from shared.channels.addresses import phone_of
 
 PHONE_SUFFIX = "@c.us"
 HIDDEN_SUFFIX = "@lid"
@@ -36,6 +37,16 @@ def first_phone(addresses: Iterable[str]) -> Phone | None:
         with suppress(BadPhone):  # WhatsApp accepts numbers outside the numbering plans
             return parse_phone(f"+{address.removesuffix(PHONE_SUFFIX)}")
     return None
+
+
+def read_phone(address: str | None) -> Phone | None:
+    """Parse the phone number of a WhatsApp address or E.164 string, or return ``None``."""
+    if not address:
+        return None
+    try:
+        return parse_phone(phone_of(address) or address)
+    except BadPhone:
+        return None
 
 
 def former_addresses(known: Iterable[Customer], addresses: tuple[str, ...]) -> list[str]:

@@ -11,12 +11,12 @@ from commerce_agent.domain.services.catalogue.price_sheets import (
     at_catalogue_prices,
 )
 from commerce_agent.domain.value_objects.ids import LineId, ProductId
-from shared.kernel.money import Money
+from shared.kernel.money import Price
 
 
 def agree_prices(
     order: Order,
-    named: Sequence[tuple[LineId, Money | None]],
+    named: Sequence[tuple[LineId, Price | None]],
     products: Mapping[ProductId, Product],
 ) -> None:
     """Give a priced draft's lines the named unit prices, which then hold in corrections too.
@@ -24,7 +24,7 @@ def agree_prices(
     Raises `BadOrder`, `CurrencyMismatch`.
     """
     order.require_currency(*(price for _, price in named))
-    wanted: dict[LineId, Money] = {}
+    wanted: dict[LineId, Price] = {}
     for line_id, named_price in named:
         price = order.line(line_id).unit_price if named_price is None else named_price
         if price.amount < 0:
@@ -45,7 +45,7 @@ def agree_prices(
     order.price_from((*sheets, PriceSheet(regular={}, agreed=agreed)))
 
 
-def specially_priced(order: Order) -> list[tuple[OrderLine, Money]]:
+def specially_priced(order: Order) -> list[tuple[OrderLine, Price]]:
     """Return each line whose agreed price is not the catalogue's, with the catalogue's."""
     listed = at_catalogue_prices(order.lines, order.terms.sheets)
     pairs = zip(order.lines, listed, strict=True)
@@ -66,7 +66,7 @@ def is_usual_price(line: OrderLine, order: Order, earlier: Sequence[Order]) -> b
     return line.unit_price in (*wholesale, *given)
 
 
-def _agreed_price(line: OrderLine, unit_price: Money, product: Product) -> AgreedPrice:
+def _agreed_price(line: OrderLine, unit_price: Price, product: Product) -> AgreedPrice:
     own = product.variant(line.variant_id)
     alike = frozenset(
         variant.id

@@ -74,9 +74,16 @@ def has_same_content(one: Order, other: Order) -> bool:
     return _content(one) == _content(other)
 
 
+def has_same_goods(one: Order, other: Order) -> bool:
+    return _goods(one) == _goods(other)
+
+
+def _goods(order: Order) -> set[object]:
+    return {(line.id, line.quantity) for line in order.lines}
+
+
 def _content(order: Order) -> tuple[object, ...]:
-    goods = {(line.id, line.quantity) for line in order.lines}
-    return goods, order.note, order.delivery and replace(order.delivery, quote=None)
+    return _goods(order), order.note, order.delivery and replace(order.delivery, quote=None)
 
 
 def _carried_adjustments(order: Order) -> Adjustments:

@@ -3,9 +3,8 @@
 The corrected basket is priced on the order's own terms.
 """
 
-from collections import Counter
 from collections.abc import Sequence
-from dataclasses import asdict, replace
+from dataclasses import replace
 from typing import Any
 
 from commerce_agent.domain.entities.order import MAX_LINES, BadOrder, Order, OrderIncomplete
@@ -21,6 +20,7 @@ from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.tenants.locale import Language
 from shared.kernel.errors import Conflict, Detail, Invalid
+from shared.kernel.exact import Tally, exact, json_number
 from shared.kernel.money import Money
 
 
@@ -146,7 +146,8 @@ def _item_value(line: OrderLine) -> dict[str, Any]:
     }
     if not line.unit.name:
         return value
-    return value | {"label": line.label, "quantity": line.quantity, "unit": asdict(line.unit)}
+    unit = {"name": line.unit.name, "steps": line.unit.steps}
+    return value | {"label": line.label, "quantity": json_number(line.quantity), "unit": unit}
 
 
 def corrected_delivery(order: Order, request: CorrectionRequest) -> Delivery:
@@ -185,12 +186,12 @@ def merged_lines(
     Raises `OrderIncomplete`, `BadOrder`.
     """
     old = {each.id: each for each in order.lines}
-    units: Counter[LineId] = Counter()
+    units: Tally[LineId] = Tally()
     for _, line in wanted:
         units[line.id] += line.quantity
     if not units.total():
         raise OrderIncomplete("An order needs an item. Cancel or refund it.", missing="lines")
-    left = Counter({each.id: each.quantity for each in order.refunds.remaining(order.lines)})
+    left = Tally({each.id: each.quantity for each in order.refunds.remaining(order.lines)})
     units.update({each.id: each.quantity - left[each.id] for each in order.lines})
     packs = order.priced_packs | {line.variant_id: line.pack for line in order.lines}
     lines: dict[LineId, OrderLine] = {}
@@ -201,7 +202,7 @@ def merged_lines(
             lines.setdefault(line.id, replace(line, pack=packs.get(line.variant_id, line.pack)))
     if len(lines) > MAX_LINES:
         raise BadOrder(Detail("an order has at most %(limit)s lines", limit=MAX_LINES))
-    return tuple(replace(line, quantity=units[key]) for key, line in lines.items())
+    return tuple(replace(line, quantity=exact(units[key])) for key, line in lines.items())
 
 
 def _obstacle(order: Order) -> tuple[str, str] | None:

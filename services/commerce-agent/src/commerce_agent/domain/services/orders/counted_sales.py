@@ -12,6 +12,7 @@ from zoneinfo import ZoneInfo
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.payments.deposits import start_of_day
 from commerce_agent.domain.value_objects.delivery import has_hour
+from shared.kernel.exact import Exact
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,11 +30,11 @@ class Count:
 
     id: UUID
     at: datetime
-    missing: int
+    missing: Exact
     """The units that it took off and that no sale explains yet; negative if it added some."""
-    set_aside: int | None
+    set_aside: Exact | None
     """If the sale held its units then, those that the count left to orders. Else ``None``."""
-    covered: int
+    covered: Exact
     """The most units that it has covered for this sale, such as before a correction."""
 
 
@@ -52,8 +53,8 @@ def departure_of(order: Order, timezone: str, *, agreed_at: datetime) -> Departu
 
 
 def find_counted(
-    units: int, departure: Departure, counts: Sequence[Count]
-) -> tuple[Count, int] | None:
+    units: Exact, departure: Departure, counts: Sequence[Count]
+) -> tuple[Count, Exact] | None:
     """Find the count that has taken a sale's units off, and how many of them.
 
     ``counts`` are those since the earliest departure, oldest first. Goods that had surely left by

@@ -3,8 +3,11 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
+from fractions import Fraction
+from math import ceil
 from typing import NamedTuple
 
+from commerce_agent.domain.entities.catalogue.variant import Variant
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import (
     BadReturn,
@@ -31,7 +34,8 @@ from commerce_agent.domain.value_objects.catalogue.prices import Offer, PriceKin
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.domain.value_objects.orders.terms import KeptDiscount, UnitDiscount, price_after
 from commerce_agent.domain.value_objects.pricing import Share, StaffShippingFee, allocate
-from shared.kernel.money import Money, divide_half_up
+from shared.kernel.exact import Exact, exact, with_decimals
+from shared.kernel.money import Money, Price, divide_half_up
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,13 +50,13 @@ class ExchangePrices:
     """The wanted ones."""
     lines: Sequence[ReturnLine]
 
-    def unit_price(self, returned: ReturnLine, wanted: WantedItem) -> int:
+    def unit_price(self, returned: ReturnLine, wanted: WantedItem) -> Exact:
         """Return a wanted item's price before discounts. Its own product keeps its options."""
         old = self.order.line(returned.line_id)
         surcharge = old.surcharge.amount if wanted.product_id == old.product_id else 0
         return self.price_of(old, wanted.product_id, wanted.variant_id).amount + surcharge
 
-    def price_of(self, old: OrderLine, product_id: ProductId, variant_id: VariantId) -> Money:
+    def price_of(self, old: OrderLine, product_id: ProductId, variant_id: VariantId) -> Price:
         """Return what a variant costs this customer in exchange for a line, without options.
 
         A product of the order is priced on its terms, and another one on today's.
@@ -106,9 +110,10 @@ def wanted_item(product: Product, variant_id: VariantId) -> WantedItem:
     )
 
 
-def require_same_steps(line: OrderLine, product: Product, variant_id: VariantId) -> None:
+def require_same_steps(line: OrderLine, quantity: Exact, wanted: Variant) -> None:
     """Raise `BadReturn` unless the returned quantity means the same for the wanted variant."""
-    if not product.variant(variant_id).unit.can_replace(line.unit):
+    is_in_pieces = wanted.pack is not None or not wanted.unit.is_measured
+    if not wanted.unit.can_replace(line.unit) or (is_in_pieces and with_decimals(quantity)):
         raise BadReturn(
             "The replacement is sold in another unit or step. Refund this item, and make a new"
             " order."
@@ -182,7 +187,7 @@ def _cost(prices: ExchangePrices, returned: ReturnLine, wanted: WantedItem, cred
         product_id=wanted.product_id,
         sku=wanted.sku,
         name=wanted.name,
-        unit_price=Money(price, order.currency),
+        unit_price=Price.of(price, order.currency),
         quantity=returned.quantity,
         pack=wanted.pack,
         unit=prices.products[wanted.product_id].variant(wanted.variant_id).unit,
@@ -190,13 +195,18 @@ def _cost(prices: ExchangePrices, returned: ReturnLine, wanted: WantedItem, cred
     if line.product_id == old.product_id:
         line = replace(line, options=old.options, note=old.note)
     if returned.priced_by:
-        return _Cost(line, wanted.unit_price * line.quantity)
+        return _Cost(
+            line,
+            replace(line, unit_price=Price.of(wanted.unit_price, order.currency)).amount.amount,
+        )
     discounts = unit_discounts(order, old)
     left = price_after(discounts, line)
     if (line.unit_price, left) == (old.unit_price, price_after(discounts, old)):
         goods = credit.amount if order.included_charges else credit.net
         return _Cost(line, goods, credit, discounts)
-    off = divide_half_up(*((price - left) * line.quantity).as_integer_ratio())
+    rate = 1 - left / Fraction(price) if price else Fraction(0)
+    gross = Fraction(price * line.quantity) + line.counted_extras.amount
+    off = divide_half_up(*(gross * rate).as_integer_ratio())
     return _Cost(line, line.amount.amount - off, None, discounts)
 
 
@@ -213,8 +223,8 @@ def _costing(amount: int, costs: Sequence[_Cost], terms: PriceTerms) -> list[_Co
 def _replacement_terms(prices: ExchangePrices) -> PriceTerms:
     """Give every variant of the wanted products its price in this exchange, for corrections."""
     order = prices.order
-    own: dict[VariantId, Money] = {}
-    today: dict[VariantId, Money] = {}
+    own: dict[VariantId, Price] = {}
+    today: dict[VariantId, Price] = {}
     for each in prices.lines:
         if each.wanted:
             old = order.line(each.line_id)
@@ -271,10 +281,26 @@ def _merged(costs: Sequence[_Cost]) -> tuple[list[OrderLine], tuple[KeptDiscount
     kept = []
     for key in dict.fromkeys(each.line.id for each in costs):
         same = [each for each in costs if each.line.id == key]
-        price = max(max(-(-e.goods // e.line.quantity), e.line.unit_price.amount) for e in same)
-        line = replace(same[0].line, unit_price=replace(same[0].line.unit_price, amount=price))
-        lines.append(replace(line, quantity=sum(each.line.quantity for each in same)))
+        price = Price.of(max(map(_price_to_cover, same)), same[0].line.unit_price.currency)
+        line = replace(same[0].line, unit_price=price, quantity=0)
         for each in same:
+            before = line.amount.amount if line.quantity else 0
+            line = replace(line, quantity=exact(line.quantity + each.line.quantity))
             part = replace(line, quantity=each.line.quantity)
-            kept.append(KeptDiscount(part, part.amount.amount - each.goods, each.discounts))
+            off = max(line.amount.amount - before - each.goods, 0)
+            kept.append(KeptDiscount(part, off, each.discounts))
+        lines.append(line)
     return lines, tuple(kept)
+
+
+def _price_to_cover(cost: _Cost) -> Exact:
+    """Return a line's unit price, or a higher one if its amount is below what it must cost."""
+    line = cost.line
+    if cost.goods <= line.amount.amount:
+        return line.unit_price.amount
+
+    per_step = Fraction(cost.goods - line.counted_extras.amount) / Fraction(line.quantity)
+    if line.is_in_whole_steps:  # so that it stays a line that release 0.6.0 can read
+        return ceil(per_step)
+    whole_price = Money(ceil(per_step * line.unit.steps), line.unit_price.currency)
+    return line.unit.step_price(whole_price).amount

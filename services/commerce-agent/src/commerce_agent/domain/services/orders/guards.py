@@ -7,6 +7,7 @@ from collections.abc import Iterable
 
 from commerce_agent.domain.entities.order import IllegalOrderTransition, Order
 from commerce_agent.domain.entities.order_return import Return, ReturnStatus, ReturnUnderWay
+from commerce_agent.domain.entities.orders.decisions import Hold
 from commerce_agent.domain.entities.orders.errors import CustomerStillOwes, OrderNotChangeable
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.orders.corrections import OrderNotCorrectable
@@ -70,7 +71,7 @@ def require_cash_due(order: Order) -> None:
             "only an open cash or COD order is paid at hand-over", status=order.status.value
         )
     if order.is_in_shop:
-        order.require_no_request()
+        order.require_not_held(Hold.DISPATCH)
 
 
 def require_settled(order: Order, payments: Iterable[Payment]) -> None:

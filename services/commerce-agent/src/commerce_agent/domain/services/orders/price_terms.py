@@ -72,7 +72,7 @@ def unit_discounts(order: Order, line: OrderLine) -> tuple[UnitDiscount, ...]:
         if rules and sum(units for each, units in mine if each == rules) == line.quantity:
             return rules
         off = kept_amounts(kept, order.lines)[order.lines.index(line)]
-        return (UnitDiscount(off / (line.amount.amount or 1), off / line.quantity),)
+        return (UnitDiscount(off / (line.amount.amount or 1), off / Fraction(line.quantity)),)
     found: list[UnitDiscount] = []
     left = order.subtotal.amount
     for charge in (each for each in order.charges if each.kind is ChargeKind.DISCOUNT):

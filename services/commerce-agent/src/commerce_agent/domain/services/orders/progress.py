@@ -11,6 +11,7 @@ from typing import Final, TypeAlias
 
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return, ReturnStatus
+from commerce_agent.domain.entities.orders.decisions import Decision, Hold
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.orders import guards
 from commerce_agent.domain.services.orders.changes import is_changeable
@@ -43,7 +44,7 @@ class Progress:
     actions: tuple[Action, ...]
     usual: tuple[Action, ...]
     """Those of the actions that move the order on, the likeliest first."""
-    decisions: tuple[Action, ...]
+    answers: tuple[Action, ...]
     """Those of the usual actions that decide the customer's waiting request."""
     next_step: Action | None
     """``None`` if the order has ended, or waits for another person or for its due date."""
@@ -63,13 +64,13 @@ def progress_of(order: Order, rights: Rights, facts: OrderFacts) -> Progress:
     postponed = {Action.SHIP, Action.HAND_OVER} if is_early else set()
     if is_refunding(order, facts.payments):
         postponed = set(Action)
-    elif order.is_asked_to_cancel and order.is_in_shop:  # not the default of who cannot approve
-        postponed = {Action.DECLINE_REQUEST}
+    elif Decision.CANCELLATION in order.decisions and order.is_in_shop:
+        postponed = {Action.DECLINE_REQUEST}  # not the default of who cannot approve
     return Progress(
         stage=stage,
         actions=actions,
         usual=usual,
-        decisions=tuple(each for each in _decisions(order) if each in actions),
+        answers=tuple(each for each in _answers(order) if each in actions),
         next_step=next((each for each in usual if each not in postponed), None),
     )
 
@@ -107,20 +108,19 @@ def _usual(order: Order, stage: Stage) -> Iterator[Action]:
     """Yield the actions that would move the order on, allowed or not."""
     if order.proof_at is not None:
         yield from (Action.APPROVE_PROOF, Action.REJECT_PROOF, Action.DISMISS_PROOF)
-    yield from _decisions(order)
-    if order.waiting_request is None:
+    yield from _answers(order)
+    if not order.held_by(Hold.DISPATCH):
         for each in _STEPS.get(stage, ()):
             yield from _collection(order, stage) if each is None else (each,)
 
 
-def _decisions(order: Order) -> Iterator[Action]:
-    if order.waiting_request is None:
-        return
-    if not order.is_asked_to_cancel:
-        yield from (Action.APPROVE_REQUEST, Action.CORRECT)
-    elif order.is_in_shop:
-        yield _ending(order)
-    yield Action.DECLINE_REQUEST
+def _answers(order: Order) -> Iterator[Action]:
+    if Decision.CORRECTION in order.decisions:
+        yield from (Action.APPROVE_REQUEST, Action.CORRECT, Action.DECLINE_REQUEST)
+    elif Decision.CANCELLATION in order.decisions:
+        if order.is_in_shop:
+            yield _ending(order)
+        yield Action.DECLINE_REQUEST
 
 
 def _ending(order: Order) -> Action:
@@ -238,7 +238,7 @@ _RULES: Final[tuple[tuple[Action, Rights, _Rule], ...]] = (
         _accepts(lambda o, f: o.allow_collect_later(at=f.now)),
     ),
     (Action.WAIVE, Rights.RECORD_MONEY, _accepts(lambda o, _: guards.require_waivable(o))),
-    (Action.CHANGE, Rights.WRITE, lambda o, f: _can_change(o, f) and not o.is_asked_to_cancel),
+    (Action.CHANGE, Rights.WRITE, lambda o, f: _can_change(o, f) and not o.held_by(Hold.CHANGE)),
     (Action.CORRECT, Rights.WRITE, lambda o, _: is_correctable(o)),
     (Action.APPROVE_REQUEST, Rights.WRITE, _can_approve),
     (Action.DECLINE_REQUEST, Rights.WRITE, lambda o, _: o.waiting_request),

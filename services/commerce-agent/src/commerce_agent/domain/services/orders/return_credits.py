@@ -6,7 +6,6 @@ full amount may still come. It names its units only if it covers their whole val
 has paid a courier gets no credit.
 """
 
-from collections import Counter
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 from datetime import datetime
@@ -18,6 +17,7 @@ from commerce_agent.domain.services.returns import credit_of, credit_shares, ite
 from commerce_agent.domain.value_objects.ids import LineId, ReturnId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.pricing import Refund, RefundItems, Share
+from shared.kernel.exact import Exact, Tally
 
 
 def book_credit(order: Order, order_return: Return, *, at: datetime, whole: bool = False) -> None:
@@ -36,7 +36,7 @@ def book_credit(order: Order, order_return: Return, *, at: datetime, whole: bool
 
 def credit_other_arrivals(order: Order, returns: Collection[Return], *, at: datetime) -> None:
     """Take the units that came back without a credit or a refund off an order that is cancelled."""
-    remaining = Counter({each.id: each.quantity for each in order.refunds.remaining(order.lines)})
+    remaining = Tally({each.id: each.quantity for each in order.refunds.remaining(order.lines)})
     _credit_units(order, remaining - kept_units(order, returns), at=at)
 
 
@@ -46,7 +46,7 @@ def credit_lost_units(order: Order, *, at: datetime) -> None:
     _credit_units(order, remaining, at=at)
 
 
-def _credit_units(order: Order, units: Mapping[LineId, int], *, at: datetime) -> None:
+def _credit_units(order: Order, units: Mapping[LineId, Exact], *, at: datetime) -> None:
     if units:
         shares = quote_refund(
             order, RefundItems(lines=dict(units.items())), left=order.total.amount

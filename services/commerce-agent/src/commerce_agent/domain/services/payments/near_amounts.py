@@ -97,6 +97,22 @@ def near_due_now(order: Order) -> NearRange:
     return near_range(order.due_now.amount, code, order.currency)
 
 
+def near_earlier(order: Order) -> list[NearRange]:
+    """Return the range of each amount that was due before a correction."""
+    if _involves_courier(order):
+        return []
+    return [near_range(due, _code_of(order), order.currency) for due in order.earlier_dues]
+
+
+def settles_as_earlier(order: Order, amount: int, method: ManualMethod | None) -> bool:
+    """Check for an amount that was due before a correction, and is within a rounding of today's."""
+    difference = amount - order.outstanding.amount
+    gets_change = method is ManualMethod.CASH and difference > 0
+    if gets_change or abs(difference) > max_distance(order.currency):
+        return False
+    return any(amount in near for near in near_earlier(order))
+
+
 def settles_in_full(orders: Iterable[Order], amount: int, method: ManualMethod | None) -> bool:
     """Check whether an amount leaves nothing due on these orders, and nothing to give back."""
     return _is_accepted(amount, near_sum(map(near_outstanding, orders)), method)

@@ -11,6 +11,7 @@ from commerce_agent.domain.services.payments.amount_search import find_fits
 from commerce_agent.domain.services.payments.deposits import dues_of
 from commerce_agent.domain.services.payments.near_amounts import (
     NearRange,
+    near_earlier,
     near_outstanding,
     near_range,
 )
@@ -46,10 +47,11 @@ class Candidate:
         return self._also_without_fees(self.due())
 
     def near_due(self) -> list[NearRange]:
-        """Return the amounts that settle each of `due`, once staff accept them."""
+        """Return the amounts that settle each of `due`, or what was due before a correction."""
         whole = near_outstanding(self.order)
         code = whole.exact - whole.low
-        return [near_range(amount, code, self.order.currency) for amount in sorted(self.due())]
+        ranges = [near_range(amount, code, self.order.currency) for amount in sorted(self.due())]
+        return [*ranges, *near_earlier(self.order)] if ranges else []
 
     def ever_asked(self) -> set[int]:
         """Return the amounts that a repeated or late receipt shows."""
@@ -57,13 +59,15 @@ class Candidate:
         _, now, rest = dues_of(order)
         total = order.total.amount
         amounts = {now, rest, total, order.deposit, total - order.deposit}
+        amounts.update(order.earlier_dues)
+        amounts.update(earlier.total for earlier in order.terms.earlier_totals)
         if not order.takes_charges:  # staff may have asked for any part in the chat
             amounts.add(order.paid)
         return self._also_without_fees(amounts)
 
     def _also_without_fees(self, amounts: set[int]) -> set[int]:
         order = self.order
-        fees = order.total.amount - total_before_payment(order.subtotal, order.charges).amount
+        fees = _method_charges(order)
         parts = {fees}
         if order.deposit:
             parts |= {order.terms.balance_code, fees - order.terms.balance_code}
@@ -91,7 +95,7 @@ def due_by_transfer(order: Order) -> Money | None:
     """
     if order.payment_method is not PaymentMethod.COD or not order.is_in_shop:
         return None
-    surcharge = order.total.amount - total_before_payment(order.subtotal, order.charges).amount
+    surcharge = _method_charges(order)
     due = order.outstanding.amount - surcharge
     return Money(due, order.currency) if surcharge > 0 and due > 0 else None
 
@@ -121,6 +125,12 @@ def find_match(
         if file.read_amount in candidate.ever_asked() and _includes([candidate], named):
             return Match((file,), (candidate.order,))
     return _first_match(file_groups, {each: each.near_due() for each in candidates}, named)
+
+
+def _method_charges(order: Order) -> int:
+    """Return what the payment method adds to the total."""
+    before_payment = total_before_payment(order.subtotal, order.charges).amount
+    return order.total.amount - before_payment - order.terms.weighing_rounding
 
 
 def _first_match(

@@ -1,6 +1,5 @@
 """The changes of a reading to a chat's open proposals. Only staff's words end or shrink one."""
 
-from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime
@@ -17,6 +16,7 @@ from commerce_agent.domain.services.proposals.evidence import changed_quotes, of
 from commerce_agent.domain.services.proposals.transcript import Lines
 from commerce_agent.domain.value_objects.ids import OrderId
 from shared.kernel import limits
+from shared.kernel.exact import Tally
 from shared.kernel.money import Money
 
 
@@ -117,8 +117,8 @@ def _rest(sale: ProposedOrder, ended: Proposal, current: Sequence[Proposal]) -> 
     return Money(total.amount - paid, total.currency) if paid < total.amount else None
 
 
-def _quantities(order: ProposedOrder) -> Counter[object]:
-    quantities = Counter[object]()
+def _quantities(order: ProposedOrder) -> Tally[object]:
+    quantities = Tally[object]()
     for line in order.lines:
         quantities[line.item] += line.quantity
     return quantities

@@ -6,12 +6,13 @@ An estimate has no voucher or tax. It is only compared with other amounts, and n
 from collections.abc import Sequence
 
 from commerce_agent.domain.entities.proposals.content import ProposedLine
+from commerce_agent.domain.value_objects.catalogue.options import line_amount
 from commerce_agent.domain.value_objects.orders.deals import DealTerms
-from shared.kernel.money import Money
+from shared.kernel.money import Money, Price
 
 
 def estimate_goods(
-    lines: Sequence[ProposedLine], list_prices: Sequence[Money | None]
+    lines: Sequence[ProposedLine], list_prices: Sequence[Price | None]
 ) -> Money | None:
     """Add up the lines at their agreed or else listed prices. ``None`` if a line has neither."""
     total: Money | None = None
@@ -19,7 +20,7 @@ def estimate_goods(
         price = line.agreed_price or listed
         if price is None:
             return None
-        cost = price * line.quantity
+        cost = line_amount(price, line.quantity)
         total = cost if total is None else total + cost
     return total
 

@@ -15,7 +15,7 @@ from commerce_agent.domain.services.proposals.transcript import Lines, Transcrip
 from commerce_agent.domain.services.reply_check.visible_text import visible_text
 from commerce_agent.domain.services.text.number_words import find_numbers
 from commerce_agent.domain.value_objects.tenants.locale import minor_digits
-from shared.kernel.money import Money
+from shared.kernel.money import Price
 
 
 class Unfounded(Exception):
@@ -104,16 +104,20 @@ def require_current(decisive: Lines) -> None:
 
 
 def require_sale(quoted: Lines, earlier: Sequence[Proposal], *, is_change: bool) -> None:
-    """Raise `Unfounded` unless staff took part, and no earlier order has used these messages.
-
-    A change, and what staff have dismissed, may use them again together with a later message.
-    """
+    """Raise `Unfounded` unless staff took part, and no earlier order has used these messages."""
     if not of_staff(quoted):
         raise NothingNew(
             "It quotes no message of staff. The customer's words alone are not enough."
         )
     require_current(quoted)
+    require_unused(quoted, earlier, is_change=is_change)
 
+
+def require_unused(quoted: Lines, earlier: Sequence[Proposal], *, is_change: bool) -> None:
+    """Raise `Unfounded` if an earlier order has used these messages.
+
+    A change, and what staff have dismissed, may use them again together with a later message.
+    """
     ids = {line.id for line in quoted}
     for proposal in earlier:
         if not isinstance(proposal.content, ProposedOrder) or ids.isdisjoint(proposal.quoted_ids):
@@ -169,6 +173,6 @@ def unproved_sources(readings: Set[Decimal], lines: Lines) -> list[UUID]:
     return [line.id for line in lines if line.id in ids or readings & line.pictured]
 
 
-def as_number(money: Money) -> Decimal:
+def as_number(money: Price) -> Decimal:
     """Return an amount in major units, as a chat states it."""
     return Decimal(money.amount).scaleb(-minor_digits(money.currency))

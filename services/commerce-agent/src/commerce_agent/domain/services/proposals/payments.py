@@ -64,7 +64,8 @@ def repeats_payment(
 ) -> bool:
     """Check whether a payment repeats an earlier one, or answers its question.
 
-    ``is_another`` is the model's view, which counts only if it has a message of its own.
+    ``is_another`` is the model's view, which counts only if it has a message of its own. Without
+    it, an equal payment after a question is new only with a new receipt or amount of the customer.
     """
     old = earlier.content
     if not isinstance(old, ProposedPayment):

@@ -23,8 +23,9 @@ from commerce_agent.domain.services.proposals.evidence import (
     with_claims,
 )
 from commerce_agent.domain.services.proposals.transcript import Lines, TranscriptLine
+from commerce_agent.domain.value_objects.catalogue.options import line_amount
 from commerce_agent.domain.value_objects.orders.deals import NO_DEAL, DealTerms
-from shared.kernel.money import Money
+from shared.kernel.money import Money, Price
 
 Favour: TypeAlias = Literal["gift", "free_shipping", "credit"]
 """A term without a number, so that only a model can find its message."""
@@ -43,7 +44,7 @@ class TermsCheck:
     quoted: Lines
     transcript: Lines
     said_in: Mapping[Favour, TranscriptLine]
-    list_prices: Sequence[Money | None]
+    list_prices: Sequence[Price | None]
     """The shop's price of one step of each line. ``None`` for an item that it does not list."""
     usual_fee: Money | None
     before: ProposedOrder | None = None
@@ -75,7 +76,7 @@ class TermsCheck:
         return own, with_claims([*self.quoted, *self._sources], self._claims, self.transcript)
 
     def _line(
-        self, line: ProposedLine, listed: Money | None, before: Sequence[ProposedLine]
+        self, line: ProposedLine, listed: Price | None, before: Sequence[ProposedLine]
     ) -> ProposedLine:
         price = line.agreed_price
         earlier = [old for old in before if old.item == line.item]
@@ -83,7 +84,7 @@ class TermsCheck:
             return line
         if price.amount:
             number = as_number(price)
-            readings = {number * line.unit.steps, number * line.quantity}
+            readings = {number * line.unit.steps, as_number(line_amount(price, line.quantity))}
             holds = self._holds(f"price of {line.name}", readings, number, _number(listed))
         else:
             holds = self._is_offered_extra(line) or self._is_granted("gift")
@@ -233,7 +234,7 @@ def _is_gift(line: ProposedLine) -> bool:
     return line.agreed_price is not None and not line.agreed_price.amount
 
 
-def _number(money: Money | None) -> Decimal | None:
+def _number(money: Price | None) -> Decimal | None:
     return None if money is None else as_number(money)
 
 

@@ -24,7 +24,6 @@ from commerce_agent.domain.services.reply_check.figures import (
     read_figures,
 )
 from commerce_agent.domain.services.reply_check.haggling import CustomerAmounts
-from commerce_agent.domain.services.reply_check.measures import times
 from commerce_agent.domain.services.reply_check.mentions import Products, full_name
 from commerce_agent.domain.services.reply_check.origins import Origin, Origins, role_name
 from commerce_agent.domain.services.reply_check.parsing import (
@@ -41,8 +40,10 @@ from commerce_agent.domain.services.reply_check.vocabulary import (
     SHIPPING,
     words,
 )
+from commerce_agent.domain.services.text.measures import times
 from commerce_agent.domain.value_objects.replies import AmountFact, AmountRole, FactKind
 from llm_worker.domain.services.doubts import MAX_DOUBTS, Doubt, DoubtKind
+from shared.kernel.exact import json_number
 
 MAX_AMOUNTS = 80
 """A reply with more is no chat message, and checking it would take too long."""
@@ -133,7 +134,7 @@ class _AmountCheck:
         unit_prices = self.derive.prices(products, {1}, sentence) | self._surcharges(figure)
         unit_prices |= {price for product in products for _, price in product.quantity_prices}
         counts = self.derive.quantities(sentence, products)
-        counts |= {product.unit.to_number(1) for product in products}
+        counts |= {json_number(product.unit.step) for product in products}
         totals = {times(product.price_for(n), n) for product in products for n in counts}
         return figure.value in totals - unit_prices
 

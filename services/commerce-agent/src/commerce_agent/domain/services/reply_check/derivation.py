@@ -21,7 +21,6 @@ from commerce_agent.domain.services.reply_check.figures import (
     Use,
     read_figures,
 )
-from commerce_agent.domain.services.reply_check.measures import times
 from commerce_agent.domain.services.reply_check.mentions import Products, full_name
 from commerce_agent.domain.services.reply_check.parsing import (
     ParsedText,
@@ -38,6 +37,7 @@ from commerce_agent.domain.services.reply_check.vocabulary import (
     content_words,
     words,
 )
+from commerce_agent.domain.services.text.measures import times
 from commerce_agent.domain.value_objects.catalogue.units import Units
 from commerce_agent.domain.value_objects.replies import (
     AmountFact,
@@ -200,6 +200,8 @@ class Derivation:
                 prices = {reached, together, product.price, product.price + product.saving}
                 for extra in {0, sum(options), sum(counted), *options, *counted}:
                     found |= {times(price + extra, n) for price in prices}
+                    if product.unit.is_measured:  # its options may be charged by their count
+                        found |= {times(price, n) + extra for price in prices}
                     found |= {reached + extra} if reached < product.price else set()
         return found
 

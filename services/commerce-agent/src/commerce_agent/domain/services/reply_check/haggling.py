@@ -5,10 +5,10 @@ from functools import cached_property
 
 from commerce_agent.domain.services.reply_check.evidence import Evidence
 from commerce_agent.domain.services.reply_check.figures import ROLE_WORDS, Figure, Use
-from commerce_agent.domain.services.reply_check.measures import Count, times
 from commerce_agent.domain.services.reply_check.mentions import full_name, is_model_number
 from commerce_agent.domain.services.reply_check.parsing import ParsedText, Range, within
 from commerce_agent.domain.services.reply_check.vocabulary import NOT, UNIT, words
+from commerce_agent.domain.services.text.measures import Count, times
 
 _THOUSAND = 1000
 _MIN_SHORT_AMOUNT = 20

@@ -5,8 +5,8 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache
 
-from commerce_agent.domain.services.reply_check.measures import Measures
 from commerce_agent.domain.services.reply_check.vocabulary import is_filler, stem
+from commerce_agent.domain.services.text.measures import Measures
 from commerce_agent.domain.value_objects.replies import ProductFact, TurnFacts
 
 Products = frozenset[ProductFact]

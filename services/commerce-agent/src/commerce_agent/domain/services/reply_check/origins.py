@@ -312,6 +312,8 @@ class Origins:
             (sums, _merge(self._goods, self._charges, prices)),
             (self._goods, extras),
             (self._goods, self._multiples(self._shipping)),
+            # the reply may call a product by a name that the catalogue lacks
+            (_merge(self._goods, prices), _merge(prices, self._multiples(prices))),
         ):
             for part in first:
                 if value - part in second and first[part] != second[value - part]:

@@ -8,7 +8,6 @@ from itertools import filterfalse
 from typing import TypeVar
 
 from commerce_agent.domain.services.reply_check.clauses import Clause, split_clauses
-from commerce_agent.domain.services.reply_check.measures import Count
 from commerce_agent.domain.services.reply_check.mentions import Mention, ProductIndex, Products
 from commerce_agent.domain.services.reply_check.scan import MASK, Span, mask, scan
 from commerce_agent.domain.services.reply_check.vocabulary import (
@@ -17,6 +16,7 @@ from commerce_agent.domain.services.reply_check.vocabulary import (
     UNIT,
     content_words,
 )
+from commerce_agent.domain.services.text.measures import Count
 from commerce_agent.domain.value_objects.catalogue.units import Units
 
 S = TypeVar("S", bound=Span)

@@ -6,7 +6,6 @@ from collections.abc import Iterator, Sequence
 from commerce_agent.domain.services.reply_check.clauses import Clause
 from commerce_agent.domain.services.reply_check.evidence import Evidence, Problem, Topic
 from commerce_agent.domain.services.reply_check.figures import find_subjects
-from commerce_agent.domain.services.reply_check.measures import Count
 from commerce_agent.domain.services.reply_check.mentions import Mention, Products, full_name, keys
 from commerce_agent.domain.services.reply_check.parsing import (
     STOCK_BEFORE,
@@ -22,6 +21,7 @@ from commerce_agent.domain.services.reply_check.stock_claim import (
     names_product,
 )
 from commerce_agent.domain.services.reply_check.vocabulary import NOT, UNIT, is_filler, words
+from commerce_agent.domain.services.text.measures import Count
 from commerce_agent.domain.value_objects.replies import FactKind
 
 _LEFT = words(r"left | in\sstock | remaining | available | tersisa | tersedia")

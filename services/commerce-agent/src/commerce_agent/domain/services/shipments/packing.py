@@ -1,11 +1,11 @@
 """Rules of packing: what keeps an order in the shop, and the summed items of many orders."""
 
-from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, tzinfo
 
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.decisions import Hold
 from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.entities.payment import Payment, RefundInProgress
 from commerce_agent.domain.services.orders.progress import is_refunding, stage_of
@@ -15,6 +15,7 @@ from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.orders.stages import Stage
 from shared.kernel.errors import Conflict, Detail
+from shared.kernel.exact import Exact, Tally
 
 
 class CancellationUnderWay(Conflict):
@@ -33,7 +34,7 @@ def packing_hold(order: Order, payments: Collection[Payment]) -> Conflict | None
         return CancellationUnderWay()
     try:
         if not order.status.is_final:
-            order.require_no_request()
+            order.require_not_held(Hold.DISPATCH)
         if is_refunding(order, payments):
             return RefundInProgress(Detail("A refund is under way. Wait before you pack."))
         order.require_paid_for(FulfilmentStatus.SHIPPED)
@@ -46,7 +47,7 @@ def packing_hold(order: Order, payments: Collection[Payment]) -> Conflict | None
 class PickedLine:
     number: str
     """The order's number."""
-    quantity: int
+    quantity: Exact
     details: str
     options: str
     note: str
@@ -59,16 +60,16 @@ class Pick:
     variant_id: VariantId
     sku: str
     name: str
-    quantity: int
+    quantity: Exact
     lines: tuple[PickedLine, ...]
     unit: Unit = NO_UNIT
     item_count: int = 0
     """The sum of its lines' `OrderLine.item_count`."""
 
     @property
-    def units_by_options(self) -> Mapping[str, int]:
+    def units_by_options(self) -> Mapping[str, Exact]:
         """The units of each choice of options. Those without options are left out."""
-        units: Counter[str] = Counter()
+        units: Tally[str] = Tally()
         for line in self.lines:
             if line.options:
                 units[line.options] += line.quantity

@@ -4,11 +4,12 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from itertools import groupby
 
-from commerce_agent.domain.value_objects.catalogue.units import PriceNotInSteps, Unit
+from commerce_agent.domain.value_objects.catalogue.units import Unit
 from commerce_agent.domain.value_objects.text import line
 from shared.kernel import limits
 from shared.kernel.errors import Detail, Invalid
-from shared.kernel.money import CurrencyMismatch, Money
+from shared.kernel.exact import Exact
+from shared.kernel.money import CurrencyMismatch, Money, Price, divide_half_up
 
 MAX_GROUPS = 30
 MAX_CHOICES = 30
@@ -30,7 +31,7 @@ class OptionNameRepeated(Invalid):
 class OptionChoice:
     name: str
     surcharge: Money
-    """Added to the price of each whole unit."""
+    """Added to the price of each whole unit, unless its group is charged `OptionGroup.by_count`."""
     active: bool = True
 
 
@@ -45,6 +46,8 @@ class OptionGroup:
     """True if several choices can be combined or repeated, as with toppings."""
     exactly: int | None = None
     """The number that the counts must add up to. It implies ``required`` and ``multiple``."""
+    by_count: bool = False
+    """True if measured goods pay for each choice taken, as for a sachet, instead of by the kilo."""
 
     @property
     def min_count(self) -> int:
@@ -54,30 +57,66 @@ class OptionGroup:
     def available(self) -> tuple[OptionChoice, ...]:
         return tuple(each for each in self.choices if each.active)
 
+    def per(self, units: Iterable[Unit]) -> str:
+        """Return the suffix of its surcharges for goods of these units, such as ``/kg``."""
+        suffixes = (unit.per for unit in units if unit.is_measured)
+        return "" if self.by_count else next(suffixes, "")
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ChosenOption:
-    """A choice on an order line, with the surcharge that the line's unit price includes."""
+    """A choice on an order line, with its surcharge."""
 
     group: str
     choice: str
-    surcharge: Money
-    """For all of ``count``, and for one step of the line's unit."""
+    surcharge: Price
+    """For all of ``count``. It is a part of the price of each step, unless `by_count`."""
     count: int = 1
+    by_count: bool = False
+    """True if the line pays it once, whatever its weight or length."""
+
+    @classmethod
+    def listed(cls, group: OptionGroup, choice: OptionChoice) -> "ChosenOption":
+        """Return a choice as its product lists it: once, and priced for a whole unit."""
+        return cls(
+            group=group.name,
+            choice=choice.name,
+            surcharge=choice.surcharge,
+            by_count=group.by_count,
+        )
 
     @property
     def label(self) -> str:
         return counted_name(self.choice, self.count)
 
-    def for_line(self, count: int, steps: int) -> "ChosenOption":
-        """Convert a listed choice for a line whose unit has ``steps`` steps."""
-        amount = self.surcharge.amount // steps * count
-        return replace(self, surcharge=Money(amount, self.surcharge.currency), count=count)
+    def for_line(self, count: int, unit: Unit) -> "ChosenOption":
+        """Convert a listed choice for a line of this unit."""
+        by_count = self.by_count and unit.is_measured and bool(self.surcharge.amount)
+        price = self.surcharge if by_count else unit.step_price(self.surcharge)
+        return replace(self, surcharge=price * count, count=count, by_count=by_count)
 
-    def as_listed(self, steps: int) -> "ChosenOption":
-        """Reverse `for_line`: return the choice once, with its surcharge for a whole unit."""
-        amount = self.surcharge.amount // self.count * steps
+    def as_listed(self, unit: Unit) -> "ChosenOption":
+        """Reverse `for_line`."""
+        amount = divide_half_up(self.whole_surcharge(unit).amount, self.count)
         return replace(self, surcharge=Money(amount, self.surcharge.currency), count=1)
+
+    def whole_surcharge(self, unit: Unit) -> Money:
+        """Return what all of ``count`` adds to a whole unit, or to the line if `by_count`."""
+        return self.surcharge.rounded() if self.by_count else unit.whole_price(self.surcharge)
+
+
+def with_surcharges(price: Price, options: Iterable[ChosenOption]) -> Price:
+    """Return the price of a step with its options, but without those that are charged by count."""
+    return sum((option.surcharge for option in options if not option.by_count), price)
+
+
+def line_amount(unit_price: Price, quantity: Exact, options: Iterable[ChosenOption] = ()) -> Money:
+    """Return a line's amount, rounded once. ``unit_price`` is `with_surcharges`."""
+    amount = unit_price * quantity
+    for option in options:
+        if option.by_count:
+            amount += option.surcharge
+    return amount.rounded()
 
 
 def counted_name(name: str, count: int) -> str:
@@ -105,24 +144,6 @@ def validate_exact_number(count: int) -> int:
         detail = Detail("an exact number of choices is 2 to %(limit)s", limit=MAX_COUNT)
         raise BadOptionGroup(detail, field="exactly")
     return count
-
-
-def require_whole_surcharges(groups: Iterable[OptionGroup], unit: Unit) -> None:
-    """Check that each surcharge is whole for one step of a unit. Raises `PriceNotInSteps`."""
-    if not unit.is_divisible:
-        return
-    for group in groups:
-        for choice in group.choices:
-            try:
-                unit.step_price(choice.surcharge)
-            except PriceNotInSteps as error:
-                detail = Detail(
-                    "The extra price of %(name)s is for 1 %(unit)s. %(cause)s",
-                    name=choice.name,
-                    unit=unit.name,
-                    cause=error.detail,
-                )
-                raise PriceNotInSteps(detail) from error
 
 
 def options_text(options: Iterable[ChosenOption]) -> str:

@@ -8,7 +8,8 @@ from typing import Final, Protocol
 from uuid import UUID
 
 from commerce_agent.domain.value_objects.ids import VariantId
-from shared.kernel.money import Money
+from shared.kernel.exact import Exact, exact
+from shared.kernel.money import Price
 
 MAX_QUANTITY_PRICES = 5
 _NO_VARIANT: Final = VariantId(UUID(int=0))
@@ -25,23 +26,23 @@ class PriceKind(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class QuantityPrice:
-    min_quantity: int
+    min_quantity: Exact
     """In steps, counted over the product's variants of the same unit in one order."""
-    price: Money
+    price: Price
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SalePrice:
     """A lower price for everybody, until the end of a day in the shop's time zone."""
 
-    price: Money
+    price: Price
     last_day: date
 
 
 class ListPrices(Protocol):
     """What `offer` reads of a customer: the prices of their price list."""
 
-    def price_of(self, variant_id: VariantId, regular: Money) -> Money: ...
+    def price_of(self, variant_id: VariantId, regular: Price) -> Price: ...
 
 
 class Priced(Protocol):
@@ -50,7 +51,7 @@ class Priced(Protocol):
     @property
     def id(self) -> VariantId: ...
     @property
-    def price(self) -> Money: ...
+    def price(self) -> Price: ...
     @property
     def sale(self) -> SalePrice | None: ...
     @property
@@ -61,7 +62,7 @@ class Priced(Protocol):
 class VariantPrices:
     """A variant's prices without the variant, as an order's terms or a turn's facts keep them."""
 
-    price: Money
+    price: Price
     id: VariantId = _NO_VARIANT
     """Only a price list needs it."""
     sale: SalePrice | None = None
@@ -72,22 +73,22 @@ class VariantPrices:
 class Offer:
     """What one unit of a variant costs a customer, without options."""
 
-    price: Money
-    regular_price: Money
+    price: Price
+    regular_price: Price
     kind: PriceKind
     last_day: date | None = None
     """The last day of this price, if it is a sale's."""
 
     @property
-    def saving(self) -> int:
+    def saving(self) -> Exact:
         """How far the price is below the regular one, in minor units."""
-        return self.regular_price.amount - self.price.amount
+        return exact(self.regular_price.amount - self.price.amount)
 
 
-def offer(variant: Priced, customer: ListPrices | None = None, quantity: int = 1) -> Offer:
+def offer(variant: Priced, customer: ListPrices | None = None, quantity: Exact = 0) -> Offer:
     """Choose the lowest of the regular, sale, price-list and quantity price.
 
-    ``quantity`` is counted as `QuantityPrice.min_quantity` is.
+    ``quantity`` is counted as `QuantityPrice.min_quantity` is. The default reaches none.
     """
     regular = variant.price
     sale = variant.sale

@@ -6,8 +6,10 @@ from enum import StrEnum
 from typing import TYPE_CHECKING
 from uuid import UUID
 
+from commerce_agent.domain.value_objects.catalogue.units import Unit
 from commerce_agent.domain.value_objects.ids import VariantId
-from shared.kernel.money import Money
+from shared.kernel.exact import Exact
+from shared.kernel.money import Price
 
 
 class StockMode(StrEnum):
@@ -27,7 +29,7 @@ class StockMode(StrEnum):
 class Stocked:
     """The rule for how many of a variant can be sold, shared by the entity and its read model.
 
-    The SQL function ``variant_sellable`` is its other form, and a test compares the two.
+    The SQL function ``exact_sellable`` is its other form, and a test compares the two.
     """
 
     __slots__ = ()
@@ -35,7 +37,9 @@ class Stocked:
     if TYPE_CHECKING:
 
         @property
-        def stock(self) -> int: ...
+        def stock(self) -> Exact: ...
+        @property
+        def unit(self) -> Unit: ...
         @property
         def track_stock(self) -> bool: ...
         @property
@@ -48,7 +52,7 @@ class Stocked:
         return StockMode.of(track_stock=self.track_stock, not_counted=self.not_counted)
 
     @property
-    def sellable(self) -> int | None:
+    def sellable(self) -> Exact | None:
         """The steps that can be sold; ``None`` for no limit."""
         if self.track_stock:
             return self.stock
@@ -56,9 +60,10 @@ class Stocked:
 
     @property
     def in_stock(self) -> bool:
-        return self.has(1)
+        """True if a customer can order it. Staff can also sell the last few grams."""
+        return self.has(self.unit.smallest_order)
 
-    def has(self, units: int) -> bool:
+    def has(self, units: Exact) -> bool:
         """Check whether that many steps can be sold."""
         sellable = self.sellable
         return sellable is None or sellable >= units
@@ -71,7 +76,7 @@ class MovementKind(StrEnum):
     RECEIVED = "received"
     SOLD_ELSEWHERE = "sold_elsewhere"
     REPACKED = "repacked"
-    """Stock moved between a pack and its content, or to a variant's replacement in new steps."""
+    """Stock moved between a pack and its content."""
     RESERVED = "reserved"
     RELEASED = "released"
     CONSUMED = "consumed"
@@ -97,10 +102,10 @@ class StockCause:
     kind: MovementKind = MovementKind.COUNTED
     note: str = ""
     receipt_id: UUID | None = None
-    costs: Mapping[VariantId, Money] = field(default_factory=dict)
+    costs: Mapping[VariantId, Price] = field(default_factory=dict)
     """What one received unit cost."""
     reason: CountReason = CountReason.CORRECTION
-    set_aside: Mapping[VariantId, int] = field(default_factory=dict)
+    set_aside: Mapping[VariantId, Exact] = field(default_factory=dict)
     """For a count of the shelf: the units of it that orders keep."""
 
 
@@ -108,19 +113,19 @@ class StockCause:
 class Shelf:
     """A variant's units that are in the shop, as somebody who counts them finds them."""
 
-    available: int
-    reserved: int
-    paid: int
+    available: Exact
+    reserved: Exact
+    paid: Exact
     """Those of paid orders that have not been shipped. They are no longer on hand."""
 
     @property
-    def held(self) -> int:
+    def held(self) -> Exact:
         return self.reserved + self.paid
 
     @property
-    def units(self) -> int:
+    def units(self) -> Exact:
         return self.available + self.held
 
-    def available_after(self, count: int) -> int:
+    def available_after(self, count: Exact) -> Exact:
         """Return the units that a count leaves for sale. Orders keep theirs."""
         return max(count - self.held, 0)

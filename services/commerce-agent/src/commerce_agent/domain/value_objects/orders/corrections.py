@@ -9,7 +9,8 @@ from commerce_agent.domain.value_objects.delivery import Location
 from commerce_agent.domain.value_objects.ids import CUSTOM_PRODUCT, LineId, ProductId, VariantId
 from commerce_agent.domain.value_objects.text import paragraph
 from shared.kernel import limits
-from shared.kernel.money import Money
+from shared.kernel.exact import Exact
+from shared.kernel.money import Price
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -19,12 +20,12 @@ class ItemChange:
     line_id: LineId | None = None
     product_id: ProductId | None = None
     variant_id: VariantId | None = None
-    quantity: int | None = None
+    quantity: Exact | None = None
     """Without the units that were refunded. Zero removes the line."""
     options: tuple[OptionRequest, ...] | None = None
     note: str | None = None
     name: str | None = None
-    unit_price: Money | None = None
+    unit_price: Price | None = None
     """With ``name``, for a custom line. Only staff give them."""
 
     @property

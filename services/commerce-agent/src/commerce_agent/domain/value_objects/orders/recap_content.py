@@ -5,13 +5,14 @@ from typing import NamedTuple
 
 from commerce_agent.domain.value_objects.ids import LineId
 from commerce_agent.domain.value_objects.payments import PaymentMethod
+from shared.kernel.exact import Exact
 
 
 class RecapLine(NamedTuple):
     id: LineId
     name: str
     """The catalogue's name. Empty for a custom line, whose name may be personal."""
-    quantity: int
+    quantity: Exact
     amount: int
 
 
@@ -39,7 +40,7 @@ class RecapContent:
         return is_same_order and keeps_note and costs_no_more
 
     @property
-    def _goods(self) -> dict[LineId, int]:
+    def _goods(self) -> dict[LineId, Exact]:
         return {line.id: line.quantity for line in self.lines}
 
     @property

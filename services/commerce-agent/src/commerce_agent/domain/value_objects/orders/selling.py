@@ -86,7 +86,7 @@ class SellingRules:
         A product whose minimum or quantity price starts at `most_per_line` or above could not be
         ordered on those terms, so it allows ten times that quantity.
         """
-        start = max((min_quantity, *(step.min_quantity for step in steps)))
+        start = max((min_quantity, *(ceil(step.min_quantity) for step in steps)))
         return (
             min(10 * start, 100_000) if start >= max(self.most_per_line, 2) else self.most_per_line
         )

@@ -8,8 +8,9 @@ from operator import attrgetter
 
 from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.value_objects.delivery import ShippingQuote
-from commerce_agent.domain.value_objects.ids import ProductId
+from commerce_agent.domain.value_objects.ids import LineId, ProductId
 from commerce_agent.domain.value_objects.pricing import StaffShippingFee
+from shared.kernel.exact import Exact
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,9 +42,29 @@ class KeptDiscount:
     """The discounts that gave it; empty if the amount was fixed, as by staff's price."""
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class KeptTotal:
+    """The rounding and deposit that keep an order's bill after a weighing, in minor units."""
+
+    rounding: int
+    line_ids: frozenset[LineId]
+    """The lines that were weighed."""
+    deposit: int
+    weighed_deposit: int
+    """The deposit by weight. ``deposit`` takes its place, until a correction gives another."""
+
+
+@dataclass(frozen=True, slots=True)
+class EarlierTotal:
+    """The total and the deposit that an order had before a correction, in minor units."""
+
+    total: int
+    deposit: int = 0
+
+
 def covered_units(
     kept: Sequence[KeptDiscount], lines: Sequence[OrderLine]
-) -> Iterator[tuple[KeptDiscount, OrderLine, int]]:
+) -> Iterator[tuple[KeptDiscount, OrderLine, Exact]]:
     """Find the exchanged units on their own lines, or else on other lines of their products."""
     left = [each.line.quantity for each in kept]
     free = {each.id: each.quantity for each in lines}
@@ -60,7 +81,8 @@ def kept_amounts(kept: Sequence[KeptDiscount], lines: Sequence[OrderLine]) -> li
     off = {each.id: Fraction(0) for each in lines}
     for each, line, units in covered_units(kept, lines):
         price = min(line.unit_price.amount, each.line.unit_price.amount)
-        off[line.id] += Fraction(each.amount * price * units, each.line.amount.amount or 1)
+        exchanged = each.line.unit_price.amount * each.line.quantity
+        off[line.id] += Fraction(each.amount * price * units) / Fraction(exchanged or 1)
     return list(off.values())
 
 

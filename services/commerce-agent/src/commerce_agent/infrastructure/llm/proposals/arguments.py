@@ -18,7 +18,7 @@ _Time = Annotated[str | None, Field(description="YYYY-MM-DD HH:MM, or only the d
 class ItemArguments(ToolArguments):
     product: Handle | None = None
     name: Annotated[str, Field(max_length=limits.NAME, description="If it is no product")] = ""
-    quantity: Quantity
+    quantity: Annotated[Quantity, Field(description="In the product's unit: 250 g is 0.25 kg")]
     options: Annotated[list[str], Field(max_length=limits.AGENT_OPTIONS)] = []
     note: Annotated[str, Field(max_length=limits.LINE_NOTE)] = ""
     price: Annotated[Amount, Field(description="Of 1 unit, with options; 0 for a gift")] = None
@@ -44,7 +44,7 @@ class OrderArguments(DealAmounts):
     payment: Literal["cash", "bank_transfer", "qris"] | None = None
     deposit: Annotated[Amount, Field(description="Agreed, whether paid or not")] = None
     on_credit: Annotated[bool, Field(description="They pay after the hand-over")] = False
-    pay_by: _Time = None
+    pay_by: Annotated[str | None, Field(description="YYYY-MM-DD, if named for the credit")] = None
     handed_over: Annotated[
         bool, Field(description="They have the goods, as after paying at the door")
     ] = False
@@ -94,6 +94,11 @@ class Withdrawal(EntryArguments):
 
 def _from_id(given: Any) -> Any:
     return {"id": given} if isinstance(given, str) else given
+
+
+class EndingArguments(ToolArguments):
+    orders: Annotated[list[OrderArguments], Field(max_length=limits.AGENT_PROPOSALS)] = []
+    withdraw: list[Annotated[Withdrawal, BeforeValidator(_from_id)]] = []
 
 
 class ProposeArguments(ToolArguments):

@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 from commerce_agent.application.agent_tools.basket_lines import get_variant
 from commerce_agent.application.agent_tools.context import AgentContext
 from commerce_agent.application.agent_tools.deals.proposals import deal_terms, to_money
-from commerce_agent.application.agent_tools.products.quantities import full_name, to_steps
+from commerce_agent.application.agent_tools.products.quantities import full_name
 from commerce_agent.application.ports.readings import ChatToRead
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.domain.entities.order import Order
@@ -19,18 +19,19 @@ from commerce_agent.domain.entities.proposals.content import (
 from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.services.catalogue.option_choice import (
     OptionRequest,
+    cheapest_options,
     count_repeats,
-    least_surcharge,
 )
 from commerce_agent.domain.services.orders.agreed_prices import specially_priced
 from commerce_agent.domain.services.orders.changes import require_changeable
 from commerce_agent.domain.services.proposals.evidence import (
     Unfounded,
-    UnwrittenAmount,
 )
 from commerce_agent.domain.services.proposals.terms import Favour, TermsCheck
 from commerce_agent.domain.services.proposals.transcript import Lines
-from commerce_agent.domain.value_objects.catalogue.units import PriceNotInSteps
+from commerce_agent.domain.services.text import measures
+from commerce_agent.domain.value_objects.catalogue.options import with_surcharges
+from commerce_agent.domain.value_objects.catalogue.units import Unit, Units
 from commerce_agent.domain.value_objects.delivery import (
     END_OF_DAY,
     PICK_UP,
@@ -44,15 +45,12 @@ from commerce_agent.infrastructure.llm.proposals.arguments import (
 )
 from commerce_agent.infrastructure.llm.proposals.prompt import numbered
 from shared.kernel.errors import Conflict
-from shared.kernel.money import Money
+from shared.kernel.exact import exact
+from shared.kernel.money import Money, Price
 
 _CUSTOM_FRACTION: Final = (
     "An item by name has no fractions. Put the measure in its name, with quantity 1 and the price"
     " of all of it."
-)
-_UNEVEN_PRICE: Final = (
-    "This price of {name} does not divide into its steps. Leave it out, and give goods_total if"
-    " staff named the sum."
 )
 _UNNAMED_ADDRESS: Final = {"id": "Alamat tidak disebut di chat", "en": "No address in the chat"}
 
@@ -70,7 +68,7 @@ class OrderReader:
         self, given: OrderArguments, quoted: Lines, changed: Order | Proposal | None
     ) -> tuple[ProposedOrder, Lines]:
         """Return the sale with its messages. Raises `Unfounded`, and as the catalogue does."""
-        priced = [await self._line(item) for item in given.items]
+        priced = [await self._line(item, quoted) for item in given.items]
         content = self._content(given, quoted, tuple(line for line, _ in priced))
         if changed is not None:
             content = _as_change(content, changed)
@@ -122,7 +120,7 @@ class OrderReader:
             content = replace(content, basket_id=basket.id, replaces=basket.replaces)
         return content
 
-    async def _line(self, item: ItemArguments) -> tuple[ProposedLine, Money | None]:
+    async def _line(self, item: ItemArguments, quoted: Lines) -> tuple[ProposedLine, Price | None]:
         """Return a line, and the shop's price of its step."""
         price = to_money(self.context, item.price)
         if item.product is None:
@@ -137,23 +135,19 @@ class OrderReader:
 
         product, variant = await get_variant(self.context, self.products, item.product)
         name = full_name(product, variant)
-        try:
-            step_price = None if price is None else variant.unit.step_price(price)
-        except PriceNotInSteps as error:
-            raise UnwrittenAmount(_UNEVEN_PRICE.format(name=name)) from error
+        _require_written_weight(item.quantity, variant.unit, quoted)
         line = ProposedLine(
             name=name,
-            quantity=to_steps(item.quantity, variant.unit, name),
+            quantity=variant.unit.to_steps(item.quantity),
             product_id=product.id,
             variant_id=variant.id,
             options=count_repeats(product.option_groups, map(OptionRequest, item.options)),
             note=item.note,
-            agreed_price=step_price,
+            agreed_price=price and variant.unit.step_price(price),
             unit=variant.unit,
         )
-        surcharge = least_surcharge(product.option_groups, line.options, steps=variant.unit.steps)
-        listed = variant.offer(line.quantity).price
-        return line, Money(listed.amount + surcharge, listed.currency)
+        options = cheapest_options(product.option_groups, line.options, unit=variant.unit)
+        return line, with_surcharges(variant.offer(line.quantity).price, options)
 
     def _delivery(self, given: OrderArguments, quoted: Lines) -> Delivery:
         of_basket = self.chat.basket.delivery if self.chat.basket else None
@@ -176,6 +170,14 @@ class OrderReader:
         if delivery.method is not DeliveryMethod.SHIPPING:
             return Money(0, self.context.currency)
         return None if rule.tiers else Money(rule.flat_fee, self.context.currency)
+
+
+def _require_written_weight(quantity: Units, unit: Unit, quoted: Lines) -> None:
+    """Raise `Unfounded` for a slip such as 250 kg for "250 gram"."""
+    text = "\n".join(line.text for line in quoted)
+    weights = measures.written(text, unit) if measures.is_metric(unit.key) else set()
+    if exact(quantity) not in weights and measures.is_shifted(quantity, weights, text):
+        raise Unfounded(f"The chat has no {quantity:g} {unit.name}. Convert it to {unit.name}.")
 
 
 def local_time(context: AgentContext, text: str | None) -> datetime | None:

@@ -17,7 +17,12 @@ from commerce_agent.application.agent_tools.context import (
     error_result,
 )
 from commerce_agent.application.agent_tools.order_results import CURRENT_ORDERS
-from commerce_agent.application.ports.readings import ChatToRead, Reading, ReadingFailed
+from commerce_agent.application.ports.readings import (
+    ChatToRead,
+    PurchaseSign,
+    Reading,
+    ReadingFailed,
+)
 from commerce_agent.application.ports.turns.shop_agent import (
     AgentMisconfigured,
     AgentUnavailable,
@@ -45,7 +50,11 @@ from commerce_agent.infrastructure.llm.checking_model import CheckingModel
 from commerce_agent.infrastructure.llm.conversation_messages import NO_IMAGES, ImageDataUrls
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import reply_language
 from commerce_agent.infrastructure.llm.draft_check import DraftCheck
-from commerce_agent.infrastructure.llm.proposals.arguments import PROPOSE, ProposeArguments
+from commerce_agent.infrastructure.llm.proposals.arguments import (
+    PROPOSE,
+    EndingArguments,
+    ProposeArguments,
+)
 from commerce_agent.infrastructure.llm.proposals.pictures import (
     PICTURES_HINT,
     ProposeWithPictures,
@@ -70,7 +79,7 @@ from shared.kernel.errors import Conflict
 from shared.media.folder import MediaStore
 from shared.persistence.database import Database
 
-_LOOKUPS: Final = ("search_products", "search_knowledge", "quote_shipping")
+_LOOKUPS: Final = ("search_products", "get_product_details", "search_knowledge", "quote_shipping")
 _SENDING_ARGUMENTS: Final = ("action", "reply", "send_image")
 _MAX_MODEL_CALLS: Final = 5
 _MAX_CALLS_AT_ONCE: Final = 10
@@ -123,22 +132,24 @@ class ModelChatReader:
     async def read(self, chat: ChatToRead) -> Reading | None:
         turn = chat.turn
         llm = await settings_with_model(self.settings, turn.tenant_id, turn.llm_config_name)
-        real = {
+        usable = {
             name: each
             for name, each in llm.models.items()
             if each.provider is not ProviderType.OFFLINE
         }
-        if turn.llm_config_name in llm.models.keys() - real.keys():
-            return None
+        if turn.llm_config_name in llm.models.keys() - usable.keys():
+            if chat.ending or not chat.allows_demo_model:
+                return None
+            usable = {turn.llm_config_name: llm.models[turn.llm_config_name]}
         usage = ModelUsage(self.database, turn.tenant_id)
         if await usage.is_over_budget():
             raise AgentMisconfigured(LLMBudgetSpent.message, cause=LLMBudgetSpent.code)
         caller = MeteredCaller(self.caller, usage, is_spare=False)
-        return await _ReadingRun(self, chat, replace(llm, models=real), caller).run()
+        return await _ReadingRun(self, chat, replace(llm, models=usable), caller).run()
 
 
 @cache
-def _propose_schema(arguments: type[ProposeArguments]) -> dict[str, Any]:
+def _propose_schema(arguments: type[ProposeArguments | EndingArguments]) -> dict[str, Any]:
     tool = StructuredTool(name=PROPOSE, description=_PURPOSE, args_schema=arguments)
     return compact_schemas([tool])[0]
 
@@ -228,7 +239,8 @@ class _ReadingRun:
         without = [f"{tool}.{argument}" for tool in _LOOKUPS for argument in _SENDING_ARGUMENTS]
         settings = ToolSettings.of(self._chat.turn.shop)
         arguments = ProposeWithPictures if self._pictures.has_shops else ProposeArguments
-        return [*offered(lookups, settings, without), _propose_schema(arguments)]
+        propose = _propose_schema(EndingArguments if self._chat.ending else arguments)
+        return [*offered(lookups, settings, without), propose]
 
     async def _look_up(self, response: ModelResponseStep) -> None:
         for call, request in enumerate(response.tool_calls):
@@ -249,12 +261,16 @@ class _ReadingRun:
         schema = _propose_schema(ProposeWithPictures)["function"]["parameters"]
         decoded = replace(request, args=decode_arguments(request.args, schema, ()))
         arguments = parse_arguments(ProposeWithPictures, decoded)
+        if self._chat.ending:  # payments and hand-overs are the turn's work
+            arguments = ProposeWithPictures(orders=arguments.orders, withdraw=arguments.withdraw)
         chat = replace(self._chat, transcript=self._pictures.with_amounts(arguments.pictures))
         context = self._calls.context_for(PROPOSE)
         resolver = Resolver(chat, context, self._reader.products, self._has_refused_amount)
         reading = await resolver.resolve(arguments)
         reading = replace(reading, unseen_pictures=self._pictures.unseen())
         self._has_refused_amount = resolver.has_refused_amount
+        if chat.ending and not reading.proposals:
+            reading = replace(reading, is_doubted=await self._doubts_ending(response))
         if resolver.problems or not chat.may_reply:
             return reading, resolver.problems
         try:
@@ -273,7 +289,7 @@ class _ReadingRun:
         is_wanted = chat.drafts_reply and (chat.must_reply or not reading.is_personal)
         text = insert_blocks(to_whatsapp(arguments.reply), blocks) if is_wanted else ""
         if not text:
-            needs_none = arguments.needs_no_reply and await self._confirms_no_reply()
+            needs_none = arguments.needs_no_reply and await self._confirms_no_reply(response)
             return replace(reading, needs_no_reply=needs_none), []
         draft = replace(response, text=arguments.reply, tool_calls=())
         if problems := await self._check.problems(draft, blocks, self._overview, self._time_left()):
@@ -282,14 +298,29 @@ class _ReadingRun:
         reply = chat.proposal(ProposedReply(text), [each.message_id for each in chat.unanswered])
         return replace(reading, proposals=[*reading.proposals, reply]), []
 
-    async def _confirms_no_reply(self) -> bool:
-        """Veto the model's view after a recap or a file. A question needs the checking model."""
+    async def _confirms_no_reply(self, response: ModelResponseStep) -> bool:
+        """Veto the model's view after a recap or a file.
+
+        The checking model must agree about a question, or with a model that failed its test.
+        """
         messages = self._chat.unanswered
         if self._chat.basket is not None or not all(map(is_plain, messages)):
             return False
-        if not any("?" in message.text for message in messages):
+        has_question = any("?" in message.text for message in messages)
+        if not has_question and await self._is_believed(response):
             return True
         return await self._checker.silence(left=self._time_left) is Consent.YES
+
+    async def _doubts_ending(self, response: ModelResponseStep) -> bool:
+        """Check that only a model which failed its test finds no order where one was under way."""
+        ending = self._chat.ending
+        if ending is None or ending.sign < PurchaseSign.BUYING or await self._is_believed(response):
+            return False
+        return await self._checker.ending(ending.lines, left=self._time_left) is not Consent.YES
+
+    async def _is_believed(self, response: ModelResponseStep) -> bool:
+        config = self._llm.models[response.config_name]
+        return await self._checker.has_passed(config, self._time_left())
 
     def _time_left(self) -> timedelta:
         return self._chat.turn.deadline - timedelta(seconds=monotonic() - self._started_at)

@@ -5,7 +5,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from uuid import UUID
 
-from commerce_agent.application.agent_tools.context import AgentContext, as_result
+from commerce_agent.application.agent_tools.context import AgentContext, as_result, error_data
 from commerce_agent.application.agent_tools.deals.proposals import to_money
 from commerce_agent.application.ports.readings import ChatToRead, Reading
 from commerce_agent.application.queries.product_queries import ProductQueries
@@ -30,6 +30,7 @@ from commerce_agent.domain.services.proposals.evidence import (
     of_customer,
     require_current,
     require_sale,
+    require_unused,
     with_claims,
     without_closing_lines,
 )
@@ -52,7 +53,6 @@ from commerce_agent.infrastructure.llm.proposals.arguments import (
 )
 from commerce_agent.infrastructure.llm.proposals.orders import OrderReader, local_time
 from commerce_agent.infrastructure.llm.proposals.prompt import book_ids, numbered
-from commerce_agent.infrastructure.llm.tool_calls import error_data
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.money import Money
 
@@ -119,9 +119,16 @@ class Resolver:
             for proposal in self.chat.proposals
             if proposal not in (changed, *ending) and proposal.id not in self._withdrawn
         ]
-        require_sale(quoted, others, is_change=changed is not None)
+        ending_lines = self.chat.ending.lines if self.chat.ending else None
+        if ending_lines is None:
+            require_sale(quoted, others, is_change=changed is not None)
+        elif any(line in ending_lines for line in quoted):
+            require_unused(quoted, others, is_change=changed is not None)
+        else:
+            raise NothingNew("Its messages are older than the last order or answer of staff.")
         reader = OrderReader(self.chat, self.context, self.products, self.has_refused_amount)
         content, lines = await reader.read(given, quoted, changed)
+        content = replace(content, is_unconfirmed=ending_lines is not None)
 
         if not isinstance(changed, Proposal):
             return self._add(content, lines)

@@ -1,12 +1,25 @@
-"""Base class and shared types of tool arguments."""
+"""Base class and shared types of tool arguments, and the binding of a tool to its executor."""
 
-from typing import Annotated, ClassVar
+from collections.abc import Mapping
+from inspect import cleandoc
+from typing import Annotated, Any, ClassVar
 
+from langchain_core.tools import BaseTool, StructuredTool
 from pydantic import AfterValidator, BaseModel, ConfigDict, Field
 
+from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.application.ports.turns.tool_names import REPLY
 from commerce_agent.domain.value_objects.catalogue.units import Units
+from shared.compat.tools import RENAMED_EXECUTORS
 from shared.kernel import limits
+from shared.kernel.errors import NotFound
+
+
+class UnknownTool(NotFound):
+    """The model called a tool that does not exist."""
+
+    code = "unknown_tool"
+    message = "There is no such tool in this state of the conversation."
 
 
 class ToolArguments(BaseModel):
@@ -17,17 +30,54 @@ class ToolArguments(BaseModel):
 
     clearable: ClassVar[tuple[str, ...]] = ()
     """The arguments, also nested ones, whose empty value deletes what is stored."""
+    read_from_journal: ClassVar[tuple[str, ...]] = ()
+    """The arguments that the executor does not get, because other code reads them."""
 
     def given(self) -> dict[str, object]:
-        """Return the arguments that the call gave, as the tool's function takes them."""
-        names = self.model_fields_set - ({REPLY} if isinstance(self, WithReply) else set())
+        """Return the arguments that the call gave, as the tool's executor takes them."""
+        names = self.model_fields_set.difference(self.read_from_journal)
         return {name: getattr(self, name) for name in names}
 
 
-class WithReply(ToolArguments):
-    """Arguments that may carry the turn's reply, which saves a model call."""
+def text(description: str, longest: int) -> Any:
+    """Describe a text argument for the model, and limit its length."""
+    return Field(description=description, max_length=longest)
 
-    reply: Annotated[str | None, Field(max_length=limits.AGENT_REPLY)] = None
+
+class WithReply(ToolArguments):
+    read_from_journal: ClassVar[tuple[str, ...]] = (REPLY,)
+
+    reply: Annotated[str | None, text("Your message to them", limits.AGENT_REPLY)] = None
+
+
+def bound_tool(
+    executors: Mapping[str, ToolExecutor],
+    name: str,
+    arguments: type[ToolArguments],
+    description: str,
+) -> BaseTool:
+    """Build a tool that calls the executor of the same name."""
+    earlier_name = RENAMED_EXECUTORS.get(name, name)
+
+    async def execute(*context: Any, **given: Any) -> Any:
+        executor = executors.get(earlier_name) or executors.get(name)
+        if executor is None:  # a released program has registered only the tools of its time
+            raise UnknownTool
+        return await executor(*context, **given)
+
+    return StructuredTool(
+        name=name, description=description, args_schema=arguments, coroutine=execute
+    )
+
+
+def bound_tools(
+    executors: Mapping[str, ToolExecutor], **tools: type[ToolArguments]
+) -> list[BaseTool]:
+    """Build a tool for each class of arguments. Its docstring describes the tool to the model."""
+    return [
+        bound_tool(executors, name, arguments, cleandoc(arguments.__doc__ or ""))
+        for name, arguments in tools.items()
+    ]
 
 
 def _int_if_whole(quantity: float) -> Units:
@@ -38,14 +88,17 @@ Quantity = Annotated[float, Field(gt=0, le=100_000), AfterValidator(_int_if_whol
 """In whole units, such as 0.25 of a kilo. The executor checks it against the variant's step."""
 QuantityOrZero = Annotated[float, Field(ge=0, le=100_000), AfterValidator(_int_if_whole)]
 
-Handle = Annotated[str, Field(min_length=1, max_length=limits.AGENT_PRODUCT)]
+Handle = Annotated[
+    str, Field(min_length=1), text("Its code, or its listed name", limits.AGENT_PRODUCT)
+]
 """A code that was shown (p1 is a product, p1a a variant of it), or a small catalogue's name."""
 
 Region = Annotated[
-    str | None,
-    Field(max_length=limits.PLACE_NAME, description="District, city: their answer or your guess"),
+    str | None, text("District, city: their answer or your guess", limits.PLACE_NAME)
 ]
 
 OrderNumber = Annotated[
-    str, Field(max_length=limits.ORDER_NUMBER, pattern=r"^[A-Za-z0-9]{1,8}-\d{4}-\d{4,9}$")
+    str,
+    Field(pattern=r"^[A-Za-z0-9]{1,8}-\d{4}-\d{4,9}$"),
+    text("Its number, if not the latest", limits.ORDER_NUMBER),
 ]

@@ -1,59 +1,67 @@
 """Catalogue tools. Their docstrings are prompt text."""
 
-from collections.abc import Mapping, Sequence
-from typing import Annotated, Literal, Self
+from collections.abc import Mapping
+from typing import Annotated
 
-from langchain_core.tools import BaseTool, tool
-from pydantic import Field, model_validator
+from langchain_core.tools import BaseTool
+from pydantic import Field
 
-from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
+from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.domain.entities.order import MAX_LINES
-from commerce_agent.infrastructure.llm.tools.arguments import Handle, WithReply
+from commerce_agent.infrastructure.llm.tools.arguments import (
+    Handle,
+    ToolArguments,
+    WithReply,
+    bound_tools,
+    text,
+)
 from shared.kernel import limits
 
 _Query = Annotated[str, Field(max_length=limits.PRODUCT_QUERY)]
+_Category = Annotated[str | None, text("Only this category", limits.CATEGORY)]
 _QUERIES = f"For a list: up to {MAX_LINES} products, each with its variant and without a quantity"
 
 
-class SearchProducts(WithReply):
-    query: _Query = ""
-    queries: Annotated[list[_Query], Field(max_length=MAX_LINES, description=_QUERIES)] = []
-    category: Annotated[str | None, Field(max_length=limits.CATEGORY)] = None
-    product: Handle | None = None
-    action: Literal["send_photo", "notify_when_back", "send_price_list"] | None = None
+class SearchProducts(ToolArguments):
+    """Find products, with their codes, prices and stock."""
 
-    @model_validator(mode="after")
-    def _has_product(self) -> Self:
-        if self.product is None and self.action in ("send_photo", "notify_when_back"):
-            raise ValueError(f"{self.action} needs product")
-        return self
+    query: Annotated[
+        _Query, Field(description="A product; also a budget, 'cheapest' or 'best-selling'")
+    ] = ""
+    queries: Annotated[list[_Query], Field(max_length=MAX_LINES, description=_QUERIES)] = []
+    category: _Category = None
+
+    def given(self) -> dict[str, object]:
+        return {"query": self.query, "category": self.category} | super().given()
+
+
+class OneProduct(ToolArguments):
+    """Read a product's full description, variants and options."""
+
+    product: Handle
+
+
+class SendProductImage(OneProduct, WithReply):
+    """Send a product's photo with your reply."""
+
+
+class SendPriceList(WithReply):
+    """Send the price list with your reply."""
+
+    category: _Category = None
+
+
+class NotifyWhenBack(OneProduct):
+    """Have them told when a sold-out product is back, if they ask for that."""
 
 
 def catalogue_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
     """Build the catalogue tools, bound to their executors."""
-
-    @tool(args_schema=SearchProducts)
-    async def search_products(
-        context: AgentContext,
-        query: str = "",
-        category: str | None = None,
-        product: str | None = None,
-        action: str | None = None,
-        queries: Sequence[str] = (),
-    ) -> ToolOutcome | None:
-        """Find products, prices and stock. Put a budget, 'cheapest' or 'best-selling' in the query.
-        With a code as `product`: its full description and variants, or the action."""
-        if action == "send_price_list":
-            return await executors["price_list"](context, category=category)
-        if product is None:
-            listed = {"queries": queries} if queries else {}  # a released executor lacks it
-            return await executors["search_products"](
-                context, query=query, category=category, **listed
-            )
-        if action == "send_photo":
-            return await executors["send_product_image"](context, product=product)
-        if action == "notify_when_back":
-            return await executors["check_stock"](context, product=product, notify=True)
-        return await executors["get_product_details"](context, product=product)
-
-    return [search_products]
+    return bound_tools(
+        executors,
+        search_products=SearchProducts,
+        get_product_details=OneProduct,
+        send_product_image=SendProductImage,
+        send_price_list=SendPriceList,
+        notify_when_back=NotifyWhenBack,
+    )

@@ -1,84 +1,78 @@
-"""Knowledge tools. Their docstrings are prompt text."""
+"""The tools that ask the shop's knowledge or its staff. Their docstrings are prompt text."""
 
 from collections.abc import Mapping
-from typing import Annotated, Self
+from typing import Annotated
 
-from langchain_core.tools import BaseTool, tool
-from pydantic import Field, model_validator
+from langchain_core.tools import BaseTool
+from pydantic import Field
 
-from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
-from commerce_agent.application.ports.turns.tool_names import ASK_STAFF, SEARCH_KNOWLEDGE
+from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.domain.value_objects.pricing import MAX_AMOUNT
-from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments, WithReply
+from commerce_agent.infrastructure.llm.tools.arguments import (
+    ToolArguments,
+    WithReply,
+    bound_tools,
+    text,
+)
 from shared.kernel import limits
 
 Amount = Annotated[int | None, Field(ge=0, le=MAX_AMOUNT)]
-_SOURCE = "Quote the shop's text, if any"
 _SEND_IMAGE = "Attach the best match's image (size chart, menu) if they need it"
 
 
 class SearchKnowledge(ToolArguments):
-    query: Annotated[str, Field(min_length=1, max_length=limits.KNOWLEDGE_QUERY)]
+    """Search the shop's FAQ and documents. If it finds nothing, it asks staff by itself."""
+
+    query: Annotated[
+        str, Field(min_length=1), text("In the shop's language", limits.KNOWLEDGE_QUERY)
+    ]
     send_image: Annotated[bool | None, Field(description=_SEND_IMAGE)] = None
 
 
+class AskStaff(WithReply):
+    """Ask staff what the shop's texts leave open. A block says that you asked."""
+
+    question: Annotated[str, Field(min_length=1, max_length=limits.AGENT_TICKET_TEXT)]
+
+    def given(self) -> dict[str, object]:
+        return {"question": self.question[: limits.KNOWLEDGE_TITLE]}
+
+
 class DealAmounts(ToolArguments):
-    discount: Amount = None
-    percent: Annotated[int | None, Field(ge=0, le=100)] = None
+    discount: Annotated[Amount, Field(description="An amount off the goods")] = None
+    percent: Annotated[int | None, Field(ge=0, le=100, description="Off the goods")] = None
     goods_total: Annotated[Amount, Field(description="For all items, without shipping")] = None
     shipping_fee: Annotated[Amount, Field(description="0 if free")] = None
 
 
-class Deal(DealAmounts):
+class ProposeDeal(DealAmounts, WithReply):
+    """Ask staff to approve, for the basket, a price or day to pay that staff agreed here or a shop
+    text promises. They approve it first, so announce no recap."""
+
     pay_on: Annotated[str | None, Field(description="YYYY-MM-DD")] = None
     source: Annotated[
-        str | None, Field(max_length=limits.AGENT_TICKET_TEXT, description=_SOURCE)
+        str | None, text("Quote the shop's text, if any", limits.AGENT_TICKET_TEXT)
     ] = None
 
-    @property
-    def names_terms(self) -> bool:
-        return any(value is not None for name, value in self if name != "source")
+
+class CreateTicket(ToolArguments):
+    """Open a ticket for a problem that staff must follow up."""
+
+    subject: Annotated[str, Field(min_length=1, max_length=limits.AGENT_TICKET_SUBJECT)]
+    description: Annotated[str, Field(min_length=1, max_length=limits.AGENT_TICKET_TEXT)]
 
 
-class AskStaff(WithReply):
-    question: Annotated[str, Field(max_length=limits.AGENT_TICKET_TEXT)] = ""
-    ticket: Annotated[
-        str | None, Field(max_length=limits.AGENT_TICKET_SUBJECT, description="Its subject")
-    ] = None
-    deal: Deal | None = None
-
-    @model_validator(mode="after")
-    def _says_something(self) -> Self:
-        if not (self.question or (self.deal and self.deal.names_terms)):
-            raise ValueError("give question or deal")
-        return self
+class GetTicketStatus(ToolArguments):
+    """List their tickets."""
 
 
 def knowledge_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
-    """Build the knowledge tools, bound to their executors."""
-
-    @tool(args_schema=SearchKnowledge)
-    async def search_knowledge(
-        context: AgentContext, query: str, send_image: bool | None = None
-    ) -> ToolOutcome | None:
-        """Search the shop's FAQ and documents, in its language. If it finds nothing, it asks staff
-        by itself."""
-        return await executors[SEARCH_KNOWLEDGE](context, query=query, send_image=bool(send_image))
-
-    @tool(args_schema=AskStaff)
-    async def ask_staff(
-        context: AgentContext,
-        question: str = "",
-        ticket: str | None = None,
-        deal: Deal | None = None,
-    ) -> ToolOutcome | None:
-        """Ask staff what the passages leave open, or open a ticket. A block says that you asked.
-        deal: a price or day to pay that staff agreed here, or a shop text promises. They
-        approve it first, so announce no recap."""
-        if deal and deal.names_terms:
-            return await executors["propose_deal"](context, **dict(deal))
-        if ticket:
-            return await executors["create_ticket"](context, subject=ticket, description=question)
-        return await executors[ASK_STAFF](context, question=question[: limits.KNOWLEDGE_TITLE])
-
-    return [search_knowledge, ask_staff]
+    """Build these tools, bound to their executors."""
+    return bound_tools(
+        executors,
+        search_knowledge=SearchKnowledge,
+        ask_staff=AskStaff,
+        propose_deal=ProposeDeal,
+        create_ticket=CreateTicket,
+        get_ticket_status=GetTicketStatus,
+    )

@@ -9,9 +9,10 @@ from dataclasses import dataclass
 from typing import Any, Final, Self
 
 from commerce_agent.application.ports.turns.shop_agent import ShopFeatures, ShopInfo
+from commerce_agent.application.ports.turns.tool_names import CHANGE_ORDER, UPDATE_BASKET
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 
-_ORDER_TOOLS: Final = ("quote_total", "change_order")
+_ORDER_TOOLS: Final = (UPDATE_BASKET, CHANGE_ORDER)
 _MAX_LABEL_CHOICES: Final = 30
 
 
@@ -26,9 +27,11 @@ class ToolSettings:
     has_couriers: bool
     has_checking_model: bool = True
     has_distance_fees: bool = False
+    has_large_knowledge: bool = True
+    """False if the prompt holds all of the knowledge."""
 
     @classmethod
-    def of(cls, shop: ShopInfo) -> Self:
+    def of(cls, shop: ShopInfo, *, has_large_knowledge: bool = True) -> Self:
         return cls(
             features=shop.features,
             methods=shop.payment_settings.methods,
@@ -37,6 +40,7 @@ class ToolSettings:
             has_couriers=shop.delivery.account is not None,
             has_checking_model=shop.checking_model is not None,
             has_distance_fees=bool(shop.shipping.tiers),
+            has_large_knowledge=has_large_knowledge,
         )
 
 
@@ -61,7 +65,9 @@ def _unused(shape: ToolSettings) -> Iterator[str]:
     if not shape.has_checking_model:  # silence needs its verdict
         yield "stay_silent"
     if not features.has_knowledge_images:
-        yield "search_knowledge.send_image"
+        yield "search_knowledge.send_image" if shape.has_large_knowledge else "search_knowledge"
+    if not features.tells_of_restock:
+        yield "notify_when_back"
     if not (shape.has_places or shape.has_distance_fees):  # the fee is among the policies
         yield "quote_shipping"
     has = {

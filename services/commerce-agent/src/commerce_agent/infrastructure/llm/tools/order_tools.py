@@ -1,22 +1,18 @@
 """Basket and order tools. Their docstrings are prompt text."""
 
-from collections.abc import Mapping, Sequence
+import re
+from collections.abc import Mapping
+from contextlib import suppress
 from typing import Annotated, Any, Literal, Self
 
-from langchain_core.tools import BaseTool, tool
+from langchain_core.tools import BaseTool
 from pydantic import Field, WithJsonSchema, model_validator
 
 from commerce_agent.application.agent_tools.basket_lines import WantedChange, WantedLine
-from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
-from commerce_agent.application.ports.turns.tool_names import (
-    CANCEL,
-    CHECK_PAYMENT,
-    CONFIRM,
-    PAY,
-    QUOTE_TOTAL,
-    WITHDRAW,
-)
+from commerce_agent.application.agent_tools.context import ToolExecutor
+from commerce_agent.application.ports.turns.tool_names import REPLY
 from commerce_agent.domain.entities.order import MAX_LINES
+from commerce_agent.domain.value_objects.catalogue.units import UnreadableQuantity, parse_quantity
 from commerce_agent.infrastructure.llm.tools.arguments import (
     Handle,
     OrderNumber,
@@ -25,49 +21,48 @@ from commerce_agent.infrastructure.llm.tools.arguments import (
     Region,
     ToolArguments,
     WithReply,
+    bound_tools,
+    text,
 )
 from shared.kernel import limits
 
 Option = Annotated[str, Field(max_length=limits.AGENT_OPTION)]
-Options = Annotated[list[Option], Field(max_length=limits.AGENT_OPTIONS)]
-LineNote = Annotated[str, Field(max_length=limits.LINE_NOTE)]
-LineCode = Annotated[str | None, Field(max_length=limits.AGENT_HANDLE)]
-_REPEAT = {"type": "string", "description": "An earlier order's number, or 'last'"}
+Options = Annotated[
+    list[Option], Field(max_length=limits.AGENT_OPTIONS, description="All chosen options")
+]
+LineNote = Annotated[str, text("A wish for this item", limits.LINE_NOTE)]
+LineCode = Annotated[str | None, text("Its `line` code, if it has one", limits.AGENT_HANDLE)]
+_REPEAT = {"type": "string", "description": "To order the same again: an order's number, or 'last'"}
+_WITH_UNIT = re.compile(r"(.+?) ?([A-Za-z]+)")
 
 
 class BasketChange(WithReply):
     pass
 
 
-class Item(ToolArguments):
-    product: Handle
-    quantity: Quantity
-    options: Options = []
-    note: LineNote = ""
-
-
-class AddLines(BasketChange):
-    items: Annotated[list[Item], Field(max_length=MAX_LINES)] = []
-    repeat: Annotated[OrderNumber | Literal["last", "cart"] | None, WithJsonSchema(_REPEAT)] = None
-    """Code passes ``cart`` for a cart that the customer has sent."""
-
-    @model_validator(mode="after")
-    def _has_lines(self) -> Self:
-        if not (self.items or self.repeat):
-            raise ValueError("give items or repeat")
-        if self.items and self.repeat:
-            raise ValueError("give repeat and items in separate calls")
-        return self
-
-
 class OrderedItem(ToolArguments):
     product: Handle
-    replace_with: Handle | None = None
+    unit: Annotated[
+        str, text("Of a weight or length, as they wrote it: gram, ons, kg, cm", limits.UNIT_NAME)
+    ] = ""
+    replace_with: Annotated[Handle | None, Field(description="The product in its place")] = None
     line: LineCode = None
+
+    @model_validator(mode="before")
+    @classmethod
+    def _splits_quantity(cls, item: Any) -> Any:
+        """Read a quantity that comes with its unit, such as "250 gram"."""
+        quantity = item.get("quantity") if isinstance(item, dict) else None
+        if isinstance(quantity, str) and (match := _WITH_UNIT.fullmatch(quantity)):
+            with suppress(UnreadableQuantity):
+                return item | {"quantity": float(parse_quantity(match[1])), "unit": match[2]}
+        return item
 
 
 class ChangedItem(OrderedItem):
-    quantity: QuantityOrZero | None = None
+    quantity: Annotated[
+        QuantityOrZero | None, Field(description="The total that they want of it; 0 removes it")
+    ] = None
     options: Options | None = None
     note: LineNote | None = None
 
@@ -81,125 +76,121 @@ class ChangedItem(OrderedItem):
 class OrderFields(BasketChange):
     clearable = ("note", "options", "recipient", "recipient_phone", "sender", "sender_phone")
 
-    items: Annotated[list[ChangedItem], Field(max_length=MAX_LINES)] = []
+    items: Annotated[
+        list[ChangedItem], Field(max_length=MAX_LINES, description="Other products stay")
+    ] = []
     delivery: Literal["shipping", "pick_up", "last_address"] | None = None
-    address: Annotated[str | None, Field(max_length=limits.ADDRESS)] = None
+    address: Annotated[str | None, text("As they wrote it", limits.ADDRESS)] = None
     region: Region = None
-    note: Annotated[
-        str | None, Field(max_length=limits.ORDER_NOTE, description="Replaces the old")
-    ] = None
-    voucher: Annotated[
-        str | None, Field(max_length=limits.TYPED_VOUCHER_CODE, description="Code, or 'none'")
-    ] = None
-    payment: Annotated[str | None, Field(max_length=limits.AGENT_CHOICE)] = None
-    courier: Annotated[str | None, Field(max_length=limits.COURIER_SERVICE)] = None
-    recipient: Annotated[str | None, Field(max_length=limits.CONTACT_NAME)] = None
+    note: Annotated[str | None, text("For the order; replaces the old", limits.ORDER_NOTE)] = None
+    voucher: Annotated[str | None, text("Code, or 'none'", limits.TYPED_VOUCHER_CODE)] = None
+    payment: Annotated[str | None, text("Only if they name one", limits.AGENT_CHOICE)] = None
+    courier: Annotated[str | None, text("Their choice", limits.COURIER_SERVICE)] = None
+    recipient: Annotated[str | None, text("If it is someone else", limits.CONTACT_NAME)] = None
     recipient_phone: Annotated[str | None, Field(max_length=limits.PHONE)] = None
-    time: Annotated[str | None, Field(max_length=limits.AGENT_CHOICE)] = None
-    sender: Annotated[
-        str | None, Field(max_length=limits.CONTACT_NAME, description="A dropshipper")
-    ] = None
+    time: Annotated[str | None, text("When they want it, in their words", limits.AGENT_CHOICE)] = (
+        None
+    )
+    sender: Annotated[str | None, text("A dropshipper", limits.CONTACT_NAME)] = None
     sender_phone: Annotated[str | None, Field(max_length=limits.PHONE)] = None
 
+    def given(self) -> dict[str, object]:
+        fields = {name: value for name, value in super().given().items() if value is not None}
+        if fields.pop("items", None):
+            fields["items"] = [WantedChange(**dict(each)) for each in self.items]
+        return fields
 
-class QuoteTotal(OrderFields):
-    more_follows: Annotated[bool, Field(description="They want a further, separate order")] = False
+
+class UpdateBasket(OrderFields):
+    """Put goods into the basket or change them, and set its delivery. It shows the basket, or the
+    recap once it has pick-up or an address. Goods after an unpaid order join that order. For one
+    product with different options, give an item for each, those in the basket too. One refused
+    item saves none."""
+
+    read_from_journal = (REPLY, "more_follows", "agreed")
+
+    repeat: Annotated[OrderNumber | Literal["last", "cart"] | None, WithJsonSchema(_REPEAT)] = None
+    """Code passes ``cart`` for a cart that the customer has sent."""
+    new_order: Annotated[bool, Field(description="They want it apart from their unpaid order")] = (
+        False
+    )
+    more_follows: Annotated[bool, Field(description="They want a further order after it")] = False
     agreed: Annotated[bool, Field(description="They said yes to the recap, with this change")] = (
         False
     )
 
-
-class ChangeOrder(OrderFields):
-    order: OrderNumber | None = None
-    action: Literal["cancel", "withdraw_request"] | None = None
+    @model_validator(mode="after")
+    def _repeats_or_changes(self) -> Self:
+        if self.repeat and self.items:  # filling the basket again would undo or double a change
+            raise ValueError("give repeat and items in separate calls")
+        return self
 
 
 class ConfirmOrder(WithReply):
-    consent: Annotated[str | None, Field(max_length=limits.LAST_MESSAGE)] = None
-    note: Annotated[
-        str | None, Field(max_length=limits.LINE_NOTE, description="A wish, not the yes")
-    ] = None
+    """Place the order if their latest message agrees to the recap, even hours later, or asks where
+    to pay. A block confirms it and says how to pay; `reply` may be empty. For a yes with a change
+    or another way to pay, call only update_basket."""
+
+    consent: Annotated[str | None, text("Quote their yes", limits.LAST_MESSAGE)] = None
+    note: Annotated[str | None, text("A wish, not the yes", limits.LINE_NOTE)] = None
+
+
+class ChangeOrder(OrderFields):
+    """Change a placed order. It shows a new recap, or asks staff."""
+
+    order: OrderNumber | None = None
+    withdraw: Annotated[bool, Field(description="They take their waiting request back")] = False
 
 
 class OneOrder(ToolArguments):
+    """Read the state of an order."""
+
     order: OrderNumber | None = None
 
 
-class OrderLookup(OneOrder, WithReply):
-    about: Literal["how_to_pay", "they_paid", "all_orders", "tickets"] | None = None
+class CancelOrder(OneOrder, WithReply):
+    """Cancel the basket or an order, only if they ask for that."""
 
 
-def wanted_fields(arguments: Mapping[str, Any]) -> dict[str, Any]:
-    """Convert the `OrderFields` that a call gives to an executor's arguments."""
-    fields = {name: value for name, value in arguments.items() if value is not None}
-    if items := fields.pop("items", None):
-        fields["items"] = [WantedChange(**dict(each)) for each in items]
-    return fields
+class GetCustomerOrders(ToolArguments):
+    """List their latest orders."""
+
+
+class InitiatePayment(OneOrder, WithReply):
+    """Tell them how to pay a placed order."""
+
+
+class CheckPaymentStatus(OneOrder, WithReply):
+    """Check a payment when they say that they paid, or send a receipt."""
 
 
 def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
     """Build the order tools, bound to their executors."""
+    return bound_tools(
+        executors,
+        update_basket=UpdateBasket,
+        confirm_order=ConfirmOrder,
+        change_order=ChangeOrder,
+        cancel_order=CancelOrder,
+        get_order_status=OneOrder,
+        get_customer_orders=GetCustomerOrders,
+        initiate_payment=InitiatePayment,
+        check_payment_status=CheckPaymentStatus,
+        add_to_order=AddLines,
+    )
 
-    @tool(args_schema=ChangeOrder)
-    async def change_order(
-        context: AgentContext, order: str | None = None, action: str | None = None, **fields: Any
-    ) -> ToolOutcome | None:
-        """Change a placed order, with fields as in quote_total. It shows a new recap or asks staff.
-        cancel only if they ask; without `order` it drops the basket."""
-        if action == "cancel":
-            return await executors[CANCEL](context, order=order)
-        if action == WITHDRAW:
-            return await executors["request_order_change"](context, order=order, withdraw=True)
-        return await executors["change_order"](context, order=order, **wanted_fields(fields))
 
-    @tool(args_schema=AddLines)
-    async def add_to_order(
-        context: AgentContext,
-        items: Sequence[Item] = (),
-        repeat: str | None = None,
-    ) -> ToolOutcome | None:
-        """Add all new lines to the basket in one call, or repeat an order."""
-        if repeat == "cart":
-            return await executors["fill_basket"](context, source="cart")
-        if repeat:
-            order = None if repeat == "last" else repeat
-            return await executors["fill_basket"](context, source="last_order", order=order)
-        lines = [WantedLine(each.product, each.quantity, each.options, each.note) for each in items]
-        return await executors["add_to_order"](context, items=lines)
+class Item(ToolArguments):
+    product: Handle
+    quantity: Quantity
+    options: Options = []
+    note: LineNote = ""
 
-    @tool(args_schema=QuoteTotal)
-    async def quote_total(
-        context: AgentContext, more_follows: bool = False, agreed: bool = False, **fields: Any
-    ) -> ToolOutcome | None:
-        """Change the basket and show its recap. Give only what is new, in their words. In items,
-        quantity is the new total, 0 removes, and options and note replace the old."""
-        # Code reads ``more_follows`` and ``agreed`` from the journal.
-        return await executors[QUOTE_TOTAL](context, **wanted_fields(fields))
 
-    @tool(args_schema=ConfirmOrder)
-    async def confirm_order(
-        context: AgentContext, consent: str | None = None, **note: str | None
-    ) -> ToolOutcome | None:
-        """Place the order if their latest message agrees to the recap, even hours later, or asks
-        where to pay. Quote it as consent. A block confirms it and says how to pay; `reply` may be
-        empty. For a yes with a change or another way to pay, call only quote_total."""
-        return await executors[CONFIRM](context, consent=consent, **note)
+class AddLines(BasketChange):
+    """Add to the basket's quantities. No model is offered it: a repeated call adds again."""
 
-    @tool(args_schema=OrderLookup)
-    async def get_order_status(
-        context: AgentContext,
-        order: str | None = None,
-        about: str | None = None,
-    ) -> ToolOutcome | None:
-        """Look up an order by number, or the latest. they_paid: they say so or send a receipt."""
-        if about == "how_to_pay":
-            return await executors[PAY](context, order=order)
-        if about == "they_paid":
-            return await executors[CHECK_PAYMENT](context, order=order)
-        if about == "tickets":
-            return await executors["get_ticket_status"](context)
-        if about == "all_orders":
-            return await executors["get_customer_orders"](context)
-        return await executors["get_order_status"](context, order=order)
+    items: Annotated[list[Item], Field(min_length=1, max_length=MAX_LINES)]
 
-    return [add_to_order, quote_total, confirm_order, change_order, get_order_status]
+    def given(self) -> dict[str, object]:
+        return {"items": [WantedLine(**dict(each)) for each in self.items]}

@@ -8,8 +8,9 @@ from langchain_core.tools import BaseTool
 from langchain_core.utils.function_calling import convert_to_openai_tool
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor
+from commerce_agent.application.ports.turns.tool_names import CONFIRM
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
-from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments
+from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments, bound_tool
 from commerce_agent.infrastructure.llm.tools.catalogue_tools import catalogue_tools
 from commerce_agent.infrastructure.llm.tools.customer_tools import customer_tools
 from commerce_agent.infrastructure.llm.tools.decoding import decode_arguments
@@ -19,35 +20,25 @@ from commerce_agent.infrastructure.llm.tools.knowledge_tools import knowledge_to
 from commerce_agent.infrastructure.llm.tools.label_tools import label_tools
 from commerce_agent.infrastructure.llm.tools.order_request_tools import order_request_tools
 from commerce_agent.infrastructure.llm.tools.order_tools import order_tools
-from shared.compat.tools import REMOVED_TOOLS, offered_call
+from shared.compat.tools import ADD_TO_ORDER, REMOVED_TOOLS, offered_call
 
 _ANY_STATE = (
-    *("search_products", "search_knowledge", "quote_shipping", "add_to_order"),
-    *("get_order_status", "change_order", "request_return", "update_customer_profile"),
-    *("ask_staff", "hand_over_to_human", "stay_silent"),
+    *("search_products", "get_product_details", "send_product_image", "send_price_list"),
+    *("notify_when_back", "search_knowledge", "quote_shipping", "update_basket", "change_order"),
+    *("cancel_order", "request_return", "get_order_status", "get_customer_orders"),
+    *("initiate_payment", "check_payment_status", "get_customer_profile"),
+    *("update_customer_profile", "stop_messages", "ask_staff", "propose_deal", "create_ticket"),
+    *("get_ticket_status", "hand_over_to_human", "stay_silent"),
     *("label_conversation", "get_available_labels", "remove_label"),
 )
 
 TOOLS_BY_STATE: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(
     dict.fromkeys(ConversationState, _ANY_STATE)
-    | {
-        ConversationState.ORDERING: (*_ANY_STATE, "quote_total"),
-        ConversationState.CHECKOUT: (*_ANY_STATE, "quote_total", "confirm_order"),
-    }
+    | {ConversationState.CHECKOUT: (*_ANY_STATE, CONFIRM)}
 )
 """The tools that may run in each state. No state changes the offer, so it stays cached."""
 
-_NO_BASKET = (
-    "The basket is empty. If add_to_order has just failed, act on its error. For a placed order,"
-    " call change_order."
-)
-_INSTEAD: Mapping[str, str] = MappingProxyType(
-    {
-        "quote_total": _NO_BASKET,
-        "confirm_order": "No recap awaits a yes. Call quote_total and wait for the answer.",
-    }
-)
-"""What the model should do after calling a tool in a state that does not allow it."""
+_NO_RECAP = "No recap awaits a yes. Call update_basket and wait for the answer."
 
 
 def get_tools_for_conversation_state(
@@ -84,7 +75,8 @@ class ToolRegistry:
         every = {name: tool for tools in self._offered.values() for name, tool in tools.items()}
         self.all_schemas = compact_schemas(every.values())
         """The schemas of all tools, before they are reduced to what a shop can use."""
-        functions = (schema["function"] for schema in self.all_schemas)
+        runnable = (*self.all_schemas, *compact_schemas([self._tools[ADD_TO_ORDER]]))
+        functions = (schema["function"] for schema in runnable)
         self._parameters = {function["name"]: function["parameters"] for function in functions}
 
     def decode(self, name: str, args: Mapping[str, Any]) -> Mapping[str, Any]:
@@ -95,10 +87,11 @@ class ToolRegistry:
 
     def find(self, name: str, state: ConversationState, ordered: bool = False) -> BaseTool | None:
         """Return the named tool if it may run in this state."""
-        tools = self._offered[state, ordered]
-        if REMOVED_TOOLS.get(name) in tools:
-            return _under_old_name(name, tools)
-        return tools.get(name)
+        if name in REMOVED_TOOLS:
+            return _under_old_name(name, self._tools)
+        if name == ADD_TO_ORDER:
+            return self._tools[name]
+        return self._offered[state, ordered].get(name)
 
     def schemas(self, state: ConversationState, ordered: bool = False) -> list[dict[str, Any]]:
         """Build the schemas of the tools that may run in this state."""
@@ -108,7 +101,7 @@ class ToolRegistry:
         """Tell the model why `find` has no such tool, and what to do instead."""
         if name not in self:
             return "There is no such tool. Call only those that you were given."
-        return f"{name} cannot run now. {_INSTEAD.get(name, 'Answer without it.')}"
+        return f"{name} cannot run now. {_NO_RECAP if name == CONFIRM else 'Answer without it.'}"
 
     def __contains__(self, name: str) -> bool:
         return name in self._parameters
@@ -135,14 +128,10 @@ def _under_old_name(name: str, tools: Mapping[str, BaseTool]) -> BaseTool:
 
 def _bind_executor(tool: BaseTool, executors: Mapping[str, ToolExecutor]) -> BaseTool:
     """Bind a stand-alone ``@tool`` to the executor of the same name, with strict arguments."""
-
-    async def execute(*args: Any, **arguments: Any) -> Any:
-        return await executors[tool.name](*args, **arguments)
-
-    schema = tool.get_input_schema()
+    schema: Any = tool.get_input_schema()
     if not issubclass(schema, ToolArguments):
         schema = type(tool.name, (schema, ToolArguments), {})
-    return tool.model_copy(update={"args_schema": schema, "coroutine": execute})
+    return bound_tool(executors, tool.name, schema, tool.description)
 
 
 _VALIDATION_KEYWORDS = frozenset(

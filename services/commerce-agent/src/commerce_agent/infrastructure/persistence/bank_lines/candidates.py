@@ -263,7 +263,7 @@ class SqlBankMatchStore(TenantStore):
         # A cancelled order is offered only alone.
         payer_id = case((orders.c.status != OrderStatus.CANCELLED, orders.c.customer_id))
         unpaid = select(
-            *orders.c["id", "due_now", "outstanding", "collect_later"],
+            *orders.c["id", "due_now", "outstanding", "earlier_dues", "collect_later"],
             _NEEDS_PROOF.is_(True).label("needs_proof"),
             orders.c.payment_method.is_not(None).label("has_payment_method"),
             func.nullif(payer_id, WALK_IN).label("payer_id"),
@@ -283,7 +283,10 @@ class SqlBankMatchStore(TenantStore):
         )
         query = unpaid.where(orders.c.status == OrderStatus.CONFIRMED).union_all(ended)
         rows = await self._connection.execute(query)
-        return [from_row(OpenOrder, row) for row in rows.mappings()]
+        return [
+            from_row(OpenOrder, row, earlier_dues=tuple(row["earlier_dues"]))
+            for row in rows.mappings()
+        ]
 
     async def open_proposals(self) -> list[CustomersProposal]:
         chat = conversations.c

@@ -73,15 +73,14 @@ class IdentityMap(Generic[A]):
         """Return the unsaved aggregates in id order, so concurrent writers lock in one order."""
         return [a for a in self._sorted() if self._rows[a.id] is None]
 
+    def stored(self) -> list[tuple[A, Row]]:
+        """Return each aggregate that has a row, with that row as it was loaded, in id order."""
+        return [(a, row) for a in self._sorted() if (row := self._rows[a.id]) is not None]
+
     def changed(self) -> Iterator[tuple[A, Row, Row]]:
         """Yield each modified aggregate, its changed columns and its loaded row, in id order."""
-        for aggregate in self._sorted():
-            before = self._rows[aggregate.id]
-            if before is None:
-                continue
-            after = self._to_row(aggregate)
-            changes = {name: value for name, value in after.items() if value != before[name]}
-            if changes:
+        for aggregate, before in self.stored():
+            if changes := changed_columns(before, self._to_row(aggregate)):
                 yield aggregate, changes, before
 
     def settle(self) -> list[DomainEvent]:
@@ -97,6 +96,10 @@ class IdentityMap(Generic[A]):
 
     def _sorted(self) -> list[A]:
         return [self._aggregates[key] for key in sorted(self._aggregates)]
+
+
+def changed_columns(before: Row, after: Row) -> Row:
+    return {name: value for name, value in after.items() if value != before[name]}
 
 
 async def write_changes(

@@ -4,7 +4,6 @@ The units come back in a movement that ``explains`` the count, and the order the
 order does. If they turn out not to have left, a second such movement takes them off again.
 """
 
-from collections import Counter
 from collections.abc import Container, Sequence
 from datetime import datetime
 from typing import Any, Final
@@ -16,25 +15,30 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.orders.counted_sales import Count, departure_of, find_counted
 from commerce_agent.domain.value_objects.catalogue.stock import MovementKind
 from commerce_agent.domain.value_objects.ids import OrderId, VariantId
+from commerce_agent.infrastructure.persistence.base.exact import stored
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.catalogue.movements import movement_row
 from commerce_agent.infrastructure.persistence.catalogue.stock_losses import revise_loss
-from commerce_agent.infrastructure.persistence.orders.tables import orders, stock_movements
-from commerce_agent.infrastructure.persistence.tables import products, variants
+from commerce_agent.infrastructure.persistence.orders.tables import (
+    MOVEMENT,
+    orders,
+    stock_movements,
+)
+from commerce_agent.infrastructure.persistence.tables import VARIANT, products, variants
+from shared.kernel.exact import Exact, Tally
 from shared.persistence.tables import tenants
 
-_MOVE: Final = stock_movements.c
 _OTHER: Final = stock_movements.alias("other").c
-_OF_SAME_VARIANT: Final = (_OTHER.tenant_id == _MOVE.tenant_id) & (
-    _OTHER.variant_id == _MOVE.variant_id
+_OF_SAME_VARIANT: Final = (_OTHER.tenant_id == MOVEMENT.tenant_id) & (
+    _OTHER.variant_id == MOVEMENT.variant_id
 )
 _IS_FIRST: Final = ~exists().where(
-    _OF_SAME_VARIANT, _OTHER.order_id.is_(None), _OTHER.created_at < _MOVE.created_at
+    _OF_SAME_VARIANT, _OTHER.order_id.is_(None), _OTHER.created_at < MOVEMENT.created_at
 )
 _SETS_COUNT: Final = (
-    _MOVE.kind.in_([MovementKind.COUNTED, MovementKind.IMPORTED])
-    & _MOVE.receipt_id.is_(None)
-    & _MOVE.corrected_for.is_(None)
+    MOVEMENT.kind.in_([MovementKind.COUNTED, MovementKind.IMPORTED])
+    & MOVEMENT.receipt_id.is_(None)
+    & MOVEMENT.corrected_for.is_(None)
 )
 
 
@@ -42,15 +46,15 @@ class CountedSales(TenantStore):
     """A part of `SqlStock`, which locks a variant before it changes one here."""
 
     async def find(
-        self, order: Order, variant_id: VariantId, units: int
-    ) -> tuple[Count, int] | None:
+        self, order: Order, variant_id: VariantId, units: Exact
+    ) -> tuple[Count, Exact] | None:
         """Apply `find_counted` to the counts for which the order has not been given units yet."""
         zone = select(tenants.c.timezone).where(tenants.c.id == self._tenant_id)
         timezone = (await self._connection.execute(zone)).scalar_one()
         versions = await self._versions(order)
         departure = departure_of(order, timezone, agreed_at=min(versions.values()))
 
-        rows = await self._adjustments(order, variant_id, _MOVE.created_at > departure.earliest)
+        rows = await self._adjustments(order, variant_id, MOVEMENT.created_at > departure.earliest)
         given = _still_given(order, rows)
         newer = rows[rows.index(given[-1]) :] if given else rows
         counts = [
@@ -61,15 +65,15 @@ class CountedSales(TenantStore):
         ]
         return find_counted(units, departure, counts)
 
-    async def give(self, order: Order, variant_id: VariantId, count: Count, units: int) -> None:
+    async def give(self, order: Order, variant_id: VariantId, count: Count, units: Exact) -> None:
         await self._explain(order, variant_id, count.id, units)
 
-    async def withdraw(self, order: Order, variant_id: VariantId, units: int) -> int:
+    async def withdraw(self, order: Order, variant_id: VariantId, units: Exact) -> Exact:
         """Take off again up to this many of the units that the order was given. Returns how many.
 
         A later count of the shelf has settled them. Units that were sold since stay sold.
         """
-        rows = await self._adjustments(order, variant_id, _MOVE.created_at > order.created_at)
+        rows = await self._adjustments(order, variant_id, MOVEMENT.created_at > order.created_at)
         own = [row for row in rows if row.explains and row.corrected_for == order.id]
         if not own:
             return 0
@@ -103,26 +107,26 @@ class CountedSales(TenantStore):
         )
         query = (
             select(
-                *_MOVE["id", "created_at", "on_hand", "set_aside", "explains", "corrected_for"],
+                *MOVEMENT["id", "created_at", "on_hand", "set_aside", "explains", "corrected_for"],
                 _SETS_COUNT.label("sets_count"),
                 _IS_FIRST.label("is_first"),
-                (_MOVE.created_at > held_since.scalar_subquery()).label("was_held"),
+                (MOVEMENT.created_at > held_since.scalar_subquery()).label("was_held"),
                 products.c.created_at.label("entered_at"),
-                (variants.c.on_hand - variants.c.reserved).label("available"),
+                (VARIANT.on_hand - VARIANT.reserved).label("available"),
             )
             .join_from(stock_movements, variants)
             .join_from(variants, products)
-            .where(_MOVE.tenant_id == self._tenant_id, _MOVE.variant_id == variant_id)
-            .where(_MOVE.order_id.is_(None), variants.c.track_stock, *where)
-            .order_by(_MOVE.created_at, _MOVE.id)
+            .where(MOVEMENT.tenant_id == self._tenant_id, MOVEMENT.variant_id == variant_id)
+            .where(MOVEMENT.order_id.is_(None), variants.c.track_stock, *where)
+            .order_by(MOVEMENT.created_at, MOVEMENT.id)
         )
         return list(await self._connection.execute(query))
 
     async def _explain(
-        self, order: Order, variant_id: VariantId, count_id: UUID, units: int
+        self, order: Order, variant_id: VariantId, count_id: UUID, units: Exact
     ) -> None:
         change = update(variants).filter_by(tenant_id=self._tenant_id, id=variant_id)
-        await self._connection.execute(change.values(on_hand=variants.c.on_hand + units))
+        await self._connection.execute(change.values(stored(on_hand=VARIANT.on_hand + units)))
         row = movement_row(self._tenant_id, variant_id, MovementKind.COUNTED, units)
         row |= {"corrected_for": order.id, "explains": count_id}
         await self._connection.execute(insert(stock_movements), row)
@@ -132,7 +136,7 @@ class CountedSales(TenantStore):
 def _still_given(order: Order, rows: Sequence[Row[Any]]) -> list[Row[Any]]:
     """Return the order's movements for the counts whose units it still has."""
     own = [row for row in rows if row.explains and row.corrected_for == order.id]
-    units: Counter[UUID] = Counter()
+    units: Tally[UUID] = Tally()
     for row in own:
         units[row.explains] += row.on_hand
     return [row for row in own if units[row.explains] > 0]

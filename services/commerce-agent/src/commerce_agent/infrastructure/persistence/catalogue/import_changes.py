@@ -1,20 +1,31 @@
 """SQL storage for what the last catalogue import changed."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Column, Executable, PrimaryKeyConstraint, Table, Text, Uuid, select, text
-from sqlalchemy.dialects.postgresql import JSONB
+from sqlalchemy import (
+    Column,
+    Executable,
+    PrimaryKeyConstraint,
+    Table,
+    Text,
+    Uuid,
+    delete,
+    select,
+    text,
+)
+from sqlalchemy.dialects.postgresql import JSONB, insert
 from sqlalchemy.engine import Result
 
 from commerce_agent.application.ports.imports.import_changes import LastImport
 from commerce_agent.domain.services.imports.changes import ProductChange
 from commerce_agent.domain.services.imports.exported_stock import StockMove
+from commerce_agent.domain.services.imports.updates import Answer
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.infrastructure.persistence.base.bulk import insert_many
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
-from commerce_agent.infrastructure.persistence.orders.tables import stock_movements
+from commerce_agent.infrastructure.persistence.orders.tables import MOVEMENT
 from shared.kernel.ids import new_id
 from shared.persistence.metadata import metadata, tenant_id, timestamp_column
 
@@ -32,6 +43,17 @@ import_changes = Table(
     PrimaryKeyConstraint("tenant_id", "import_id", "product_id", "id"),
 )
 """One row for each product that a batch of an import changed. It outlives a deleted product."""
+
+import_answers = Table(
+    "import_answers",
+    metadata,
+    tenant_id(),
+    Column("question", Text, nullable=False),
+    Column("answer", Text, nullable=False),
+    Column("import_id", Uuid, nullable=False),
+    PrimaryKeyConstraint("tenant_id", "question"),
+)
+"""The owner's stored answers about the notes and names on her lists."""
 
 _LAST = text("""
     SELECT import_id, max(created_at), count(DISTINCT product_id) FROM import_changes
@@ -78,6 +100,25 @@ class SqlImportChanges(TenantStore):
         ]
         await insert_many(self._connection, import_changes, rows)
 
+    async def answers(self) -> dict[str, Answer]:
+        query = select(import_answers).filter_by(tenant_id=self._tenant_id)
+        return {row.question: Answer(row.answer) for row in await self._connection.execute(query)}
+
+    async def add_answers(self, import_id: UUID, answers: Mapping[str, Answer]) -> None:
+        key = {"tenant_id": self._tenant_id, "import_id": import_id}
+        rows = [key | {"question": asked, "answer": answer} for asked, answer in answers.items()]
+        statement = insert(import_answers)
+        upsert = statement.on_conflict_do_update(
+            index_elements=["tenant_id", "question"],
+            set_={"answer": statement.excluded.answer, "import_id": statement.excluded.import_id},
+        )
+        if rows:
+            await self._connection.execute(upsert, rows)
+
+    async def forget_answers(self, import_id: UUID) -> None:
+        statement = delete(import_answers).filter_by(tenant_id=self._tenant_id, import_id=import_id)
+        await self._connection.execute(statement)
+
     async def last(self) -> LastImport | None:
         row = (await self._run(_LAST)).one_or_none()
         return None if row is None else LastImport(*row)
@@ -92,10 +133,10 @@ class SqlImportChanges(TenantStore):
         return set((await self._run(_COUNTED, import_id=import_id, ids=list(ids))).scalars())
 
     async def stock_moves(self, ids: Sequence[VariantId]) -> dict[VariantId, list[StockMove]]:
-        moves = stock_movements.c
+        moves = MOVEMENT
         query = (
             select(moves.variant_id, moves.created_at, moves.on_hand)
-            .filter_by(tenant_id=self._tenant_id)
+            .where(moves.tenant_id == self._tenant_id)
             .where(moves.variant_id.in_(ids), moves.on_hand != 0)
         )
         ledgers: dict[VariantId, list[StockMove]] = {}

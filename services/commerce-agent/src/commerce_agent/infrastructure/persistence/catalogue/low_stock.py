@@ -8,14 +8,15 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from commerce_agent.domain.events.product_events import StockLow
 from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.infrastructure.persistence.catalogue.sellable import SELLABLE
-from commerce_agent.infrastructure.persistence.tables import products, variants
+from commerce_agent.infrastructure.persistence.tables import VARIANT, products, variants
 from shared.kernel.events import DomainEvent
+from shared.kernel.exact import Exact
 from shared.kernel.ids import TenantId
 from shared.persistence.metadata import NOW
 from shared.persistence.tables import tenants
 
 LOW_STOCK_LIMIT = func.coalesce(
-    variants.c.low_stock_at,
+    VARIANT.low_stock_at,
     select(tenants.c.selling["low_stock_at"].astext.cast(BigInteger))
     .where(tenants.c.id == bindparam("tenant"))
     .scalar_subquery()
@@ -47,7 +48,7 @@ _LOW = (
 
 
 async def low_stock_events(
-    connection: AsyncConnection, tenant_id: TenantId, added: Mapping[VariantId, int]
+    connection: AsyncConnection, tenant_id: TenantId, added: Mapping[VariantId, Exact]
 ) -> list[DomainEvent]:
     """Return an event for each variant that these changes, already written, took to its limit."""
     lowered = [variant_id for variant_id, units in added.items() if units < 0]

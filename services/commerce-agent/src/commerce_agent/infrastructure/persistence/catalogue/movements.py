@@ -12,14 +12,20 @@ from commerce_agent.domain.value_objects.catalogue.stock import (
 )
 from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.infrastructure.persistence.base.bulk import insert_many
+from commerce_agent.infrastructure.persistence.base.exact import stored
 from commerce_agent.infrastructure.persistence.catalogue.stock_losses import record_losses
 from commerce_agent.infrastructure.persistence.orders.tables import stock_movements
 from shared.kernel.audit_actor import current_actor
+from shared.kernel.exact import Exact
 from shared.kernel.ids import TenantId, new_id
 
 
 def movement_row(
-    tenant_id: TenantId, variant_id: VariantId, kind: MovementKind, on_hand: int, reserved: int = 0
+    tenant_id: TenantId,
+    variant_id: VariantId,
+    kind: MovementKind,
+    on_hand: Exact,
+    reserved: Exact = 0,
 ) -> dict[str, Any]:
     actor = current_actor()
     return {
@@ -27,8 +33,7 @@ def movement_row(
         "id": new_id(),
         "variant_id": variant_id,
         "kind": kind.value,
-        "on_hand": on_hand,
-        "reserved": reserved,
+        **stored(on_hand=on_hand, reserved=reserved),
         "actor": actor.name,
         "via": actor.via.value if actor.via and actor.name else "",
     }
@@ -37,7 +42,7 @@ def movement_row(
 async def record_stock_adjustments(
     connection: AsyncConnection,
     tenant_id: TenantId,
-    added: Mapping[VariantId, int],
+    added: Mapping[VariantId, Exact],
     cause: StockCause = StockCause(),  # noqa: B008 - immutable
 ) -> None:
     """Record stock movements for changes to the quantity on hand that no order made.
@@ -48,8 +53,8 @@ async def record_stock_adjustments(
     kind = MovementKind.COUNTED if cause.kind is MovementKind.SOLD_ELSEWHERE else cause.kind
     rows = [
         movement_row(tenant_id, variant_id, kind, number)
-        | {"note": cause.note, "receipt_id": cause.receipt_id, "cost": costs.get(variant_id)}
-        | {"set_aside": cause.set_aside.get(variant_id)}
+        | {"note": cause.note, "receipt_id": cause.receipt_id}
+        | stored(cost=costs.get(variant_id), set_aside=cause.set_aside.get(variant_id))
         for variant_id, number in added.items()
         if number
     ]

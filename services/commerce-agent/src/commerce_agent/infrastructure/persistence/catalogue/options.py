@@ -9,10 +9,10 @@ from commerce_agent.domain.value_objects.catalogue.options import (
     OptionChoice,
     OptionGroup,
 )
-from shared.kernel.money import Money
+from shared.kernel.money import Price
 
-_OMITTED = (("count", 1), ("exactly", None))
-"""Defaults that are not stored, because release 0.5.0 does not know their keys."""
+_OMITTED = (("count", 1), ("exactly", None), ("by_count", False))
+"""Defaults that are not stored, because earlier releases do not know their keys."""
 
 
 def option_rows(values: Iterable[OptionGroup | ChosenOption]) -> list[dict[str, Any]]:
@@ -29,6 +29,7 @@ def to_option_groups(rows: Iterable[Mapping[str, Any]]) -> tuple[OptionGroup, ..
             required=row["required"],
             multiple=row["multiple"],
             exactly=row.get("exactly"),
+            by_count=row.get("by_count", False),
         )
         for row in rows
     )
@@ -39,4 +40,4 @@ def to_chosen_options(rows: Iterable[Mapping[str, Any]]) -> tuple[ChosenOption, 
 
 
 def _with_money(row: Mapping[str, Any]) -> dict[str, Any]:
-    return {**row, "surcharge": Money(**row["surcharge"])}
+    return {**row, "surcharge": Price.of(**row["surcharge"])}

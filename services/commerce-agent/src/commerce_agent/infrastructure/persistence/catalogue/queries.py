@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
+from datetime import datetime
 from typing import Any
 from uuid import UUID
 
@@ -12,6 +13,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from commerce_agent.application.queries.page import Page, Paging
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.domain.entities.catalogue.errors import ProductNotFound
+from commerce_agent.domain.services.imports.updates import UNTIL_OFFERED
 from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.catalogue.deposits import to_deposit
@@ -28,8 +30,9 @@ from commerce_agent.infrastructure.persistence.catalogue.values import (
     to_unit,
 )
 from commerce_agent.infrastructure.persistence.tables import products, variants
+from shared.kernel.exact import exact
 from shared.kernel.ids import TenantId
-from shared.kernel.money import Money
+from shared.kernel.money import Price
 from shared.persistence.mapping import from_row
 from shared.persistence.unit_of_work import Transaction
 
@@ -161,13 +164,20 @@ def to_product_row(row: Mapping[Any, Any], sold_as: Sequence[VariantRow]) -> Pro
 
 
 def to_variant_row(row: Mapping[Any, Any]) -> VariantRow:
-    """Build a variant's read model from its row."""
+    """Build a variant's read model from its row, which a search sends as JSON with floats."""
+    on_hand = exact(row["on_hand"])
+    reserved = exact(row["reserved"])
+    until = row["sold_out_until"]
     return from_row(
         VariantRow,
         row,
-        price=Money(row["price"], row["currency"]),
-        stock=(row["sellable"] or 0) if row["pack_sku"] else row["on_hand"] - row["reserved"],
+        price=Price.of(row["price"], row["currency"]),
+        on_hand=on_hand,
+        reserved=reserved,
+        low_stock_at=row["low_stock_at"] and exact(row["low_stock_at"]),
+        stock=exact((row["sellable"] or 0) if row["pack_sku"] else on_hand - reserved),
         sold_out_today=row["sellable"] == 0 and not row["track_stock"],
+        awaits_list=bool(until) and datetime.fromisoformat(str(until)) == UNTIL_OFFERED,
         customer=None,
         quantity_prices=to_quantity_prices(row),
         sale=to_sale(row),

@@ -1,6 +1,5 @@
 """SQL repository for products and their variants."""
 
-from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import Any, NoReturn
@@ -26,6 +25,7 @@ from commerce_agent.infrastructure.persistence.base.bulk import (
     recordset,
     rows_statement,
 )
+from commerce_agent.infrastructure.persistence.base.exact import exact_sql, stored, stored_sql
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
     Row,
@@ -57,10 +57,11 @@ from commerce_agent.infrastructure.persistence.catalogue.values import (
     to_unit,
     unit_columns,
 )
-from commerce_agent.infrastructure.persistence.tables import products, variants
+from commerce_agent.infrastructure.persistence.tables import VARIANT, products, variants
 from shared.kernel.events import DomainEvent
+from shared.kernel.exact import Tally
 from shared.kernel.ids import TenantId
-from shared.kernel.money import Money
+from shared.kernel.money import Price
 from shared.persistence.mapping import from_row, to_row
 
 PRODUCT_COLUMNS = [
@@ -88,12 +89,12 @@ _PRODUCT_FIELDS = (
     "min_quantity",
     "variant_words",
 )
-_NOT_EDITED_WITH_VARIANT = ("product_id", "position", "sku", "reserved")
+_NOT_EDITED_WITH_VARIANT = ("product_id", "position", "sku", "reserved", "exact_reserved")
 """These are written on insertion, and later only by a rearrangement or by orders."""
 _VARIANT_FIELDS = tuple(
     str(column.name)
     for column in variants.c
-    if column.name not in ("tenant_id", "id", "on_hand", *_NOT_EDITED_WITH_VARIANT)
+    if column.name not in ("tenant_id", "id", "on_hand", "exact_on_hand", *_NOT_EDITED_WITH_VARIANT)
     and column.name not in sale_columns(None)
 )
 """The columns that an edit overwrites. Stock changes by a difference, a sale by `write_sales`."""
@@ -109,14 +110,16 @@ _RAISE_VERSION, _UPDATE_PRODUCTS = (
     for columns in ((), _PRODUCT_FIELDS)
 )
 """Writing text columns rebuilds the search vector, so they are written only when changed."""
+_ON_HAND = exact_sql("on_hand", "v")
+_RESERVED = exact_sql("reserved", "v")
 _WRITE_VARIANTS = rows_statement(
     f"""
     UPDATE variants v SET {", ".join(f"{name} = r.{name}" for name in _VARIANT_FIELDS)},
-        on_hand = v.on_hand + r.found
-    FROM {recordset(variants, ("id", *_VARIANT_FIELDS), counted="bigint", found="bigint")}
+        {stored_sql("on_hand", f"{_ON_HAND} + r.found")}
+    FROM {recordset(variants, ("id", *_VARIANT_FIELDS), counted="numeric", found="numeric")}
     WHERE v.tenant_id = :tenant AND v.id = r.id
-      AND (r.found = 0 OR v.on_hand = r.counted AND v.reserved <= v.on_hand + r.found)
-      AND (r.pack_sku IS NULL OR v.reserved = v.on_hand + r.found)
+      AND (r.found = 0 OR {_ON_HAND} = r.counted AND {_RESERVED} <= r.counted + r.found)
+      AND (r.pack_sku IS NULL OR {_RESERVED} = {_ON_HAND} + r.found)
     RETURNING v.id
     """  # noqa: S608 - our own columns
 )
@@ -209,7 +212,7 @@ class SqlProductRepository(TenantStore):
 
     async def has_counted_stock(self) -> bool:
         counted = select(variants.c.id).filter_by(tenant_id=self._tenant_id, track_stock=True)
-        query = counted.where(variants.c.on_hand > 0).limit(1)
+        query = counted.where(VARIANT.on_hand > 0).limit(1)
         return await self._connection.scalar(query) is not None
 
     async def ids_with_stock_mode(self, mode: StockMode) -> Sequence[ProductId]:
@@ -334,10 +337,10 @@ class SqlProductRepository(TenantStore):
 
     async def _record_stock(self, saved: Sequence[tuple[Product, Sequence[Variant]]]) -> None:
         """Record the stock movements of products, each given with its earlier variants."""
-        found: Counter[VariantId] = Counter()
-        repacked: Counter[VariantId] = Counter()
+        found: Tally[VariantId] = Tally()
+        repacked: Tally[VariantId] = Tally()
         for product, earlier in saved:
-            had = Counter({variant.id: variant.on_hand for variant in earlier})
+            had = Tally({variant.id: variant.on_hand for variant in earlier})
             moved = product.pull_repacked()
             for variant in product.variants:
                 repacked[variant.id] = moved[variant.id]
@@ -349,7 +352,7 @@ class SqlProductRepository(TenantStore):
 
     async def _raise_stock_conflict(self, old: Variant, new: Variant) -> NoReturn:
         condition = (variants.c.tenant_id == self._tenant_id) & (variants.c.id == new.id)
-        on_hand = await self._connection.scalar(select(variants.c.on_hand).where(condition))
+        on_hand = await self._connection.scalar(select(VARIANT.on_hand).where(condition))
         if on_hand == old.on_hand and new.pack is None:
             raise StockBelowReserved(sku=new.sku, wanted=new.on_hand)
         raise VersionConflict
@@ -361,7 +364,7 @@ class SqlProductRepository(TenantStore):
             "product_id": product.id,
             "position": position,
             "sku": variant.sku,
-            "reserved": variant.reserved,
+            **stored(reserved=variant.reserved),
         } | _variant_columns(variant)
 
 
@@ -371,10 +374,14 @@ def _variant_columns(variant: Variant) -> Row:
         variant,
         variants,
         but=_NOT_EDITED_WITH_VARIANT,
-        price=variant.price.amount,
         currency=variant.price.currency,
         attributes=dict(variant.attributes),
-        cost=None if variant.cost is None else variant.cost.amount,
+        **stored(
+            price=variant.price.amount,
+            cost=None if variant.cost is None else variant.cost.amount,
+            on_hand=variant.on_hand,
+            low_stock_at=variant.low_stock_at,
+        ),
         quantity_prices=quantity_price_rows(variant.quantity_prices),
         **sale_columns(variant.sale),
         **unit_columns(variant.unit, variant.pack),
@@ -427,8 +434,8 @@ def _to_variant(row: Mapping[Any, Any]) -> Variant:
     return from_row(
         Variant,
         row,
-        price=Money(row["price"], row["currency"]),
-        cost=None if row["cost"] is None else Money(row["cost"], row["currency"]),
+        price=Price.of(row["price"], row["currency"]),
+        cost=None if row["cost"] is None else Price.of(row["cost"], row["currency"]),
         quantity_prices=to_quantity_prices(row),
         sale=to_sale(row),
         unit=to_unit(row),

@@ -7,13 +7,13 @@ A pack's line moves the row of its base. A line from before its variant became a
 the variant's own row, which takes the units from the base and passes on those that come back.
 """
 
-from collections import Counter
 from collections.abc import Collection, Sequence
 from dataclasses import replace
+from decimal import Decimal
 from typing import Any, TypeAlias
 from uuid import UUID
 
-from sqlalchemy import BigInteger, Row, bindparam, case, exists, func, insert, select, update
+from sqlalchemy import Row, bindparam, case, exists, func, insert, select, update
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.catalogue import OutOfStock
@@ -21,14 +21,22 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return
 from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.services.catalogue.average_cost import average_cost, average_with_packs
-from commerce_agent.domain.services.catalogue.stock_use import Goods, Line, first_short, stock_used
+from commerce_agent.domain.services.catalogue.stock_use import (
+    Goods,
+    Line,
+    first_short,
+    sellable_from,
+    stock_used,
+)
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.catalogue.stock import (
     MovementKind,
     Shelf,
     StockCause,
 )
+from commerce_agent.domain.value_objects.catalogue.units import Pack
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from commerce_agent.infrastructure.persistence.base.exact import EXACT, exact_columns, stored
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.catalogue.counted_sales import CountedSales
 from commerce_agent.infrastructure.persistence.catalogue.low_stock import low_stock_events
@@ -43,15 +51,21 @@ from commerce_agent.infrastructure.persistence.orders.costs import (
     STOCK_STEPS,
     replace_cost,
 )
-from commerce_agent.infrastructure.persistence.orders.tables import order_lines, stock_movements
-from commerce_agent.infrastructure.persistence.tables import variants
+from commerce_agent.infrastructure.persistence.orders.tables import (
+    LINE,
+    MOVEMENT,
+    order_lines,
+    stock_movements,
+)
+from commerce_agent.infrastructure.persistence.tables import VARIANT, variants
 from shared.kernel.events import DomainEvent
+from shared.kernel.exact import Exact, Tally, exact
 from shared.kernel.ids import TenantId
 
-AVAILABLE = variants.c.on_hand - variants.c.reserved
+AVAILABLE = VARIANT.on_hand - VARIANT.reserved
 
 _BY_ID = (variants.c.tenant_id == bindparam("tenant"), variants.c.id == bindparam("variant"))
-_QUANTITY = bindparam("wanted", type_=BigInteger)
+_QUANTITY = bindparam("wanted", type_=EXACT)
 _WAS_MADE_TO_ORDER = exists().where(
     stock_movements.c.tenant_id == bindparam("tenant"),
     stock_movements.c.order_id == bindparam("order"),
@@ -59,7 +73,7 @@ _WAS_MADE_TO_ORDER = exists().where(
     stock_movements.c.kind == MovementKind.MADE_TO_ORDER,
 )
 _ORDERS_COST = (
-    select(func.max(order_lines.c.cost // STOCK_STEPS))
+    select(func.max(LINE.cost / STOCK_STEPS, type_=EXACT))
     .where(
         order_lines.c.tenant_id == bindparam("tenant"), order_lines.c.order_id == bindparam("order")
     )
@@ -71,18 +85,18 @@ _CHANGE = (
     update(variants)
     .where(*_BY_ID)
     .returning(
-        *variants.c["id", "cost", "pack_sku"],
+        *VARIANT["id", "cost", "pack_sku", "steps_per_unit"],
         AVAILABLE.label("available"),
         _ORDERS_COST.label("own_cost"),
     )
 )
 _MOVE = _CHANGE.where(~_WAS_MADE_TO_ORDER)
 _RESERVE = _MOVE.where(variants.c.track_stock, AVAILABLE >= _QUANTITY).values(
-    reserved=variants.c.reserved + _QUANTITY
+    stored(reserved=VARIANT.reserved + _QUANTITY)
 )
-_RELEASE = _MOVE.values(reserved=variants.c.reserved - _QUANTITY)
-_CONSUME = _RELEASE.values(on_hand=variants.c.on_hand - _QUANTITY)
-_PUT_BACK = _MOVE.values(on_hand=variants.c.on_hand + _QUANTITY)
+_RELEASE = _MOVE.values(stored(reserved=VARIANT.reserved - _QUANTITY))
+_CONSUME = _RELEASE.values(stored(on_hand=VARIANT.on_hand - _QUANTITY))
+_PUT_BACK = _MOVE.values(stored(on_hand=VARIANT.on_hand + _QUANTITY))
 _LOCK = select(variants.c.id).where(*_BY_ID).with_for_update(key_share=True)
 _MOVEMENT = insert(stock_movements)
 _BASE = variants.alias("base")
@@ -90,11 +104,13 @@ _IS_BASE = (_BASE.c.tenant_id == variants.c.tenant_id) & (
     _BASE.c.sku == case((variants.c.pack_sku.is_(None), variants.c.sku), else_=variants.c.pack_sku)
 )
 """Under row-level security, a condition with ``coalesce`` would not use the index."""
+_OF_BASE = exact_columns(_BASE)
 _SUPPLY = (
     select(
-        *_BASE.c["id", "cost", "track_stock"],
-        (_BASE.c.on_hand - _BASE.c.reserved).label("available"),
-        func.coalesce(variants.c.pack_count, 1).label("steps"),
+        *_OF_BASE["id", "sku", "cost", "track_stock", "steps_per_unit"],
+        (_OF_BASE.on_hand - _OF_BASE.reserved).label("available"),
+        func.coalesce(VARIANT.pack_count, 1).label("steps"),
+        variants.c.pack_sku,
         _WAS_MADE_TO_ORDER.label("was_made_to_order"),
         _ORDERS_COST.label("own_cost"),
     )
@@ -107,16 +123,16 @@ _IDS = select(variants.c.sku, variants.c.id).where(
     variants.c.tenant_id == bindparam("tenant"), variants.c.sku == func.any(bindparam("skus"))
 )
 _HELD_BY_RETURN = select(
-    func.sum(stock_movements.c.reserved),
-    func.sum(stock_movements.c.reserved * stock_movements.c.cost),
-).filter_by(
-    tenant_id=bindparam("tenant"),
-    order_id=bindparam("order"),
-    variant_id=bindparam("variant"),
-    return_id=bindparam("return"),
+    func.sum(MOVEMENT.reserved),
+    func.sum(MOVEMENT.reserved * MOVEMENT.cost),
+).where(
+    MOVEMENT.tenant_id == bindparam("tenant"),
+    MOVEMENT.order_id == bindparam("order"),
+    MOVEMENT.variant_id == bindparam("variant"),
+    MOVEMENT.return_id == bindparam("return"),
 )
 
-_Moves: TypeAlias = list[tuple[tuple[str, VariantId], int]]
+_Moves: TypeAlias = list[tuple[tuple[str, VariantId], Exact]]
 """Steps for each SKU and its id, sorted by SKU, which is the lock order for all writers."""
 
 
@@ -126,7 +142,7 @@ class SqlStock(TenantStore):
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         super().__init__(connection, tenant_id)
         # Netted, so that a changed order, which releases and reserves again, crosses no limit.
-        self._added: Counter[VariantId] = Counter()
+        self._added: Tally[VariantId] = Tally()
         self._counted = CountedSales(connection, tenant_id)
 
     async def reserve(
@@ -149,7 +165,7 @@ class SqlStock(TenantStore):
                 if corrects_stock:
                     await self._raise_count(order, supply, wanted)
                     supply = await self._supply(_SUPPLY, order, variant_id)
-                _require(_lines(order), sku, supply.available // supply.steps)
+                _require(_lines(order), sku, _sellable(supply, supply.available))
                 await self._repack(supply, variant_id, wanted, supply.own_cost)
                 moved = await self._update(_RESERVE, order, variant_id, wanted)
                 assert moved is not None
@@ -195,8 +211,8 @@ class SqlStock(TenantStore):
                 await self._take_back(order, moved, wanted, moved.own_cost)
                 await self._withdraw_counted(order, variant_id, wanted)
 
-    async def already_counted(self, order: Order) -> Counter[str]:
-        counted: Counter[str] = Counter()
+    async def already_counted(self, order: Order) -> Tally[str]:
+        counted: Tally[str] = Tally()
         if not order.may_have_left:
             return counted
         for (sku, variant_id), wanted in await self._to_move(order):
@@ -226,7 +242,7 @@ class SqlStock(TenantStore):
             supply = await self._supply(_LOCK_SUPPLY, order, variant_id)
             if not supply.track_stock:
                 continue
-            _require(goods, sku, supply.available // supply.steps)
+            _require(goods, sku, _sellable(supply, supply.available))
             if not order.is_test:
                 await self._repack(supply, variant_id, wanted, None)
                 await self._shift(order, order_return, variant_id, MovementKind.RESERVED, 0, wanted)
@@ -237,7 +253,7 @@ class SqlStock(TenantStore):
             held, value = (await self._connection.execute(_HELD_BY_RETURN, values)).one()
             if held:
                 kind = MovementKind.RELEASED
-                cost = None if value is None else int(value) // held
+                cost = None if value is None else exact(Decimal(value) / held)
                 await self._shift(order, order_return, variant_id, kind, 0, -held, cost)
 
     async def restock(self, order: Order, order_return: Return) -> None:
@@ -251,8 +267,8 @@ class SqlStock(TenantStore):
             if supply.track_stock:
                 await self._shift(order, order_return, variant_id, MovementKind.RETURNED, steps, 0)
 
-    async def received(self, receipt_id: UUID) -> dict[VariantId, int]:
-        query = select(stock_movements.c.variant_id, stock_movements.c.on_hand).filter_by(
+    async def received(self, receipt_id: UUID) -> dict[VariantId, Exact]:
+        query = select(stock_movements.c.variant_id, MOVEMENT.on_hand).filter_by(
             tenant_id=self._tenant_id, receipt_id=receipt_id
         )
         return {row.variant_id: row.on_hand for row in await self._connection.execute(query)}
@@ -293,7 +309,7 @@ class SqlStock(TenantStore):
             raise VersionConflict
         return row
 
-    async def _give_counted(self, order: Order, variant_id: VariantId, wanted: int) -> bool:
+    async def _give_counted(self, order: Order, variant_id: VariantId, wanted: Exact) -> bool:
         if not order.may_have_left:
             return False
         supply = await self._supply(_LOCK_SUPPLY, order, variant_id)
@@ -305,25 +321,25 @@ class SqlStock(TenantStore):
         self._added[variant_id] += units
         return True
 
-    async def _withdraw_counted(self, order: Order, variant_id: VariantId, wanted: int) -> None:
+    async def _withdraw_counted(self, order: Order, variant_id: VariantId, wanted: Exact) -> None:
         """Goods that come back from the customer are real, so only those that never left go."""
         if order.may_have_left:
             self._added[variant_id] -= await self._counted.withdraw(order, variant_id, wanted)
 
-    async def _raise_count(self, order: Order, supply: Row[Any], wanted: int) -> None:
+    async def _raise_count(self, order: Order, supply: Row[Any], wanted: Exact) -> None:
         """Add the steps that a locked supply lacks for an order, as a count by its seller."""
         missing = wanted * supply.steps - supply.available
         if missing <= 0:
             return
 
         change = update(variants).filter_by(tenant_id=self._tenant_id, id=supply.id)
-        await self._connection.execute(change.values(on_hand=variants.c.on_hand + missing))
+        await self._connection.execute(change.values(stored(on_hand=VARIANT.on_hand + missing)))
         self._added[supply.id] += missing
         row = movement_row(self._tenant_id, supply.id, MovementKind.COUNTED, missing)
         await self._connection.execute(_MOVEMENT, row | {"corrected_for": order.id})
 
     async def _repack(
-        self, base: Row[Any], variant_id: VariantId, packs: int, cost: int | None
+        self, base: Row[Any], variant_id: VariantId, packs: Exact, cost: Exact | None
     ) -> None:
         """Move packs of this cost from a locked base to the pack's row, or back if negative."""
         if base.id == variant_id:
@@ -332,38 +348,56 @@ class SqlStock(TenantStore):
         added = {variant_id: packs, base.id: -packs * base.steps}
         for row_id, steps in added.items():
             change = update(variants).filter_by(tenant_id=self._tenant_id, id=row_id)
-            await self._connection.execute(change.values(on_hand=variants.c.on_hand + steps))
-        self._added.update(added)
+            await self._connection.execute(change.values(stored(on_hand=VARIANT.on_hand + steps)))
+            self._added[row_id] += steps
         cause = StockCause(MovementKind.REPACKED)
         await record_stock_adjustments(self._connection, self._tenant_id, added, cause)
 
         if cost is not None and base.cost is not None:
             average = average_with_packs(
-                base.available, base.cost, packs=-packs, count=base.steps, pack_cost=cost
+                base.available,
+                base.cost,
+                packs=-packs,
+                count=base.steps,
+                pack_cost=cost,
+                steps=base.steps_per_unit,
             )
             await self._set_cost(base.id, average)
 
-    async def _take_back(self, order: Order, moved: Row[Any], units: int, cost: int | None) -> None:
+    async def _take_back(
+        self, order: Order, moved: Row[Any], units: Exact, cost: Exact | None
+    ) -> None:
         """Add units of this cost that came back to the average cost, or pass them to the base."""
         if moved.pack_sku:
             base = await self._supply(_LOCK_SUPPLY, order, moved.id)
             await self._repack(base, moved.id, -units, cost)
         if cost is not None and _differ(moved.cost, cost):
-            cost = average_cost(moved.available - units, moved.cost, added=units, added_cost=cost)
+            cost = average_cost(
+                moved.available - units,
+                moved.cost,
+                added=units,
+                added_cost=cost,
+                steps=moved.steps_per_unit,
+            )
             await self._set_cost(moved.id, cost)
 
-    async def _take_again(self, order: Order, moved: Row[Any], units: int, kept: int) -> None:
+    async def _take_again(self, order: Order, moved: Row[Any], units: Exact, kept: Exact) -> None:
         """Value units that are taken again: ``kept`` at the order's cost, others at today's."""
         own = moved.own_cost
-        cost = average_cost(moved.available + units, moved.cost, added=-kept, added_cost=own)
+        steps = moved.steps_per_unit
+        cost = average_cost(
+            moved.available + units, moved.cost, added=-kept, added_cost=own, steps=steps
+        )
         await self._set_cost(moved.id, cost)
         if kept < units:
-            cost = average_cost(kept, own, added=units - kept, added_cost=cost)
+            cost = average_cost(kept, own, added=units - kept, added_cost=cost, steps=steps)
             await replace_cost(self._connection, order, moved.id, cost)
 
-    async def _set_cost(self, variant_id: VariantId, cost: int) -> None:
+    async def _set_cost(self, variant_id: VariantId, cost: Exact) -> None:
         key = {"tenant": self._tenant_id, "variant": variant_id}
-        await self._connection.execute(update(variants).where(*_BY_ID).values(cost=cost), key)
+        await self._connection.execute(
+            update(variants).where(*_BY_ID).values(stored(cost=cost)), key
+        )
 
     async def _shift(
         self,
@@ -371,20 +405,20 @@ class SqlStock(TenantStore):
         cause: Return,
         variant_id: VariantId,
         kind: MovementKind,
-        on_hand: int,
-        reserved: int,
-        cost: int | None = None,
+        on_hand: Exact,
+        reserved: Exact,
+        cost: Exact | None = None,
     ) -> None:
         """Change a variant's counts for a return. A reservation's movement keeps its cost."""
         change = _CHANGE.values(
-            on_hand=variants.c.on_hand + on_hand, reserved=variants.c.reserved + reserved
+            stored(on_hand=VARIANT.on_hand + on_hand, reserved=VARIANT.reserved + reserved)
         )
         moved = (await self._connection.execute(change, self._key(order, variant_id))).one()
         cost = moved.cost if reserved > 0 else cost
         self._added[variant_id] += on_hand - reserved
         row = movement_row(self._tenant_id, variant_id, kind, on_hand, reserved)
         await self._connection.execute(
-            _MOVEMENT, row | {"order_id": order.id, "return_id": cause.id, "cost": cost}
+            _MOVEMENT, row | {"order_id": order.id, "return_id": cause.id} | stored(cost=cost)
         )
         if reserved <= 0:
             own_cost = moved.own_cost if on_hand else cost
@@ -393,16 +427,16 @@ class SqlStock(TenantStore):
     async def require_available(self, order: Order) -> None:
         lines = _lines(order)
         counted = await self.already_counted(order)
-        taken: Counter[VariantId] = Counter()
+        taken: Tally[VariantId] = Tally()
         for (sku, variant_id), wanted in await self._moves(lines):
             supply = await self._supply(_SUPPLY, order, variant_id)
             if supply.track_stock and not supply.was_made_to_order:
                 available = supply.available + counted[sku] - taken[supply.id]
-                _require(lines, sku, available // supply.steps)
+                _require(lines, sku, _sellable(supply, available))
                 taken[supply.id] += wanted * supply.steps
 
     async def _update(
-        self, statement: Any, order: Order, variant_id: VariantId, wanted: int
+        self, statement: Any, order: Order, variant_id: VariantId, wanted: Exact
     ) -> Row[Any] | None:
         values = self._key(order, variant_id) | {"wanted": wanted}
         return (await self._connection.execute(statement, values)).first()
@@ -413,8 +447,8 @@ class SqlStock(TenantStore):
         variant_id: VariantId,
         kind: MovementKind,
         *,
-        reserved: int = 0,
-        on_hand: int = 0,
+        reserved: Exact = 0,
+        on_hand: Exact = 0,
     ) -> None:
         self._added[variant_id] += on_hand - reserved
         row = movement_row(self._tenant_id, variant_id, kind, on_hand, reserved)
@@ -424,7 +458,11 @@ class SqlStock(TenantStore):
         return {"tenant": self._tenant_id, "order": order.id, "variant": variant_id}
 
 
-def _differ(cost: int | None, other: int | None) -> bool:
+def _sellable(supply: Row[Any], available: Exact) -> Exact:
+    return sellable_from(available, Pack(supply.sku, supply.steps) if supply.pack_sku else None)
+
+
+def _differ(cost: Exact | None, other: Exact | None) -> bool:
     return None not in (cost, other) and cost != other
 
 
@@ -441,7 +479,7 @@ def _wanted(order_return: Return) -> list[Goods]:
     ]
 
 
-def _require(lines: Sequence[Line], sku: str, available: int) -> None:
+def _require(lines: Sequence[Line], sku: str, available: Exact) -> None:
     """Raise `OutOfStock` for an ordered variant, unless the stock of ``sku`` covers the lines."""
     if short := first_short(lines, sku, available):
         goods, left = short

@@ -22,17 +22,21 @@ from commerce_agent.infrastructure.persistence.catalogue.stock_losses import (
     LOST_UNITS,
     UNEXPLAINED_UNITS,
 )
-from commerce_agent.infrastructure.persistence.catalogue.values import to_unit
-from commerce_agent.infrastructure.persistence.orders.tables import orders, stock_movements
-from commerce_agent.infrastructure.persistence.tables import products, variants
+from commerce_agent.infrastructure.persistence.catalogue.values import UNIT_COLUMNS, to_unit
+from commerce_agent.infrastructure.persistence.orders.tables import (
+    MOVEMENT,
+    orders,
+    stock_movements,
+)
+from commerce_agent.infrastructure.persistence.tables import VARIANT, products, variants
 from shared.kernel.ids import TenantId
-from shared.kernel.money import Money
+from shared.kernel.money import Price
 from shared.persistence.mapping import from_row
 from shared.persistence.unit_of_work import Transaction
 
 _LEVELS = select(
-    *variants.c["product_id", "sku", "track_stock", "on_hand", "reserved", "low_stock_at"],
-    *variants.c["cost", "currency", "not_counted", "unit", "steps_per_unit"],
+    *VARIANT["product_id", "sku", "track_stock", "on_hand", "reserved", "low_stock_at"],
+    *VARIANT["cost", "currency", "not_counted", *UNIT_COLUMNS],
     products.c.name.label("product_name"),
     variants.c.id.label("variant_id"),
     variants.c.name.label("variant_name"),
@@ -49,12 +53,12 @@ def _running_total(change: Any) -> Any:
 
 
 _MOVEMENTS = select(
-    stock_movements,
-    *variants.c["sku", "currency", "unit", "steps_per_unit"],
+    *MOVEMENT,
+    *VARIANT["sku", "currency", *UNIT_COLUMNS],
     variants.c.name.label("variant_name"),
     func.coalesce(*stock_movements.c["order_id", "corrected_for"]).label("for_order"),
-    _running_total(stock_movements.c.on_hand).label("on_hand_after"),
-    _running_total(stock_movements.c.on_hand - stock_movements.c.reserved).label("available_after"),
+    _running_total(MOVEMENT.on_hand).label("on_hand_after"),
+    _running_total(MOVEMENT.on_hand - MOVEMENT.reserved).label("available_after"),
 ).join_from(variants, stock_movements)
 
 
@@ -145,11 +149,11 @@ class SqlStockQueries(SqlQueries):
                 products.c.name.label("product_name"),
                 variants.c.name.label("variant_name"),
                 UNEXPLAINED_UNITS.label("units"),
-                *variants.c["unit", "steps_per_unit"],
+                *VARIANT[UNIT_COLUMNS],
             )
             .join_from(variants, products)
             .join_from(variants, stock_movements)
-            .where(variants.c.tenant_id == tenant_id, variants.c.sku.in_(skus), variants.c.cost > 0)
+            .where(variants.c.tenant_id == tenant_id, variants.c.sku.in_(skus), VARIANT.cost > 0)
             .where(stock_movements.c.id == latest.scalar_subquery())
             .order_by(variants.c.sku)
         )
@@ -166,5 +170,5 @@ def _kind(row: Mapping[Any, Any]) -> MovementKind:
     return MovementKind.SOLD_ELSEWHERE if is_sale else MovementKind(row["kind"])
 
 
-def _cost(row: Mapping[Any, Any]) -> Money | None:
-    return None if row["cost"] is None else Money(row["cost"], row["currency"])
+def _cost(row: Mapping[Any, Any]) -> Price | None:
+    return None if row["cost"] is None else Price.of(row["cost"], row["currency"])

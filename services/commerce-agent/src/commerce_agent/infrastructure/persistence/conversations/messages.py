@@ -53,6 +53,7 @@ from shared.channels.quotes import QUOTED_MEDIA
 from shared.kernel.ids import ChannelId, ConversationId, InboxId, new_id
 from shared.persistence.current_number import FROM_CURRENT_NUMBER
 from shared.persistence.driver.prepared import Prepared
+from shared.persistence.mapping import from_row
 from shared.persistence.tables import sends
 from shared.waha.quotes import STATUS_CHAT
 
@@ -586,30 +587,16 @@ def _line(row: Row[Any]) -> ChatLine:
 
 
 def _waiting(row: Row[Any]) -> PendingMessage:
-    return PendingMessage(
-        id=row.id,
-        content_type=row.content_type,
-        body=row.body,
-        content=row.content,
-        reply_to=row.reply_to,
-        sent_at=row.sent_at,
-    )
+    return from_row(PendingMessage, row._mapping)
 
 
 def _stored(row: Row[Any]) -> StoredMessage:
-    return StoredMessage(
-        id=row.id,
-        conversation_id=row.conversation_id,
-        customer_id=row.customer_id,
-        direction=row.direction,
-        content_type=row.content_type,
+    return from_row(
+        StoredMessage,
+        row._mapping,
         original=row.content.get(ORIGINAL_BODY, row.body),
-        body=row.body,
         is_revoked=row.revoked_at is not None,
         answered_how=MessageResolution(row.answered_how) if row.answered_how else None,
-        answered_by=row.answered_by,
-        native_id=row.native_id,
-        edited_at=row.edited_at,
         edit_ids=tuple(row.content.get(_EDIT_IDS, ())),
         is_broadcast=BROADCAST_LIST in row.content,
     )

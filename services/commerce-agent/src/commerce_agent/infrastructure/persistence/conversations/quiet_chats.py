@@ -15,7 +15,7 @@ from sqlalchemy.dialects.postgresql import JSONB
 
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.inbound import OUT_OF_ORDER_RETENTION
-from commerce_agent.application.services.conversations.forgotten_messages import FORGET_AFTER
+from commerce_agent.application.services.customers.erasure import FORGET_AFTER
 from commerce_agent.application.services.inbound.broadcast_lists import hold_broadcast
 from commerce_agent.application.tasks import removal_task
 from commerce_agent.domain.entities.conversation import Conversation

@@ -40,8 +40,10 @@ from commerce_agent.infrastructure.persistence.customers.repository import (
     CUSTOMER_COLUMNS,
     to_marketing_consent,
 )
+from commerce_agent.infrastructure.persistence.orders.tables import EXACT_LINES
 from commerce_agent.infrastructure.persistence.tables import customers
 from commerce_agent.infrastructure.persistence.tenants.repository import to_selling
+from shared.kernel.exact import exact
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 from shared.persistence.mapping import from_row
@@ -131,7 +133,7 @@ def _to_row(row: Mapping[Any, Any], vip: VipRule) -> CustomerRow:
 
 _ORDERS = text("SELECT * FROM orders WHERE tenant_id = :tenant AND customer_id = :customer")
 _CUSTOMER_ORDERS = _ORDERS.columns().cte("theirs").prefix_with("MATERIALIZED")
-_TIMELINE = """
+_TIMELINE = f"""
     SELECT * FROM (
         SELECT m.id, 'chat', m.sent_at, conversations.id, NULL, NULL, left(m.body, 200),
                NULL::bigint, NULL, m.messages
@@ -147,7 +149,7 @@ _TIMELINE = """
         SELECT id, 'order', coalesce(confirmed_at, created_at), id, number, status,
                (SELECT json_agg(json_build_array(name, quantity, unit, steps_per_unit)
                                 ORDER BY position)::text
-                FROM order_lines WHERE tenant_id = :tenant AND order_id = theirs.id),
+                FROM {EXACT_LINES} l WHERE tenant_id = :tenant AND order_id = theirs.id),
                total, currency, NULL
         FROM theirs WHERE number IS NOT NULL OR status = 'draft' AND subtotal > 0
         UNION ALL
@@ -176,7 +178,7 @@ _TIMELINE = """
     WHERE kind = ANY(:kinds)
       AND (CAST(:at AS timestamptz) IS NULL OR (at, id) < (:at, CAST(:id AS uuid)))
     ORDER BY at DESC, id DESC LIMIT :limit
-"""
+"""  # noqa: S608 - constants
 
 
 class SqlCustomerTimeline(SqlQueries):
@@ -205,7 +207,7 @@ class SqlCustomerTimeline(SqlQueries):
 
 def _items_text(lines_json: str, language: str) -> str:
     return ", ".join(
-        f"{Unit(unit, steps).format(quantity, language)} × {name}"
+        f"{Unit(unit, steps).format(exact(quantity), language)} × {name}"
         for name, quantity, unit, steps in json.loads(lines_json)
     )
 

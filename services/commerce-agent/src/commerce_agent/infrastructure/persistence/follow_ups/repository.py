@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Any, Final
 
-from sqlalchemy import RowMapping, func, select, text, update
+from sqlalchemy import RowMapping, func, select, text
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.ext.asyncio import AsyncConnection
 
@@ -20,7 +20,7 @@ from commerce_agent.domain.value_objects.follow_up_rules import (
     FollowUpRule,
     FollowUpRules,
 )
-from commerce_agent.domain.value_objects.ids import CustomerId, FollowUpId, VariantId
+from commerce_agent.domain.value_objects.ids import CustomerId, FollowUpId
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
@@ -79,14 +79,6 @@ class SqlFollowUpRepository(OneRowRepository[FollowUp]):
 
     async def open_in(self, conversation_id: ConversationId) -> Sequence[FollowUp]:
         return await self._all(follow_ups.c.conversation_id == conversation_id, text(IS_OPEN))
-
-    async def follow_variant(self, *, source: VariantId, target: VariantId) -> None:
-        await self._connection.execute(
-            update(follow_ups)
-            .filter_by(tenant_id=self._tenant_id, variant_id=source)
-            .where(text(IS_OPEN))
-            .values(variant_id=target, version=follow_ups.c.version + 1)
-        )
 
     async def find_conversation(self, follow_up_id: FollowUpId) -> ConversationId | None:
         query = select(follow_ups.c.conversation_id).filter_by(

@@ -4,34 +4,44 @@ from collections.abc import Mapping
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import BigInteger, func, literal, select, text, update
+from sqlalchemy import func, literal, select, text, update
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.catalogue.stock_use import content_of
 from commerce_agent.domain.services.refund_shares import paid_shares
-from commerce_agent.infrastructure.persistence.orders.tables import order_lines
-from commerce_agent.infrastructure.persistence.tables import variants
+from commerce_agent.infrastructure.persistence.base.exact import EXACT, stored, stored_sql
+from commerce_agent.infrastructure.persistence.orders.tables import EXACT_LINES, LINE, order_lines
+from commerce_agent.infrastructure.persistence.tables import EXACT_VARIANTS, variants
+from shared.kernel.exact import Exact, exact
 
 STOCK_SKU = func.coalesce(order_lines.c.pack_sku, order_lines.c.sku)
-STOCK_STEPS = func.coalesce(order_lines.c.pack_count, 1)
+STOCK_STEPS = func.coalesce(LINE.pack_count, 1)
 """A line's `content_of`. Within an order, all steps from one stock have the same cost."""
 
 _RECORD = text(
-    """
+    f"""
     UPDATE order_lines l SET net = (CAST(:nets AS bigint[]))[l.position + 1],
-        cost = coalesce(l.pack_count, 1) * coalesce((CAST(:costs AS bigint[]))[l.position + 1], (
-            SELECT coalesce(v.cost, v.pack_count * (
-                SELECT cost FROM variants WHERE tenant_id = :tenant AND sku = v.pack_sku))
-            FROM variants v WHERE v.tenant_id = :tenant  -- coalesce would not use the index
-              AND v.sku = CASE WHEN l.pack_sku IS NULL THEN l.sku ELSE l.pack_sku END))
-    WHERE l.tenant_id = :tenant AND l.order_id = :order
-    """
+        {stored_sql("cost", "costed.cost")}
+    FROM (
+        SELECT position, coalesce(l.pack_count, 1) * coalesce(
+            (CAST(:costs AS numeric[]))[l.position + 1], (
+                SELECT coalesce(v.cost, v.pack_count * (
+                    SELECT cost FROM {EXACT_VARIANTS} base
+                    WHERE tenant_id = :tenant AND sku = v.pack_sku))
+                FROM {EXACT_VARIANTS} v
+                WHERE v.tenant_id = :tenant  -- coalesce would not use the index
+                  AND v.sku = CASE WHEN l.pack_sku IS NULL THEN l.sku ELSE l.pack_sku END)) AS cost
+        FROM {EXACT_LINES} l WHERE l.tenant_id = :tenant AND l.order_id = :order OFFSET 0
+    ) costed
+    WHERE l.tenant_id = :tenant AND l.order_id = :order AND l.position = costed.position
+    """  # noqa: S608 - constants
 )
 _CLOSE_BILL = text(
-    """
+    f"""
     WITH lines AS (
-        SELECT position, product_id, variant_id, quantity, unit_price, cost, net
+        SELECT position, product_id, variant_id, quantity, unit_price, cost, net,
+               exact_quantity, exact_cost, amount
         FROM order_lines WHERE tenant_id = :tenant AND order_id = :order
     ), sale AS (
         SELECT max(at) AS at FROM sale_entries
@@ -52,13 +62,13 @@ _CLOSE_BILL = text(
         INSERT INTO report_changes (tenant_id, subject_id, since) VALUES (:tenant, :order, 'epoch')
     )
     SELECT coalesce(pack_sku, sku) AS sku, cost / coalesce(pack_count, 1) AS cost
-    FROM order_lines WHERE tenant_id = :tenant AND order_id = :order
-    """
+    FROM {EXACT_LINES} l WHERE tenant_id = :tenant AND order_id = :order
+    """  # noqa: S608 - constants
 )
 
 
 async def record_costs(
-    connection: AsyncConnection, order: Order, known: Mapping[str, int | None] | None = None
+    connection: AsyncConnection, order: Order, known: Mapping[str, Exact | None] | None = None
 ) -> None:
     """Store what each line sells for, net of discounts and tax, and its variant's unit cost.
 
@@ -71,19 +81,19 @@ async def record_costs(
 
 
 async def replace_cost(
-    connection: AsyncConnection, order: Order, variant_id: UUID, cost: int
+    connection: AsyncConnection, order: Order, variant_id: UUID, cost: Exact
 ) -> None:
     """Give an order's units from a variant's stock another cost. An earlier sale keeps its own."""
     await close_bill(connection, order, stays_sold=False)
     lines = update(order_lines).filter_by(tenant_id=order.tenant_id, order_id=order.id)
     sku = select(variants.c.sku).filter_by(tenant_id=order.tenant_id, id=variant_id)
     lines = lines.where(sku.scalar_subquery() == STOCK_SKU)
-    await connection.execute(lines.values(cost=literal(cost, BigInteger) * STOCK_STEPS))
+    await connection.execute(lines.values(stored(cost=literal(cost, EXACT) * STOCK_STEPS)))
 
 
 async def close_bill(
     connection: AsyncConnection, order: Order, *, stays_sold: bool, at: datetime | None = None
-) -> dict[str, int | None]:
+) -> dict[str, Exact | None]:
     """Keep a sold order's bill before it is overwritten, and return its costs by `STOCK_SKU`.
 
     An order that ``stays_sold`` has its sale taken back and entered again, so that the difference
@@ -91,4 +101,4 @@ async def close_bill(
     """
     key = {"tenant": order.tenant_id, "order": order.id}
     rows = await connection.execute(_CLOSE_BILL, key | {"at": at, "stays_sold": stays_sold})
-    return {row.sku: row.cost for row in rows}
+    return {row.sku: row.cost and exact(row.cost) for row in rows}

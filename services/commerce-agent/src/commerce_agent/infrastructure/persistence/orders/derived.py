@@ -15,6 +15,7 @@ def derived_values(order: Order) -> Row:
     return {
         "due_now": order.due_now.amount,
         "outstanding": order.outstanding.amount,
+        "earlier_dues": order.earlier_dues,
         "is_on_credit": order.is_on_credit,
         "awaits_cash": order.awaits_cash,
         "awaits_remittance": order.awaits_remittance,

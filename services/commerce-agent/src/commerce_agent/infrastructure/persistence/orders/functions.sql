@@ -80,7 +80,7 @@ BEGIN
         wanted := changed.order_id;
     END IF;
     SELECT subtotal INTO said FROM orders WHERE tenant_id = changed.tenant_id AND id = wanted;
-    SELECT coalesce(sum(unit_price * quantity), 0) INTO sum_of_lines
+    SELECT coalesce(sum(coalesce(amount, unit_price * quantity)), 0) INTO sum_of_lines
         FROM order_lines WHERE tenant_id = changed.tenant_id AND order_id = wanted;
     IF said <> sum_of_lines THEN
         RAISE EXCEPTION USING ERRCODE = '23514', TABLE = 'orders',

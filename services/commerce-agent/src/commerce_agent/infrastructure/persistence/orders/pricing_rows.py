@@ -14,6 +14,7 @@ from commerce_agent.domain.value_objects.ids import ProductId, VoucherId
 from commerce_agent.domain.value_objects.orders.deals import Deal
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.catalogue.deposits import deposit_row, to_deposit
+from shared.kernel.exact import exact
 from shared.kernel.money import Money
 
 _TERMS: Final = TypeAdapter(PriceTerms)
@@ -140,16 +141,21 @@ def to_refunds(row: Mapping[str, Any]) -> pricing.Refunds:
     return pricing.Refunds(
         done=tuple(_to_refund(each) for each in entries if "is_undone" not in each),
         undone=tuple(_to_refund(each) for each in entries if "is_undone" in each),
-        asked=row.get("asked", {}),
-        owed=tuple(pricing.Share(**share) for share in row.get("owed", ())),
+        asked={item: exact(quantity) for item, quantity in row.get("asked", {}).items()},
+        owed=tuple(_to_share(share) for share in row.get("owed", ())),
         restock=row.get("restock"),
         is_outside_returns=row.get("is_outside_returns", False),
     )
 
 
+def _to_share(row: Mapping[str, Any]) -> pricing.Share:
+    quantities = {name: exact(row[name]) for name in ("quantity", "restocked") if name in row}
+    return pricing.Share(**{**row, **quantities})
+
+
 def _to_refund(row: Mapping[str, Any]) -> pricing.Refund:
     return pricing.Refund(
-        tuple(pricing.Share(**share) for share in row["shares"]),
+        tuple(_to_share(share) for share in row["shares"]),
         datetime.fromisoformat(row["at"]),
         row.get("is_exchange", False),
         row.get("is_credit", False),

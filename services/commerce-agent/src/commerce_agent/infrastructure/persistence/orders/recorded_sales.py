@@ -37,6 +37,7 @@ _PASSED_AT: Final = case(
     (orders.c.confirmed_at > _DAY_START + _EVENING, _DAY_START + timedelta(days=1)),
     else_=_DAY_START + _EVENING,
 )
+"""When a sale is listed: on the evening of its day, but not before an hour that was agreed."""
 
 _AWAITS_HAND_OVER: Final = and_(
     of_kind(lambda kind: kind is SaleKind.RECORDED),

@@ -3,6 +3,7 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict
 from datetime import datetime
+from itertools import pairwise
 from typing import Any
 
 from sqlalchemy import (
@@ -44,7 +45,12 @@ from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, O
 from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay
 from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.payments import PaymentMethod
-from commerce_agent.infrastructure.persistence.base.identity_map import IdentityMap, Row
+from commerce_agent.infrastructure.persistence.base.exact import stored
+from commerce_agent.infrastructure.persistence.base.identity_map import (
+    IdentityMap,
+    Row,
+    changed_columns,
+)
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.catalogue.options import (
     option_rows,
@@ -80,6 +86,7 @@ from commerce_agent.infrastructure.persistence.orders.pricing_rows import (
     to_terms,
 )
 from commerce_agent.infrastructure.persistence.orders.tables import (
+    LINE,
     order_lines,
     order_numbers,
     orders,
@@ -87,8 +94,9 @@ from commerce_agent.infrastructure.persistence.orders.tables import (
 from commerce_agent.infrastructure.persistence.payments.tables import payments
 from commerce_agent.infrastructure.persistence.tables import conversations
 from shared.kernel.events import DomainEvent
+from shared.kernel.exact import exact
 from shared.kernel.ids import ChannelId, TenantId
-from shared.kernel.money import Money
+from shared.kernel.money import Price
 from shared.persistence.mapping import from_row, to_row
 from shared.persistence.tables import bank_feeds, channels
 
@@ -243,7 +251,10 @@ class SqlOrderRepository(TenantStore):
             .group_by(payments.c.amount)
         )
         awaited = _select_awaited(ranges, for_order, since).add_columns(null())
-        rows = (await self._connection.execute(paid.union_all(awaited))).all()
+        earlier = select(func.unnest(orders.c.earlier_dues), null()).where(
+            _is_awaiting_transfer(for_order, since)
+        )
+        rows = (await self._connection.execute(paid.union_all(awaited, earlier))).all()
         return dict(rows) | {amount: None for amount, paid_at in rows if paid_at is None}
 
     async def awaiting_proof(self, customer_id: CustomerId, *, since: datetime) -> list[Order]:
@@ -288,53 +299,72 @@ class SqlOrderRepository(TenantStore):
         self._identity_map.add(order)
 
     async def flush(self) -> list[DomainEvent]:
+        """Write each order once for every step that it has taken since it was last written.
+
+        The triggers accept a new order only as a draft, and check and book one change at a time.
+        """
         for order in self._identity_map.new():
-            await refresh_due_date(self._connection, order, changed_at=func.platform_now())
-            row = _to_row(order)
-            lines = row.pop("lines")
-            # An order begins as a draft, and a customer has only one. So that their basket can
-            # stay, an order beside it is the walk-in customer's until it is confirmed.
-            customer_id = WALK_IN if order.is_beside_basket else order.customer_id
-            await self._connection.execute(
-                insert(orders).values(
-                    tenant_id=self._tenant_id,
-                    id=order.id,
-                    customer_id=customer_id,
-                    currency=order.currency,
-                    created_at=order.created_at,
-                    version=order.version,
-                    derived_version=order.version,
-                    due_date_version=order.version,
-                    **row,
-                )
-            )
-            await self._write_lines(order, lines, before=())
-            if order.confirmed_at is not None:
-                await record_costs(self._connection, order)
-        for order, changes, before in self._identity_map.changed():
-            costs = None
-            was_paid = OrderStatus(before["status"]).is_paid
-            if before["confirmed_at"] is not None and changes.keys() & {"lines", "charges"}:
-                stays_sold = order.status.is_paid and was_paid
-                costs = await close_bill(
-                    self._connection, order, stays_sold=stays_sold, at=changes.get("corrected_at")
-                )
-            elif "refunds" in changes and OrderStatus.CONFIRMED in (order.status, before["status"]):
-                # An unpaid order's credits can be taken back, and an earlier sale keeps them.
-                await close_bill(self._connection, order, stays_sold=False)
-            own = {name: value for name, value in changes.items() if name != "lines"}
-            if order.is_beside_basket and "confirmed_at" in changes:
-                own["customer_id"] = order.customer_id
-            # All of them, because those of the loaded row may have been stale.
-            own |= derived_values(order) | {"derived_version": order.version + 1}
-            await refresh_due_date(self._connection, order, changed_at=func.platform_now())
-            own |= due_date_row(order.due_date) | {"due_date_version": order.version + 1}
-            await self._write_changes(orders, order, own | {"updated_at": func.platform_now()})
-            if "lines" in changes:
-                await self._write_lines(order, changes["lines"], before=before["lines"])
-            if costs or ("confirmed_at" in changes and before["confirmed_at"] is None):
-                await record_costs(self._connection, order, costs)
+            steps = (*order.pull_steps(), order)
+            await self._insert(steps[0])
+            await self._write_later(steps)
+        for order, row in self._identity_map.stored():
+            steps = (*order.pull_steps()[1:], order)  # the row has the first one's status
+            await self._update(steps[0], row)
+            await self._write_later(steps)
         return self._identity_map.settle()
+
+    async def _write_later(self, steps: Sequence[Order]) -> None:
+        for saved, step in pairwise(steps):
+            step.continue_from(saved)
+            await self._update(step, _to_row(saved))
+
+    async def _insert(self, order: Order) -> None:
+        row = _to_row(order)
+        lines = row.pop("lines")
+        # A customer has only one draft. So that their basket can stay, an order beside it is the
+        # walk-in customer's until it is confirmed.
+        customer_id = WALK_IN if order.is_beside_basket else order.customer_id
+        await self._connection.execute(
+            insert(orders).values(
+                tenant_id=self._tenant_id,
+                id=order.id,
+                customer_id=customer_id,
+                currency=order.currency,
+                created_at=order.created_at,
+                version=order.version,
+                derived_version=order.version,
+                due_date_version=order.version,
+                **row,
+            )
+        )
+        await self._write_lines(order, lines, before=())
+
+    async def _update(self, order: Order, before: Row) -> None:
+        changes = changed_columns(before, _to_row(order))
+        if not changes:
+            return
+        costs = None
+        if before["confirmed_at"] is not None and changes.keys() & {"lines", "charges"}:
+            stays_sold = order.status.is_paid and OrderStatus(before["status"]).is_paid
+            costs = await close_bill(
+                self._connection, order, stays_sold=stays_sold, at=changes.get("corrected_at")
+            )
+        elif "refunds" in changes and OrderStatus.CONFIRMED in (order.status, before["status"]):
+            # An unpaid order's credits can be taken back, and an earlier sale keeps them.
+            await close_bill(self._connection, order, stays_sold=False)
+
+        own = {name: value for name, value in changes.items() if name != "lines"}
+        if order.is_beside_basket and "confirmed_at" in changes:
+            own["customer_id"] = order.customer_id
+        # All of them, because those of the loaded row may have been stale.
+        own |= derived_values(order) | {"derived_version": order.version + 1}
+        await refresh_due_date(self._connection, order, changed_at=func.platform_now())
+        own |= due_date_row(order.due_date) | {"due_date_version": order.version + 1}
+        await self._write_changes(orders, order, own | {"updated_at": func.platform_now()})
+        if "lines" in changes:
+            await self._write_lines(order, changes["lines"], before=before["lines"])
+        if costs or ("confirmed_at" in changes and before["confirmed_at"] is None):
+            await record_costs(self._connection, order, costs)
 
     async def _first(self, where: Any) -> Order | None:
         query = select(orders).where(orders.c.tenant_id == self._tenant_id, where).with_for_update()
@@ -362,12 +392,15 @@ class SqlOrderRepository(TenantStore):
                         "product_id": line.product_id,
                         "sku": line.sku,
                         "name": line.name,
-                        "unit_price": line.unit_price.amount,
-                        "quantity": line.quantity,
+                        "amount": None if line.is_in_whole_steps else line.amount.amount,
                         "options": option_rows(line.options),
                         "note": line.note,
                         "price_kind": line.price_kind.value,
-                        "saving": line.saving,
+                        **stored(
+                            unit_price=line.unit_price.amount,
+                            quantity=line.quantity,
+                            saving=line.saving,
+                        ),
                         **unit_columns(line.unit, line.pack),
                     }
                     for position, line in enumerate(lines)
@@ -403,7 +436,7 @@ async def with_lines(
     if not rows:
         return []
     lines_query = (
-        select(order_lines)
+        select(*LINE)
         .where(
             order_lines.c.tenant_id == tenant_id,
             order_lines.c.order_id.in_([row["id"] for row in rows]),
@@ -432,15 +465,22 @@ def _is_chat_of_order() -> ColumnElement[bool]:
 
 def _select_awaited(ranges: Sequence[range], order: Order, since: datetime | None) -> Select[Any]:
     """Select each amount of the other orders that await one in the ranges."""
-    is_taken = or_(orders.c.status == OrderStatus.CONFIRMED, orders.c.proof_at.is_not(None))
-    if since is not None:
-        is_taken = or_(is_taken, _may_still_be_paid(order.customer_id, since))
     rest = orders.c.outstanding - orders.c.due_now
     awaited = (orders.c.due_now, orders.c.outstanding, rest)
     return select(func.unnest(array(awaited))).where(
+        _is_awaiting_transfer(order, since),
+        or_(*(_is_in_any(ranges, amount) for amount in awaited)),
+    )
+
+
+def _is_awaiting_transfer(order: Order, since: datetime | None) -> ColumnElement[bool]:
+    """Match the orders other than this one and its original for which a transfer may come."""
+    is_taken = or_(orders.c.status == OrderStatus.CONFIRMED, orders.c.proof_at.is_not(None))
+    if since is not None:
+        is_taken = or_(is_taken, _may_still_be_paid(order.customer_id, since))
+    return and_(
         orders.c.tenant_id == order.tenant_id,
         orders.c.id.not_in([each for each in (order.id, order.replaces) if each]),
-        or_(*(_is_in_any(ranges, amount) for amount in awaited)),
         _NEEDS_PROOF,
         is_taken,
     )
@@ -543,12 +583,12 @@ def _to_line(row: Mapping[Any, Any], currency: str) -> OrderLine:
         product_id=ProductId(row["product_id"]),
         sku=row["sku"],
         name=row["name"],
-        unit_price=Money(row["unit_price"], currency),
-        quantity=row["quantity"],
+        unit_price=Price.of(row["unit_price"], currency),
+        quantity=exact(row["quantity"]),
         options=to_chosen_options(row["options"]),
         note=row["note"],
         price_kind=PriceKind(row["price_kind"]),
-        saving=row["saving"],
+        saving=exact(row["saving"]),
         unit=to_unit(row),
         pack=to_pack(row),
     )

@@ -14,12 +14,17 @@ from sqlalchemy import (
     UniqueConstraint,
     text,
 )
-from sqlalchemy.dialects.postgresql import JSONB, UUID
+from sqlalchemy.dialects.postgresql import ARRAY, JSONB, UUID
 
 from commerce_agent.domain.value_objects.order_status import (
     IN_PROGRESS_STATUSES,
     OPEN_STATUSES,
     OrderStatus,
+)
+from commerce_agent.infrastructure.persistence.base.exact import (
+    exact_columns,
+    exact_table,
+    exact_twins,
 )
 from shared.channels.waiting_sql import AWAITS_APPROVAL, HAS_WAITING_DEAL, HAS_WAITING_REQUEST
 from shared.persistence.metadata import belongs_to, metadata, sql_list, tenant_id, timestamp_column
@@ -114,6 +119,7 @@ orders = Table(
     Column("due_date_version", Integer, nullable=False, server_default="0"),
     Column("due_now", BigInteger, nullable=False, server_default=text("0")),
     Column("outstanding", BigInteger, nullable=False, server_default=text("0")),
+    Column("earlier_dues", ARRAY(BigInteger), nullable=False, server_default="{}"),
     Column("is_on_credit", Boolean, nullable=False, server_default="false"),
     Column("awaits_cash", Boolean, nullable=False, server_default="false"),
     Column("awaits_remittance", Boolean, nullable=False, server_default="false"),
@@ -245,12 +251,18 @@ order_lines = Table(
     Column("steps_per_unit", Integer, nullable=False, server_default="1"),
     Column("pack_sku", Text),
     Column("pack_count", Integer),
+    Column("order_steps", Integer),
+    Column("amount", BigInteger),
+    *exact_twins("unit_price", "quantity", "saving", "cost", "pack_count"),
     PrimaryKeyConstraint("tenant_id", "order_id", "position"),
     belongs_to("orders", "order_id"),
     belongs_to("variants", "variant_id"),
     CheckConstraint("(variant_id IS NULL) <> (custom_id IS NULL)", name="variant_or_custom"),
     CheckConstraint("unit_price >= 0", name="unit_price"),
-    CheckConstraint("quantity between 1 and 100000 * steps_per_unit", name="quantity"),
+    CheckConstraint(
+        "coalesce(exact_quantity, quantity) > 0 and quantity <= 100000 * steps_per_unit",
+        name="quantity",
+    ),
     Index("ix_order_lines_variant", "tenant_id", "variant_id"),
     Index(
         "ix_order_lines_pack",
@@ -266,6 +278,10 @@ A custom line has its id in ``custom_id`` and no ``variant_id``, so no join find
 Only the reports read ``cost``, the variant's unit cost when the order was placed, and ``net``, its
 `Share.net`. Orders of earlier releases have neither.
 """
+LINE = exact_columns(order_lines)
+EXACT_LINES = exact_table(order_lines)
+LINE_AMOUNT = "coalesce(amount, CAST(unit_price * quantity AS bigint))"
+"""``amount`` is stored only if it is not that of a whole price and a whole quantity."""
 
 order_numbers = Table(
     "order_numbers",
@@ -278,6 +294,18 @@ order_numbers = Table(
     CheckConstraint("month ~ '^[0-9]{4}$'", name="month"),
 )
 """The last order number per shop and month (``yymm``, in the shop's time zone)."""
+
+_MOVEMENT_FITS_KIND = """
+    (kind in ('counted', 'imported', 'received', 'repacked') and {reserved} = 0
+        and order_id is null)
+    or (kind = 'made_to_order' and {on_hand} = 0 and {reserved} = 0 and order_id is not null)
+    or (kind = 'reserved' and {on_hand} = 0 and {reserved} > 0 and order_id is not null)
+    or (kind = 'released' and {on_hand} = 0 and {reserved} < 0 and order_id is not null)
+    or (kind = 'consumed' and {on_hand} = {reserved} and {reserved} < 0 and order_id is not null)
+    or (kind = 'returned' and {on_hand} > 0 and {reserved} = 0 and order_id is not null)
+""".format(
+    on_hand="coalesce(exact_on_hand, on_hand)", reserved="coalesce(exact_reserved, reserved)"
+)
 
 stock_movements = Table(
     "stock_movements",
@@ -298,19 +326,13 @@ stock_movements = Table(
     Column("set_aside", Integer),  # of a count of the shelf: the units that it left to orders
     Column("explains", UUID),  # the count that had missed the goods of ``corrected_for``
     Column("cost", BigInteger),
+    *exact_twins("on_hand", "reserved", "set_aside", "cost"),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("variants", "variant_id", ondelete="CASCADE"),
     belongs_to("orders", "order_id"),
     CheckConstraint(
-        "(kind in ('counted', 'imported', 'received', 'repacked') and reserved = 0"
-        " and order_id is null)"
-        " or (kind = 'made_to_order' and on_hand = 0 and reserved = 0 and order_id is not null)"
-        " or (kind = 'reserved' and on_hand = 0 and reserved > 0 and order_id is not null)"
-        " or (kind = 'released' and on_hand = 0 and reserved < 0 and order_id is not null)"
-        " or (kind = 'consumed' and on_hand = reserved and reserved < 0"
-        " and order_id is not null)"
-        " or (kind = 'returned' and on_hand > 0 and reserved = 0 and order_id is not null)",
+        _MOVEMENT_FITS_KIND,
         name="kind",
     ),
     Index("ix_stock_movements_variant", "tenant_id", "variant_id"),
@@ -335,3 +357,5 @@ stock_movements = Table(
 
 A movement with a ``return_id`` belongs to that return, and only names its order.
 """
+MOVEMENT = exact_columns(stock_movements)
+EXACT_MOVEMENTS = exact_table(stock_movements)

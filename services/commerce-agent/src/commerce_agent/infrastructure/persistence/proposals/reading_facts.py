@@ -1,6 +1,7 @@
 """SQL for the facts that decide whether and when a chat is read."""
 
 from collections.abc import Mapping, Sequence
+from datetime import datetime
 from typing import Final
 from uuid import UUID
 
@@ -9,6 +10,7 @@ from sqlalchemy import func, select, text
 from commerce_agent.application.ports.conversations.message_store import AUTOMATIC, THROUGH_API
 from commerce_agent.application.ports.conversations.send_store import SendKind
 from commerce_agent.application.ports.readings import ReadingFailed
+from commerce_agent.application.ports.turns.shop_agent import ToolResultStep
 from commerce_agent.application.tasks import READING_TASK
 from commerce_agent.domain.value_objects.ids import CustomerId, TicketId
 from commerce_agent.domain.value_objects.ticket_status import UNSOLVED
@@ -18,9 +20,12 @@ from commerce_agent.infrastructure.persistence.proposals.tables import IS_WORK, 
 from commerce_agent.infrastructure.persistence.tables import (
     conversations,
     messages,
+    turn_steps,
+    turns,
     webhook_endpoints,
 )
 from commerce_agent.infrastructure.persistence.tickets.tables import tickets
+from commerce_agent.infrastructure.persistence.turns.journal_codec import from_json
 from shared.channels.events import BROADCAST_LIST
 from shared.kernel.ids import ConversationId
 from shared.messaging.port import Queue
@@ -60,6 +65,25 @@ class SqlReadingFacts(TenantStore):
         )
         query = select(func.bool_or(by_contact) & has_shop_written).select_from(messages)
         return bool(await self._connection.scalar(query.filter_by(**chat)))
+
+    async def has_shown_product(self, conversation_id: ConversationId, since: datetime) -> bool:
+        query = (
+            select(turn_steps.c.body)
+            .join(turns)
+            .where(turns.c.tenant_id == self._tenant_id, turns.c.conversation_id == conversation_id)
+            .where(turns.c.started_at >= since, turns.c.journal_removed_at.is_(None))
+            .where(turn_steps.c.kind == "tool")
+        )
+        steps = (from_json("tool", body) for body in await self._connection.scalars(query))
+        return any(isinstance(step, ToolResultStep) and step.known.products for step in steps)
+
+    async def last_ordered_at(self, customer_id: CustomerId) -> datetime | None:
+        ordered_at = func.coalesce(orders.c.confirmed_at, orders.c.approval_requested_at)
+        query = select(func.max(ordered_at)).filter_by(
+            tenant_id=self._tenant_id, customer_id=customer_id
+        )
+        last_at: datetime | None = await self._connection.scalar(query)
+        return last_at
 
     async def has_order_or_open_card(self, customer_id: CustomerId) -> bool:
         theirs = {"tenant_id": self._tenant_id, "customer_id": customer_id}

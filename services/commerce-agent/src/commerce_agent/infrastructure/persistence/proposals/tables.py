@@ -66,7 +66,12 @@ file_readings = Table(
 )
 
 _CONTENT = proposals.c.content
-ASKS = _CONTENT.contains(NO_BOOKABLE_ORDER) | _CONTENT.contains({"is_called_off": True})
+IS_UNCONFIRMED = _CONTENT.contains({"is_unconfirmed": True})
+ASKS = (
+    _CONTENT.contains(NO_BOOKABLE_ORDER)
+    | _CONTENT.contains({"is_called_off": True})
+    | IS_UNCONFIRMED
+)
 """As `Proposal.asks`."""
 PAID_ORDER = func.coalesce(_CONTENT[ASKED_ORDER].astext, _CONTENT["order_id"].astext)
 """The id of a payment's order, as text."""

@@ -126,14 +126,21 @@ _CHATS = f"""
     )
 """  # noqa: S608 - constants
 
+THOUSANDTHS: Final = "_thousandths"
+"""Totals are whole numbers. A quantity's decimals are kept under its metric with this ending."""
+
 FACTS: Final = f"""
     {ORDER_FIGURES}, {_ACTIVITY}, {_CHATS}, {FOLLOW_UP_FIGURES}, {RETURN_FIGURES}, facts AS (
-        SELECT id, day, jsonb_agg(jsonb_build_array(metric, key, value)) AS figures FROM (
+        SELECT id, day, jsonb_agg(jsonb_build_array(part.metric, key, part.value)) AS figures FROM (
             SELECT id, CAST(at AT TIME ZONE :zone AS date) AS day, metric, key, sum(value) AS value
             FROM (TABLE order_figures UNION ALL TABLE chat_figures
                   UNION ALL TABLE follow_up_figures UNION ALL TABLE return_figures) figures
             WHERE value <> 0 AND (metric, key) <> ('missed_searches', '') GROUP BY 1, 2, 3, 4
-        ) summed GROUP BY id, day
+        ) summed, LATERAL (
+            SELECT metric, trunc(value)
+            UNION ALL
+            SELECT metric || '{THOUSANDTHS}', trunc(value % 1 * 1000) WHERE value % 1 <> 0
+        ) part (metric, value) GROUP BY id, day
     )
 """  # noqa: S608 - constants
 """Common table expressions that follow `CHANGED` and end in ``facts (id, day, figures)``."""

@@ -163,7 +163,7 @@ _BILLS = f"""
 """The parts and the goods of bills. Only a voucher's discount has a label."""
 
 _CHANGES_OF_TOTALS = f"""
-    SELECT o.id, greatest(o.at, t.at), metric, key, CAST(o.sign * change AS int8)
+    SELECT o.id, greatest(o.at, t.at), metric, key, o.sign * change
     FROM bills o, LATERAL (
         SELECT at, metric, key, total - lag(total, 1, 0::numeric) OVER w AS change
         FROM ({GOODS_BACK} UNION ALL {SALES_BACK}) totals (at, part, metric, key, total)

@@ -4,6 +4,7 @@ from typing import Final
 
 from commerce_agent.domain.entities.expense import ExpenseCategory
 from commerce_agent.infrastructure.persistence.orders.sale_kinds import counts_as_sale_sql
+from commerce_agent.infrastructure.persistence.orders.tables import EXACT_LINES
 from commerce_agent.infrastructure.persistence.reports.return_facts import (
     ARRIVED,
     LINES,
@@ -17,7 +18,7 @@ _NET_LINES: Final = f"""
            sum(quantity) OVER (PARTITION BY variant_id) AS variant_units,
            CASE WHEN variant_id IS NULL THEN 'custom' WHEN cost IS NULL THEN 'uncosted'
                 ELSE 'sales' END AS key,
-           coalesce(net, round(items.amount * quantity * unit_price
+           coalesce(net, round(items.amount * lines.amount
                                / greatest(o.subtotal, 1))::int8) AS net
     FROM ({LINES}) lines, (
         SELECT o.subtotal + coalesce(sum(amount), 0) AS amount FROM (
@@ -32,25 +33,42 @@ _NET_LINES: Final = f"""
 _HAS_NO_SHARES: Final = "o.refunds -> 'done' IS NULL"
 """Release 0.1 did not record the parts of a refund."""
 
-_COST_OF_VARIANT: Final = """
-    SELECT cost FROM order_lines WHERE tenant_id = :tenant AND order_id = o.id
+_COST_OF_VARIANT: Final = f"""
+    SELECT cost FROM {EXACT_LINES} l WHERE tenant_id = :tenant AND order_id = o.id
       AND variant_id = back.variant_id AND cost IS NOT NULL LIMIT 1
-"""
+"""  # noqa: S608 - constants
+
+_RESTOCKED: Final = f"""
+    SELECT variant_id, at, sum(sum(cost)) OVER (PARTITION BY variant_id ORDER BY at) AS cost FROM (
+        SELECT l.variant_id, t.at,
+               l.cost * CASE t.kind WHEN 'rest' THEN l.quantity ELSE t.restocked END
+        FROM ({TAKEN}) t, LATERAL ({LINES}) l
+        WHERE t.item = (l.position + 1)::text OR (t.kind = 'rest' AND {_HAS_NO_SHARES})
+        UNION ALL
+        SELECT back.variant_id, back.at, back.restocked * l.cost
+        FROM ({ARRIVED}) back, LATERAL ({_COST_OF_VARIANT}) l
+        WHERE back.at <= coalesce(o.reversed_at, 'infinity')
+    ) parts (variant_id, at, cost) WHERE cost <> 0 GROUP BY variant_id, at
+"""  # noqa: S608 - constants
+"""Running totals of the cost of each variant of ``o`` that went back into stock, not rounded."""
 
 PROFIT: Final = f"""
     SELECT o.id, o.at, 'profit', f.key, o.sign * f.value FROM bills o, LATERAL ({_NET_LINES}) l,
-        LATERAL (VALUES (l.key, l.net), ('cost', l.cost * l.quantity)) f (key, value)
+        LATERAL (VALUES (l.key, l.net), ('cost', round(l.cost * l.quantity))) f (key, value)
     UNION ALL
-    SELECT o.id, greatest(o.at, t.at), 'profit', 'cost',
-           -o.sign * l.cost * CASE t.kind WHEN 'rest' THEN l.quantity ELSE t.restocked END
-    FROM bills o, LATERAL ({TAKEN}) t, LATERAL ({LINES}) l
-    WHERE t.item = (l.position + 1)::text OR (t.kind = 'rest' AND {_HAS_NO_SHARES})
-    UNION ALL
-    SELECT o.id, greatest(o.at, back.at), 'profit', 'cost', -o.sign * back.restocked * l.cost
-    FROM bills o, LATERAL ({ARRIVED}) back, LATERAL ({_COST_OF_VARIANT}) l
-    WHERE back.at <= coalesce(o.reversed_at, 'infinity')
+    SELECT o.id, greatest(o.at, b.at), 'profit', 'cost', o.sign * b.change FROM bills o, LATERAL (
+        SELECT back.at, kept.cost - lag(kept.cost, 1, whole.booked)
+                   OVER (PARTITION BY back.variant_id ORDER BY back.at)
+        FROM ({_RESTOCKED}) back, LATERAL (
+            SELECT coalesce(sum(cost * quantity), 0), coalesce(sum(round(cost * quantity)), 0)
+            FROM ({LINES}) l WHERE l.variant_id = back.variant_id
+        ) whole (cost, booked), LATERAL (
+            SELECT CASE back.cost WHEN 0 THEN whole.booked ELSE round(whole.cost - back.cost) END
+        ) kept (cost)
+    ) b (at, change)
 """  # noqa: S608 - constants
-"""The items of each sale and their cost, less the cost of the units that went back into stock."""
+"""The items of each sale and their cost, less the cost of the units that went back into stock.
+The cost of what is left is rounded, so that goods which come back in parts leave no rupiah over."""
 
 SALES_BACK: Final = f"""
     SELECT b.at, l.item, 'profit', l.key, -round(b.net) FROM ({_NET_LINES}) l, LATERAL (
@@ -98,24 +116,29 @@ SALES_BACK: Final = f"""
 A full refund takes all that the sale earned, also shipping that is still to be paid back."""
 
 LOST_GOODS: Final = f"""
-    SELECT o.id, greatest(ended.at, lost.at), 'profit', 'lost', lost.cost FROM sold o, LATERAL (
+    SELECT o.id, lost.at, 'profit', 'lost', lost.cost FROM sold o, LATERAL (
         SELECT max(at) AS at FROM sale_entries WHERE tenant_id = :tenant AND order_id = o.id
           AND kind = CASE WHEN o.is_reversed THEN 'reversed' ELSE 'cancelled' END
         HAVING count(*) > 0
     ) ended, LATERAL (
-        SELECT step.at, l.cost * step.units FROM order_lines l, LATERAL (
-            SELECT ended.at, l.quantity WHERE o.has_left
+        SELECT at, round(sum(sum(cost)) OVER w) - round(sum(sum(cost)) OVER w - sum(cost)) FROM (
+            SELECT l.variant_id, greatest(ended.at, step.at), l.cost * step.units
+            FROM {EXACT_LINES} l, LATERAL (
+                SELECT ended.at, l.quantity WHERE o.has_left
+                UNION ALL
+                SELECT at, CASE WHEN o.has_left THEN 0 ELSE quantity END - coalesce(restocked, 0)
+                FROM ({SHARES}) shares WHERE item = (l.position + 1)::text) step (at, units)
+            WHERE l.tenant_id = :tenant AND l.order_id = o.id
             UNION ALL
-            SELECT at, CASE WHEN o.has_left THEN 0 ELSE quantity END - coalesce(restocked, 0)
-            FROM ({SHARES}) shares WHERE item = (l.position + 1)::text) step (at, units)
-        WHERE l.tenant_id = :tenant AND l.order_id = o.id
-        UNION ALL
-        SELECT back.at, -back.restocked * l.cost
-        FROM ({ARRIVED}) back, LATERAL ({_COST_OF_VARIANT}) l
+            SELECT back.variant_id, greatest(ended.at, back.at), -back.restocked * l.cost
+            FROM ({ARRIVED}) back, LATERAL ({_COST_OF_VARIANT}) l
+        ) parts (variant_id, at, cost)
+        GROUP BY variant_id, at WINDOW w AS (PARTITION BY variant_id ORDER BY at)
     ) lost (at, cost)
 """  # noqa: S608 - constants
 """The cost of the goods that did not go back into stock when an order ended without a sale: it was
-cancelled, or its provider reversed it. Both are final, and so is where its goods are."""
+cancelled, or its provider reversed it. Both are final, and so is where its goods are.
+Each variant's running total is rounded."""
 
 _COSTS_OF_TRADE: Final = sql_list(each for each in ExpenseCategory if each.lowers_profit)
 
@@ -160,13 +183,18 @@ UNPAID_SALES: Final = f"""
         FROM ({SHARES}) shares
     ) back (amount, income), LATERAL (
         SELECT coalesce(sum(cost), 0) FROM (
-            SELECT l.cost * (l.quantity - (
-                SELECT coalesce(sum(restocked), 0) FROM ({SHARES}) shares
-                WHERE item = (l.position + 1)::text))
-            FROM order_lines l WHERE l.tenant_id = :tenant AND l.order_id = o.id
-            UNION ALL
-            SELECT -back.restocked * l.cost FROM ({ARRIVED}) back, LATERAL ({_COST_OF_VARIANT}) l
-        ) parts (cost)
+            SELECT CASE sum(restocked) WHEN 0 THEN sum(round(cost))
+                        ELSE round(sum(cost - restocked)) END
+            FROM (
+                SELECT l.variant_id, l.cost * l.quantity, l.cost * (
+                    SELECT coalesce(sum(restocked), 0) FROM ({SHARES}) shares
+                    WHERE item = (l.position + 1)::text)
+                FROM {EXACT_LINES} l WHERE l.tenant_id = :tenant AND l.order_id = o.id
+                UNION ALL
+                SELECT back.variant_id, 0, back.restocked * l.cost
+                FROM ({ARRIVED}) back, LATERAL ({_COST_OF_VARIANT}) l
+            ) parts (variant_id, cost, restocked) GROUP BY variant_id
+        ) kept (cost)
     ) goods (cost)
     WHERE stage IS NOT NULL GROUP BY stage
 """  # noqa: S608 - constants

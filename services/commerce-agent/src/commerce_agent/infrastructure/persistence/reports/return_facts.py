@@ -9,6 +9,8 @@ A fragment that reads ``o`` expects a row of ``sales`` in `order_facts`.
 from typing import Final
 
 from commerce_agent.domain.value_objects.ids import CUSTOM_PRODUCT
+from commerce_agent.infrastructure.persistence.base.exact import exact_sql
+from commerce_agent.infrastructure.persistence.orders.tables import LINE_AMOUNT
 
 
 def steps_suffix(variant_id: str) -> str:
@@ -22,23 +24,30 @@ def steps_suffix(variant_id: str) -> str:
     """  # noqa: S608 - constants
 
 
-LINES: Final = """
-    SELECT position, product_id, variant_id, quantity, unit_price, cost, net FROM order_lines
-    WHERE tenant_id = :tenant AND order_id = o.id AND o.lines IS NULL
-    UNION ALL
-    SELECT * FROM jsonb_to_recordset(o.lines) l (
-        position int, product_id uuid, variant_id uuid, quantity int, unit_price int8, cost int8,
-        net int8)
-    OFFSET 0
+_LINE_COLUMNS: Final = """
+    position, product_id, variant_id, quantity, unit_price, cost, net, exact_quantity, exact_cost,
+    amount
 """
+LINES: Final = f"""
+    SELECT position, product_id, variant_id, {exact_sql("quantity")} AS quantity,
+           {LINE_AMOUNT} AS amount, {exact_sql("cost")} AS cost, net
+    FROM (
+        SELECT {_LINE_COLUMNS} FROM order_lines
+        WHERE tenant_id = :tenant AND order_id = o.id AND o.lines IS NULL
+        UNION ALL
+        SELECT {_LINE_COLUMNS} FROM jsonb_to_recordset(o.lines) l (
+            position int, product_id uuid, variant_id uuid, quantity int, unit_price int8,
+            cost int8, net int8, exact_quantity numeric, exact_cost numeric, amount int8)
+    ) stored OFFSET 0
+"""  # noqa: S608 - constants
 """The lines of the sale ``o``."""
 
 SOLD_LINES: Final = f"""
     SELECT position, product_id, variant_id, quantity,
-           CASE WHEN discount.amount = 0 OR o.paid_at < o.net_sales_since THEN quantity * unit_price
+           CASE WHEN discount.amount = 0 OR o.paid_at < o.net_sales_since THEN lines.amount
                 ELSE round((o.subtotal + discount.amount) * weight
                            / greatest(sum(weight) OVER (), 1))::int8 END AS sales
-    FROM ({LINES}) lines, LATERAL (SELECT coalesce(net, quantity * unit_price)) line (weight), (
+    FROM ({LINES}) lines, LATERAL (SELECT coalesce(net, lines.amount)) line (weight), (
         SELECT coalesce(sum(amount), 0)
         FROM jsonb_to_recordset(o.charges) c (kind text, amount int8) WHERE kind = 'discount'
     ) discount (amount)
@@ -51,8 +60,8 @@ SHARES: Final = """
                       ELSE 'refund' END AS kind, r.is_outside_returns, s.*
     FROM jsonb_to_recordset(o.refunds -> 'done') r (at timestamptz, shares jsonb,
             is_exchange boolean, is_credit boolean, is_outside_returns boolean),
-        jsonb_to_recordset(r.shares) s (item text, quantity int, net int8, service int8, tax int8,
-                                        discount int8, restocked int)
+        jsonb_to_recordset(r.shares) s (item text, quantity numeric, net int8, service int8,
+                                        tax int8, discount int8, restocked numeric)
 """
 """The shares of all entries of ``o``. Those of an entry that reverses a refund are negative."""
 
@@ -73,7 +82,8 @@ ARRIVED: Final = """
     FROM (
         SELECT received_at, ended_at, replacement_id, lines FROM returns
         WHERE tenant_id = :tenant AND order_id = o.id AND received_at IS NOT NULL OFFSET 0
-    ) r, jsonb_to_recordset(r.lines) l (variant_id uuid, quantity int, restocked int, wanted jsonb)
+    ) r, jsonb_to_recordset(r.lines)
+        l (variant_id uuid, quantity numeric, restocked numeric, wanted jsonb)
 """
 """The units that arrived in returns of ``o``. Those of an exchange are unsold only once it has
 ended without a replacement."""
@@ -146,7 +156,7 @@ RETURN_FIGURES: Final = f"""
             SELECT received_at, lines FROM returns
             WHERE tenant_id = :tenant AND order_id = o.id AND received_at IS NOT NULL OFFSET 0
         ) r, jsonb_to_recordset(r.lines)
-            l (product_id text, variant_id text, reason text, quantity int8),
+            l (product_id text, variant_id text, reason text, quantity numeric),
         LATERAL (VALUES ('returned_products', l.product_id),
                         ('returned_variants', concat_ws(' ', l.product_id, l.variant_id, l.reason)),
                         ('return_reasons', l.reason)) f (metric, key)
@@ -158,7 +168,7 @@ RETURN_FIGURES: Final = f"""
             SELECT lines FROM returns WHERE tenant_id = :tenant AND replacement_id = o.id
               AND NOT sold.is_sale AND o.confirmed_at >= o.books_since OFFSET 0
         ) r, jsonb_to_recordset(r.lines)
-            l (product_id text, variant_id text, quantity int8, wanted jsonb)
+            l (product_id text, variant_id text, quantity numeric, wanted jsonb)
         WHERE l.wanted ->> 'product_id' = l.product_id
     )
 """  # noqa: S608 - constants

@@ -16,6 +16,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import JSONB, UUID
 
+from commerce_agent.infrastructure.persistence.base.exact import exact_twins
 from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
 
 sale_entries = Table(
@@ -49,6 +50,7 @@ stock_losses = Table(
     Column("id", UUID, nullable=False),
     Column("variant_id", UUID, nullable=False),
     Column("units", Integer, nullable=False),
+    *exact_twins("units"),
     Column("cost", BigInteger, nullable=False),
     timestamp_column("counted_at", required=True),
     timestamp_column("created_at", now=True),

@@ -32,7 +32,7 @@ from commerce_agent.infrastructure.persistence.reports.cash_totals import (
     read_sums,
     store_cash_totals,
 )
-from commerce_agent.infrastructure.persistence.reports.facts import CHANGED, FACTS
+from commerce_agent.infrastructure.persistence.reports.facts import CHANGED, FACTS, THOUSANDTHS
 from commerce_agent.infrastructure.persistence.reports.order_facts import (
     ORDER_FIGURES,
     booked_orders,
@@ -148,12 +148,18 @@ _BY_KEY = text(
     GROUP BY key HAVING sum(value) <> 0 ORDER BY value DESC, key LIMIT :limit
     """  # noqa: S608 - constants
 )
+_STEPS_OF_PERIOD: Final = f"""(
+    SELECT key, value / parts AS value
+    FROM (VALUES ('', 1.0), ('{THOUSANDTHS}', 1000.0)) ending (text, parts),
+         {_TOTALS_OF_PERIOD.format(metric="CAST(:metric AS text) || ending.text")}) t
+"""  # noqa: S608 - constants
+"""The totals of a metric that counts steps, with their decimals."""
 _UNITS_BY_KEY = text(
     f"""
     SELECT key, sum(value * ({MAX_STEPS} / steps))::bigint AS value FROM (
-        SELECT split_part(key, '/', 1) AS key, sum(value)::bigint AS value,
+        SELECT split_part(key, '/', 1) AS key, sum(value) AS value,
                coalesce(nullif(split_part(key, '/', 2), '')::int, 1) AS steps
-        FROM {_TOTALS_OF_PERIOD.format(metric=":metric")}
+        FROM {_STEPS_OF_PERIOD}
         WHERE CAST(:keys AS text[]) IS NULL
            OR split_part(key, '/', 1) IN (SELECT unnest(CAST(:keys AS text[])))
         GROUP BY t.key HAVING sum(value) <> 0) stepped
@@ -164,11 +170,11 @@ _UNITS_BY_KEY = text(
 _BY_AXIS = text(
     f"""
     WITH sold AS (
-        SELECT key::uuid AS id, sum(value) FILTER (WHERE metric = 'variant_units') AS steps,
-               coalesce(sum(value) FILTER (WHERE metric = 'variant_sales'), 0) AS sales
-        FROM (VALUES ('variant_units'), ('variant_sales')) wanted (name),
-             {_TOTALS_OF_PERIOD.format(metric="wanted.name")}
-        GROUP BY key
+        SELECT key::uuid AS id, sum(steps) AS steps, sum(sales) AS sales FROM (
+            SELECT key, value, 0 FROM {_STEPS_OF_PERIOD}
+            UNION ALL
+            SELECT key, 0, value FROM {_TOTALS_OF_PERIOD.format(metric="'variant_sales'")}
+        ) totals (key, steps, sales) GROUP BY key
     ), summed AS (
         SELECT min(min(a.key)) OVER axis AS axis, min(a.value) AS value,
                sum(units) AS units, sum(sales)::bigint AS sales,
@@ -353,6 +359,7 @@ class SqlReportTotals(SqlQueries):
         self, tenant_id: TenantId, period: Period, *, limit: int
     ) -> Sequence[AxisTotal]:
         values = _parts(period) | {"tenant": tenant_id, "limit": limit}
+        values["metric"] = Metric.VARIANT_UNITS
         async with Transaction(self._database, tenant_id) as tx:
             return [AxisTotal(*row) for row in await tx.connection.execute(_BY_AXIS, values)]
 

@@ -29,7 +29,9 @@ from commerce_agent.infrastructure.persistence.base.repository import TenantStor
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.returns.tables import returns
 from shared.kernel.events import DomainEvent
+from shared.kernel.exact import exact
 from shared.kernel.ids import TenantId
+from shared.persistence.database import to_json
 from shared.persistence.mapping import from_row, to_row
 from shared.persistence.tables import domain_events
 
@@ -100,8 +102,13 @@ def _to_row(order_return: Return) -> Row:
 
 
 def _line_row(line: ReturnLine) -> Row:
-    """Leave out an empty ``unit`` and ``pack``. Release 0.5.0 fails on the key ``pack``."""
-    row: Row = orjson.loads(orjson.dumps(line, default=str))
+    """Leave out an empty ``unit`` and ``pack``. Release 0.5.0 fails on the key ``pack``.
+
+    ``order_steps`` stands beside the unit, because release 0.6.0 fails on it inside.
+    """
+    row: Row = orjson.loads(to_json(line))
+    if order_steps := row["unit"].pop("order_steps"):
+        row["order_steps"] = order_steps
     if line.unit == NO_UNIT:
         del row["unit"]
     return row | {"wanted": _WANTED.dump_python(line.wanted, mode="json", exclude_defaults=True)}
@@ -126,9 +133,17 @@ def to_return(row: Mapping[Any, Any]) -> Return:
 
 def _to_line(row: Row) -> ReturnLine:
     wanted = _WANTED.validate_python(row["wanted"])
-    unit = Unit(**row.get("unit", {}))
-    row = {"priced_by": ""} | row  # release 0.3.0 did not store it
-    return from_row(ReturnLine, row, reason=ReturnReason(row["reason"]), wanted=wanted, unit=unit)
+    unit = Unit(**row.get("unit", {}), order_steps=row.get("order_steps"))
+    row = {"priced_by": "", **row}  # release 0.3.0 did not store it
+    return from_row(
+        ReturnLine,
+        row,
+        reason=ReturnReason(row["reason"]),
+        wanted=wanted,
+        unit=unit,
+        quantity=exact(row["quantity"]),
+        restocked=exact(row["restocked"]),
+    )
 
 
 def _with_ids(row: Row) -> Row:

@@ -31,12 +31,17 @@ def has_deal(chat: str) -> str:
 
 
 def has_agreed_order(chat: str) -> str:
-    """Match a chat whose customer has agreed to order, while the basket is still not placed."""
-    return f"""({HAS_AGREED_SQL} AND agreed_at >= coalesce(attended_at, agreed_at) AND (
+    """Match a chat whose customer has agreed to order, while that order is still not placed."""
+    return f"""({HAS_AGREED_SQL} AND agreed_at >= coalesce(attended_at, agreed_at)
+      AND CASE WHEN is_agreed_in_words THEN (
+        SELECT count(*) = 0 FROM orders placed
+        WHERE placed.tenant_id = :tenant AND placed.customer_id = {chat}.customer_id
+          AND coalesce(placed.confirmed_at, placed.approval_requested_at) >= {chat}.agreed_at
+      ) ELSE (
         SELECT count(*) > 0 FROM orders basket
         WHERE basket.tenant_id = :tenant AND basket.customer_id = {chat}.customer_id
           AND basket.approval_requested_at IS NULL AND NOT basket.needs_prepayment
-          AND basket.status = 'draft' AND basket.created_at <= {chat}.agreed_at))"""
+          AND basket.status = 'draft' AND basket.created_at <= {chat}.agreed_at) END)"""
 
 
 def is_agreed_order_due(chat: str) -> str:

@@ -80,6 +80,8 @@ class WorkKind:
     """True if it is only for members who read chats, and who may see the item's chat."""
     needs_bank: bool = False
     """True if it is only for members who read bank lines."""
+    covers_tickets: ColumnElement[bool] | None = None
+    """Matches the tickets that are opened for this work, so that it is not listed twice."""
     keeps_customer_waiting: bool = True
     """While such an item is open, its customer's chat does not count as solved by the AI."""
 

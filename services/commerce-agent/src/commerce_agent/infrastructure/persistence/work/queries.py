@@ -1,8 +1,9 @@
 """SQL read queries for open work."""
 
 from collections.abc import Callable, Mapping, Sequence
-from datetime import date
+from datetime import date, datetime, time
 from typing import Any, Final, TypeAlias
+from zoneinfo import ZoneInfo
 
 from sqlalchemy import (
     ColumnElement,
@@ -19,11 +20,14 @@ from sqlalchemy import (
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.queries.conversation_queries import MAX_COUNT
+from commerce_agent.domain.entities.proposals.proposal import ProposalStatus
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
+from commerce_agent.infrastructure.persistence.proposals.tables import IS_UNCONFIRMED, proposals
 from commerce_agent.infrastructure.persistence.tables import conversations
 from commerce_agent.infrastructure.persistence.tenants.repository import to_tenant
 from commerce_agent.infrastructure.persistence.work.kinds import KINDS
+from commerce_agent.infrastructure.persistence.work.kinds.expressions import json_time
 from commerce_agent.infrastructure.persistence.work.model import TENANT, Alerts, WorkItem, WorkKind
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
@@ -115,7 +119,8 @@ async def count_items(connection: AsyncConnection, tenant_id: TenantId, kind: Wo
 def waits_of_chats(zone: str, first: date, last: date) -> Subquery:
     """Select the ``conversation_id`` and ``day`` of the waits that began on these days and last.
 
-    An item without a chat concerns all of its customer's. The query binds ``tenant``.
+    An item without a chat concerns all of its customer's. A wait for an order that the AI failed
+    to place also counts after staff have recorded it. The query binds ``tenant``.
     """
     parts = []
     for items in (_ITEMS[kind] for kind in KINDS if kind.keeps_customer_waiting):
@@ -126,7 +131,19 @@ def waits_of_chats(zone: str, first: date, last: date) -> Subquery:
             .where(conversations.c.tenant_id == TENANT, day.between(first, last), is_real(items))
             .where(conversations.c.id == func.coalesce(items.c.conversation_id, conversations.c.id))
         )
-    return union(*parts).subquery()
+    return union(*parts, _rescued_chats(zone, first, last)).subquery()
+
+
+def _rescued_chats(zone: str, first: date, last: date) -> Select[*tuple[Any, ...]]:
+    """Select the chats whose order staff had to record because the AI had placed none."""
+    day = cast(func.timezone(zone, json_time(proposals.c.content["agreed_at"])), Date)
+    start = datetime.combine(first, time(), ZoneInfo(zone))
+    return (
+        select(proposals.c.conversation_id, day)
+        .where(proposals.c.tenant_id == TENANT, proposals.c.decided_at >= start, IS_UNCONFIRMED)
+        .where(proposals.c.status.in_((ProposalStatus.ACCEPTED, ProposalStatus.EDITED)))
+        .where(day.between(first, last))
+    )
 
 
 def _visible(

@@ -3,10 +3,10 @@
 from dataclasses import dataclass
 from datetime import datetime
 
-from commerce_agent.application.services.conversations.contact_modes import ContactModeService
-from commerce_agent.application.services.conversations.personal_pause import (
+from commerce_agent.application.services.conversations.assisted_chats import (
     review_pause,
 )
+from commerce_agent.application.services.conversations.contact_modes import ContactModeService
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.value_objects.ai_mode import AiMode
 from gateway.domain.entities.api_key import Caller, Scope

@@ -1,4 +1,4 @@
-"""An estimate of what a model costs a shop. ``docs/models.md`` gives the method."""
+"""An estimate of what a model costs a shop. ``docs/performance.md`` gives the method."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -8,8 +8,8 @@ from commerce_agent.domain.value_objects.reports.cost_rates import CostRates
 from llm_worker.domain.value_objects.prices import Prices, TokenUsage
 from shared.kernel.money import Money
 
-_ORDER_CHAT: Final = TokenUsage(input=15_400, output=2_000)
-"""An assumption for a chat that ends in an order."""
+_ORDER_CHAT: Final = TokenUsage(input=30_600, output=2_000)
+"""A chat that ends in an order. ``order-cost`` measured the input, and the output is assumed."""
 _MESSAGES_PER_CHAT: Final = 3
 
 

@@ -4,6 +4,7 @@ import re
 import zlib
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
+from decimal import Decimal
 from typing import Final, NamedTuple, TypeAlias
 from uuid import UUID
 
@@ -19,13 +20,16 @@ from commerce_agent.domain.services.customer_texts.storefront import (
 )
 from commerce_agent.domain.services.orders.terms import is_below_minimum
 from commerce_agent.domain.value_objects.catalogue.options import ChosenOption
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from shared.kernel.cart import MAX_CART_ITEMS, CartItem
 from shared.kernel.errors import Invalid
+from shared.kernel.exact import Exact, exact
 
 _MAX_COOKIE_LENGTH: Final = 3800
 _ENTRY: Final = re.compile(
-    r"([0-9a-f]{32})\.([0-9a-f]{32})((?:\.[0-9a-f]{8}(?:x[0-9]{1,2})?)*)([:~])([1-9][0-9]{0,8})"
+    r"([0-9a-f]{32})\.([0-9a-f]{32})((?:\.[0-9a-f]{8}(?:x[0-9]{1,2})?)*)([:~])"
+    r"([0-9]{1,9}(?:\.[0-9]{1,3})?)"
 )
 
 
@@ -53,7 +57,7 @@ class Pick(NamedTuple):
         return {code: int(count or 1) for code, _, count in parts}
 
 
-Basket: TypeAlias = dict[Pick, int]
+Basket: TypeAlias = dict[Pick, Exact]
 """The quantity of each pick, in steps."""
 
 
@@ -69,14 +73,15 @@ def read_cookie(cookie: str) -> Basket:
         product_id, variant_id, codes, mark, steps = entry.groups()
         options = tuple(codes.split(".")[1:])
         pick = Pick(ProductId(UUID(product_id)), VariantId(UUID(variant_id)), options, mark == "~")
-        basket[pick] = int(steps)
+        if quantity := exact(Decimal(steps)):
+            basket[pick] = quantity
     return basket
 
 
 def write_cookie(basket: Basket) -> str:
     """Raises `BasketFull`."""
     cookie = "|".join(
-        f"{pick.key}{'~' if pick.is_divisible else ':'}{steps}"
+        f"{pick.key}{'~' if pick.is_divisible else ':'}{exact(steps)}"
         for pick, steps in basket.items()
         if steps
     )
@@ -86,7 +91,7 @@ def write_cookie(basket: Basket) -> str:
 
 
 def options_of(
-    product: ProductRow, counts: Mapping[str, int], steps: int = 1
+    product: ProductRow, counts: Mapping[str, int], unit: Unit = NO_UNIT
 ) -> tuple[ChosenOption, ...]:
     """Resolve option codes with their counts. Raises as `choose_options`."""
     offered = {
@@ -98,7 +103,7 @@ def options_of(
         replace(offered.get(code, OptionRequest(code, code)), count=count)
         for code, count in counts.items()
     )
-    return choose_options(product.option_groups, requests, steps=steps)
+    return choose_options(product.option_groups, requests, unit=unit)
 
 
 @dataclass(frozen=True, slots=True)
@@ -119,14 +124,15 @@ class BasketLine:
         return with_quantity(item, self.priced.quantity, self.variant.unit, language)
 
 
-def basket_lines(basket: Mapping[Pick, int], products: Sequence[ProductRow]) -> list[BasketLine]:
+def basket_lines(basket: Mapping[Pick, Exact], products: Sequence[ProductRow]) -> list[BasketLine]:
     """Price a basket from the catalogue, without the picks that are no longer offered."""
     variants = {(p.id, v.id): (p, v) for p in products for v in p.variants}
     found = []
     for pick, steps in basket.items():
         try:
             product, variant = variants[pick.product_id, pick.variant_id]
-            options = options_of(product, pick.option_counts, variant.unit.steps)
+            options = options_of(product, pick.option_counts, variant.unit)
+            variant.unit.require_recordable(steps)
         except (KeyError, Invalid):
             continue
         found.append((pick, product, variant, options, _plain_line(product, variant, steps)))
@@ -141,7 +147,7 @@ def basket_lines(basket: Mapping[Pick, int], products: Sequence[ProductRow]) -> 
     return lines
 
 
-def _plain_line(product: ProductRow, variant: VariantRow, steps: int) -> OrderLine:
+def _plain_line(product: ProductRow, variant: VariantRow, steps: Exact) -> OrderLine:
     return OrderLine(
         variant_id=variant.id,
         product_id=product.id,

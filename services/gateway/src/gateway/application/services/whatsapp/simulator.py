@@ -150,23 +150,31 @@ class SimulatorService:
 
     async def chat(self, shop: SimulatedShop, address: str, *, after: str | None = None) -> Chat:
         """Return a phone's chat. Raises `NoSuchPhone`."""
-        await self._name(shop, address)
+        await self.name(shop, address)
         return await self.phones.chat(shop, address, after=after, limit=_MAX_CHAT_MESSAGES)
 
     async def send(
-        self, shop: SimulatedShop, address: str, sent: SimulatedContent, deliver: Deliver
+        self,
+        shop: SimulatedShop,
+        address: str,
+        sent: SimulatedContent,
+        deliver: Deliver,
+        *,
+        by_owner: bool = False,
     ) -> str:
-        """Send a message as the customer and return its native id once the webhook accepts it.
+        """Send a message from either phone, and return its native id once the webhook accepts it.
 
         Raises:
             NoSuchPhone: the simulator has no such customer.
             InvalidSimulatorImage, BadFile: the attachment is invalid.
             Unavailable: the webhook did not accept it; the message is removed.
         """
-        name = await self._name(shop, address)
+        name = await self.name(shop, address)
         native_id = self._native_id()
         message, content = self._build_content(shop, native_id, sent)
-        await self.phones.put(shop, address, native_id, message.body or "", content)
+        await self.phones.put(
+            shop, address, native_id, message.body or "", content, from_customer=not by_owner
+        )
         event = waha_shapes.message_event(
             message,
             shop=shop,
@@ -175,6 +183,7 @@ class SimulatorService:
             native_id=native_id,
             event_id=self._native_id(),
             at=self.now(),
+            by_owner=by_owner,
         )
         try:
             await deliver(shop, event)
@@ -185,7 +194,7 @@ class SimulatorService:
 
     async def mark_read(self, shop: SimulatedShop, address: str, deliver: Deliver) -> int:
         """Send read receipts for the shop's unread messages and return their number."""
-        await self._name(shop, address)
+        await self.name(shop, address)
         unread = await self.phones.mark_read(shop, address)
         for native_id in unread:
             event = waha_shapes.read_receipt_event(
@@ -247,7 +256,8 @@ class SimulatorService:
         media = MediaAttachment(self.media_url(shop, native_id), mimetype, name)
         return MessageContent(body=sent.caption or None, media=media), content
 
-    async def _name(self, shop: SimulatedShop, address: str) -> str:
+    async def name(self, shop: SimulatedShop, address: str) -> str:
+        """Return a simulated customer's name. Raises `NoSuchPhone`."""
         name = await self.phones.name_of(shop, address)
         if name is None:
             raise NoSuchPhone

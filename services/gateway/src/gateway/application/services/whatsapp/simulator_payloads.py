@@ -41,15 +41,16 @@ def message_event(
     native_id: str,
     event_id: str,
     at: datetime,
+    by_owner: bool = False,
 ) -> bytes:
-    """Build the ``message`` event for a customer's message."""
+    """Build the event for a customer's message, or for one typed on the owner's phone."""
     payload: dict[str, Any] = {
-        "id": f"false_{address}_{native_id}",
+        "id": f"{str(by_owner).lower()}_{address}_{native_id}",
         "timestamp": int(at.timestamp()),
-        "from": address,
-        "fromMe": False,
+        "from": _SHOP_ADDRESS if by_owner else address,
+        "fromMe": by_owner,
         "source": "app",
-        "to": _SHOP_ADDRESS,
+        "to": address if by_owner else _SHOP_ADDRESS,
         "participant": None,
         "body": said.body,
         "hasMedia": said.media is not None,
@@ -58,7 +59,7 @@ def message_event(
         "ackName": "DEVICE",
         "vCards": [],
         "replyTo": None,
-        "_data": {"notifyName": name},
+        "_data": {"notifyName": shop.name if by_owner else name},
     }
     if said.media is not None:
         payload["media"] = {**asdict(said.media), "error": None}
@@ -72,7 +73,7 @@ def message_event(
             for each in said.cart.items
         ]
         payload["_data"] |= {"type": "order", "orderId": native_id, "products": products}
-    return _envelope("message", payload, shop, event_id, at)
+    return _envelope("message.any" if by_owner else "message", payload, shop, event_id, at)
 
 
 def read_receipt_event(

@@ -29,7 +29,8 @@ from gateway.interface.formatting.values import (
     words,
 )
 from gateway.interface.i18n.translations import _, current_language
-from shared.kernel.money import Money
+from shared.kernel.exact import exact
+from shared.kernel.money import Price
 
 _MONEY_FIELDS: Final = frozenset(
     {"price", "amount", "amount_off", "max_discount", "min_spend", "shipping_fee", "limit"}
@@ -116,10 +117,10 @@ class _Formatter:
                 return self._number(name, value)
             case {"amount": int(amount), "currency": str(currency)}:
                 return money_in(amount, currency)
-            case {"label": str(label), "quantity": int(steps), "unit": dict(fields)}:
+            case {"label": str(label), "quantity": int() | float() as steps, "unit": dict(fields)}:
                 unit = Unit(**fields)
                 whole_price = self._part("price", value["price"]) + unit.per
-                return f"{quantity(steps, unit)} × {label}, {whole_price}"
+                return f"{quantity(exact(steps), unit)} × {label}, {whole_price}"
             case dict():
                 keys = sorted(value, key=lambda key: key != "name")
                 return ", ".join(self._part(key, value[key]) for key in keys if value[key])
@@ -129,8 +130,8 @@ class _Formatter:
                 return f"{number(kilometres)} km: {money_in(fee, self.currency)}"
             case [str(begins), str(ends)] if name == "quiet_hours":
                 return f"{begins[:5]}–{ends[:5]}"
-            case [str(sku), int(count), str(unit), int(steps)] if name == "pack":
-                return f"{Unit(unit, steps).format(count, current_language.get())} × {sku}"
+            case [str(sku), int() | float() as count, str(unit), int(steps)] if name == "pack":
+                return f"{Unit(unit, steps).format(exact(count), current_language.get())} × {sku}"
             case list() if name == "product_ids":
                 return number(len(value))
             case list():
@@ -145,7 +146,7 @@ class _Formatter:
 
     def _number(self, name: str, value: float) -> str:
         if name in _MONEY_FIELDS:
-            return unit_price(Money(int(value), self.currency), self.unit)
+            return unit_price(Price.of(value, self.currency), self.unit)
         if name in _SECONDS_IN:
             return _duration(round(value * _SECONDS_IN[name]))
         if name == "cost_nanos_per_day" or name.endswith("_per_million"):

@@ -1,8 +1,8 @@
 """The page that changes many prices and stocks at once."""
 
 import re
+from decimal import Decimal
 from enum import StrEnum
-from math import lcm
 from typing import Annotated, Any, Final, Literal, NamedTuple
 
 from fastapi import Depends, Form, Response
@@ -43,12 +43,13 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.formatting.values import quantity, unit_price
 from gateway.interface.i18n.translations import _
-from shared.kernel.money import Money, divide_half_up
+from shared.kernel.exact import Exact, exact
+from shared.kernel.money import Money, Price, divide_half_up
 
 router = console_router("/console/products/bulk", Scope.STOCK_WRITE)
 
 _PAGE_SIZE: Final = 100
-_SHOWN_ENTRY: Final = re.compile(r"([0-9a-f-]+):([0-9]{1,18}):([0-9]{1,18})")
+_SHOWN_ENTRY: Final = re.compile(r"([0-9a-f-]+)" + r":([0-9]{1,18}(?:\.[0-9]{1,9})?)" * 2)
 _PERCENT_STEP: Final = {"IDR": 100}
 """A change by a percentage is rounded to this many minor units."""
 
@@ -81,10 +82,10 @@ class BulkForm(FormModel):
 class _Shown(NamedTuple):
     """A variant's price in minor units and its units on the shelf, as the sheet showed them."""
 
-    amount: int
-    units: int
+    amount: Exact
+    units: Exact
 
-    def price_warnings(self, name: str, stored: Money, entered: Money, unit: Unit) -> list[str]:
+    def price_warnings(self, name: str, stored: Price, entered: Price, unit: Unit) -> list[str]:
         if stored.amount in (self.amount, entered.amount):
             return []
         warning = _(
@@ -95,7 +96,9 @@ class _Shown(NamedTuple):
         )
         return [warning]
 
-    def count_warnings(self, name: str, stored: int, count: int | None, unit: Unit) -> list[str]:
+    def count_warnings(
+        self, name: str, stored: Exact, count: Exact | None, unit: Unit
+    ) -> list[str]:
         if count is None or stored in (self.units, count):
             return []
         warning = _(
@@ -112,7 +115,11 @@ class _Shown(NamedTuple):
 def _shown_values(fields: FormData) -> dict[str, _Shown]:
     """Read the field ``shown``, by variant id. A post without it is not checked."""
     entries = (_SHOWN_ENTRY.fullmatch(each) for each in text_in(fields, "shown").split())
-    return {entry[1]: _Shown(int(entry[2]), int(entry[3])) for entry in entries if entry}
+    return {
+        entry[1]: _Shown(*(exact(Decimal(each)) for each in entry.group(2, 3)))
+        for entry in entries
+        if entry
+    }
 
 
 async def chosen_products(
@@ -221,20 +228,21 @@ async def save_bulk(
     return await counts_saved(view, stock_queries, still_on_sale, message)
 
 
-def price_for_all(fields: FormData, mode: PriceMode, old: Money, unit: Unit = NO_UNIT) -> Money:
+def price_for_all(fields: FormData, mode: PriceMode, old: Price, unit: Unit = NO_UNIT) -> Price:
     """Return what the price field for all products makes of a step's price."""
     if not (text := text_in(fields, "price")):
         return old
     if mode in (PriceMode.ADD_PERCENT, PriceMode.SUBTRACT_PERCENT):
-        rounding = lcm(_PERCENT_STEP.get(old.currency, 1), unit.steps)
+        rounding = _PERCENT_STEP.get(old.currency, 1)
         change = parse_percent("price", text).of(unit.whole_price(old).amount)
-        amount = divide_half_up(change, rounding) * rounding // unit.steps
+        rounded = Money(divide_half_up(change, rounding) * rounding, old.currency)
+        amount = unit.step_price(rounded).amount
     else:
         amount = parse_step_price("price", text, old.currency, unit).amount
     if mode is PriceMode.SET:
-        return Money(amount, old.currency)
+        return Price.of(amount, old.currency)
     if mode in (PriceMode.ADD, PriceMode.ADD_PERCENT):
-        return Money(old.amount + amount, old.currency)
+        return Price.of(old.amount + amount, old.currency)
     if amount > old.amount:
         raise FieldError("price", _("This is more than one of the prices."))
-    return Money(old.amount - amount, old.currency)
+    return Price.of(old.amount - amount, old.currency)

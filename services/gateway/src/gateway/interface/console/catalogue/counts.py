@@ -11,10 +11,11 @@ from gateway.interface.console.forms import done
 from gateway.interface.console.view import View
 from gateway.interface.formatting.values import quantity
 from gateway.interface.i18n.translations import _
+from shared.kernel.exact import Exact
 
 
 def shortfall_warnings(
-    name: str, shelf: Shelf, count: int | None, unit: Unit = NO_UNIT
+    name: str, shelf: Shelf, count: Exact | None, unit: Unit = NO_UNIT
 ) -> list[str]:
     """Warn of a count that is lower than what orders hold."""
     if count is None or count >= shelf.held:

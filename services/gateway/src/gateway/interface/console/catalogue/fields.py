@@ -11,13 +11,13 @@ from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from gateway.interface.console.forms import (
     FieldError,
     errors_on,
-    parse_step_cost,
     parse_step_price,
     parse_steps,
 )
 from gateway.interface.console.view import View
 from gateway.interface.i18n.translations import _
-from shared.kernel.money import Money
+from shared.kernel.exact import Exact
+from shared.kernel.money import Price
 from shared.media.conversion import BadImage
 
 
@@ -30,24 +30,17 @@ def first_filled(fields: FormData, *names: str) -> str | None:
     return next((name for name in names if text_in(fields, name)), None)
 
 
-def count_in(fields: FormData, name: str | None, unit: Unit = NO_UNIT) -> int | None:
+def count_in(fields: FormData, name: str | None, unit: Unit = NO_UNIT) -> Exact | None:
     """Read an optional quantity, as steps of ``unit``."""
     return parse_steps(name, text, unit) if name and (text := text_in(fields, name)) else None
 
 
 def money_in(
     fields: FormData, name: str | None, currency: str, unit: Unit = NO_UNIT
-) -> Money | None:
-    """Read an optional price, as that of a step of ``unit``."""
+) -> Price | None:
+    """Read an optional price or cost, as that of a step of ``unit``."""
     if name and (text := text_in(fields, name)):
         return parse_step_price(name, text, currency, unit)
-    return None
-
-
-def cost_in(fields: FormData, name: str | None, currency: str, unit: Unit) -> Money | None:
-    """Read an optional cost, as that of a step of ``unit``."""
-    if name and (text := text_in(fields, name)):
-        return parse_step_cost(name, text, currency, unit)
     return None
 
 
@@ -59,7 +52,7 @@ def parse_weight(field: str, text: str) -> int:
 
 
 def quantity_prices_in(
-    fields: FormData, regular: Money, unit: Unit = NO_UNIT
+    fields: FormData, regular: Price, unit: Unit = NO_UNIT
 ) -> tuple[QuantityPrice, ...]:
     """Read the rows ``from-0`` and ``each-0`` onwards, skipping empty ones."""
     steps = []

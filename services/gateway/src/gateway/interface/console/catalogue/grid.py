@@ -35,14 +35,15 @@ from gateway.interface.console.catalogue.price_changes import (
     shortened,
     undo_of,
 )
-from gateway.interface.console.forms import FieldError, done
+from gateway.interface.console.forms import FieldError, done, parse_count
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.formatting.values import quantity
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
 from shared.kernel.errors import Invalid
-from shared.kernel.money import Money
+from shared.kernel.exact import Exact
+from shared.kernel.money import Price
 
 router = console_router("/console/products", Scope.PRODUCTS_WRITE)
 
@@ -68,10 +69,10 @@ class GridForm:
     def is_ticked(self, name: str, default: bool) -> bool:
         return self.fields[name] == "true" if name in self.fields else default
 
-    def price(self, cell: Cell, unit: Unit = NO_UNIT) -> Money | None:
+    def price(self, cell: Cell, unit: Unit = NO_UNIT) -> Price | None:
         return money_in(self.fields, self._source("price", cell), self.currency, unit)
 
-    def stock(self, cell: Cell, unit: Unit = NO_UNIT) -> int | None:
+    def stock(self, cell: Cell, unit: Unit = NO_UNIT) -> Exact | None:
         return count_in(self.fields, self._source("stock", cell), unit)
 
     async def store_photos(self, view: View, existing: int) -> tuple[list[Axis], list[str]]:
@@ -145,7 +146,8 @@ async def save_grid(
 ) -> Response:
     product = await products.get(view.tenant_id, product_id)
     fields = await view.request.form()
-    expect_version(product.version, count_in(fields, "version"))
+    version = text_in(fields, "version")
+    expect_version(product.version, parse_count("version", version) if version else None)
     grid = GridForm.read(fields, view.shop.currency, product)
     if not grid.axes:
         raise FieldError("values-0", _("Enter at least one choice."))
@@ -214,14 +216,14 @@ async def assign_photo(
     return done(_("Saved"))
 
 
-def new_variant(cell: Cell, terms: VariantDraft, price: Money, stock: int) -> VariantDraft:
+def new_variant(cell: Cell, terms: VariantDraft, price: Price, stock: Exact) -> VariantDraft:
     return replace(
         terms, name=cell.name, attributes=cell.attributes, price=price, on_hand=stock, active=True
     )
 
 
 def _change(
-    product: Product, cell: Cell, variant: Variant, price: Money, stock: int | None, active: bool
+    product: Product, cell: Cell, variant: Variant, price: Price, stock: Exact | None, active: bool
 ) -> VariantChange:
     """Put a variant in its cell. It keeps a name that the owner gave it."""
     axes = [axis.name for axis in product.axes]

@@ -7,6 +7,7 @@ from fastapi import Form, Response
 from pydantic import Field
 from starlette.datastructures import FormData
 
+from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.value_objects.catalogue.options import (
     MAX_CHOICES,
     OptionChoice,
@@ -28,6 +29,7 @@ class GroupForm(FormModel):
     required: bool = False
     multiple: bool = False
     exactly: str = Field(default="", max_length=limits.AMOUNT)
+    per_unit: bool = False
     whole_category: bool = False
 
 
@@ -52,18 +54,27 @@ async def save_group(
     if not choices:
         raise FieldError("choice-0", _("Enter at least one choice."))
     exactly = parse_count("exactly", form.exactly) if form.multiple and form.exactly else None
+    product = await view.products.get(view.tenant_id, product_id)
     saved = OptionGroup(
         name=form.name,
         choices=choices,
         required=form.required,
         multiple=form.multiple,
         exactly=exactly,
+        by_count=_is_charged_by_count(form, product, group),
     )
     others = await _same_category(view, product_id) if form.whole_category else []
     await view.products.save_option_group(
         view.tenant_id, product_id, saved, replacing=group, also=others
     )
     return done(_("Options saved"))
+
+
+def _is_charged_by_count(form: GroupForm, product: Product, replaced: str) -> bool:
+    """The form asks only about choices that can be counted, on measured goods."""
+    if form.multiple and any(unit.is_measured for unit in product.units):
+        return not form.per_unit
+    return any(group.by_count for group in product.option_groups if group.name == replaced)
 
 
 @router.post("/remove")

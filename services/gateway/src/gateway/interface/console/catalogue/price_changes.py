@@ -17,7 +17,8 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.formatting.values import quantity, unit_price
 from gateway.interface.i18n.translations import N_, _
-from shared.kernel.money import Money
+from shared.kernel.exact import Exact
+from shared.kernel.money import Price
 
 router = console_router("/console/products/undo-prices", Scope.PRODUCTS_WRITE)
 
@@ -27,7 +28,7 @@ _TEXTS: Final = {
     PriceWarning.TINY: N_("%(name)s would cost only %(price)s."),
     PriceWarning.LARGE_CHANGE: N_("%(name)s would go from %(old)s to %(price)s."),
 }
-_Moves = list[tuple[Annotated[str, Field(pattern=r"^[!-~]+$")], int, int]]
+_Moves = list[tuple[Annotated[str, Field(pattern=r"^[!-~]+$")], Exact, Exact]]
 """The SKU, the old amount and the new amount."""
 
 
@@ -35,8 +36,8 @@ class NewPrice(NamedTuple):
     """A price that is about to be saved. Like ``old``, it is that of a step of ``unit``."""
 
     name: str
-    price: Money
-    old: Money | None = None
+    price: Price
+    old: Price | None = None
     sku: str = ""
     unit: Unit = NO_UNIT
 
@@ -64,7 +65,7 @@ def price_warnings(prices: Iterable[NewPrice]) -> list[str]:
     return shortened([_sentence(each, _TEXTS[kind]) for each, kind in doubtful])
 
 
-def cost_warnings(cost: Money | None, unit: Unit = NO_UNIT) -> list[str]:
+def cost_warnings(cost: Price | None, unit: Unit = NO_UNIT) -> list[str]:
     if cost is None or price_warning(unit.whole_price(cost)) is not PriceWarning.TINY:
         return []
     return [_("The cost price would be only %(price)s.", price=unit_price(cost, unit))]
@@ -104,7 +105,7 @@ async def undo_prices(
     """Put the old prices back, except where somebody has changed the price again."""
     currency = view.shop.currency
     changes = [
-        VariantChange(sku=sku, price=Money(old, currency), if_price=Money(new, currency))
+        VariantChange(sku=sku, price=Price.of(old, currency), if_price=Price.of(new, currency))
         for sku, old, new in form.moves
     ]
     restored = await variants.change_many(view.tenant_id, changes)

@@ -21,7 +21,6 @@ from commerce_agent.domain.entities.catalogue.errors import BadProduct, SkuTaken
 from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.product import ProductDraft
 from commerce_agent.domain.value_objects.catalogue.stock import StockMode
-from commerce_agent.domain.value_objects.catalogue.units import BadUnit
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from gateway.crm.dependencies import Service
@@ -63,7 +62,6 @@ from gateway.interface.console.pricing.deposits import deposit_input, parse_depo
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.setup.steps import after_step
 from gateway.interface.console.view import CurrentView, View
-from gateway.interface.formatting.values import quantity
 from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.files import sheet_download
 from gateway.interface.i18n.translations import _
@@ -313,7 +311,7 @@ async def add_variant(view: CurrentView, product_id: ProductId) -> Response:
     if not draft.name:
         raise FieldError("variant", _("Give each variant a name."))
     warnings = price_warnings([NewPrice(draft.name, draft.price, unit=draft.unit)])
-    warnings += rounding_warnings(fields, view.shop.currency, draft.unit)
+    warnings += rounding_warnings(fields, draft.unit)
     await require_agreement(view, warnings)
     try:
         with errors_on("sku", BadProduct):
@@ -336,7 +334,7 @@ async def variant_dialog(
         variant=variant,
         counted=await _starts_counted(view, variant.stock_mode),
         alike=variants_like(variant, product),
-        step_choices=step_choices(variant),
+        step_choices=step_choices(variant.unit),
     )
 
 
@@ -353,19 +351,11 @@ async def save_variant(
     fields = await view.request.form()
     edit = VariantEdit.read(fields, product, product.variant(variant_id), for_all=form.for_all)
 
-    shelves = await view.stock_queries.shelves(view.tenant_id, [product_id])
-    rounded = rounding_warnings(fields, view.shop.currency, edit.unit)
-    await require_agreement(view, edit.warnings(shelves) + rounded)
+    await require_agreement(view, edit.warnings() + rounding_warnings(fields, edit.unit))
 
-    changes = edit.changes(name=form.name, active=form.active)
-    if edit.changes_steps:
-        note = _("Now sold in steps of %(step)s", step=quantity(1, edit.unit))
-        with errors_on("steps", BadUnit):
-            await view.variants.change_steps(
-                view.tenant_id, product_id, changes, unit=edit.unit, old_label=_("(old)"), note=note
-            )
-    else:
-        await view.variants.change_many(view.tenant_id, changes)
+    await view.variants.change_many(
+        view.tenant_id, edit.changes(name=form.name, active=form.active)
+    )
     return done(_("Variant saved"))
 
 
@@ -452,7 +442,7 @@ def _draft_warnings(
         NewPrice(draft.name or product_name, draft.price, unit=draft.unit) for draft in drafts
     ]
     prices += quantity_prices_as_new(first.quantity_prices, first.unit)
-    rounded = rounding_warnings(fields, first.price.currency, first.unit)
+    rounded = rounding_warnings(fields, first.unit)
     return price_warnings(prices) + cost_warnings(first.cost, first.unit) + rounded
 
 

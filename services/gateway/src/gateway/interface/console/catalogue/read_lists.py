@@ -1,4 +1,4 @@
-"""The pictures, rows and options of a price list that the model has read, before its import."""
+"""The pictures, rows, options and questions of a price list, before its import."""
 
 from dataclasses import replace
 from typing import Annotated
@@ -10,6 +10,7 @@ from pydantic import Field
 from commerce_agent.application.ports.imports.import_store import ImportNotFound, ImportRun
 from commerce_agent.application.services.imports.reading.rows import ListChoice, ListRow, ReadList
 from commerce_agent.application.services.imports.wizard import ImportWizard
+from commerce_agent.domain.services.imports.updates import Answer
 from commerce_agent.domain.value_objects.catalogue.options import (
     BadOptionGroup,
     validate_exact_number,
@@ -43,6 +44,7 @@ class RowForm(FormModel):
     description: str = Field("", max_length=limits.PARAGRAPH)
     unit: str = Field("", max_length=limits.UNIT_NAME)
     is_weighed: bool = False
+    is_sold_out: bool = False
     stock: str = Field("", max_length=limits.AMOUNT)
     group: list[int] = []
     picture: int | None = None
@@ -62,10 +64,16 @@ class RowForm(FormModel):
             unit=self.unit,
             is_weighed=self.is_weighed,
             stock=stock,
+            is_sold_out=self.is_sold_out,
             groups=tuple(
                 position for position in range(len(found.groups)) if position in self.group
             ),
         )
+
+
+class AnswerForm(FormModel):
+    question: list[str]
+    answer: Answer
 
 
 class GroupForm(FormModel):
@@ -97,6 +105,21 @@ async def _get_list(run: Run) -> ReadList:
 
 
 Found = Annotated[ReadList, Depends(_get_list)]
+
+
+@router.post("/answers")
+async def answer_questions(
+    run: Run, form: Annotated[AnswerForm, Form()], wizard: Service[ImportWizard]
+) -> Response:
+    answers = {**run.options.answers, **dict.fromkeys(form.question, form.answer)}
+    await wizard.preview(run, replace(run.options, answers=answers))
+    return done(reload=True)
+
+
+@router.post("/unlisted")
+async def choose_unlisted(run: Run, sold_out: bool, wizard: Service[ImportWizard]) -> Response:
+    await wizard.preview(run, replace(run.options, sells_out_unlisted=sold_out))
+    return done(reload=True)
 
 
 @router.post("/skip-model")

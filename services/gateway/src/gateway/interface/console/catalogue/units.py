@@ -1,10 +1,6 @@
 """The steps that a form offers, and the dialog that adds a pack."""
 
-from dataclasses import replace
-from typing import Annotated
-
-from fastapi import Query, Response
-from fastapi.responses import PlainTextResponse
+from fastapi import Response
 from starlette.datastructures import FormData
 
 from commerce_agent.application.services.catalogue import ProductService
@@ -12,7 +8,7 @@ from commerce_agent.application.services.variants import GridEdit, VariantChange
 from commerce_agent.domain.entities.catalogue.variant import Variant, VariantDraft
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.services.catalogue.price_warnings import PriceWarning, price_warning
-from commerce_agent.domain.value_objects.catalogue.units import Pack, Unit, offered_steps
+from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, USUAL_STEPS, Pack, Unit
 from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.crm.dependencies import Service
@@ -29,22 +25,9 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.formatting.values import money, quantity
 from gateway.interface.i18n.translations import _
-from shared.kernel import limits
 from shared.kernel.money import Money
 
 router = console_router("/console/products", Scope.PRODUCTS_WRITE)
-
-
-@router.get("/steps")
-async def steps_for_price(
-    view: CurrentView, price: Annotated[str, Query(max_length=limits.AMOUNT)] = ""
-) -> Response:
-    """List the steps that suit a price that is being typed. All suit one that is not readable."""
-    try:
-        steps = offered_steps(parse_money("price", price, view.shop.currency))
-    except FieldError:
-        steps = offered_steps()
-    return PlainTextResponse(" ".join(map(str, (1, *steps))))
 
 
 @router.get("/{product_id}/packs")
@@ -81,7 +64,7 @@ async def add_pack(
     name = _pack_name(product, base, unit, content)
     warnings = price_warnings([NewPrice(name, price, unit=unit)])
     await require_agreement(
-        view, warnings or _content_warnings(price, base.price * pack.count, content)
+        view, warnings or _content_warnings(price, (base.price * pack.count).rounded(), content)
     )
 
     base_name = base.name or base_unit.name.capitalize()
@@ -94,16 +77,10 @@ async def add_pack(
     return done(_("Pack added"))
 
 
-def step_choices(variant: Variant | None = None) -> list[Unit]:
-    """Return the divisible units to choose from: for a variant, those that suit all its prices."""
-    if variant is None:
-        return [Unit(steps=steps) for steps in offered_steps()]
-
-    prices = [variant.price, *(tier.price for tier in variant.quantity_prices)]
-    if variant.sale:
-        prices.append(variant.sale.price)
-    offered = {*offered_steps(*map(variant.unit.whole_price, prices)), variant.unit.steps}
-    return [replace(variant.unit, steps=steps) for steps in sorted(offered - {1})]
+def step_choices(unit: Unit = NO_UNIT) -> list[Unit]:
+    """Return a unit in each step that can be chosen for it, its own among them."""
+    offered = {*USUAL_STEPS, unit.orderable_steps} - {1}
+    return [Unit(unit.name, steps) for steps in sorted(offered)]
 
 
 def pack_in(fields: FormData, product: Product, variant: Variant) -> Pack | None:

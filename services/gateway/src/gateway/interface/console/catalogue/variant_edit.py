@@ -9,10 +9,7 @@ from starlette.datastructures import FormData
 from commerce_agent.application.services.variants import VariantChange
 from commerce_agent.domain.entities.catalogue.variant import Variant
 from commerce_agent.domain.entities.product import Product
-from commerce_agent.domain.services.catalogue.step_change import StepChange
-from commerce_agent.domain.value_objects.catalogue.stock import Shelf
-from commerce_agent.domain.value_objects.catalogue.units import BadUnit, Pack, Unit
-from commerce_agent.domain.value_objects.ids import VariantId
+from commerce_agent.domain.value_objects.catalogue.units import Pack, Unit
 from gateway.interface.console.catalogue.price_changes import (
     cost_warnings,
     price_warnings,
@@ -21,10 +18,10 @@ from gateway.interface.console.catalogue.price_changes import (
 )
 from gateway.interface.console.catalogue.units import pack_in
 from gateway.interface.console.catalogue.variant_terms import stock_mode_in, terms_in, unit_in
-from gateway.interface.console.forms import FieldError, errors_on
+from gateway.interface.console.forms import FieldError
 from gateway.interface.formatting.values import quantity, unit_price
 from gateway.interface.i18n.translations import _
-from shared.kernel.errors import Detail
+from shared.kernel.exact import Exact
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -36,7 +33,7 @@ class VariantEdit:
     unit: Unit
     pack: Pack | None
     changed: Mapping[str, Any]
-    """The fields of a `VariantChange` that differ from the stored ones, in steps of `unit`."""
+    """The fields of a `VariantChange` that differ from the stored ones."""
 
     @classmethod
     def read(
@@ -56,62 +53,34 @@ class VariantEdit:
             product=product, variant=variant, others=others, unit=unit, pack=pack, changed=changed
         )
 
-    @property
-    def changes_steps(self) -> bool:
-        return self.unit.steps != self.variant.unit.steps
-
     def changes(self, *, name: str, active: bool) -> list[VariantChange]:
         own = VariantChange(sku=self.variant.sku, name=name, active=active, **self.changed)
         if self.pack != self.variant.pack:
             own = replace(own, pack=self.pack)
         return [own, *(VariantChange(sku=other.sku, **self.changed) for other in self.others)]
 
-    def warnings(self, shelves: Mapping[VariantId, Shelf]) -> list[str]:
+    def warnings(self) -> list[str]:
         tiers = quantity_prices_as_new(self.changed.get("quantity_prices", ()), self.unit)
         warnings = price_warnings(tiers) + cost_warnings(self.changed.get("cost"), self.unit)
 
-        edited = [self.variant, *self.others]
-        is_other_unit = self.variant.unit.key not in ("", self.unit.key)
-        if self.changes_steps or is_other_unit:
-            warnings += shortened([self._new_reading(variant) for variant in edited])
-        if self.changes_steps:
-            warnings += self._replacement_warnings(
-                sum(shelves[variant.id].held for variant in edited)
-            )
+        old = self.variant.unit
+        becomes_weighed = self.unit.is_divisible and not old.is_measured
+        if becomes_weighed or old.key not in ("", self.unit.key):
+            warnings += shortened(list(map(self._new_reading, (self.variant, *self.others))))
         return warnings + self._pack_warnings()
-
-    @property
-    def _renamed(self) -> Unit:
-        """The new name with the old steps, which the stored numbers count."""
-        return replace(self.variant.unit, name=self.unit.name)
 
     def _new_reading(self, variant: Variant) -> str:
         name = variant.name or self.product.name
-        price = unit_price(variant.price, self._renamed)
+        price = unit_price(variant.price, self.unit)
         if not variant.has_own_count:
             return _("%(name)s will cost %(price)s.", name=name, price=price)
-        stock = quantity(variant.stock, self._renamed)
+        stock = quantity(variant.stock, self.unit)
         return _(
             "%(name)s will cost %(price)s, with %(stock)s for sale.",
             name=name,
             price=price,
             stock=stock,
         )
-
-    def _replacement_warnings(self, held: int) -> list[str]:
-        replacement = _(
-            "To sell in steps of %(step)s, it gets a new code (SKU) and a new stock history."
-            " Customers who have it in their basket must choose it again.",
-            step=quantity(1, self.unit),
-        )
-        if not held:
-            return [replacement]
-        open_orders = _(
-            "Open orders keep their %(count)s under the old code. Leave that out when you count,"
-            " and count again if such an order is cancelled.",
-            count=quantity(held, self._renamed),
-        )
-        return [replacement, open_orders]
 
     def _pack_warnings(self) -> list[str]:
         variant = self.variant
@@ -135,7 +104,7 @@ class VariantEdit:
 def variants_like(variant: Variant, product: Product) -> list[Variant]:
     """Return the other variants whose numbers mean the same as this one's."""
 
-    def measure(of: Variant) -> tuple[str, int, int]:
+    def measure(of: Variant) -> tuple[str, int, Exact]:
         return of.unit.key, of.unit.steps, of.pack.count if of.pack else 0
 
     others = (other for other in product.variants if other.id != variant.id)
@@ -143,28 +112,12 @@ def variants_like(variant: Variant, product: Product) -> list[Variant]:
 
 
 def _changed_terms(fields: FormData, variant: Variant, unit: Unit) -> dict[str, Any]:
-    with errors_on("steps", BadUnit):
-        price = StepChange(variant.unit, unit).price(variant.price, Detail("The price"))
-    terms = terms_in(fields, price, unit)
-    typed = _for_whole_unit(terms, unit)
-    stored = _for_whole_unit({name: getattr(variant, name) for name in terms}, variant.unit)
-
-    changed = {name: value for name, value in terms.items() if typed[name] != stored[name]}
+    terms = terms_in(fields, variant.price, unit)
+    changed = {name: value for name, value in terms.items() if value != getattr(variant, name)}
     if (mode := stock_mode_in(fields)) is not variant.stock_mode:
         changed["stock_mode"] = mode
     if unit.name != variant.unit.name:
         changed["unit_name"] = unit.name
+    if unit.order_steps != variant.unit.order_steps:
+        changed["order_steps"] = unit.orderable_steps
     return changed
-
-
-def _for_whole_unit(terms: Mapping[str, Any], unit: Unit) -> dict[str, Any]:
-    """Make the terms of different steps comparable."""
-    return {
-        "weight_grams": terms["weight_grams"] * unit.steps,
-        "low_stock_at": terms["low_stock_at"] and unit.to_units(terms["low_stock_at"]),
-        "cost": terms["cost"] and unit.whole_price(terms["cost"]),
-        "quantity_prices": [
-            (unit.to_units(tier.min_quantity), unit.whole_price(tier.price))
-            for tier in terms["quantity_prices"]
-        ],
-    }

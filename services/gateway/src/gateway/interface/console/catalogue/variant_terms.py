@@ -9,10 +9,9 @@ from commerce_agent.domain.entities.catalogue.errors import BadProduct
 from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.services.imports.cells import make_sku
 from commerce_agent.domain.value_objects.catalogue.stock import StockMode
-from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, BadUnit, Unit
+from commerce_agent.domain.value_objects.catalogue.units import DEFAULT_STEPS, BadUnit, Unit
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.interface.console.catalogue.fields import (
-    cost_in,
     count_in,
     money_in,
     parse_weight,
@@ -20,18 +19,28 @@ from gateway.interface.console.catalogue.fields import (
     text_in,
 )
 from gateway.interface.console.catalogue.grid import GridForm, new_variant
-from gateway.interface.console.forms import FieldError, errors_on, parse_step_price, parse_steps
-from gateway.interface.formatting.values import number, unit_price
+from gateway.interface.console.forms import (
+    FieldError,
+    errors_on,
+    parse_count,
+    parse_step_price,
+    parse_steps,
+)
+from gateway.interface.formatting.values import number
 from gateway.interface.i18n.translations import _
-from shared.kernel.money import Money
+from shared.kernel.money import Price
 
 
-def unit_in(fields: FormData, current: Unit = NO_UNIT) -> Unit:
+def unit_in(fields: FormData, current: Unit | None = None) -> Unit:
     """Read the fields ``unit`` and ``steps``. One that is not sent leaves its part as it is."""
-    name = text_in(fields, "unit") if "unit" in fields else current.name
-    steps = count_in(fields, "steps")
+    text = text_in(fields, "steps")
+    steps = parse_count("steps", text) if text else None
+    # A new variant gets no finer steps than the default, because a reseller's price and the
+    # packed weight are rounded for each step. Its order step can be finer.
+    unit = current or Unit(steps=1 if steps is None else min(steps, DEFAULT_STEPS))
+    name = text_in(fields, "unit") if "unit" in fields else unit.name
     with errors_on("unit", BadUnit, BadText):
-        return Unit(name, current.steps if steps is None else steps).validated()
+        return Unit(name, unit.steps, unit.order_steps if steps is None else steps).validated()
 
 
 def counting_answer(fields: FormData) -> bool | None:
@@ -47,29 +56,23 @@ def stock_mode_in(fields: FormData) -> StockMode:
     return StockMode.COUNTED
 
 
-def terms_in(fields: FormData, price: Money, unit: Unit) -> dict[str, Any]:
+def terms_in(fields: FormData, price: Price, unit: Unit) -> dict[str, Any]:
     """Read the optional numbers, by their names in a variant. ``price`` is that of a step."""
     return {
         "weight_grams": unit.step_weight(parse_weight("weight", text_in(fields, "weight"))),
         "low_stock_at": count_in(fields, "low_stock_at", unit),
-        "cost": cost_in(fields, "cost", price.currency, unit),
+        "cost": money_in(fields, "cost", price.currency, unit),
         "quantity_prices": quantity_prices_in(fields, price, unit),
     }
 
 
-def rounding_warnings(fields: FormData, currency: str, unit: Unit) -> list[str]:
-    """Warn of a cost or a weight that a step cannot hold exactly."""
-    warnings = []
-    cost = money_in(fields, "cost", currency)
-    if cost and cost.amount % unit.steps:
-        saved = unit_price(unit.step_cost(cost), unit)
-        warnings.append(_("The cost price will be rounded to %(price)s.", price=saved))
-
+def rounding_warnings(fields: FormData, unit: Unit) -> list[str]:
+    """Warn of a packed weight that a step cannot hold exactly."""
     grams = parse_weight("weight", text_in(fields, "weight"))
-    if grams % unit.steps:
-        saved = f"{number(unit.step_weight(grams) * unit.steps)} g{unit.per}"
-        warnings.append(_("The weight will be rounded to %(weight)s.", weight=saved))
-    return warnings
+    if not grams % unit.steps:
+        return []
+    saved = f"{number(unit.step_weight(grams) * unit.steps)} g{unit.per}"
+    return [_("The weight will be rounded to %(weight)s.", weight=saved)]
 
 
 def single_draft(fields: FormData, currency: str, product_name: str) -> VariantDraft:
@@ -102,7 +105,7 @@ def grid_drafts(grid: GridForm, product_name: str) -> list[VariantDraft]:
     return drafts
 
 
-def _draft(fields: FormData, sku: str, price: Money, unit: Unit) -> VariantDraft:
+def _draft(fields: FormData, sku: str, price: Price, unit: Unit) -> VariantDraft:
     mode = stock_mode_in(fields)
     return VariantDraft(
         sku=sku,

@@ -1,5 +1,6 @@
 """The delivery area, zones, couriers and times: parts of the shipping page."""
 
+import asyncio
 from dataclasses import replace
 from datetime import timedelta
 from typing import Annotated
@@ -94,7 +95,8 @@ async def save_area(view: CurrentView, form: Annotated[AreaForm, Form()]) -> Res
 
 @router.get("/places")
 async def suggest_places(view: CurrentView, name: Annotated[Places, Query()] = "") -> Response:
-    return JSONResponse([each.label for each in suggest_regions(name, 6)])
+    regions = await asyncio.to_thread(suggest_regions, name, 6)  # the first call loads them all
+    return JSONResponse([each.label for each in regions])
 
 
 @router.get("/zone")

@@ -108,7 +108,7 @@ class InboxPage:
         return self._fragment("_thread", values)
 
     async def upcoming(self, conversation_id: ConversationId) -> Response:
-        """Render the chat's waiting deal, its proposals and its scheduled follow-ups."""
+        """Render the decisions of the chat's basket, its proposals and its scheduled follow-ups."""
         values = await self._upcoming(await self.conversation(conversation_id))
         return self.view.fragment("console/follow_ups/_upcoming.html", **values)
 

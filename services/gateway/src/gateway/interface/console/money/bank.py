@@ -19,10 +19,12 @@ from commerce_agent.application.queries.bank_comparisons import (
 )
 from commerce_agent.application.queries.bank_line_queries import BankLineFilter, BankLineQueries
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE, Page
-from commerce_agent.application.services.bank_lines.comparisons import BankComparisonService
-from commerce_agent.application.services.bank_lines.offers import find_offers
-from commerce_agent.application.services.bank_lines.private_lines import PrivateLineService
-from commerce_agent.application.services.bank_lines.service import BankLineService
+from commerce_agent.application.services.bank_lines.matching.comparisons import (
+    BankComparisonService,
+    find_offers,
+)
+from commerce_agent.application.services.bank_lines.matching.private_lines import PrivateLineService
+from commerce_agent.application.services.bank_lines.matching.service import BankLineService
 from commerce_agent.application.services.money_accounts.service import MoneyAccountService
 from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.application.services.proposals.requests import ReadingRequests

@@ -11,9 +11,11 @@ from pydantic import Field
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.queries.bank_comparisons import BankComparisonQueries
 from commerce_agent.application.queries.order_queries import OrderFilter, OrderOverviews
-from commerce_agent.application.services.bank_lines.bookings import BankLineBookings
-from commerce_agent.application.services.bank_lines.comparisons import BankComparisonService
-from commerce_agent.application.services.bank_lines.service import BankLineService
+from commerce_agent.application.services.bank_lines.matching.bookings import BankLineBookings
+from commerce_agent.application.services.bank_lines.matching.comparisons import (
+    BankComparisonService,
+)
+from commerce_agent.application.services.bank_lines.matching.service import BankLineService
 from commerce_agent.application.services.money_accounts.service import MoneyAccountService
 from commerce_agent.domain.entities.bank_line import BadLink, BankLine, LineOrigin, LinkKind
 from commerce_agent.domain.entities.expense import ExpenseCategory

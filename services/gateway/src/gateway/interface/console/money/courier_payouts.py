@@ -12,9 +12,8 @@ from pydantic import Field
 
 from commerce_agent.application.queries.courier_payouts import CourierPayoutQueries
 from commerce_agent.application.queries.receivables import ReceivableQueries
-from commerce_agent.application.services.bank_lines.bookings import BankLineBookings
-from commerce_agent.application.services.courier_payouts.booking import NewPayout
-from commerce_agent.application.services.courier_payouts.service import CourierPayoutService
+from commerce_agent.application.services.bank_lines.matching.bookings import BankLineBookings
+from commerce_agent.application.services.courier_payouts import CourierPayoutService, NewPayout
 from commerce_agent.application.services.money_accounts.service import MoneyAccountService
 from commerce_agent.domain.entities.money_account import MoneyAccount, MoneyAccountNotFound
 from commerce_agent.domain.entities.payments.courier_payout import (

@@ -7,7 +7,7 @@ from uuid import UUID
 from fastapi import Form, Response
 from pydantic import Field, field_validator
 
-from commerce_agent.application.services.bank_lines.private_lines import PrivateLineService
+from commerce_agent.application.services.bank_lines.matching.private_lines import PrivateLineService
 from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.value_objects.ids import MoneyAccountId
 from gateway.crm.dependencies import Service

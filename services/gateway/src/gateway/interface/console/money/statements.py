@@ -16,15 +16,15 @@ from pydantic import Field
 
 from commerce_agent.application.services.imports.header import MissingColumn
 from commerce_agent.application.services.imports.options import ImportOptions, ListKind
-from commerce_agent.application.services.statements.directions import SIGNS
-from commerce_agent.application.services.statements.errors import (
+from commerce_agent.application.services.imports.statements.directions import SIGNS
+from commerce_agent.application.services.imports.statements.errors import (
     AccountRequired,
     BadStatement,
     OtherAccount,
     PasswordRequired,
     WrongFilePassword,
 )
-from commerce_agent.application.services.statements.service import StatementService
+from commerce_agent.application.services.statements import StatementService
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console import import_texts

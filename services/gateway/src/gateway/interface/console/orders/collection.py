@@ -181,6 +181,7 @@ async def approve(
             actor=view.caller.name,
             amount=amount,
             accept_near=not form.allow_overpayment,
+            accept_earlier=not form.allow_overpayment,
             allow_partial=form.allow_partial or covers_deposit,
             other_debts=[debt.id for debt in debts if form.pays_debts],
             allow_overpayment=form.allow_overpayment,

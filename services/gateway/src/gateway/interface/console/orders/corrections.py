@@ -1,4 +1,4 @@
-"""Correcting a placed order, and deciding a customer's request for it."""
+"""Correcting a placed order, and the dialogs that decide a customer's request for it."""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
@@ -12,7 +12,6 @@ from commerce_agent.application.ports.catalogue import CatalogueSearch
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.product_queries import ProductRow
 from commerce_agent.application.services.orders.correction_pricing import ShippingChoice
-from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
 from commerce_agent.application.services.orders.corrections import (
     CorrectedOrder,
     Correction,
@@ -34,7 +33,6 @@ from commerce_agent.domain.value_objects.ids import (
 )
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
 from commerce_agent.domain.value_objects.tenants.role import Right
-from commerce_agent.domain.value_objects.text import BadText
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.catalogue.price_changes import require_agreement
@@ -63,7 +61,7 @@ _MAX_RESULTS: Final = 8
 _PREVIEW: Final = "console/corrections/preview.html"
 
 
-class Decision(FormModel):
+class ReviewedForm(FormModel):
     version: int
     """The order's version when the form was drawn."""
     reason: str = Field(default="", max_length=limits.ORDER_REASON)
@@ -71,7 +69,7 @@ class Decision(FormModel):
     """The total that staff saw."""
 
 
-class CorrectionForm(Decision, ItemsForm):
+class CorrectionForm(ReviewedForm, ItemsForm):
     line: list[LineId | Literal[""]] = []
     """Empty in the row of an added item."""
     reason: str = Field(default="", max_length=limits.REASON)
@@ -84,6 +82,9 @@ class CorrectionForm(Decision, ItemsForm):
     courier: str = Field(default="", max_length=limits.COURIER_SERVICE)
     shipping_fee: str = Field(default="", max_length=limits.AMOUNT)
     keep_fee: bool = False
+    keep_total: bool = False
+    is_keep_offered: bool = False
+    """True if the form showed the offer to keep the total, so that ``keep_total`` is a choice."""
     answers_request: bool = False
     notify: bool = False
 
@@ -134,6 +135,7 @@ class CorrectionForm(Decision, ItemsForm):
             actor=view.caller.name,
             expected_version=order.version,
             notify=self.notify,
+            keeps_total=self.keep_total if self.is_keep_offered else None,
         )
 
 
@@ -208,7 +210,9 @@ async def correct(
     if form.version != order.version:
         require_correctable(order)
         await require_agreement(view, _changed_meanwhile(view, order))
-    wanted = replace(form.correction(view, order, rows), expected_total=form.total)
+    wanted = form.correction(view, order, rows)
+    # The offer's default must not count before staff have seen it.
+    wanted = replace(wanted, expected_total=form.total, keeps_total=form.keep_total)
     try:
         if form.short_sku:
             trial = await _correct(view, order_id, _beyond_stock(wanted), is_trial=True)
@@ -238,37 +242,16 @@ async def approve_dialog(
     return view.fragment("console/corrections/approve.html", **priced)
 
 
-@router.post("/approve-request")
-async def approve(
-    view: CurrentView, order_id: OrderId, form: Annotated[Decision, Form()]
-) -> Response:
-    wanted = Correction(
-        actor=view.caller.name, expected_version=form.version, expected_total=form.total
-    )
-    return done(_outcome(await _correct(view, order_id, wanted)))
-
-
 @router.get("/decline-request")
 async def decline_dialog(view: CurrentView, order_id: OrderId) -> Response:
     return await order_dialog(view, "decline_request", order_id)
 
 
-@router.post("/decline-request")
-async def decline(
-    view: CurrentView,
-    order_id: OrderId,
-    form: Annotated[Decision, Form()],
-    correction_requests: Service[CorrectionRequests],
-) -> Response:
-    with errors_on("reason", BadText):
-        await correction_requests.decline(
-            view.tenant_id,
-            order_id,
-            reason=form.reason,
-            actor=view.caller.name,
-            expected_version=form.version,
-        )
-    return done(_("The request is declined."))
+async def approve_request(view: View, order_id: OrderId, form: ReviewedForm) -> Response:
+    wanted = Correction(
+        actor=view.caller.name, expected_version=form.version, expected_total=form.total
+    )
+    return done(_outcome(await _correct(view, order_id, wanted)))
 
 
 async def products_of(view: View, items: Sequence[ItemChange]) -> dict[ProductId, ProductRow]:

@@ -1,6 +1,5 @@
 """Making an order by hand, or a sale at the counter. Nothing is stored until it is placed."""
 
-from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Annotated, Any, Final
@@ -10,10 +9,11 @@ from starlette.responses import Response
 
 from commerce_agent.application.queries.customer_queries import CustomerRow
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
-from commerce_agent.application.services.order_terms import Item
 from commerce_agent.application.services.orders.shortages import Shortage
 from commerce_agent.application.services.orders.staff_orders import NewOrder, OrderItem
+from commerce_agent.application.services.pricing.order_terms import Item
 from commerce_agent.domain.entities.order import Order, OrderLine, RecapOutdated
+from commerce_agent.domain.entities.orders.decisions import Hold
 from commerce_agent.domain.entities.proposals.proposal import ProposalNotFound
 from commerce_agent.domain.services.catalogue.line_prices import Quantities
 from commerce_agent.domain.services.catalogue.stock_use import Goods, sellable_beside
@@ -75,6 +75,7 @@ from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
 from shared.kernel.errors import DomainError
+from shared.kernel.exact import Exact, Tally
 from shared.kernel.ids import ConversationId
 from shared.persistence.unit_of_work import all_or_nothing
 
@@ -88,11 +89,11 @@ class Line:
     product: ProductRow
     variant: VariantRow
     item: OrderItem
-    units: int
+    units: Exact
     """The variant's quantity over all lines."""
-    stock: int | None
+    stock: Exact | None
     """The steps that can be sold beside the other variants' lines; ``None`` for no limit."""
-    product_units: int = 1
+    product_units: Exact = 1
     """The steps that count towards its quantity price."""
 
     @property
@@ -201,7 +202,7 @@ async def _order_to_change(view: View, order_id: OrderId | None) -> Order | None
     order = await _find_order(view, order_id)
     if order is not None:
         require_changeable(order)
-        order.require_not_asked_to_cancel()
+        order.require_not_held(Hold.CHANGE)
     return order
 
 
@@ -380,8 +381,8 @@ async def _place(view: View, form: OrderForm, new: NewOrder, warnings: Warnings)
     return order
 
 
-def _units(items: Sequence[Item]) -> Counter[VariantId | None]:
-    units = Counter[VariantId | None]()
+def _units(items: Sequence[Item]) -> Tally[VariantId | None]:
+    units = Tally[VariantId | None]()
     for item in items:
         units[None if item.is_custom else item.variant_id] += item.quantity
     return units

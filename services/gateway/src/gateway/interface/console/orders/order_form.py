@@ -55,6 +55,7 @@ from gateway.interface.console.pricing.fields import AdjustmentForm
 from gateway.interface.console.view import View
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
+from shared.kernel.exact import Exact
 from shared.kernel.ids import ConversationId
 from shared.kernel.money import Money
 
@@ -118,7 +119,7 @@ class ItemsForm(OptionFields, ShortageFields):
             self.quantity[row] = 0
 
 
-def _custom_item(name: str, price: str, quantity: int, currency: str) -> OrderItem:
+def _custom_item(name: str, price: str, quantity: Exact, currency: str) -> OrderItem:
     unit_price = parse_money("item_price", price, currency) if price else None
     return OrderItem(name=name, unit_price=unit_price, quantity=quantity)
 

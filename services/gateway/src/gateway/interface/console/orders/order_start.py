@@ -7,7 +7,7 @@ from commerce_agent.application.services.orders.staff_orders import OrderItem
 from commerce_agent.domain.entities.order import Order, OrderLine
 from commerce_agent.domain.services.catalogue.option_choice import (
     UnknownOption,
-    least_surcharge,
+    cheapest_options,
     requests_for,
 )
 from commerce_agent.domain.value_objects.delivery import (
@@ -73,7 +73,7 @@ def _is_available(line: OrderLine, product: ProductRow | None) -> bool:
     if product is None:
         return False
     try:
-        least_surcharge(product.option_groups, requests_for(line.options))
+        cheapest_options(product.option_groups, requests_for(line.options))
     except UnknownOption:
         return False
     return any(variant.id == line.variant_id and variant.in_stock for variant in product.variants)

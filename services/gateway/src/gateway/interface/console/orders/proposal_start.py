@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from commerce_agent.application.queries.product_queries import ProductRow
 from commerce_agent.application.services.orders.staff_orders import NewOrder, OrderItem
 from commerce_agent.application.services.proposals.orders import new_order, usual_fee
+from commerce_agent.application.services.proposals.review import OtherTerms
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.proposals.content import ProposedLine, ProposedOrder
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalNotFound
@@ -14,6 +15,7 @@ from commerce_agent.domain.services.catalogue.option_choice import (
     requests_for,
 )
 from commerce_agent.domain.services.orders.agreed_prices import specially_priced
+from commerce_agent.domain.value_objects.catalogue.options import line_amount
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ProposalId
 from gateway.interface.console.orders.order_form import OrderForm
 from gateway.interface.console.orders.order_start import continue_basket, starting_form
@@ -21,6 +23,7 @@ from gateway.interface.console.view import View
 from gateway.interface.formatting.values import money_input, quantity
 from gateway.interface.i18n.translations import _
 from shared.kernel.errors import DomainError, Invalid
+from shared.kernel.exact import with_decimals
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,7 +44,8 @@ async def get_proposed_order(view: View, proposal_id: ProposalId) -> EditedPropo
 
 async def proposal_form(view: View, edited: EditedProposal) -> tuple[OrderForm, list[OrderItem]]:
     """Return the filled form and its items, also if the proposal cannot be priced."""
-    proposed = replace(edited.order, lines=await _showable_lines(view, edited.order))
+    offered = await _as_offered(view, edited)
+    proposed = replace(offered, lines=await _showable_lines(view, offered))
     form = await starting_form(view, edited.customer_id, proposed.delivery, may_pick_up=True)
     form.order_id = OrderId(edited.proposal.id)
     form.proposal = edited.proposal.id
@@ -65,6 +69,17 @@ async def proposal_form(view: View, edited: EditedProposal) -> tuple[OrderForm, 
         else replace(item, agreed_price=None)
         for item in new.items
     ]
+
+
+async def _as_offered(view: View, edited: EditedProposal) -> ProposedOrder:
+    """Return the order as its card offers it first: at the total that staff named, if any."""
+    reviews = await view.proposals.reviews.of_chat(
+        view.tenant_id, edited.proposal.conversation_id, corrects_stock=True
+    )
+    own = next((each for each in reviews if each.proposal.id == edited.proposal.id), None)
+    stated = own.on_terms.get(OtherTerms.STATED) if own else None
+    content = stated.proposal.content if stated else None
+    return content if isinstance(content, ProposedOrder) else edited.order
 
 
 def _fill_terms(view: View, form: OrderForm, proposed: ProposedOrder) -> None:
@@ -126,7 +141,7 @@ def _showable(line: ProposedLine, product: ProductRow | None) -> ProposedLine:
 
 def _as_custom(line: ProposedLine) -> ProposedLine:
     """Drop a line's variant. A custom line has no unit, so weighed goods become one item."""
-    if not line.unit.is_divisible:
+    if not (line.unit.is_divisible or with_decimals(line.quantity)):
         return replace(line, product_id=None, variant_id=None)
 
     return ProposedLine(
@@ -134,5 +149,5 @@ def _as_custom(line: ProposedLine) -> ProposedLine:
         quantity=1,
         options=line.options,
         note=line.note,
-        agreed_price=None if line.agreed_price is None else line.agreed_price * line.quantity,
+        agreed_price=line.agreed_price and line_amount(line.agreed_price, line.quantity),
     )

@@ -25,7 +25,7 @@ from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.services.payments.courier_payouts import is_likely_fee
 from commerce_agent.domain.services.payments.debts import by_age, outstanding_of, reached_by
 from commerce_agent.domain.services.payments.deposits import deposit_shares
-from commerce_agent.domain.services.payments.near_amounts import settles_in_full
+from commerce_agent.domain.services.payments.near_amounts import settles_as_earlier, settles_in_full
 from commerce_agent.domain.services.payments.receipt_shares import AmountTooHigh, AmountTooLow
 from commerce_agent.domain.value_objects.bank_readings import UNKNOWN_TIME
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
@@ -288,6 +288,7 @@ def _read_entry(form: RecordForm, orders: Sequence[Order]) -> _Entry:
 
     subject = f"{form.method} {amount} {fee} {due} {first.id} {len(orders)}"
     answers = set(form.answer if form.asked == subject else ())
+    is_earlier = len(orders) == 1 and settles_as_earlier(first, amount + fee, form.method)
     return _Entry(
         currency=first.currency,
         amount=amount,
@@ -296,7 +297,7 @@ def _read_entry(form: RecordForm, orders: Sequence[Order]) -> _Entry:
         subject=subject,
         answers=answers,
         is_unapplied=form.as_unapplied or "unapplied" in answers,
-        is_near=settles_in_full(orders, amount + fee, form.method),
+        is_near=is_earlier or settles_in_full(orders, amount + fee, form.method),
     )
 
 
@@ -335,6 +336,7 @@ def _receipt_options(
         paid_into=form.account,
         fee=None if entry.is_unapplied else entry.total_fee,
         accept_near=not form.allow_overpayment,
+        accept_earlier=not form.allow_overpayment,
         allow_partial=entry.pays_in_turn or bool(answers & {"part", "waive"}),
         waive_rest=form.reason if "waive" in answers else "",
         allow_overpayment=form.allow_overpayment or "surplus" in answers,

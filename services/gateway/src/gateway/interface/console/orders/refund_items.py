@@ -24,6 +24,7 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
+from shared.kernel.exact import Exact
 
 router = console_router("/console/payments/{payment_id:uuid}/refund-items", Scope.ORDERS_WRITE)
 
@@ -42,7 +43,7 @@ class RefundItemsForm(RefundWayForm):
     def items(self, ordered: Sequence[OrderLine] = ()) -> RefundItems:
         """Read the quantities in the units of the order's lines. Raises `FieldError`."""
         typed = steps_by_line(self.line, self.units, {line.id: line.unit for line in ordered})
-        lines: dict[UUID, int] = {line_id: steps for line_id, steps in typed.items() if steps}
+        lines: dict[UUID, Exact] = {line_id: steps for line_id, steps in typed.items() if steps}
         return RefundItems(lines=lines, shipping=self.shipping, fees=self.fees)
 
 

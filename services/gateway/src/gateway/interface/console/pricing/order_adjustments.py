@@ -1,16 +1,13 @@
-"""Dialogs that set a basket's voucher, discount or shipping fee, and the buttons of its deal."""
+"""Dialogs that set a basket's voucher, discount or shipping fee."""
 
 from typing import Annotated, Literal
 
 from fastapi import Form, Response
 
-from commerce_agent.application.services.orders.deals import DealService
 from commerce_agent.domain.entities.voucher import VoucherNotFound, VoucherRefused
 from commerce_agent.domain.services.staff_adjustments import DiscountTooLarge
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.tenants.role import Right
-from gateway.crm.credit import credit_check
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import done, errors_on
 from gateway.interface.console.pricing.fields import (
@@ -49,38 +46,6 @@ async def adjust(
         fee = staff_shipping_fee(view, form.shipping_fee, form.reason)
         await service.set_shipping_fee(view.tenant_id, order_id, fee)
     return done(_("Saved. The next recap shows the new total."))
-
-
-@router.post("/deal/approve")
-async def approve_deal(
-    view: CurrentView,
-    order_id: OrderId,
-    version: Annotated[int, Form()],
-    deals: Service[DealService],
-) -> Response:
-    view.caller.require_right(Right.DISCOUNT)
-    actor = view.caller.name
-    await deals.approve(
-        view.tenant_id,
-        order_id,
-        actor=actor,
-        expected_version=version,
-        check=credit_check(view.caller),
-    )
-    return done(_("Deal approved."))
-
-
-@router.post("/deal/decline")
-async def decline_deal(
-    view: CurrentView,
-    order_id: OrderId,
-    version: Annotated[int, Form()],
-    deals: Service[DealService],
-) -> Response:
-    view.caller.require_right(Right.DISCOUNT)
-    actor = view.caller.name
-    await deals.decline(view.tenant_id, order_id, actor=actor, expected_version=version)
-    return done(_("Deal declined."))
 
 
 @router.post("/{part}/remove")

@@ -71,6 +71,13 @@ _FAILURES: Final = {
         "api_key",
         N_("A chat is too large for this account or model. A free plan is often too small."),
     ),
+    "address_refused": (
+        "base_url",
+        N_(
+            "Use a public https address, or ask whoever runs the server to add it to"
+            " OUTBOUND_ALLOW_HOSTS."
+        ),
+    ),
     "model_not_found": ("model", N_("The provider has no model with this name.")),
     "model_unavailable": ("provider", N_("The provider did not answer. Try again in a moment.")),
 }
@@ -420,7 +427,9 @@ async def _respond(view: View, outcome: ProbeOutcome, *, start: bool = False) ->
         image = {True: _("It read the test photo."), False: _("It could not read the test photo.")}
         lines.append(image[outcome.sees_images])
     if outcome.judges_doubts is False:
-        lines.append(_("It is not reliable at checking replies, so more chats may go to staff."))
+        lines.append(
+            _("It checks unreliably: customers must type a plain YES, and staff get more chats.")
+        )
     return step_done(view, " ".join(lines))
 
 

@@ -11,12 +11,18 @@ from pydantic import Field
 from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.customer_service import CustomerSheets
-from commerce_agent.application.services.imports.options import ImportOptions, Repair, parse_mapping
+from commerce_agent.application.services.imports.options import (
+    ImportOptions,
+    Repair,
+    parse_answers,
+    parse_mapping,
+)
 from commerce_agent.application.services.imports.runner import ImportReport
 from commerce_agent.application.services.imports.undo import UndoReport
 from commerce_agent.domain.services.imports.changes import SkipReason
 from commerce_agent.domain.services.imports.number_format import NumberFormat
 from commerce_agent.domain.services.imports.readiness import Obstacle
+from commerce_agent.domain.services.imports.updates import Answer, ChangeKind
 from gateway.crm.dependencies import CurrentCaller, PathTenant, get_container, provider
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.domain.entities.audit_entry import ExportKind
@@ -62,7 +68,7 @@ class ImportWarningResponse(ResponseBody):
       `stock_moved`, `undated_export`, `not_counted`, `count_not_imported`,
       `pack_stock_not_imported`.
     - Suggestions and units: `price_chosen` (several columns hold amounts), `unit_not_imported`,
-      `figure_without_unit`, `sold_whole`.
+      `figure_without_unit`, `sold_whole`, `mark_not_applied`.
     - Cells that were left out: `pictures_not_imported`, `weight_not_imported`, `cost_not_imported`,
       `term_not_imported`, `status_not_read`.
     - Contacts: `phones_not_imported`, `not_a_mobile_number`, `phone_rounded`.
@@ -110,6 +116,21 @@ class ImportReadinessResponse(ResponseBody):
     obstacles: dict[Obstacle, int] = Field(description="The others, by what stops them.")
 
 
+class ImportQuestionResponse(ResponseBody):
+    key: str = Field(description="Send `answer=KEY=ANSWER` with the same file.")
+    text: str = Field(description="The note, or the name on the list.")
+    twin: str = Field(description="The shop's similar name. Empty for a note.")
+    answer: Answer = Field(
+        description="`open`, or for a note `on_sale`, `sold_out` or `off_sale`, and for a twin "
+        "`same` or `new`."
+    )
+
+
+class ImportUpdateResponse(ResponseBody):
+    counts: dict[ChangeKind, int] = Field(description="The variants, by what happens to them.")
+    questions: list[ImportQuestionResponse]
+
+
 class ImportResponse(ResponseBody):
     applied: bool = Field(
         description=(
@@ -138,12 +159,20 @@ class ImportResponse(ResponseBody):
     header_row: int = Field(default=1, description="0 for a vCard file or plain text.")
     columns_read: list[ColumnReadResponse] = []
     columns_not_read: list[SkippedResponse] = []
+    sheets_read: list[str] = Field(
+        default=[],
+        description="With `update_shop=true`, the sheets if there are several. The row numbers of "
+        "each start 10,000,000 higher than those of the one before.",
+    )
     sheets_not_read: list[SkippedResponse] = []
     suggestions: list[ColumnReadResponse] = Field(
         default=[], description="The columns that `accept_suggestions=true` chose by their cells."
     )
     readiness: ImportReadinessResponse | None = Field(
         default=None, description="Null for customers."
+    )
+    update: ImportUpdateResponse | None = Field(
+        default=None, description="Null without `update_shop=true`."
     )
 
 
@@ -222,12 +251,25 @@ async def product_import_options(
             "options, plain text, and no counting of new variants without a stock figure."
         ),
     ] = False,
+    update_shop: Annotated[
+        bool,
+        Query(
+            description="Import as the console does: with suggestions, from every sheet, matching "
+            "names however they are split, and applying sold-out marks. Unclear rows wait."
+        ),
+    ] = False,
+    answer: Annotated[
+        list[str] | None,
+        Query(max_length=limits.IMPORT_COLUMNS, description="Answer a question as `KEY=ANSWER`."),
+    ] = None,
 ) -> ImportOptions:
     settings = get_container(request).settings.http
     options = replace(
         options,
         detects_sale_prices=settings.import_detects_sale_prices,
-        accepts_suggestions=accept_suggestions,
+        accepts_suggestions=accept_suggestions or update_shop,
+        updates_shop=update_shop,
+        answers=parse_answers(answer or ()),
     )
     return replace(options, repairs=tuple(Repair)) if repair else options
 

@@ -46,6 +46,7 @@ from gateway.interface.schemas.orders import (
     chosen_notify,
     order_filter,
 )
+from gateway.interface.schemas.units import exact_or, meant_steps
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
@@ -170,7 +171,7 @@ async def add_order_item(
         order_id,
         product_id=body.product_id,
         variant_id=body.variant_id,
-        quantity=body.quantity,
+        quantity=body.item().quantity,
         options=body.item().options,
         note=body.note,
     )
@@ -202,14 +203,20 @@ async def set_order_item(
     Returns 404 `order_line_not_found` if the item is not in the order, 409 `order_not_open` if the
     order can no longer be edited and 422 `bad_quantity` for a quantity outside the shop's limit.
     """
-    if not body.quantity or not body.model_dump(exclude={"quantity"}, exclude_none=True):
-        return await orders.set_quantity(tenant, order_id, variant_id, body.quantity)
+    lines = (await orders.get(tenant, order_id)).lines
+    named = [line for line in lines if variant_id in (line.id, line.variant_id)]
+    steps = meant_steps(named[0], body.quantity) if len(named) == 1 else body.quantity
+    steps = exact_or(body.exact_quantity, steps)
+
+    others = body.model_dump(exclude={"quantity", "exact_quantity"}, exclude_none=True)
+    if not steps or not others:
+        return await orders.set_quantity(tenant, order_id, variant_id, steps)
     options = None if body.options is None else [each.request() for each in body.options]
     return await orders.exchange(
         tenant,
         order_id,
         variant_id,
-        quantity=body.quantity,
+        quantity=steps,
         options=options,
         note=body.note,
         name=body.name,

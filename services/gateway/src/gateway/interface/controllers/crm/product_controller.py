@@ -37,9 +37,10 @@ from gateway.interface.schemas.common import (
     page_of,
     set_etag,
 )
+from gateway.interface.schemas.units import price_of
 from shared.kernel import limits
+from shared.kernel.exact import exact
 from shared.kernel.ids import TenantId
-from shared.kernel.money import Money
 
 router = APIRouter(
     prefix="/v1/crm/tenants/{tenant_id}/products", tags=["products"], route_class=ApiRoute
@@ -281,13 +282,17 @@ async def update_variant(
     `sale` returns 422 unless its price is below the regular one and its last day is not over.
     """
     changes = body.changes()
+    if (on_hand := changes.pop("exact_on_hand", None)) is not None:
+        changes["on_hand"] = exact(on_hand)
     if caller is not None and changes.keys() - {"on_hand", "stock_reason", "sold_out_today"}:
         caller.require(Scope.PRODUCTS_WRITE)
     if body.price is not None:
         current = (await products.get(tenant, product_id)).variant(variant_id).price
-        changes["price"] = Money(body.price.amount, body.price.currency or current.currency)
+        changes["price"] = price_of(
+            body.price.amount, body.price.exact_amount, body.price.currency or current.currency
+        )
     if body.cost is not None:
-        changes["cost"] = body.cost.money()
+        changes["cost"] = body.cost.price()
     if body.quantity_prices is not None:
         changes["quantity_prices"] = [each.step() for each in body.quantity_prices]
     if body.sale is not None:

@@ -7,6 +7,7 @@ from typing import Annotated
 from fastapi import APIRouter, Depends, Request, Response
 
 from commerce_agent.application.queries.return_queries import ReturnQueries
+from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.returns.counter_returns import (
     CounterReturnService,
 )
@@ -42,6 +43,7 @@ from gateway.interface.schemas.returns import (
     ReturnResponse,
     ReturnTerms,
 )
+from gateway.interface.schemas.units import name_whole_lines
 from shared.kernel.ids import TenantId
 from shared.media.kinds import file_type
 from shared.media.shop import ShopMedia
@@ -82,13 +84,18 @@ async def list_returns(
 
 @router.post("", status_code=201, response_model=ReturnResponse, responses=errors(409))
 async def request_return(
-    body: ReturnCreate, tenant: Writer, caller: CurrentCaller, returns: Returns
+    body: ReturnCreate,
+    tenant: Writer,
+    caller: CurrentCaller,
+    returns: Returns,
+    orders: Service[OrderService],
 ) -> Return:
     """Record a request to return or exchange items, and open its ticket.
 
     Returns 409 `not_returnable` for units that were not shipped, or were refunded or returned
     since. Send an `Idempotency-Key`, or a retry asks for further units.
     """
+    name_whole_lines(await orders.get(tenant, body.order_id), body.items)
     items = [each.item() for each in body.items]
     return await returns.request(tenant, body.order_id, items, actor=caller.name)
 
@@ -99,6 +106,7 @@ async def return_at_counter(
     tenant: Writer,
     caller: CurrentCaller,
     returns: Service[CounterReturnService],
+    orders: Service[OrderService],
 ) -> Return:
     """Take items back and refund or replace them, in one step.
 
@@ -106,7 +114,7 @@ async def return_at_counter(
     about those steps. Send an `Idempotency-Key`, or a retry takes back further units.
     """
     check = partial(caller.require_right, Right.REFUND)
-    new = body.counter_return()
+    new = body.counter_return(await orders.get(tenant, body.order_id))
     return await returns.complete(tenant, new, actor=caller.name, check_payout=check)
 
 
@@ -245,12 +253,15 @@ async def receive_return(
     tenant: Writer,
     caller: CurrentCaller,
     returns: Returns,
+    queries: Service[ReturnQueries],
 ) -> Return:
     """Record the parcel's arrival, and restock the units that are not written off.
 
     Unless it is an exchange, the units' value is taken off what an unpaid order still asks.
     """
-    return await returns.receive(tenant, return_id, actor=caller.name, **body.model_dump())
+    lines = (await queries.get(tenant, return_id)).lines
+    written_off = body.written_off_steps({line.line_id: line.quantity for line in lines})
+    return await returns.receive(tenant, return_id, actor=caller.name, written_off=written_off)
 
 
 @router.post("/{return_id}/replace", response_model=ReturnResponse, responses=errors(409))

@@ -62,6 +62,22 @@ export class Api {
     return this.#ask(this.#path("customers", address, "seen"), {});
   }
 
+  owner(address) {
+    return this.#ask(this.#path("customers", address, "owner"));
+  }
+
+  setOwner(address, answers) {
+    return this.#ask(this.#path("customers", address, "owner"), { answers });
+  }
+
+  sendAsOwner(address, text) {
+    return this.#ask(this.#path("customers", address, "owner", "messages"), { text });
+  }
+
+  readNow(address) {
+    return this.#ask(this.#path("customers", address, "owner", "reading"), {});
+  }
+
   transfers(address) {
     return this.#ask(this.#path("customers", address, "transfers"));
   }

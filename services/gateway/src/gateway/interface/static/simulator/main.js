@@ -7,6 +7,7 @@ import { askCart } from "./cart.js";
 import { ChatView } from "./chat.js";
 import { askCustomer, askKey, askLocation } from "./dialogs.js";
 import { icon, initials, phoneSigns, tone } from "./icons.js";
+import { OwnerView } from "./owner.js";
 import { PeopleView } from "./people.js";
 import { base64, encoded } from "./photo.js";
 import { listen } from "./stream.js";
@@ -40,9 +41,12 @@ const $ = (id) => document.getElementById(id);
 const api = new Api();
 const chat = new ChatView(api, (choice) => sendText(choice.title, choice.id));
 const people = new PeopleView($("people-list"), (customer) => open(customer.address));
+// A test channel has no owner's phone.
+const ownerView = $("i-answer") && new OwnerView(switchOwner, showPhone);
 
 let shop = null;
 let address = "";
+let customerName = "";
 let stopListening = () => {};
 let reading = null;
 let readAgain = false;
@@ -95,6 +99,7 @@ async function open(next) {
   history.replaceState(null, "", `${location.pathname}#${encodeURIComponent(address)}`);
   document.body.classList.remove("browsing");
   chat.clear();
+  ownerView?.hold(false);
   $("transfers").replaceChildren();
   await refresh();
   chat.toEnd();
@@ -138,6 +143,7 @@ async function read() {
   showOwner(found.owner);
   showSuggestions();
   linkToConsole(found.conversation_id);
+  if (ownerView) await showBooks(whose);
   const fresh = found.data.some((message) => message.status === "unseen");
   if (fresh && document.visibilityState === "visible") await api.see(whose);
   if (!news) return;
@@ -149,7 +155,42 @@ async function read() {
 function linkToConsole(conversationId) {
   const link = document.querySelector("[data-follows-chat]");
   const then = conversationId ? `/console/inbox/${conversationId}` : "/console/inbox";
-  if (link) link.href = `/console/login?${new URLSearchParams({ shop: shop.slug, then })}`;
+  if (link) link.href = inConsole(then);
+}
+
+function inConsole(then) {
+  return `/console/login?${new URLSearchParams({ shop: shop.slug, then })}`;
+}
+
+async function showBooks(whose) {
+  const view = await api.owner(whose);
+  if (whose !== address) return;
+  const stay = chat.isAtEnd();
+  ownerView.show(view, inConsole("/console/proposals"));
+  showPhone();
+  if (view.answers) {
+    $("suggestions").hidden = true;
+    $("who").textContent = t("You answer from the owner's phone. The AI keeps the books.");
+  }
+  if (stay) chat.toEnd();
+  if (view.is_waiting) await api.readNow(whose);
+}
+
+async function switchOwner(answers) {
+  try {
+    await ready;
+    await api.setOwner(address, answers);
+  } catch (error) {
+    toast(error.message);
+  }
+  await refresh();
+}
+
+// Each phone names the other side of the chat.
+function showPhone() {
+  const name = ownerView.isHeld ? customerName : shop.name;
+  $("shop-name").textContent = name;
+  $("shop-avatar").textContent = initials(name);
 }
 
 async function showTransfers(whose) {
@@ -174,7 +215,9 @@ function transferButton(whose, transfer) {
 
 async function refreshPeople() {
   try {
-    people.show((await api.customers()).data, address);
+    const customers = (await api.customers()).data;
+    customerName = customers.find((each) => each.address === address)?.name ?? "";
+    people.show(customers, address);
   } catch (error) {
     toast(error.message);
   }
@@ -182,9 +225,10 @@ async function refreshPeople() {
 
 async function send(message, shown) {
   await ready;
-  const pending = shown ? chat.pending(shown) : null;
+  const isOwners = ownerView?.isHeld && !message.choice_id;
+  const pending = shown && !isOwners ? chat.pending(shown) : null;
   try {
-    await api.send(address, message);
+    await (isOwners ? api.sendAsOwner(address, message.text) : api.send(address, message));
     await refresh();
     for (const pause of LOOK_AGAIN) setTimeout(refresh, pause);
   } finally {

@@ -11,11 +11,11 @@ function showCount() {
   $("count").hidden = !count;
 }
 
-function showUnit(form, name, steps) {
+function showUnit(form, name, steps, per) {
   form.querySelector(".buy .stepper").dataset.unitSteps = steps;
   form.querySelector(".buy .unit").textContent = name;
   for (const suffix of form.querySelectorAll("[data-per]")) {
-    suffix.textContent = name && steps > 1 ? `/${name}` : "";
+    suffix.textContent = per;
   }
 }
 
@@ -56,7 +56,7 @@ function followChoices(form, variants) {
     $("add").disabled = !found.some((each) => each.available);
     const { add, soldOut } = $("add").dataset;
     $("add").textContent = $("add").disabled ? (common("soldOut") ?? soldOut) : add;
-    showUnit(form, common("unit") ?? "", common("unitSteps") ?? 1);
+    showUnit(form, common("unit") ?? "", common("unitSteps") ?? 1, common("per") ?? "");
     for (const count of form.querySelectorAll(".option .stepper input")) {
       count.disabled = !count.closest(".option").querySelector(":checked");
     }

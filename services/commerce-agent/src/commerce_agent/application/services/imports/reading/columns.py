@@ -12,17 +12,8 @@ from commerce_agent.application.services.imports.options import IGNORE, ParseReq
 from commerce_agent.application.services.imports.reading.rows import Stage
 from commerce_agent.application.services.imports.table import PLAIN_TEXT
 
-_SINGLE_FIELDS: Final = (
-    "sku",
-    "name",
-    "category",
-    "description",
-    "price",
-    "cost",
-    "on_hand",
-    "unit",
-)
-_REPEATED_FIELDS: Final = ("variant", UNIT_PRICE)
+_FIELDS: Final = ("sku", "name", "category", "description", "price", "cost", "on_hand", "unit")
+"""The fields that the model may propose for one column each."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,17 +41,13 @@ class FoundColumns:
 
     def mapping(self, proposed: Mapping[str, str]) -> dict[str, str]:
         """Keep the proposals that name an unknown header and a field that is still free."""
-        taken = set(self.known.values())
-        allowed = {*_SINGLE_FIELDS, *_REPEATED_FIELDS, IGNORE}
-        if "price" in taken:
-            allowed.remove(UNIT_PRICE)
-
+        free = set(_FIELDS) - set(self.known.values())
+        repeatable = {"variant", IGNORE, UNIT_PRICE} if "price" in free else {"variant", IGNORE}
         mapping = {}
         for header, field in proposed.items():
-            is_free = field in allowed and not (field in _SINGLE_FIELDS and field in taken)
-            if is_free and header in self.cells and header not in self.known:
+            if field in free | repeatable and header in self.cells and header not in self.known:
                 mapping[header] = field
-                taken.add(field)
+                free.discard(field)
         return mapping
 
 

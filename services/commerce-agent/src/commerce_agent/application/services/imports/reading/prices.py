@@ -1,20 +1,16 @@
-"""Checks a model's rows against the text, and converts their prices to money."""
+"""Checks a reader's rows against the text, and converts their prices to money."""
 
 import re
 import unicodedata
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from decimal import Decimal
 from statistics import median_low
-from typing import Final, NamedTuple
+from typing import Final
 
-from commerce_agent.application.ports.imports.list_reader import (
-    ProposedGroup,
-    ProposedList,
-    ProposedRow,
-)
+from commerce_agent.application.ports.imports.list_reader import ProposedGroup, ProposedList
 from commerce_agent.application.services.imports.reading.rows import (
     ListChoice,
     ListGroup,
@@ -22,8 +18,19 @@ from commerce_agent.application.services.imports.reading.rows import (
     Reading,
     ReadList,
 )
-from commerce_agent.domain.services.imports.cells import BadCell, read_money, read_number
+from commerce_agent.domain.services.catalogue.price_warnings import PriceWarning, price_warning
+from commerce_agent.domain.services.imports.cells import SOLD_OUT, BadCell, read_money, read_number
+from commerce_agent.domain.services.imports.names import Name, words_in
 from commerce_agent.domain.services.imports.number_format import MIN_RUPIAH_PRICE
+from commerce_agent.domain.services.imports.price_lines import (
+    ProposedRow,
+    find_amount,
+    read_price_lines,
+    says_sold_out,
+    split_names,
+    without_notes,
+)
+from commerce_agent.domain.services.imports.unit_cells import takes_fractions
 from commerce_agent.domain.value_objects.text import tidy_line
 from shared.kernel import limits
 from shared.kernel.errors import DomainError
@@ -34,13 +41,6 @@ _NUMBER: Final = re.compile(r"(\d{1,3}(?: [05]00)+\b(?![.,]\d)|\d+(?:[.,]\d+)*)(
 _MAX_AMOUNT: Final = 10**10
 _MAX_SPREAD: Final = 10
 """In a menu in thousands, a number this many times the usual one may be plain rupiah."""
-
-
-class _Amount(NamedTuple):
-    value: Decimal
-    """In major units."""
-    is_last: bool
-    """No word follows it on its line."""
 
 
 def add_proposal(
@@ -72,26 +72,80 @@ def add_proposal(
         reading,
         found=found,
         used_amounts=reading.used_amounts | check.used,
-        is_in_thousands=reading.is_in_thousands or check.has_multiplied,
+        is_in_thousands=reading.is_in_thousands or bool(check.multiplied),
     )
 
 
-def unused_lines(reading: Reading, lines: Mapping[int, str], currency: str) -> tuple[str, ...]:
-    """List the lines with a number that may be a price, and that no row or option has."""
+def read_without_model(text: str, currency: str) -> ReadList:
+    """Read a text line by line. Each row's id is the number of its line."""
+    proposed = read_price_lines(text, currency, asks=True)
+    tiny = {row for row in proposed if _may_lack_thousands(row.price, currency)}
+    thousands = 2 * len(tiny) > sum(bool(row.price) for row in proposed)
+    if not thousands:
+        proposed = [replace(row, price="") if row in tiny else row for row in proposed]
+
+    lines = {row.line: row.text for row in proposed}
+    check = _Check(ProposedList(rows=tuple(proposed), thousands=thousands), currency, lines)
+    rows = {}
+    for line in proposed:
+        row = check.row(replace(line, weighed=takes_fractions(line.unit)))
+        is_multiplied = row.price and line.line in check.multiplied
+        rows[line.line] = replace(row, bare_price=line.price if is_multiplied else "")
+    return ReadList(rows=rows, next_id=max(rows, default=0) + 1)
+
+
+def _may_lack_thousands(price: str, currency: str) -> bool:
+    amount = Money(int(find_amount(price, currency) or 0), currency)
+    return currency == "IDR" and price_warning(amount) is PriceWarning.TINY
+
+
+def with_omissions(reading: Reading, text: str, currency: str) -> Reading:
+    """Compare the model's rows with a reading line by line, and add what it has left out."""
+    found = reading.found or ReadList()
+    plain = read_without_model(text, currency).rows
+    lines = [(number, line) for number, line in enumerate(text.splitlines(), 1) if line.strip()]
+    own = {position: plain.get(number) for position, (number, _) in enumerate(lines, 1)}
+    uses = Counter(row.line for row in found.rows.values())
+    rows = {
+        key: _completed(row, line, found, is_alone=uses[row.line] == 1)
+        for key, row in found.rows.items()
+        if (line := own.get(row.line))
+    }
+    found = replace(found, rows=found.rows | rows)
+
+    priced = {number for number, _ in reading.used_amounts}
     lowest = min((value for _, value in reading.used_amounts if value), default=Decimal(0))
-    lines_in_use = {number for number, _ in reading.used_amounts}
+    unused = []
+    for position, (_, source) in enumerate(lines, 1):
+        least = lowest if position in priced else 0
+        has_unused_price = any(
+            value >= 1000 or (is_last and value >= least)
+            for value, is_last in _amounts(source, currency)
+            if (position, value) not in reading.used_amounts
+        )
+        line = None if position in priced else own[position]
+        goods = len(split_names(source)) if says_sold_out(source) else 1
+        is_about_goods = line and (line.price or has_unused_price or says_sold_out(source))
+        if line and (is_about_goods or line.notes) and uses[position] < goods:
+            found = found.with_new_row(replace(line, is_skipped=True))
+        elif has_unused_price:
+            unused.append(source.strip()[: limits.NAME])
+    return replace(reading, found=found, unused_lines=tuple(unused), used_amounts=frozenset())
 
-    def is_unused_price(number: int, amount: _Amount) -> bool:
-        if (number, amount.value) in reading.used_amounts:
-            return False
-        if amount.value >= 1000:
-            return True
-        return amount.is_last and (number not in lines_in_use or amount.value >= lowest)
 
-    return tuple(
-        line[: limits.NAME]
-        for number, line in lines.items()
-        if any(is_unused_price(number, amount) for amount in _amounts(line, currency))
+def _completed(row: ListRow, line: ListRow, found: ReadList, *, is_alone: bool) -> ListRow:
+    """Give a model's row the heading, the notes and the name that its line has."""
+    choices = (choice.name for group in row.groups for choice in found.groups[group].choices)
+    name = Name(f"{row.name} {row.variant}", row.unit)
+    kept = words_in(str(name), row.description, str(row.stock or ""), *row.notes, *choices)
+    dropped = [note for note in line.notes if not (row.is_sold_out or words_in(note) & kept)]
+    written = Name(without_notes(line.name), line.unit)
+    is_shortened = is_alone and line.price and not Name(written.text).parts <= name.parts
+    return replace(
+        row,
+        heading=line.heading or row.heading,
+        notes=tuple(dict.fromkeys((*row.notes, *dropped))),
+        written=written if is_shortened else None,
     )
 
 
@@ -116,7 +170,7 @@ class _Check:
         self._currency = currency
         self._lines = lines
         self.used: set[tuple[int, Decimal]] = set()
-        self.has_multiplied = False
+        self.multiplied: set[int] = set()
 
         values = [value for row in proposal.rows if (value := self._value(row.price))]
         self._usual = median_low(values or [Decimal(1000)])
@@ -127,8 +181,16 @@ class _Check:
         lines = self._lines or {}
         cited = sorted({proposed.line, price_line} & lines.keys())
         source = " … ".join(lines[number] for number in cited)
-        shared_words = _words(f"{proposed.name} {proposed.variant}") & _words(source)
+        shared_words = words_in(proposed.name, proposed.variant) & words_in(source)
         is_named = self._lines is None or bool(shared_words)
+        stock = self._value(proposed.stock)
+        notes = proposed.notes
+        is_sold_out = (
+            proposed.sold_out or stock == 0 or any(n.casefold() in SOLD_OUT for n in notes)
+        )
+        keeps_word = is_sold_out or notes or (says_sold_out(proposed.name) and not proposed.price)
+        if says_sold_out(source) and not keeps_word:  # the model may have missed it
+            notes = (source,)
 
         return ListRow(
             name=tidy_line(proposed.name, longest=limits.NAME),
@@ -138,8 +200,12 @@ class _Check:
             price=self._price(proposed.price, price_line) if is_named else None,
             unit=tidy_line(proposed.unit, longest=limits.UNIT_NAME),
             is_weighed=proposed.weighed and bool(proposed.unit),
-            stock=self._value(proposed.stock),
+            stock=stock or None,  # a 0 would start counting
+            is_sold_out=is_sold_out,
+            notes=tuple(tidy_line(note, longest=limits.NAME) for note in notes),
             source=source[: limits.NAME],
+            line=proposed.line,
+            heading=tidy_line(proposed.category, longest=limits.CATEGORY),
         )
 
     def group(self, proposed: ProposedGroup) -> ListGroup:
@@ -172,8 +238,7 @@ class _Check:
             return None
 
         if self._lines is not None:
-            amounts = _amounts(self._lines.get(line, ""), self._currency)
-            if value not in (amount.value for amount in amounts):
+            if value not in dict(_amounts(self._lines.get(line, ""), self._currency)):
                 return None
             self.used.add((line, value))
 
@@ -181,7 +246,8 @@ class _Check:
         scale = 1 if has_scale else self._scale(value)
         if scale is None:
             return None
-        self.has_multiplied |= scale > 1
+        if scale > 1:
+            self.multiplied.add(line)
         with suppress(DomainError):
             return read_money(value * scale, self._currency)
         return None
@@ -201,22 +267,18 @@ class _Check:
         return None if value < 10_000 and self._usual < 1000 else 1
 
 
-def _amounts(line: str, currency: str) -> Iterator[_Amount]:
-    """Find the numbers of a line that can be money. "250gr" and a phone number cannot."""
+def _amounts(line: str, currency: str) -> Iterator[tuple[Decimal, bool]]:
+    """Yield each number that can be money, unlike "250gr", and whether no word follows it."""
     text = unicodedata.normalize("NFKC", line).lower()
     text = re.sub(r"(?<![\d.,])(?:\+62|0[1-9])(?:[ -]?\d){8,11}(?![.,]?\d)", " ", text)
     for match in _NUMBER.finditer(text):
         number, space, word = match.groups()
         is_last = not any(map(str.isalpha, text[match.end(3) :]))
         try:
-            yield _Amount(read_number(number + word, currency, ""), is_last)
+            yield read_number(number + word, currency, ""), is_last
         except BadCell:
             if word and not space:
                 continue
             for cell in [number] if word else number.split(","):  # commas may separate cells
                 with suppress(BadCell):
-                    yield _Amount(read_number(cell, currency, ""), is_last and not word)
-
-
-def _words(text: str) -> set[str]:
-    return set(re.findall(r"[^\W\d_]+|\d+", unicodedata.normalize("NFKC", text).casefold()))
+                    yield read_number(cell, currency, ""), is_last and not word

@@ -1,23 +1,28 @@
-"""The rows that a model has read from a price list, and their table for the import pipeline."""
+"""The rows that were read from a price list, by the model or line by line."""
 
-import csv
-import io
-from dataclasses import dataclass, field, replace
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import asdict, dataclass, field, replace
 from decimal import Decimal
 from enum import StrEnum
-from typing import Final
 
 import orjson
 
-from commerce_agent.application.services.imports.units.steps import usual_steps
-from commerce_agent.domain.services.imports.unit_cells import names_other_size, takes_fractions
+from commerce_agent.application.ports.imports.sheets import SheetRow
+from commerce_agent.application.services.imports.products import (
+    AVAILABILITY,
+    GENERATED_SKU,
+    HEADING,
+    NOTES,
+)
+from commerce_agent.domain.services.imports.cells import Cell, make_sku
+from commerce_agent.domain.services.imports.names import Name
+from commerce_agent.domain.services.imports.unit_cells import takes_fractions
+from commerce_agent.domain.services.imports.updates import Answer
 from commerce_agent.domain.services.text.money_format import in_major_units
-from commerce_agent.domain.value_objects.catalogue.units import Unit
+from commerce_agent.domain.value_objects.catalogue.units import DEFAULT_STEPS, Unit
 from shared.kernel.errors import NotFound
 from shared.kernel.money import Money
-
-FIRST_ROW: Final = 2
-"""The number that an import report gives to the row below the header."""
 
 
 class ListRowNotFound(NotFound):
@@ -60,11 +65,23 @@ class ListRow:
     unit: str = ""
     is_weighed: bool = False
     stock: Decimal | None = None
+    is_sold_out: bool = False
+    notes: tuple[str, ...] = ()
+    is_described: bool = False
+    """The owner has edited its category or description, which then replace a known product's."""
     groups: tuple[int, ...] = ()
     """Positions in `ReadList.groups`."""
     picture: int | None = field(default=None, compare=False)
     source: str = field(default="", compare=False)
     """The lines of the text that it was read from."""
+    line: int = field(default=0, compare=False)
+    heading: str = ""
+    bare_price: str = ""
+    """The price as written, if the owner has yet to agree that it is in thousands."""
+    written: Name | None = None
+    """The name in its line, if the model has left out a part of it."""
+    is_skipped: bool = False
+    """The model gave no row for its line."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -72,7 +89,7 @@ class ReadList:
     """The rows and option groups of a price list, as read and as edited."""
 
     rows: dict[int, ListRow] = field(default_factory=dict)
-    """By an id that stays when other rows are removed."""
+    """By an id that stays when other rows are removed. A report gives it as the row number."""
     groups: tuple[ListGroup, ...] = ()
     next_id: int = 1
 
@@ -97,12 +114,17 @@ class ReadList:
             for name in ("category", "description", "groups")
             if getattr(changed, name) != getattr(old, name)
         }
+        if old.is_described or of_product.keys() - {"groups"}:
+            of_product["is_described"] = True
 
         rows = {
             key: replace(row, **of_product) if row.name == changed.name else row
             for key, row in self.rows.items()
         }
-        rows[row_id] = replace(changed, picture=old.picture, source=old.source)
+        keeps_notes = (changed.name, changed.is_sold_out) == (old.name, old.is_sold_out)
+        if keeps_notes:
+            changed = replace(changed, notes=old.notes, heading=old.heading)
+        rows[row_id] = replace(changed, picture=old.picture, source=old.source, **of_product)
         return replace(self, rows=rows)
 
     def of_picture(self, picture: int | None) -> dict[int, ListRow]:
@@ -118,43 +140,36 @@ class ReadList:
     def uses_group(self, position: int) -> bool:
         return any(position in row.groups for row in self.rows.values())
 
-    @property
-    def unpriced(self) -> int:
-        return sum(row.price is None for row in self.rows.values())
+    def sheet_rows(self) -> Iterator[SheetRow]:
+        """Give the rows the form of the pipeline's. Different units of one name are variants."""
+        offers = {(row.name, row.variant, row.unit) for row in self.rows.values()}
+        units = Counter((name, variant) for name, variant, _ in offers)
+        for row_id, row in self.rows.items():
+            unit = row.unit if units[row.name, row.variant] > 1 else ""
+            cells = self._cells(replace(row, variant=" / ".join(filter(None, (row.variant, unit)))))
+            yield SheetRow(row_id, {name: cell for name, cell in cells.items() if cell != ""})
 
-    @property
-    def numbers(self) -> dict[int, int]:
-        """Each priced row's number in `as_csv`, by its id."""
-        priced = (row_id for row_id, row in self.rows.items() if row.price is not None)
-        return {row_id: number for number, row_id in enumerate(priced, FIRST_ROW)}
-
-    def as_csv(self) -> bytes:
-        """Write the priced rows under the import's own headers, with decimal points."""
-        rows = [self._cells(row, row.price) for row in self.rows.values() if row.price is not None]
-        filled = (column for row in rows for column, cell in row.items() if cell)
-        # beside a column of steps, even an empty one, the pipeline trusts the column of units
-        columns = list(dict.fromkeys(("name", "price", "step", *filled)))
-
-        output = io.StringIO()
-        output.write("sep=,\n")
-        writer = csv.DictWriter(output, columns, extrasaction="ignore")
-        writer.writeheader()
-        writer.writerows(rows)
-        return output.getvalue().encode()
-
-    def _cells(self, row: ListRow, price: Money) -> dict[str, str]:
+    def _cells(self, row: ListRow) -> dict[str, Cell]:
         groups = (_group_json(self.groups[position]) for position in row.groups)
         options = [group for group in groups if group["choices"]]
+        # the import chooses the step of a kilo or metre
+        fraction = "" if takes_fractions(row.unit) else str(Unit(row.unit, DEFAULT_STEPS).step)
+        step = fraction if row.is_weighed else "1"
         return {
+            "sku": make_sku(row.name, row.variant),
+            GENERATED_SKU: True,
             "name": row.name,
             "variant": row.variant,
             "category": row.category,
             "description": row.description,
-            "price": str(in_major_units(price)),
+            "price": "" if row.price is None else Decimal(in_major_units(row.price)),
             "unit": row.unit,
-            "step": _step(row, price) if row.unit else "",
-            "on_hand": "" if row.stock is None else f"{row.stock:f}",
+            "step": step if row.unit else "",
+            "on_hand": "" if row.stock is None else row.stock,
             "options": orjson.dumps(options, default=float).decode() if options else "",
+            AVAILABILITY: Answer.SOLD_OUT if row.is_sold_out else "",
+            NOTES: "\n".join(row.notes),
+            HEADING: row.heading,
         }
 
 
@@ -193,25 +208,10 @@ class Reading:
         return self.stage in (Stage.COLUMNS, Stage.ROWS) and (not self.pictures or self.lines > 0)
 
 
-def _step(row: ListRow, price: Money) -> str:
-    """Leave the step empty where the import chooses one, so that a known variant keeps its own."""
-    if not row.is_weighed:
-        return "1"
-    if takes_fractions(row.unit) and not names_other_size(f"{row.name} {row.variant}", row.unit):
-        return ""
-    return str(Unit(row.unit, usual_steps(price)).step)
-
-
 def _group_json(group: ListGroup) -> dict[str, object]:
     choices = [
         {"name": choice.name, "surcharge": in_major_units(choice.surcharge)}
         for choice in group.choices
         if choice.surcharge is not None
     ]
-    return {
-        "name": group.name,
-        "required": group.required,
-        "multiple": group.multiple,
-        "exactly": group.exactly,
-        "choices": choices,
-    }
+    return asdict(group) | {"choices": choices}

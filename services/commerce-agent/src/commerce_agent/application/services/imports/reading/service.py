@@ -4,7 +4,7 @@ Progress is stored after each model call, so a restart or a retry repeats at mos
 """
 
 import asyncio
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from io import BytesIO
@@ -20,6 +20,7 @@ from commerce_agent.application.ports.imports.import_store import (
     ImportStore,
 )
 from commerce_agent.application.ports.imports.list_reader import (
+    ListContext,
     ListCutOff,
     ListNotRead,
     ListReader,
@@ -32,10 +33,9 @@ from commerce_agent.application.services.imports.reading.models import (
     ReadingModels,
     ReadingModelSource,
 )
-from commerce_agent.application.services.imports.reading.prices import add_proposal, unused_lines
+from commerce_agent.application.services.imports.reading.prices import add_proposal, with_omissions
 from commerce_agent.application.services.imports.reading.rows import Reading, Stage
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from commerce_agent.domain.services.imports.number_format import NumberFormat
 from shared.kernel import limits
 from shared.kernel.errors import Detail, Invalid
 from shared.messaging.port import Claim
@@ -45,6 +45,7 @@ log = structlog.get_logger()
 PART_LINES: Final = 50
 """Their rows usually fit a model's default limit of 4,096 tokens."""
 _MIN_PART_LINES: Final = 8
+_MAX_NAMES: Final = 500
 _CONTEXT_LINES: Final = 40
 """A part is shown with this many lines around it and from each end, for headings and toppings."""
 
@@ -64,8 +65,6 @@ class ListReading:
     models: ReadingModelSource
     reader: ListReader
     pdfs: PdfReader
-    text_of: Callable[[bytes], str | None]
-    """Decodes a text file. Returns ``None`` for a workbook."""
 
     async def handle(self, claim: Claim) -> None:
         while (run := await self._waiting_run(claim)) and run.reading:
@@ -95,7 +94,7 @@ class ListReading:
         if reading.stage is Stage.PDF:
             return await self._open_pdf(run, models, file)
 
-        text = await asyncio.to_thread(self.text_of, file)
+        text = await asyncio.to_thread(self.sheets.files.text_of, file)
         if reading.stage is Stage.COLUMNS:
             return await self._read_columns(run, models, file, is_text=text is not None)
         if text is None or not (models.for_text or reading.pictures):
@@ -108,19 +107,22 @@ class ListReading:
             return replace(run, reading=await self._read_part(reading, models, lines))
         if reading.pictures_read < reading.pictures:
             return replace(run, reading=await self._read_picture(run, reading, models))
-        return await self._preview_rows(run, reading, lines, models.tenant.currency)
+        if reading.found is None or not reading.found.rows:
+            from_the_start = replace(reading, lines_read=0, pictures_read=0, found=None)
+            return replace(run, reading=from_the_start).failed(NoProductsFound())
+        reading = await asyncio.to_thread(with_omissions, reading, text, models.tenant.currency)
+        return await self._preview(run, reading, b"")
 
     async def _open_pdf(self, run: ImportRun, models: ReadingModels, file: bytes) -> ImportRun:
         content = await self.pdfs.read_pdf(file)
         if not content.text:
             models.require_vision()
         if not content.text and content.pages_skipped:
-            raise UnreadableFile(
-                Detail(
-                    "This PDF has more than %(limit)s scanned pages. Split it.",
-                    limit=limits.LIST_PICTURES,
-                )
+            detail = Detail(
+                "This PDF has more than %(limit)s scanned pages. Split it.",
+                limit=limits.LIST_PICTURES,
             )
+            raise UnreadableFile(detail)
 
         pictures = content.pictures if models.for_pictures else ()
         skipped = content.pages_skipped + len(content.pictures) - len(pictures)
@@ -162,8 +164,9 @@ class ListReading:
         """Read the next lines. If the answer is cut off, read half as many."""
         part = range(reading.lines_read + 1, min(reading.lines_read + size, len(lines)) + 1)
         shown = _with_context(lines, part)
+        context = await self._context(reading, models)
         try:
-            proposal = await self.reader.read_text(models, shown, part, _last_category(reading))
+            proposal = await self.reader.read_text(models, shown, part, context)
         except ListCutOff:
             if len(part) <= _MIN_PART_LINES:
                 raise
@@ -179,33 +182,27 @@ class ListReading:
     ) -> Reading:
         models.require_vision()
         picture = await self.store.picture(run, reading.pictures_read)
-        proposal = await self.reader.read_picture(models, picture, _last_category(reading))
+        context = await self._context(reading, models)
+        proposal = await self.reader.read_picture(models, picture, context)
         reading = add_proposal(reading, proposal, models.tenant.currency, None)
         return replace(reading, pictures_read=reading.pictures_read + 1)
 
-    async def _preview_rows(
-        self, run: ImportRun, reading: Reading, lines: Mapping[int, str], currency: str
-    ) -> ImportRun:
-        found = reading.found
-        if found is None or not found.rows:
-            from_the_start = replace(reading, lines_read=0, pictures_read=0, found=None)
-            return replace(run, reading=from_the_start).failed(NoProductsFound())
+    async def _context(self, reading: Reading, models: ReadingModels) -> ListContext:
+        rows = list(reading.found.rows.values()) if reading.found else []
+        shop = await self.sheets.variants(models.tenant.id, limit=_MAX_NAMES)
+        names = [(known.product, known.row.name) for known in shop if known.is_on_sale]
+        return ListContext(rows[-1].category if rows else "", names[:_MAX_NAMES])
 
-        unused = await asyncio.to_thread(unused_lines, reading, lines, currency)
-        reading = replace(reading, unused_lines=unused, used_amounts=frozenset())
-        options = replace(run.options, number_format=NumberFormat.DECIMAL_POINT)
-        return await self._preview(replace(run, options=options), reading, found.as_csv())
-
-    async def _preview(self, run: ImportRun, reading: Reading, table: bytes) -> ImportRun:
+    async def _preview(self, run: ImportRun, reading: Reading, file: bytes) -> ImportRun:
         finished = replace(reading, stage=Stage.FINISHED)
         run = replace(run, reading=finished, report=None, failure=None)
         try:
             report = await self.sheets.import_file(
-                run.tenant_id, BytesIO(table), dry_run=True, options=run.options
+                run.tenant_id, run.read_list or BytesIO(file), dry_run=True, options=run.options
             )
         except Invalid as error:
             return run.failed(error)
-        return replace(run, state=ImportState.PREVIEWED, report=report)
+        return run.finished(report)
 
 
 def _numbered_lines(text: str) -> dict[int, str]:
@@ -222,8 +219,3 @@ def _with_context(lines: Mapping[int, str], part: range) -> dict[int, str]:
         for number, line in lines.items()
         if number in part or any(abs(number - anchor) < _CONTEXT_LINES for anchor in anchors)
     }
-
-
-def _last_category(reading: Reading) -> str:
-    rows = list(reading.found.rows.values()) if reading.found else []
-    return rows[-1].category if rows else ""

@@ -55,11 +55,10 @@ def tidy_lines(text: str) -> str:
 def reject_date(cell: Cell) -> None:
     """Raise `BadCell` for a code or a variant that Excel has turned into a date."""
     if isinstance(cell, DateText):
-        raise BadCell(
-            Detail(
-                "Excel has turned this into the date %(cell)s: format the column as text", cell=cell
-            )
+        detail = Detail(
+            "Excel has turned this into the date %(cell)s: format the column as text", cell=cell
         )
+        raise BadCell(detail)
 
 
 def _sku(cell: Cell) -> str:

@@ -7,11 +7,7 @@ from commerce_agent.application.services.imports.columns import Column
 from commerce_agent.application.services.imports.header import Header
 from commerce_agent.application.services.imports.layouts import PRODUCTS
 from commerce_agent.application.services.imports.suggestions.prices import suggest_prices
-from commerce_agent.application.services.imports.suggestions.samples import (
-    MOST,
-    Sample,
-    with_field,
-)
+from commerce_agent.application.services.imports.suggestions.samples import MOST, Sample, with_field
 from commerce_agent.application.services.imports.suggestions.titles import mentions
 from commerce_agent.application.services.imports.suggestions.units import holds_units, suggest_unit
 from commerce_agent.application.services.imports.table import Record

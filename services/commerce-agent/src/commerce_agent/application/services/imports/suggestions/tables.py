@@ -19,7 +19,7 @@ from commerce_agent.application.services.imports.options import ParseRequest
 from commerce_agent.application.services.imports.suggestions.columns import suggest_columns
 from commerce_agent.application.services.imports.suggestions.samples import number_in, share
 from commerce_agent.application.services.imports.table import MAX_COLUMNS, PLAIN_TEXT, Record, Table
-from commerce_agent.domain.services.imports.price_lines import read_price_lines
+from commerce_agent.domain.services.imports.price_lines import read_price_lines, says_sold_out
 from shared.kernel.errors import Detail
 
 _SAMPLE_ROWS: Final = 1000
@@ -41,7 +41,7 @@ def suggest_table(table: Table, request: ParseRequest) -> tuple[Table, Header | 
         return table, None
 
     if not found.is_certain:
-        if text := _as_text(table, request.currency):
+        if text := _as_text(table, request):
             return text, find_header(text, request)
         found = _find_by_cells(list(possible_headers(table, unmapped)), table, unmapped)
 
@@ -105,21 +105,28 @@ def _titles(row: Header) -> list[str]:
     return [column.title for column in row.columns if column.title]
 
 
-def _as_text(table: Table, currency: str) -> Table | None:
+def _as_text(table: Table, request: ParseRequest) -> Table | None:
     """Make a table of a text's lines, unless its numbers stand in cells of their own."""
+    currency = request.currency
     numbered = [line for line in table.lines[:_SAMPLE_ROWS] if re.search(r"\d", line)]
     if share(numbered, lambda line: _has_number_cell(line, table.separator, currency)) >= 1 / 2:
         return None
 
-    lines = read_price_lines("".join(table.lines), currency)
-    if not any(line.price for line in lines):
+    asks = request.options.updates_shop
+    lines = read_price_lines("".join(table.lines), currency, asks=asks)
+    if not any(line.price or (asks and says_sold_out(line.text)) for line in lines):
         return None
 
     records = [Record(0, _TEXT_COLUMNS)]
     for line in lines:
         cells = [getattr(line, name) or None for name in _TEXT_COLUMNS]
-        problem = Detail("%(text)s is not a name followed by one price", text=repr(line.text[:80]))
-        records.append(Record(line.number, cells, "" if line.price else problem))
+        text = repr(line.text[:80])
+        if not line.price:
+            problem = Detail("%(text)s is not a name followed by one price", text=text)
+            records.append(Record(line.line, [None, None, None, cells[-1]], problem))
+        else:
+            problem = Detail("%(text)s has a mark that may mean sold out", text=text)
+            records.append(Record(line.line, cells, problem if line.notes else ""))
     return Table(partial(iter, records), layout=PLAIN_TEXT)
 
 

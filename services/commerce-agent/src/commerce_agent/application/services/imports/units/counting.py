@@ -9,7 +9,7 @@ from commerce_agent.domain.entities.catalogue.variant import Variant
 from commerce_agent.domain.value_objects.catalogue.stock import StockMode
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True)
 class CountingRules:
     """The rules for one file. Without ``suggests``, only a row's own cells decide."""
 

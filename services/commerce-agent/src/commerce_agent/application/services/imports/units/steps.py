@@ -12,16 +12,15 @@ from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.services.imports.unit_cells import takes_fractions
 from commerce_agent.domain.value_objects.catalogue.units import (
     DEFAULT_STEPS,
+    USUAL_STEPS,
     Pack,
     Unit,
-    offered_steps,
 )
 from shared.kernel.errors import Conflict, Detail
-from shared.kernel.money import Money
 
 _PER_UNIT: Final = frozenset({"price", "sale_price", "cost", "on_hand", "weight_grams"})
 _FINE_STEPS: Final = 100
-"""Holds a stock with two decimals. Finer steps would leave few prices to choose from."""
+"""Holds a stock with two decimals."""
 
 
 class UnclearUnit(Conflict):
@@ -38,12 +37,12 @@ def known_unit(values: Mapping[str, Any], old: Variant) -> Unit:
     unit = old.unit
     name = values.get("unit", "")
     is_other = bool(name and unit.name) and Unit(name).key != unit.key
-    if is_other or values.get("step", unit.steps) != unit.steps:
+    if is_other or values.get("step", unit.orderable_steps) != unit.orderable_steps:
         detail = Detail(
             "%(sku)s is sold in steps of %(step)s, which an import cannot change:"
             " use the product's page, or add another variant",
             sku=old.sku,
-            step=unit.detail(1),
+            step=unit.detail(unit.smallest_order),
         )
         raise UnclearUnit(detail, field="unit" if is_other else "step")
 
@@ -59,7 +58,10 @@ def known_unit(values: Mapping[str, Any], old: Variant) -> Unit:
 
 
 def new_unit(values: Mapping[str, Any], product: Product | None) -> Unit:
-    """Return a new variant's unit. A kilo or metre gets a step at which its prices are whole."""
+    """Return a new variant's unit. Customers order a kilo or metre in the default steps.
+
+    Programs count it in steps at which its prices are whole, as they did in release 0.6.0.
+    """
     name = values.get("unit", "")
     if "step" in values or "pack_sku" in values or not takes_fractions(name):
         return Unit(name, values.get("step", 1)).validated()
@@ -70,15 +72,11 @@ def new_unit(values: Mapping[str, Any], product: Product | None) -> Unit:
     if "sale" in values:
         prices.append(values["sale"].price)
 
-    usual = usual_steps(*prices)
-    needs_finer = values.get("on_hand", 0) * usual % 1 and _FINE_STEPS in offered_steps(*prices)
-    return Unit(name, _FINE_STEPS if needs_finer else usual)
-
-
-def usual_steps(*whole_prices: Money) -> int:
-    """Return the default steps, or the most below them at which these prices stay whole."""
-    offered = offered_steps(*whole_prices)
-    return max((steps for steps in offered if steps <= DEFAULT_STEPS), default=1)
+    whole = [steps for steps in (1, *USUAL_STEPS) if all(e.amount % steps == 0 for e in prices)]
+    steps = max(steps for steps in whole if steps <= DEFAULT_STEPS)
+    if values.get("on_hand", 0) * steps % 1 and _FINE_STEPS in whole:
+        return Unit(name, _FINE_STEPS, DEFAULT_STEPS)
+    return Unit(name, steps, DEFAULT_STEPS).validated()
 
 
 def with_whole_prices(variant: Variant) -> Variant:
@@ -91,18 +89,18 @@ def with_whole_prices(variant: Variant) -> Variant:
 
 
 def rounded_down(quantity: Decimal, unit: Unit) -> Decimal:
-    return unit.to_units(int(quantity * unit.steps))
+    return unit.to_units(quantity * unit.steps // unit.smallest_record * unit.smallest_record)
 
 
 def in_steps(values: Mapping[str, Any], unit: Unit) -> dict[str, Any]:
-    """Convert a row's figures. Raises `PriceNotInSteps`, `QuantityNotInSteps`."""
+    """Convert a row's figures. Raises `QuantityNotInSteps`."""
     result = {**values, "unit": unit}
     if "price" in values:
         result["price"] = unit.step_price(values["price"])
     if "sale" in values:
         result["sale"] = replace(values["sale"], price=unit.step_price(values["sale"].price))
     if "cost" in values:
-        result["cost"] = unit.step_cost(values["cost"])
+        result["cost"] = unit.step_price(values["cost"])
     if "on_hand" in values:
         result["on_hand"] = unit.to_steps(values["on_hand"])
     if "weight_grams" in values:

@@ -39,7 +39,7 @@ from commerce_agent.infrastructure.persistence.work.kinds.orders import (
     TO_PREPARE,
     TODAYS_SALES,
 )
-from commerce_agent.infrastructure.persistence.work.kinds.tickets import TICKETS
+from commerce_agent.infrastructure.persistence.work.kinds.tickets import tickets_besides
 
 __all__ = [
     "AGREED_ORDERS",
@@ -72,12 +72,16 @@ __all__ = [
     "UNPAID_SALES",
 ]
 
-KINDS: Final = (
+_ABOVE_TICKETS: Final = (
     *(MODEL_FAILURES, CHATS, ANSWERS, DEALS, APPROVALS, AGREED_ORDERS),
     *(PROOFS, TRANSFERS, PAYMENT_QUESTIONS, REQUESTS),
     *(FAILED_BOOKINGS, TO_PREPARE, PARCELS, PICK_UPS),
-    *(RETURNS, REFUNDS, DEBTS, LATE_PAYOUTS, TICKETS),
+    *(RETURNS, REFUNDS, DEBTS, LATE_PAYOUTS),
+)
+_BELOW_TICKETS: Final = (
     *(PROPOSALS, HAND_OVERS, PERSONAL_CHATS),
     *(TODAYS_SALES, LATER_ORDERS, CASH, UNPAID_SALES, KEPT_MONEY),
 )
+TICKETS: Final = tickets_besides(*_ABOVE_TICKETS, *_BELOW_TICKETS)
+KINDS: Final = (*_ABOVE_TICKETS, TICKETS, *_BELOW_TICKETS)
 """In the order of Home."""

@@ -3,9 +3,9 @@
 from datetime import timedelta
 from typing import Any, Final
 
-from sqlalchemy import ColumnElement, Select, case, func, literal_column, select, text
+from sqlalchemy import ColumnElement, Select, case, exists, func, literal_column, select, text
 
-from commerce_agent.domain.value_objects.conversation_state import Owner
+from commerce_agent.domain.value_objects.conversation_state import ConversationStatus, Owner
 from commerce_agent.domain.value_objects.tenants.role import Right
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.conversations.trial import TEST_CHANNELS
@@ -13,6 +13,7 @@ from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.proposals.personal_chats import HAS_NEW_MESSAGES
 from commerce_agent.infrastructure.persistence.proposals.tables import IS_WORK, proposals
 from commerce_agent.infrastructure.persistence.tables import conversations
+from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from commerce_agent.infrastructure.persistence.work.chats import (
     AGREED_ORDER_DUE_AT,
     AWAITS_ANSWER,
@@ -20,7 +21,11 @@ from commerce_agent.infrastructure.persistence.work.chats import (
     has_agreed_order,
     has_deal,
 )
-from commerce_agent.infrastructure.persistence.work.kinds.expressions import json_time, sql
+from commerce_agent.infrastructure.persistence.work.kinds.expressions import (
+    has_cause,
+    json_time,
+    sql,
+)
 from commerce_agent.infrastructure.persistence.work.model import (
     TENANT,
     Alerts,
@@ -29,6 +34,7 @@ from commerce_agent.infrastructure.persistence.work.model import (
     first_reply,
     items_of,
 )
+from shared.channels.attention import Attention
 from shared.channels.waiting_sql import HAS_WAITING_DEAL
 from shared.persistence.tables import channels
 
@@ -80,6 +86,13 @@ MODEL_FAILURES: Final = WorkKind(
     needs_chats=True,
 )
 
+_HAS_MARKED_CHAT: Final = exists().where(
+    conversations.c.tenant_id == TENANT,
+    conversations.c.id == tickets.c.conversation_id,
+    conversations.c.status == ConversationStatus.OPEN,
+    conversations.c.attention.contains([Attention.CANNOT_PAY]),
+)
+
 CHATS: Final = WorkKind(
     name="chats",
     items=_chats(
@@ -93,6 +106,7 @@ CHATS: Final = WorkKind(
     badge="inbox",
     working_time=first_reply(TicketPriority.HIGH),
     needs_chats=True,
+    covers_tickets=has_cause("no_payment_account") & _HAS_MARKED_CHAT,
 )
 
 ANSWERS: Final = WorkKind(
@@ -140,10 +154,8 @@ AGREED_ORDERS: Final = WorkKind(
         Alerts.OVERDUE,
         due_at=literal_column(AGREED_ORDER_DUE_AT),
     ),
-    english=Wording("Agreed, but not ordered", "They said yes, and left the last question open."),
-    indonesian=Wording(
-        "Sudah setuju, belum jadi pesanan", "Pelanggan belum menjawab pertanyaan terakhir."
-    ),
+    english=Wording("Agreed, but not ordered", "They may expect goods, but no order is placed."),
+    indonesian=Wording("Sudah setuju, belum jadi pesanan", "Pelanggan mungkin menunggu barangnya."),
     icon="orders",
     item_url="/console/inbox/{id}",
     list_url=_NEEDS_PERSON_TAB,

@@ -4,7 +4,6 @@ from typing import Any, Final
 
 from sqlalchemy import ColumnElement, DateTime, Grouping, cast, func, or_, select, text
 
-from commerce_agent.domain.entities.shipment import ENDED_BOOKING_PROBLEMS
 from commerce_agent.domain.events.ticket_events import TicketMoved
 from commerce_agent.domain.value_objects.ticket_status import UNSOLVED, TicketStatus
 from commerce_agent.infrastructure.persistence.orders.tables import orders
@@ -27,12 +26,11 @@ def of_order(table: Any, column: ColumnElement[Any]) -> ColumnElement[Any]:
 
 
 def has_cause(*causes: str) -> ColumnElement[bool]:
-    """Match tickets by the end of their source key, which stays when staff reword them."""
+    """Match tickets by the cause with which they were opened: the end of their source key."""
     return or_(*(tickets.c.source_key.endswith(f" {each}", autoescape=True) for each in causes))
 
 
 IS_UNSOLVED: Final = tickets.c.status.in_(UNSOLVED)
-IS_BOOKING_TICKET: Final = has_cause(*ENDED_BOOKING_PROBLEMS)
 _REOPENED_AT: Final = (
     select(func.max(ticket_events.c.occurred_at))
     .filter_by(tenant_id=tickets.c.tenant_id, ticket_id=tickets.c.id, name=TicketMoved.name)

@@ -21,6 +21,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import distinct_on
 
+from commerce_agent.application.services.payments.escalations import OPENED_BY
 from commerce_agent.domain.entities.payments.proof import ProofStatus
 from commerce_agent.domain.entities.proposals.content import ProposalKind
 from commerce_agent.domain.value_objects.alert import AlertKind
@@ -57,6 +58,7 @@ from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from commerce_agent.infrastructure.persistence.work.kinds.expressions import (
     IS_UNSOLVED,
     TICKET_OPENED_AT,
+    has_cause,
     of_order,
     sql,
 )
@@ -129,6 +131,7 @@ PROOFS: Final = WorkKind(
     working_time=first_reply(TicketPriority.HIGH),
     alert=AlertKind.PAYMENT_PROOF,
     right=Right.CHECK_PROOFS,
+    covers_tickets=has_cause("proof_unchecked", "proof_unmatched", "proof_sold_out"),
 )
 
 _IS_PROOF_OF_LINE: Final = orders.c.proof_at.is_not(None) & (
@@ -246,6 +249,8 @@ KEPT_MONEY: Final = WorkKind(
     keeps_customer_waiting=False,
 )
 
+_UNSETTLED_IDS: Final = select(payments.c.id).filter_by(tenant_id=TENANT).where(sql(UNSETTLED))
+
 REFUNDS: Final = WorkKind(
     name="refunds",
     items=items_of(
@@ -268,6 +273,7 @@ REFUNDS: Final = WorkKind(
     list_url="/console/payments?tab=open",
     working_time=first_reply(TicketPriority.HIGH),
     right=Right.REFUND,
+    covers_tickets=(tickets.c.opened_by == OPENED_BY) & tickets.c.payment_id.in_(_UNSETTLED_IDS),
 )
 
 DEBTS: Final = WorkKind(
@@ -290,6 +296,7 @@ DEBTS: Final = WorkKind(
     list_url="/console/payments?tab=owed&overdue=true",
     right=Right.MANAGE_ORDERS,
     keeps_customer_waiting=False,
+    covers_tickets=has_cause("rest_overdue"),
 )
 
 _OLDEST_OF_EACH_COURIER: Final = (

@@ -13,6 +13,7 @@ from commerce_agent.application.queries.packing_queries import (
 )
 from commerce_agent.domain.entities.conversation import CUSTOMER
 from commerce_agent.domain.entities.order_return import ReturnStatus
+from commerce_agent.domain.entities.shipment import ENDED_BOOKING_PROBLEMS
 from commerce_agent.domain.value_objects.alert import AlertKind
 from commerce_agent.domain.value_objects.tenants.role import Right
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
@@ -27,8 +28,8 @@ from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.returns.tables import WAITS_FOR_STAFF, returns
 from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from commerce_agent.infrastructure.persistence.work.kinds.expressions import (
-    IS_BOOKING_TICKET,
     IS_UNSOLVED,
+    has_cause,
     json_time,
     of_order,
     sql,
@@ -77,6 +78,7 @@ REQUESTS: Final = WorkKind(
     badge="orders",
     working_time=first_reply(TicketPriority.HIGH),
     right=Right.MANAGE_ORDERS,
+    covers_tickets=has_cause("correction_requested"),
 )
 
 
@@ -86,8 +88,10 @@ def _waits_in_packing(which: PackingFilter) -> ColumnElement[bool]:
     return is_waiting
 
 
+_WAITING_IDS: Final = waiting_orders(TENANT, PackingFilter()).with_only_columns(orders.c.id)
+_IS_BOOKING_TICKET: Final = has_cause(*ENDED_BOOKING_PROBLEMS)
 _BOOKING_TICKETS: Final = select(tickets.c.order_id).where(
-    tickets.c.tenant_id == TENANT, tickets.c.order_id.is_not(None), IS_UNSOLVED, IS_BOOKING_TICKET
+    tickets.c.tenant_id == TENANT, tickets.c.order_id.is_not(None), IS_UNSOLVED, _IS_BOOKING_TICKET
 )
 _HAS_FAILED_BOOKING: Final = orders.c.id.in_(_BOOKING_TICKETS.correlate(None))
 _BOOKING_FAILED_AT: Final = (
@@ -112,6 +116,7 @@ FAILED_BOOKINGS: Final = WorkKind(
     icon="warning",
     item_url="/console/orders/{id}",
     working_time=first_reply(TicketPriority.HIGH),
+    covers_tickets=_IS_BOOKING_TICKET & tickets.c.order_id.in_(_WAITING_IDS),
 )
 
 # A part-paid order has a due date, but cannot become overdue while it waits for the rest.
@@ -245,6 +250,7 @@ RETURNS: Final = WorkKind(
     list_url="/console/returns",
     working_time=first_reply(TicketPriority.MEDIUM),
     right=Right.MANAGE_ORDERS,
+    covers_tickets=tickets.c.opened_by == "returns",
 )
 
 LATER_ORDERS: Final = WorkKind(

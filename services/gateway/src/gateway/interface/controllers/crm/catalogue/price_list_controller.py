@@ -14,10 +14,10 @@ from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas import common
-from gateway.interface.schemas.money import AmountInput
+from gateway.interface.schemas.units import PriceAmount, PriceInput
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
-from shared.kernel.money import Money
+from shared.kernel.money import Price
 
 Name = Annotated[str, Field(max_length=limits.PRICE_LIST_NAME, examples=["Reseller"])]
 Percentage = Annotated[float, Field(strict=True, ge=0, lt=100, examples=[10])]
@@ -25,7 +25,7 @@ Percentage = Annotated[float, Field(strict=True, ge=0, lt=100, examples=[10])]
 
 class SinglePriceBody(common.RequestBody):
     variant_id: VariantId
-    price: AmountInput | None = Field(description="Null removes the variant's single price.")
+    price: PriceInput | None = Field(description="Null removes the variant's single price.")
 
 
 class _WithPrices(common.RequestBody):
@@ -35,8 +35,8 @@ class _WithPrices(common.RequestBody):
         description="Prices that take the place of the percentage.",
     )
 
-    def by_variant(self) -> dict[VariantId, Money | None]:
-        return {each.variant_id: each.price.money() if each.price else None for each in self.prices}
+    def by_variant(self) -> dict[VariantId, Price | None]:
+        return {each.variant_id: each.price.price() if each.price else None for each in self.prices}
 
 
 class PriceListCreate(_WithPrices):
@@ -75,8 +75,8 @@ class SinglePriceResponse(common.ResponseBody):
     product_id: ProductId
     sku: str
     name: str
-    price: common.MoneyAmount
-    regular_price: common.MoneyAmount
+    price: PriceAmount
+    regular_price: PriceAmount
 
 
 class PriceListResponse(PriceListSummary):

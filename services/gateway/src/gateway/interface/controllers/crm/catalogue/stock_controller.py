@@ -21,21 +21,30 @@ from gateway.interface.schemas.catalogue import OnHand
 from gateway.interface.schemas.common import (
     Cursor,
     Limit,
-    MoneyAmount,
     PageOf,
     RequestBody,
     ResponseBody,
     page_of,
 )
-from gateway.interface.schemas.money import AmountInput
-from gateway.interface.schemas.units import ShownUnit, UnitBody
+from gateway.interface.schemas.units import (
+    ExactOutput,
+    PriceAmount,
+    PriceInput,
+    QuantityBody,
+    Rounded,
+    RoundedDown,
+    ShownUnit,
+    UnitBody,
+    exact_of,
+    exact_or,
+)
 from shared.kernel import limits
 from shared.kernel.ids import TenantId, new_id
 
 router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["products"], route_class=ApiRoute)
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.PRODUCTS_READ))]
-UnitCost = Annotated[MoneyAmount | None, Field(description="Null without `products:write`.")]
+UnitCost = Annotated[PriceAmount | None, Field(description="Null without `products:write`.")]
 
 
 class StockLevelResponse(ResponseBody):
@@ -45,14 +54,18 @@ class StockLevelResponse(ResponseBody):
     variant_name: str
     sku: str
     track_stock: bool
-    on_hand: int
-    reserved: int
-    available: int
-    low_stock_at: int | None = Field(description="Null if the shop's limit applies.")
+    on_hand: Rounded
+    reserved: Rounded
+    available: RoundedDown
+    low_stock_at: Rounded | None = Field(description="Null if the shop's limit applies.")
     is_low: bool
     cost: UnitCost
     stock_mode: StockMode = StockMode.COUNTED
     unit: ShownUnit = UnitBody()
+    exact_on_hand: ExactOutput = exact_of("on_hand")
+    exact_reserved: ExactOutput = exact_of("reserved")
+    exact_available: ExactOutput = exact_of("available")
+    exact_low_stock_at: ExactOutput = exact_of("low_stock_at")
 
 
 class StockMovementResponse(ResponseBody):
@@ -60,25 +73,32 @@ class StockMovementResponse(ResponseBody):
     variant_id: UUID
     sku: str
     kind: MovementKind
-    on_hand: int = Field(description="The change in the units on hand.")
-    reserved: int = Field(description="The change in the reserved units.")
-    on_hand_after: int
-    available_after: int
+    on_hand: Rounded = Field(description="The change in the units on hand.")
+    reserved: Rounded = Field(description="The change in the reserved units.")
+    on_hand_after: Rounded
+    available_after: RoundedDown
     order_id: UUID | None
     order_number: str | None
     actor: str = Field(description="A member or an API key; empty for a customer or the platform.")
     via: str = Field(description="`console`, `api`, `mcp` or `cli`; empty without an actor.")
     note: str
-    lost: int = Field(description="The units that a count lost; negative if it found them again.")
+    lost: Rounded = Field(
+        description="The units that a count lost; negative if it found them again."
+    )
     cost: UnitCost
     created_at: datetime
     unit: ShownUnit = UnitBody()
+    exact_on_hand: ExactOutput = exact_of("on_hand")
+    exact_reserved: ExactOutput = exact_of("reserved")
+    exact_on_hand_after: ExactOutput = exact_of("on_hand_after")
+    exact_available_after: ExactOutput = exact_of("available_after")
+    exact_lost: ExactOutput = exact_of("lost")
 
 
-class ReceivedGoodsBody(RequestBody):
+class ReceivedGoodsBody(QuantityBody):
     sku: str = Field(min_length=1, max_length=limits.SKU, pattern=r"^[!-~]+$")
     quantity: int = Field(strict=True, ge=1, le=MAX_STOCK)
-    cost: AmountInput | None = Field(default=None, description="Enters the variant's average cost.")
+    cost: PriceInput | None = Field(default=None, description="Enters the variant's average cost.")
 
 
 class GoodsReceiptCreate(RequestBody):
@@ -158,7 +178,11 @@ async def receive_goods(
     if any(each.cost for each in body.items):
         caller.require(Scope.PRODUCTS_WRITE)
     goods = [
-        ReceivedGoods(each.sku, each.quantity, each.cost.money() if each.cost else None)
+        ReceivedGoods(
+            each.sku,
+            exact_or(each.exact_quantity, each.quantity),
+            each.cost.price() if each.cost else None,
+        )
         for each in body.items
     ]
     receipt_id = body.id or new_id()

@@ -18,6 +18,7 @@ from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.entities.proposals.content import (
     PaymentBasis,
     ProposalKind,
+    ProposedOrder,
     ProposedPayment,
     ProposedReply,
 )
@@ -53,7 +54,8 @@ from gateway.interface.schemas.common import (
     page_of,
 )
 from gateway.interface.schemas.money import MoneyInput
-from gateway.interface.schemas.units import ShownUnit, UnitBody
+from gateway.interface.schemas.orders import WholeLineResponse
+from gateway.interface.schemas.units import PriceAmount, ShownUnit, UnitBody
 from shared.kernel import limits
 from shared.kernel.ids import ConversationId, TenantId
 
@@ -67,12 +69,12 @@ ShopReader = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_READ))]
 ShopWriter = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]
 
 _QUESTIONS: Final = (
-    "Include unsure payments and money for no known order, and let a payment pay the customer's"
-    " other debts and move their day to pay."
+    "Include unsure payments, money for no known order and orders that the AI failed to place, and"
+    " let a payment pay the customer's other debts and move their day to pay."
 )
 
 
-class ProposalLineResponse(ResponseBody):
+class ProposalLineResponse(WholeLineResponse):
     label: str
     quantity: int
     unit_price: MoneyAmount
@@ -84,8 +86,8 @@ class ProposalDifferenceResponse(ResponseBody):
 
     kind: DifferenceKind
     name: str
-    said: MoneyAmount
-    computed: MoneyAmount
+    said: PriceAmount
+    computed: PriceAmount
     unit: ShownUnit = UnitBody()
 
 
@@ -117,7 +119,7 @@ class ProposalReviewResponse(ResponseBody):
         return from_attributes(
             cls,
             review,
-            lines=review.order.lines if review.order else [],
+            lines=list(review.order.lines) if review.order else [],
             similar_ids=[each.id for each in review.books.similar],
             obstacle=review.obstacle.code if review.obstacle else None,
             stated_total=totals.get(OtherTerms.STATED),
@@ -144,6 +146,7 @@ class ProposalResponse(ResponseBody):
     claimed_pay_by: datetime | None = Field(description="That day on the `claimed` terms.")
     old_debt_total: MoneyAmount | None = Field(description="An old debt that it pays in part.")
     is_called_off: bool = Field(description="True if only the customer has taken it back.")
+    is_unconfirmed: bool = Field(description="True for an order that the AI failed to place.")
     recorded_as: UUID | None = Field(description="Its payment, or an order with another id.")
     review: ProposalReviewResponse | None = Field(description="Null once it is closed.")
     created_at: datetime
@@ -165,6 +168,7 @@ class ProposalResponse(ResponseBody):
             claimed_pay_by=payment.claimed_pay_by if payment else None,
             old_debt_total=payment.old_debt_total if payment else None,
             is_called_off=not isinstance(content, ProposedReply) and content.is_called_off,
+            is_unconfirmed=isinstance(content, ProposedOrder) and content.is_unconfirmed,
             review=review,
         )
 

@@ -7,7 +7,6 @@ from fastapi import APIRouter, Depends
 from commerce_agent.application.services.orders.approvals import OrderApprovalService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.ids import OrderId
-from gateway.crm.credit import credit_check
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.controllers.crm.orders.responses import OrderRoute
@@ -35,8 +34,9 @@ async def approve_order(
 
     Returns 409 `no_approval_waiting`, and the errors of `confirm`.
     """
+    check = caller.require_may_approve
     return await approvals.approve(
-        tenant, order_id, actor=caller.name, expected_version=expected, check=credit_check(caller)
+        tenant, order_id, actor=caller.name, expected_version=expected, check=check
     )
 
 

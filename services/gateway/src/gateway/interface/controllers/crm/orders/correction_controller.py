@@ -14,6 +14,7 @@ from commerce_agent.application.services.orders.corrections import (
     Correction,
     CorrectionService,
 )
+from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.domain.entities.order import MAX_LINES, Order
 from commerce_agent.domain.entities.orders.basket import MAX_LINE_STEPS
 from commerce_agent.domain.value_objects.ids import LineId, OrderId, ProductId, VariantId
@@ -33,6 +34,7 @@ from gateway.interface.schemas.orders import (
     chosen_notify,
 )
 from gateway.interface.schemas.pricing import ShippingFeeBody, minor_units
+from gateway.interface.schemas.units import QuantityBody, exact_or, name_whole_lines
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
@@ -96,7 +98,7 @@ class RecipientBody(CorrectionTerms):
         )
 
 
-class ItemChangeBody(CustomItemChange):
+class ItemChangeBody(CustomItemChange, QuantityBody):
     """The new content of the line `line_id`, or else a variant or a custom line to add."""
 
     line_id: LineId | None = None
@@ -110,7 +112,13 @@ class ItemChangeBody(CustomItemChange):
 
     def change(self) -> ItemChange:
         options = None if self.options is None else tuple(each.request() for each in self.options)
-        return self.build(ItemChange, options=options, unit_price=self.price())
+        return self.build(
+            ItemChange,
+            but={"exact_quantity"},
+            quantity=exact_or(self.exact_quantity, self.quantity),
+            options=options,
+            unit_price=self.price(),
+        )
 
 
 class CorrectionBody(RecipientBody):
@@ -121,6 +129,10 @@ class CorrectionBody(RecipientBody):
     note: str | None = Field(default=None, max_length=limits.ORDER_NOTE)
     answers_request: bool = Field(
         default=False, description="Count the customer's waiting request as approved."
+    )
+    keep_total: bool = Field(
+        default=False,
+        description="If only weights change, and the total by little, keep it with a `rounding`.",
     )
     preview: bool = Field(default=False, description="Check and price it, and change nothing.")
 
@@ -150,6 +162,9 @@ class CorrectionResponse(ResponseBody):
     )
     previous_total: MoneyAmount
     surplus: MoneyAmount = Field(description="What became unapplied, to refund or to keep.")
+    keepable_total: MoneyAmount | None = Field(
+        description="The total that `keep_total` gives. Null if that has no effect."
+    )
 
     @classmethod
     async def of(cls, corrected: CorrectedOrder) -> "CorrectionResponse":
@@ -185,6 +200,7 @@ async def correct_order(
     expected: ExpectedVersion,
     corrections: Service[CorrectionService],
     tenants: Service[TenantQueries],
+    orders: Service[OrderService],
 ) -> CorrectionResponse:
     """Correct the items, the time or the recipient of a placed order that has not shipped.
 
@@ -198,8 +214,10 @@ async def correct_order(
     `money_moving` (a refund or dispute is under way), `proof` (one is waiting), `free` (the order
     is or would become free) or `amount_taken` (another order awaits the new unique amount).
     """
+    if body.items:
+        name_whole_lines(await orders.get(tenant, order_id), body.items)
     wanted = body.correction(caller, (await tenants.get(tenant)).currency, expected)
-    wanted = replace(wanted, answers_request=body.answers_request)
+    wanted = replace(wanted, answers_request=body.answers_request, keeps_total=body.keep_total)
     corrected = await corrections.correct(tenant, order_id, wanted, is_trial=body.preview)
     return await CorrectionResponse.of(corrected)
 

@@ -8,8 +8,8 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Query, Request
 
 from commerce_agent.application.queries.bank_line_queries import BankLineFilter, BankLineQueries
-from commerce_agent.application.services.bank_lines.private_lines import PrivateLineService
-from commerce_agent.application.services.bank_lines.service import BankLineService
+from commerce_agent.application.services.bank_lines.matching.private_lines import PrivateLineService
+from commerce_agent.application.services.bank_lines.matching.service import BankLineService
 from commerce_agent.domain.entities.bank_line import BankLine
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, current_caller
 from gateway.domain.entities.api_key import Scope

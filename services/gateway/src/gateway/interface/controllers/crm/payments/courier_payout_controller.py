@@ -8,8 +8,7 @@ from fastapi import APIRouter, Depends
 from pydantic import AwareDatetime, Field
 
 from commerce_agent.application.queries.courier_payouts import CourierPayoutQueries
-from commerce_agent.application.services.courier_payouts.booking import NewPayout
-from commerce_agent.application.services.courier_payouts.service import CourierPayoutService
+from commerce_agent.application.services.courier_payouts import CourierPayoutService, NewPayout
 from commerce_agent.domain.value_objects.ids import (
     CourierPayoutId,
     MoneyAccountId,

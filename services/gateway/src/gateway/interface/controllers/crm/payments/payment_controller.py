@@ -6,13 +6,14 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Query, Request
 
+from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.application.services.payments.refunds import RefundRequest
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, PaymentId, RefundId
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
-from gateway.crm.dependencies import CallerTenant, CurrentCaller, Service
+from gateway.crm.dependencies import CallerTenant, CurrentCaller, Service, provider
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.currency import REQUEST_CURRENCY
 from gateway.interface.errors import errors
@@ -24,6 +25,7 @@ from gateway.interface.schemas.payments import (
     Refund,
     RefundReversal,
 )
+from gateway.interface.schemas.units import name_whole_lines
 from shared.kernel import limits
 from shared.kernel.errors import NotFound
 from shared.kernel.ids import TenantId
@@ -32,6 +34,9 @@ router = APIRouter(prefix="/v1/crm", tags=["payments"], route_class=ApiRoute)
 
 Reader = Annotated[TenantId, Depends(CallerTenant(Scope.ORDERS_READ))]
 Writer = Annotated[TenantId, Depends(CallerTenant(Scope.ORDERS_WRITE))]
+# The refund routes were released as functions, so their new parameters need defaults.
+AddedOrders = Annotated[OrderService | None, Depends(provider(OrderService))]
+AddedPayments = Annotated[SqlPaymentQueries | None, Depends(provider(SqlPaymentQueries))]
 
 
 @router.post("/orders/{order_id}/payment", responses=errors(409, 503))
@@ -57,6 +62,7 @@ async def refund_order(
     tenant: Writer,
     payments: Service[PaymentService],
     caller: CurrentCaller,
+    orders: AddedOrders = None,
 ) -> PaymentResponse:
     """Refund an order's money in full or in part, from as many of its payments as it takes.
 
@@ -66,6 +72,8 @@ async def refund_order(
     its courier holds the money.
     """
     caller.require_right(Right.REFUND)
+    if body.items and orders:
+        name_whole_lines(await orders.get(tenant, order_id), body.items)
     request = RefundRequest(
         actor=caller.name,
         amount=body.amount,
@@ -135,6 +143,8 @@ async def refund_payment(
     tenant: Writer,
     payments: Service[PaymentService],
     caller: CurrentCaller,
+    orders: AddedOrders = None,
+    queries: AddedPayments = None,
 ) -> PaymentResponse:
     """Refund a payment in full, by an amount or by items.
 
@@ -153,6 +163,9 @@ async def refund_payment(
     `return_under_way` for units of an open return.
     """
     caller.require_right(Right.REFUND)
+    if body.items and orders and queries:
+        payment = await queries.get(tenant, payment_id)
+        name_whole_lines(await orders.get(tenant, payment.order_id), body.items)
     refunded = await payments.refund(
         tenant,
         payment_id,

@@ -9,8 +9,8 @@ from fastapi import APIRouter, Depends, Header, Query, Request
 from pydantic import Field
 
 from commerce_agent.application.services.imports.options import ImportOptions
-from commerce_agent.application.services.statements.directions import parse_directions
-from commerce_agent.application.services.statements.service import StatementService
+from commerce_agent.application.services.imports.statements.directions import parse_directions
+from commerce_agent.application.services.statements import StatementService
 from gateway.crm.dependencies import Service
 from gateway.interface.controllers.crm.import_controller import (
     SHEET_TYPES,

@@ -8,8 +8,8 @@ from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.services.orders.adjustments import OrderAdjustmentService
 from commerce_agent.application.services.orders.deals import DealService
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.decisions import Decision
 from commerce_agent.domain.value_objects.ids import OrderId
-from gateway.crm.credit import credit_check
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.controllers.crm.orders.responses import OrderRoute
@@ -130,9 +130,10 @@ async def approve_order_deal(
 
     While a deal waits, `show` returns 409 `deal_waiting`. A `pay_on` needs `payments:record`.
     """
-    caller.require_right(Right.DISCOUNT)
+    caller.require_may_decide(Decision.DEAL)
+    check = caller.require_may_approve
     return await deals.approve(
-        tenant, order_id, actor=caller.name, expected_version=expected, check=credit_check(caller)
+        tenant, order_id, actor=caller.name, expected_version=expected, check=check
     )
 
 
@@ -148,5 +149,5 @@ async def decline_order_deal(
 
     Returns 409 `no_deal_waiting`, and 403 `right_missing` to an agent who may not give discounts.
     """
-    caller.require_right(Right.DISCOUNT)
+    caller.require_may_decide(Decision.DEAL)
     return await deals.decline(tenant, order_id, actor=caller.name, expected_version=expected)

@@ -3,7 +3,9 @@
 from fastapi import APIRouter
 
 from commerce_agent.application.queries.bank_comparisons import BankComparisonQueries
-from commerce_agent.application.services.bank_lines.comparisons import BankComparisonService
+from commerce_agent.application.services.bank_lines.matching.comparisons import (
+    BankComparisonService,
+)
 from commerce_agent.domain.value_objects.ids import MoneyAccountId
 from gateway.crm.dependencies import Service
 from gateway.interface.controllers.crm.payments.bank_line_controller import BankReader, BankRecorder

@@ -25,7 +25,7 @@ from gateway.interface.controllers.crm.orders.responses import OrderRoute, order
 from gateway.interface.errors import errors
 from gateway.interface.schemas import common
 from gateway.interface.schemas.orders import OrderResponse
-from gateway.interface.schemas.units import ShownUnit, UnitBody
+from gateway.interface.schemas.units import ExactOutput, Rounded, ShownUnit, UnitBody, exact_of
 from shared.kernel.ids import TenantId
 
 router = APIRouter(
@@ -85,17 +85,19 @@ class PickedLine(common.ResponseBody):
     """An order's share of a variant. `details` holds the line's options and note."""
 
     number: str
-    quantity: int
+    quantity: Rounded
     details: str
+    exact_quantity: ExactOutput = exact_of("quantity")
 
 
 class PickResponse(common.ResponseBody):
     variant_id: VariantId
     sku: str
     name: str
-    quantity: int
+    quantity: Rounded
     unit: ShownUnit = UnitBody()
     lines: list[PickedLine]
+    exact_quantity: ExactOutput = exact_of("quantity")
 
 
 class PickListResponse(common.ResponseBody):
@@ -113,8 +115,9 @@ class LabelLine(common.ResponseBody):
     sku: str
     name: str
     details: str
-    quantity: int
+    quantity: Rounded
     unit: ShownUnit = UnitBody()
+    exact_quantity: ExactOutput = exact_of("quantity")
 
 
 class ShippingLabelResponse(common.ResponseBody):

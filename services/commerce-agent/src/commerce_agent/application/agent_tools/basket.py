@@ -1,0 +1,201 @@
+"""The agent's one tool for the basket. Its quantities are totals, so a repeat changes nothing."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import timedelta
+from typing import Any, Final
+from zoneinfo import ZoneInfo
+
+from commerce_agent.application.agent_tools import order_results
+from commerce_agent.application.agent_tools.basket_lines import WantedChange
+from commerce_agent.application.agent_tools.basket_sources import BasketSources
+from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, refusal
+from commerce_agent.application.agent_tools.customer_orders import customer_may
+from commerce_agent.application.agent_tools.order_requests import needs_staff
+from commerce_agent.application.agent_tools.orders import OrderTools
+from commerce_agent.application.services.orders.correction_pricing import unpriced_order
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.services.intents.consent import is_quote
+from commerce_agent.domain.services.orders.changes import has_same_content, has_same_goods
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
+from commerce_agent.domain.value_objects.orders.stages import Action
+from shared.kernel.errors import Conflict, Invalid, NotFound
+
+_LATELY: Final = timedelta(hours=12)
+
+
+class EmptyBasket(Conflict):
+    code = "wrong_state"
+    message = "The basket is empty. Give items too. For a placed order, call change_order."
+
+
+class AlreadyOrdered(Conflict):
+    code = "already_ordered"
+    message = (
+        "Nothing was changed: their unpaid order already has these goods. For more, give the new"
+        " total. For another change, call change_order. Set new_order only if they want two."
+    )
+
+
+class OtherDestination(Conflict):
+    code = "which_order"
+    message = (
+        "Nothing was changed: their unpaid order has another delivery. For a second order, set"
+        " new_order. To change the first, call change_order."
+    )
+
+
+class ChangeUnderWay(Conflict):
+    code = "change_under_way"
+    message = (
+        "Nothing was changed: the basket replaces their order. For a second order, drop the basket"
+        " with cancel_order, without `order`, and call this again. Otherwise leave out new_order."
+    )
+
+
+@dataclass(frozen=True, slots=True)
+class BasketTool:
+    """The executor of ``update_basket``."""
+
+    orders: OrderTools
+    sources: BasketSources
+
+    async def __call__(
+        self,
+        context: AgentContext,
+        *,
+        items: Sequence[WantedChange] = (),
+        repeat: str | None = None,
+        new_order: bool = False,
+        **details: Any,
+    ) -> ToolOutcome | None:
+        """Set goods and ``details`` of the basket, and open one if there is none.
+
+        Raises `EmptyBasket`, `AlreadyOrdered`, `OtherDestination`, `ChangeUnderWay`, and as
+        `OrderChanges.start`, `BasketSources.repeat` and `OrderTools.quote_total` do.
+        """
+        context = await self.orders.customer_orders.with_last_delivery(context)
+        placed = await self._placed(context)
+        context = replace(context, placed_lately=_recent_orders(context, placed))
+        basket = await self.orders.customer_orders.basket(context)
+        if new_order and basket and basket.replaces:
+            raise ChangeUnderWay(order=basket.replaces_number)
+
+        is_separate = new_order or context.background.more_follows
+        unpaid = None if basket or is_separate else _unpaid_order(context, placed)
+        if repeat:
+            if unpaid and await self._copies_recent_order(context, repeat, unpaid, details):
+                raise AlreadyOrdered(order=unpaid.number)
+            filled = await self.sources.repeat(context, repeat)
+            return await self._go_on(context, filled, **details) if details else filled
+
+        if basket is not None:
+            return await self.orders.quote_total(context, basket=basket, items=items, **details)
+        if not any(item.quantity != 0 for item in items):
+            raise EmptyBasket
+
+        if unpaid:
+            await self._reopen(context, unpaid, items, details)
+            return await self.orders.quote_total(context, items=items, **details)
+
+        basket = await self.orders.change_lines(context, None, items)
+        opened = order_results.basket(context, basket)
+        return await self._go_on(context, opened, basket=basket, **details) if details else opened
+
+    async def _go_on(
+        self, context: AgentContext, opened: ToolOutcome, **fields: Any
+    ) -> ToolOutcome | None:
+        """Apply further fields to a basket that is already saved. A refusal shows that too."""
+        if any(block.name == order_results.LEFT_OUT for block in opened.blocks):
+            return opened  # she must hear of it before a recap
+        context.handles.restore_new(opened.handles)
+        try:
+            outcome = await self.orders.quote_total(context, **fields)
+        except (Conflict, Invalid, NotFound) as error:
+            outcome = refusal(error)
+        if outcome is None:
+            return None
+        return replace(
+            outcome,
+            state=outcome.state or opened.state,
+            blocks=(*opened.blocks, *outcome.blocks),
+            known=opened.known | outcome.known,
+            handles=(*outcome.handles, *context.handles.take_new()),
+        )
+
+    async def _placed(self, context: AgentContext) -> list[Order]:
+        """List the customer's latest orders. Most baskets need no query for that."""
+        if not (context.background.order_ids or context.has_confirmed):
+            return []
+        return await self.orders.customer_orders.placed(context)
+
+    async def _copies_recent_order(
+        self, context: AgentContext, source: str, order: Order, details: Mapping[str, Any]
+    ) -> bool:
+        """Check whether ``repeat`` would only copy an order that was placed lately."""
+        is_elsewhere = _has_other_destination(order, details) or details.get("time")
+        if source == "cart" or is_elsewhere or order not in context.placed_lately:
+            return False
+        return has_same_goods(await self.sources.earlier(context, source), order)
+
+    async def _reopen(
+        self,
+        context: AgentContext,
+        order: Order,
+        items: Sequence[WantedChange],
+        details: Mapping[str, Any],
+    ) -> None:
+        """Make a placed order the basket.
+
+        That closes its payment link, so a call that only repeats the order, or names another
+        destination, is refused first.
+        """
+        context.handles.show_order(order.id, str(order.number))
+        if _has_other_destination(order, details):
+            raise OtherDestination(order=order.number)
+        service = self.orders.orders
+        changes = await self.orders.checked_changes(context, order, items)
+        async with service.uow(context.tenant_id) as uow:
+            changed = await unpriced_order(uow, order, CorrectionRequest(items=tuple(changes)))
+        if has_same_content(changed, order):
+            raise AlreadyOrdered(order=order.number)
+        await service.changes.start(context.tenant_id, order.id, fence=context.effect())
+
+
+def _recent_orders(context: AgentContext, placed: Sequence[Order]) -> tuple[Order, ...]:
+    since = context.now - _LATELY
+    ended = (OrderStatus.CANCELLED, OrderStatus.EXPIRED)
+    standing = (each for each in placed if each.status not in ended)
+    return tuple(each for each in standing if each.confirmed_at and each.confirmed_at > since)
+
+
+def _unpaid_order(context: AgentContext, placed: Sequence[Order]) -> Order | None:
+    """Return the customer's latest order if more goods can join it."""
+    order = next((each for each in placed if customer_may(context, each, Action.CHANGE)), None)
+    if order is None or needs_staff(context, order) or _may_have_left(context, order):
+        return None
+    return order
+
+
+def _may_have_left(context: AgentContext, order: Order) -> bool:
+    """Check for an earlier day's order that needs no prepayment. Many shops never mark those."""
+    wanted_at = order.delivery and order.delivery.scheduled_for
+    due_at = wanted_at or order.confirmed_at or context.now
+    zone = ZoneInfo(context.timezone)
+    return (
+        order.runs_unpaid and due_at.astimezone(zone).date() < context.now.astimezone(zone).date()
+    )
+
+
+def _has_other_destination(order: Order, details: Mapping[str, Any]) -> bool:
+    if order.delivery is None:
+        return False
+    method = details.get("delivery")
+    if method and (method == "pick_up") != order.is_pick_up:
+        return True
+    saved = {"address": order.delivery.full_address, "recipient": order.delivery.recipient_name}
+    return any(
+        details.get(name) and not is_quote(details[name], value or "")
+        for name, value in saved.items()
+    )

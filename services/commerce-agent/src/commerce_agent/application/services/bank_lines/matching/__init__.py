@@ -1,0 +1,1 @@
+"""Storing bank lines, and matching them with orders and recorded entries."""

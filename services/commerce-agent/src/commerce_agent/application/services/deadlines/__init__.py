@@ -1,0 +1,1 @@
+"""The timers of an unpaid order's reminder and expiry, and the rules that postpone them."""

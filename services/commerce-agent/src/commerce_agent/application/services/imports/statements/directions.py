@@ -1,0 +1,61 @@
+"""The column whose words say whether an amount came in or went out."""
+
+import re
+import unicodedata
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Final
+
+from commerce_agent.application.services.imports.options import BadImportOption
+from commerce_agent.application.services.imports.statements.amounts import read_direction
+from commerce_agent.domain.services.imports.cells import Cell
+from shared.kernel import limits
+from shared.kernel.errors import Detail
+
+SIGNS: Final = {"in": 1, "out": -1}
+"""The values with which a caller explains a word."""
+_WORD: Final = re.compile(r"(?!.*\d\d)[^\W\d_].*", re.DOTALL)
+
+
+class Directions:
+    """Reads the usual marks, and the words that the caller has explained."""
+
+    def __init__(self, explained: Mapping[str, int]) -> None:
+        self._explained = {_key(word): sign for word, sign in explained.items()}
+
+    def read(self, cell: Cell | None) -> int | None:
+        return self._explained.get(_key(cell)) or read_direction(cell)
+
+    def unknown_words(self, cells: Iterable[Cell | None]) -> list[str]:
+        """List what a caller must explain, or nothing if that is too much for a column of types."""
+        unknown = {_key(cell): _word(cell) for cell in cells if cell and not self.read(cell)}
+        return sorted(unknown.values()) if len(unknown) <= limits.DIRECTION_WORDS else []
+
+
+def count_words(cells: Sequence[Cell | None]) -> int:
+    """Count a column's different words. It has none if most cells are empty or have figures."""
+    words = [cell for cell in cells if isinstance(cell, str) and _WORD.fullmatch(cell)]
+    keys = {_key(cell) for cell in cells if cell}
+    return len(keys) if 2 * len(words) > len(cells) else 0
+
+
+def parse_directions(pairs: Iterable[str]) -> dict[str, int]:
+    """Read ``WORD=in`` and ``WORD=out`` pairs. Raises `BadImportOption`."""
+    directions = {}
+    for pair in pairs:
+        word, _, meaning = (part.strip() for part in pair.rpartition("="))
+        if not word or meaning.lower() not in SIGNS:
+            raise BadImportOption(
+                Detail(
+                    "write a direction as WORD=in or WORD=out, not %(pair)s", pair=repr(pair[:60])
+                )
+            )
+        directions[word] = SIGNS[meaning.lower()]
+    return directions
+
+
+def _word(cell: Cell | None) -> str:
+    return " ".join(str(cell).split())[: limits.NAME].strip()
+
+
+def _key(cell: Cell | None) -> str:
+    return unicodedata.normalize("NFKC", _word(cell)).casefold().rstrip(".")

@@ -1,0 +1,1 @@
+"""Prices orders and returns, in the caller's transaction."""

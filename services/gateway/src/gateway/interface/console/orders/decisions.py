@@ -1,0 +1,123 @@
+"""The answers to an order's decisions, and the list of the question "was it paid?"."""
+
+from typing import Annotated, TypedDict
+
+from fastapi import Form, Response
+from pydantic import Field
+
+from commerce_agent.application.queries.order_queries import OrderOverviews, OrderQueries
+from commerce_agent.application.services.deadlines.payment_questions import PaymentQuestionService
+from commerce_agent.application.services.orders.approvals import OrderApprovalService
+from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
+from commerce_agent.application.services.orders.deals import DealService
+from commerce_agent.domain.entities.orders.decisions import Answer, Decision
+from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.payments import ManualMethod
+from commerce_agent.domain.value_objects.text import BadText
+from commerce_agent.infrastructure.persistence.work.kinds import PAYMENT_QUESTIONS
+from commerce_agent.infrastructure.persistence.work.queries import SqlOpenWork
+from gateway.crm.dependencies import Service
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FieldError, done, errors_on
+from gateway.interface.console.orders.corrections import ReviewedForm, approve_request
+from gateway.interface.console.orders.pages import receipts_of
+from gateway.interface.console.orders.recording import RecordForm, account_names, record_receipt
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView, View
+from gateway.interface.formatting.values import money_input
+from gateway.interface.i18n.translations import _
+from shared.kernel import limits
+from shared.kernel.errors import NotFound
+
+router = console_router("/console/orders", Scope.ORDERS_READ)
+
+
+class AnswerForm(ReviewedForm):
+    method: ManualMethod | None = None
+    paid_into: str = Field(default="", max_length=limits.NAME)
+
+
+class _Seen(TypedDict):
+    actor: str
+    expected_version: int
+
+
+@router.get("/payment-questions")
+async def questions_page(
+    view: CurrentView, open_work: Service[SqlOpenWork], overviews: Service[OrderOverviews]
+) -> Response:
+    view.caller.require_may_decide(Decision.PAYMENT_QUESTION)
+    work = await open_work.list(view.tenant_id, PAYMENT_QUESTIONS)
+    order_ids = [OrderId(item.id) for item in work.get(PAYMENT_QUESTIONS, ())]
+    found = await overviews.get_many(view.tenant_id, order_ids)
+    return await view.page(
+        "console/orders/payment_questions.html",
+        decision=Decision.PAYMENT_QUESTION,
+        rows=[found[order_id] for order_id in order_ids],
+        accounts=await account_names(view),
+    )
+
+
+@router.post("/{order_id:uuid}/decisions/{decision}/{answer}")
+async def decide(
+    view: CurrentView,
+    order_id: OrderId,
+    decision: Decision,
+    answer: Answer,
+    form: Annotated[AnswerForm, Form()],
+    deals: Service[DealService],
+    approvals: Service[OrderApprovalService],
+    requests: Service[CorrectionRequests],
+    questions: Service[PaymentQuestionService],
+    orders: Service[OrderQueries],
+) -> Response:
+    """Pass an answer to its use case."""
+    caller = view.caller
+    caller.require_may_decide(decision)
+    tenant_id = view.tenant_id
+    seen = _Seen(actor=caller.name, expected_version=form.version)
+
+    match decision, answer:
+        case Decision.DEAL, Answer.APPROVE:
+            await deals.approve(tenant_id, order_id, check=caller.require_may_approve, **seen)
+            return done(_("Deal approved."))
+        case Decision.DEAL, Answer.DECLINE:
+            await deals.decline(tenant_id, order_id, **seen)
+            return done(_("Deal declined."))
+        case Decision.APPROVAL, Answer.APPROVE:
+            await approvals.approve(tenant_id, order_id, check=caller.require_may_approve, **seen)
+            return done(_("Order accepted. The customer gets the confirmation."))
+        case Decision.APPROVAL, Answer.DECLINE:
+            await approvals.decline(tenant_id, order_id, **seen)
+            return done(_("Order declined. The customer is told."))
+        case Decision.CORRECTION, Answer.APPROVE:
+            return await approve_request(view, order_id, form)
+        case Decision.CORRECTION | Decision.CANCELLATION, Answer.DECLINE:
+            with errors_on("reason", BadText):
+                await requests.decline(tenant_id, order_id, reason=form.reason, **seen)
+            return done(_("The request is declined."))
+        case Decision.PAYMENT_QUESTION, Answer.APPROVE:
+            return await _record_paid(view, order_id, form, orders)
+        case Decision.PAYMENT_QUESTION, Answer.DECLINE:
+            await questions.answer_unpaid(tenant_id, order_id)
+            return done(_("The order waits for payment as usual."))
+    raise NotFound
+
+
+async def _record_paid(
+    view: View, order_id: OrderId, form: AnswerForm, orders: OrderQueries
+) -> Response:
+    """Record the amount that the question named."""
+    if form.method is None:
+        raise FieldError("method", _("Fill in this field."))
+    receipts = await receipts_of(view, order_id)
+    order = await orders.get(view.tenant_id, order_id)
+    expect_version(order.version, form.version)
+    receipt = RecordForm(
+        method=form.method,
+        paid_into=form.paid_into,
+        amount=money_input(order.due_now),
+        receipts=len(receipts),
+    )
+    return await record_receipt(view, receipt, [order])

@@ -1,0 +1,51 @@
+"""Numbers that may have decimals, and their form in fields that were released as integers."""
+
+from collections import Counter
+from decimal import ROUND_HALF_UP, Decimal
+from typing import TYPE_CHECKING, TypeAlias, TypeVar
+
+Exact: TypeAlias = int | Decimal
+"""A number of steps or minor units. It is never a float."""
+
+_K = TypeVar("_K")
+
+
+if TYPE_CHECKING:
+
+    class Tally(dict[_K, Exact]):
+        """A ``Counter`` whose counts may have decimals. Its stubs allow only integers."""
+
+        def __add__(self, other: "Tally[_K]") -> "Tally[_K]": ...
+        def __sub__(self, other: "Tally[_K]") -> "Tally[_K]": ...
+        def __or__(self, other: "Tally[_K]") -> "Tally[_K]": ...  # type: ignore[override]
+        def __and__(self, other: "Tally[_K]") -> "Tally[_K]": ...
+        def __pos__(self) -> "Tally[_K]": ...
+        def total(self) -> Exact: ...
+
+else:
+    Tally = Counter
+
+
+def exact(number: Exact | float) -> Exact:
+    """Return a whole number as an ``int``, and another as a ``Decimal`` without final zeros."""
+    if isinstance(number, int):
+        return number
+    whole = int(number)
+    return whole if whole == number else Decimal(str(number)).normalize()
+
+
+def nearest(number: Exact) -> int:
+    """Round to a whole number, and a half away from zero, as PostgreSQL does."""
+    return number if isinstance(number, int) else int(number.to_integral_value(ROUND_HALF_UP))
+
+
+def with_decimals(number: Exact) -> Decimal | None:
+    """Return the number if it is not whole."""
+    value = exact(number)
+    return None if isinstance(value, int) else value
+
+
+def json_number(number: Exact) -> int | float:
+    """Return a number for JSON. A float keeps its digits, of which there are at most 15."""
+    value = exact(number)
+    return value if isinstance(value, int) else float(value)

@@ -1,0 +1,52 @@
+"""The offline model reads a simulated chat that the owner answers herself."""
+
+import httpx2
+import pytest
+
+from tests.support.servers.stack import Stack, a_product
+from tests.support.waiting import until
+
+TWO = (["Espresso × 2"], "Rp36.000", False)
+
+
+@pytest.mark.parametrize(
+    ("chat", "cards"),
+    [
+        (["mau 2 espresso", "> siap kak, pesanannya kami siapkan sekarang ya"], [TWO]),
+        (["mau 2 espresso", "> maaf habis"], []),
+        (["mau 2 martabak", "> oke"], [(["martabak × 2"], None, True)]),
+        (["mau 2 espresso", "> jadi 30rb ya"], [(["Espresso × 2"], "Rp36.000", True)]),
+        (["mau 2 espresso", "> baik", "sudah transfer"], [TWO, ([], "Rp36.000", True)]),
+        (["mau 2 espresso", "> sip", "batal ya", "> ok"], []),
+    ],
+    ids=["agreed", "refused", "unknown item", "another total", "claim to have paid", "called off"],
+)
+async def test_it_proposes_what_was_agreed_and_asks_about_the_rest(
+    stack: Stack, chat: list[str], cards: list[tuple[list[str], str | None, bool]]
+) -> None:
+    shop = await stack.a_shop("senja", products=(a_product("Espresso", 18_000),))
+    customers = f"{stack.base_url}/simulator/api/tenants/{shop.slug}/customers"
+    async with httpx2.AsyncClient(timeout=30) as http:
+        phone = f"{customers}/{(await http.post(customers, json={})).json()['address']}"
+        (await http.post(f"{phone}/owner", json={"answers": True})).raise_for_status()
+
+        async def is_reading(expected: bool) -> bool:
+            if not expected:
+                await http.post(f"{phone}/owner/reading")
+            return (await http.get(f"{phone}/owner")).json()["is_reading"] is expected
+
+        async def is_stored() -> bool:
+            first = (await http.get(f"{phone}/messages")).json()["data"][0]
+            return bool(first["status"] == "stored")
+
+        await http.post(f"{phone}/messages", json={"text": chat[0]})
+        await until(is_stored)
+        for text in chat[1:]:
+            path = "owner/messages" if text.startswith(">") else "messages"
+            await http.post(f"{phone}/{path}", json={"text": text.removeprefix("> ")})
+            await until(lambda: is_reading(True))
+            await until(lambda: is_reading(False))
+        shown = (await http.get(f"{phone}/owner")).json()["cards"]
+
+    assert [(card["lines"], card["total"], card["asks"]) for card in shown] == cards
+    assert (await shop.call("GET", "/orders"))["data"] == []
