@@ -3,7 +3,7 @@ chat:
   - customer: halo kak
   - customer: pesan 2 croissant mentega
   - customer: ambil sendiri
-  - reply: [QRIS otomatis, virtual account BCA/Mandiri]
+  - reply: [QRIS (biasa atau otomatis), virtual account BCA/Mandiri]
   - customer: pakai qris otomatis aja
   - reply: ["Cara bayar: QRIS otomatis"]
   - customer: ya

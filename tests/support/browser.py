@@ -176,7 +176,8 @@ async def looking(
     """A page and everything that went wrong on it. `locale` defaults to English."""
     troubles: list[str] = []
     context.setdefault("locale", "en-GB")
-    surroundings = await browser.new_context(timezone_id="Asia/Jakarta", **context)
+    context.setdefault("timezone_id", "Asia/Jakarta")
+    surroundings = await browser.new_context(**context)
     surroundings.set_default_timeout(TIMEOUT_SECONDS * 1000)
     page = await surroundings.new_page()
     # "info" is Chromium's own remarks, such as on an autofocus that a test's typing came before

@@ -1,6 +1,8 @@
 """The whole path in a real browser: write, see the shop read and type, see its answer."""
 
 from collections.abc import AsyncIterator
+from datetime import datetime
+from zoneinfo import ZoneInfo
 
 import pytest
 import pytest_asyncio
@@ -53,6 +55,18 @@ async def test_a_customer_writes_sees_typing_and_gets_a_grounded_answer(
         assert "Rp18.500" in " ".join(text)
         assert "Rp12.000" in " ".join(text)
         assert await page.evaluate("window.typingSeen") is True
+        assert troubles == []
+
+
+async def test_a_visitor_abroad_sees_the_shops_time(stack: Stack, browser: Browser) -> None:
+    shop = await stack.a_shop("senja")
+    url = f"{stack.base_url}/simulator/{shop.slug}"
+    async with looking(browser, url, timezone_id="America/New_York") as (page, troubles):
+        await page.get_by_label("Message", exact=True).fill("halo")
+        await page.keyboard.press("Enter")
+        time = page.locator(".row.in time").first
+        sent_at = datetime.fromisoformat(await time.get_attribute("datetime"))
+        await expect(time).to_have_text(f"{sent_at.astimezone(ZoneInfo('Asia/Jakarta')):%H:%M}")
         assert troubles == []
 
 

@@ -20,6 +20,7 @@ from tests.unit.offline_model.small_shop import said
         ("kopi-braga", "bisa delivery?", "Delivery di Bandung"),
         ("kopi-braga", "bisa diantar?", "pengantaran kami tanggung"),
         ("kopi-braga", "how much is delivery?", "Delivery is free"),
+        ("kopi-braga", "ongkirnya berapa?", "Ongkir gratis"),
         ("demo-sekar", "do you deliver?", "We deliver all over"),
         ("demo-sekar", "bisa delivery?", "Delivery ke seluruh"),
         ("demo-sekar", "pakai kurir apa?", "JNE"),

@@ -48,7 +48,7 @@ _PRODUCTION = re.compile(
 _HOW_MUCH = re.compile(r"\b(?:berapa(?! (?:lama|hari|jam))|how much)\b")
 _FEE = re.compile(r"ongkir|ongkos|biaya (?:kirim|antar)|shipping|delivery", re.IGNORECASE)
 _OWN_PRICE = re.compile(r"\A[^?]*\b\d{2,3}(?: ?(?:rb|ribu|k))?\b(?![^?]*\b(?:berapa|brp)\b)")
-_AMOUNT = re.compile(r"(?:rp|\$) ?\d|\bis free\b", re.IGNORECASE)
+_AMOUNT = re.compile(r"(?:rp|\$) ?\d|\b(?:is free|ongkir gratis)\b", re.IGNORECASE)
 _TAKES_TIME = re.compile(
     r"\b(?:hari|jam (?!buka)|menit|besok|days?|hours?|minutes?|same day|tomorrow)\b", re.IGNORECASE
 )

@@ -1,15 +1,17 @@
 """A recap is short, and names all that a yes covers."""
 
 from dataclasses import replace
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
 from commerce_agent.domain.services.customer_texts.orders import (
+    deadline_text,
     order_text,
     recap_text,
     receipt_text,
 )
+from commerce_agent.domain.services.customer_texts.payment_methods import either_method
 from commerce_agent.domain.services.payments.rules import PaymentOffer
 from commerce_agent.domain.services.pricing import PriceTerms, ShippingRule
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, ShippingQuote
@@ -101,3 +103,25 @@ def test_a_region_is_left_out_unless_it_is_one_and_adds_something(region):
     text = recap_text(shown(replace(HOME, region=region)), (), "id")
 
     assert "Dikirim ke: Jl. Kenari 14 Umbulharjo\n" in text
+
+
+@pytest.mark.parametrize(
+    ("language", "hours", "text"),
+    [
+        ("id", 1, "pukul 18.00"),
+        ("id", 16, "02/03 pukul 09.00"),
+        ("en", 1, "18:00 WIB"),
+        ("en", 16, "02/03 09:00 WIB"),
+    ],
+)
+def test_a_deadline_is_written_as_its_language_writes_times(language, hours, text):
+    deadline = AT + timedelta(hours=hours)
+
+    assert deadline_text(deadline, language, timezone="Asia/Jakarta", now=AT) == text
+
+
+def test_a_list_of_methods_names_qris_once():
+    methods = [PaymentMethod.DYNAMIC_QRIS, PaymentMethod.CASH, PaymentMethod.QRIS]
+
+    assert either_method(methods, "en") == "cash at pick-up or QRIS (regular or instant)"
+    assert either_method(methods[:2], "en") == "instant QRIS or cash at pick-up"

@@ -28,6 +28,7 @@ class SimulatedShop:
     """True if the orders placed here are test orders."""
     catalogue_path: str = ""
     """The path of the public catalogue, while it is published."""
+    timezone: str = "UTC"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

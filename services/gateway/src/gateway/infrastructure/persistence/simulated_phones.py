@@ -39,7 +39,7 @@ SHOP_BY_ID = text(_SHOPS.format(which="AND t.id = :tenant"))
 SHOP_BY_SLUG = text(_SHOPS.format(which="AND t.slug = :tenant"))
 LANGUAGE_AND_MODEL = text(
     """
-    SELECT t.language, t.storefront_enabled, m.model, m.provider,
+    SELECT t.language, t.timezone, t.storefront_enabled, m.model, m.provider,
            EXISTS (SELECT FROM channels c WHERE c.tenant_id = t.id AND c.id = :channel
                                             AND c.is_test) AS is_test
     FROM tenants t LEFT JOIN LATERAL (
@@ -302,6 +302,7 @@ class SqlSimulatedPhones:
             channel_id=ChannelId(row.channel_id),
             session=row.session,
             language=settings.language,
+            timezone=settings.timezone,
             model=settings.model or "unknown",
             offline=settings.provider == "offline",
             is_test=settings.is_test,

@@ -37,6 +37,7 @@ class ShopResponse(ResponseBody):
     offline: bool
     label: str = Field(description="The model's display name.")
     catalogue_path: str = Field(default="", description="Empty unless the catalogue is published.")
+    timezone: str = Field(default="UTC", description="The shop's time zone, by its IANA name.")
 
     @classmethod
     def of(cls, shop: SimulatedShop) -> "ShopResponse":
@@ -53,6 +54,7 @@ _SHOP_FIELDS = (
     "model",
     "offline",
     "catalogue_path",
+    "timezone",
 )
 
 

@@ -437,10 +437,14 @@ def clock_text(moment: datetime, *, timezone: str, now: datetime) -> str:
 
 
 def deadline_text(moment: datetime, language: str, *, timezone: str, now: datetime) -> str:
-    """Do as `clock_text`, in Indonesian with "pukul": a bare ``12.09`` looks like a date."""
-    clock = clock_text(moment, timezone=timezone, now=now)
-    day, _, time = clock.rpartition(" ")
-    return clock if language == "en" else f"{day} pukul {time}".lstrip()
+    """Format a deadline as ``pukul 15.30`` or ``15:30 WIB``, after its day if that is not today.
+
+    A bare ``12.09`` looks like a date, and who writes in English may be in another time zone.
+    """
+    day, _, time = clock_text(moment, timezone=timezone, now=now).rpartition(" ")
+    if language == "en":
+        return f"{day} {moment.astimezone(ZoneInfo(timezone)):%H:%M %Z}".lstrip()
+    return f"{day} pukul {time}".lstrip()
 
 
 def _bill(order: Order, language: str, other_methods: str = "") -> Iterator[str]:

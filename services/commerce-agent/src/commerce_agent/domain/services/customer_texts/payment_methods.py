@@ -34,6 +34,7 @@ _TEXTS: Final[dict[str, dict[str, str]]] = {
         "method": "Cara bayar: {method}",
         "others": "Bisa juga {methods}; tinggal sebut saja.",
         "or": " atau ",
+        "either_qris": "QRIS (biasa atau otomatis)",
         "refused": "⚠️ Pesanan ini tidak bisa dibayar dengan {method}{why}.",
         Obstacle.OVER_LIMIT: ", karena batasnya {limit}",
         Obstacle.OUTSIDE_AREA: ", karena hanya untuk wilayah {area}",
@@ -71,6 +72,7 @@ _TEXTS: Final[dict[str, dict[str, str]]] = {
         "method": "Payment: {method}",
         "others": "You can also pay by {methods}; just say so.",
         "or": " or ",
+        "either_qris": "QRIS (regular or instant)",
         "refused": "⚠️ This order cannot be paid by {method}{why}.",
         Obstacle.OVER_LIMIT: ", as the limit is {limit}",
         Obstacle.OUTSIDE_AREA: ", which is only for {area}",
@@ -257,11 +259,14 @@ def payment_terms(settings: PaymentSettings, currency: str, language: str) -> It
 
 
 def _names(methods: Sequence[PaymentMethod], language: str) -> dict[PaymentMethod, str]:
-    """Name the methods, with all virtual accounts as one entry: "virtual account BCA/BNI"."""
+    """Name the methods, with one entry for QRIS, and one such as "virtual account BCA/BNI"."""
     accounts = [each for each in methods if each.bank]
     names = {each: method_name(each, language) for each in methods if each not in accounts[1:]}
     for other in accounts[1:]:
         names[accounts[0]] += f"/{other.bank}"
+    if PaymentMethod.QRIS in names and PaymentMethod.DYNAMIC_QRIS in names:
+        names[PaymentMethod.QRIS] = _words(language)["either_qris"]
+        del names[PaymentMethod.DYNAMIC_QRIS]
     return names
 
 

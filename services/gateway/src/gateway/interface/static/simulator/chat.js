@@ -2,6 +2,7 @@
 
 import { t } from "../console/shell/i18n.js";
 import { cartCard } from "./cart.js";
+import { dayOf, isToday, timeOf } from "./clock.js";
 import { formatted, isOnlyEmoji } from "./format.js";
 import { icon, ticks } from "./icons.js";
 import { make } from "./people.js";
@@ -92,18 +93,10 @@ export class ChatView {
 
   #add(message) {
     const at = new Date(message.created_at);
-    const day = at.toLocaleDateString(document.documentElement.lang === "id" ? "id" : "en-GB", {
-      day: "numeric",
-      month: "long",
-      year: "numeric",
-    });
+    const day = dayOf(at);
     if (day !== this.lastDay) {
       this.lastDay = day;
-      const today = new Date().toLocaleDateString(
-        document.documentElement.lang === "id" ? "id" : "en-GB",
-        { day: "numeric", month: "long", year: "numeric" },
-      );
-      this.list.append(make("li", "day", day === today ? t("Today") : day));
+      this.list.append(make("li", "day", isToday(at) ? t("Today") : day));
     }
     const row = this.#row(message, at);
     this.rows.set(message.native_id, row);
@@ -136,11 +129,7 @@ export class ChatView {
       bubble.append(text);
     }
     const meta = make("span", "meta");
-    const time = make(
-      "time",
-      "",
-      at.toLocaleTimeString("en-GB", { hour: "2-digit", minute: "2-digit" }),
-    );
+    const time = make("time", "", timeOf(at));
     time.dateTime = message.created_at;
     meta.append(time);
     if (message.from_customer) meta.append(ticks(message.status));

@@ -5,6 +5,7 @@ import { whileBusy } from "../console/shell/ready.js";
 import { Api } from "./api.js";
 import { askCart } from "./cart.js";
 import { ChatView } from "./chat.js";
+import { setTimeZone, timeOf } from "./clock.js";
 import { askCustomer, askKey, askLocation } from "./dialogs.js";
 import { icon, initials, phoneSigns, tone } from "./icons.js";
 import { OwnerView } from "./owner.js";
@@ -66,6 +67,7 @@ async function start() {
     info.tenants[0];
   if (!shop) throw new Error(t("No shop has a simulated number."));
   api.tenant = shop.slug;
+  startClock();
   showShop(info.tenants);
   let customers = (await api.customers()).data;
   if (!customers.length) customers = [await api.addCustomer({})];
@@ -332,20 +334,21 @@ function menu(on) {
   $("attach").setAttribute("aria-expanded", String(on));
 }
 
+function startClock() {
+  setTimeZone(shop.timezone);
+  const tellTime = () => {
+    $("clock").textContent = timeOf(new Date());
+  };
+  tellTime();
+  setInterval(tellTime, 10000);
+}
+
 function decorate() {
   $("open-people").append(icon("back"));
   $("close-people").append(icon("close"));
   $("attach").append(icon("plus"));
   $("send").append(icon("send"));
   $("status-icons").append(phoneSigns());
-  const tellTime = () => {
-    $("clock").textContent = new Date().toLocaleTimeString("en-GB", {
-      hour: "2-digit",
-      minute: "2-digit",
-    });
-  };
-  tellTime();
-  setInterval(tellTime, 10000);
   grow();
   $("text").addEventListener("input", grow);
   $("text").addEventListener("keydown", (event) => {

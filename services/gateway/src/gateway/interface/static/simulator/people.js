@@ -1,5 +1,6 @@
 // The list of simulated customers.
 
+import { dayOf, isToday, timeOf } from "./clock.js";
 import { initials, tone } from "./icons.js";
 
 export class PeopleView {
@@ -42,10 +43,7 @@ export function plain(text) {
 
 export function when(iso) {
   const at = new Date(iso);
-  const sameDay = at.toDateString() === new Date().toDateString();
-  return sameDay
-    ? at.toLocaleTimeString("en-GB", { hour: "2-digit", minute: "2-digit" })
-    : at.toLocaleDateString("en-GB", { day: "numeric", month: "short" });
+  return isToday(at) ? timeOf(at) : dayOf(at, { day: "numeric", month: "short" });
 }
 
 export function make(name, className, text) {
