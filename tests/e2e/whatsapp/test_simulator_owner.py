@@ -16,10 +16,16 @@ TWO = (["Espresso × 2"], "Rp36.000", False)
         (["mau 2 espresso", "> maaf habis"], []),
         (["mau 2 martabak", "> oke"], [(["martabak × 2"], None, True)]),
         (["mau 2 espresso", "> jadi 30rb ya"], [(["Espresso × 2"], "Rp36.000", True)]),
-        (["mau 2 espresso", "> baik", "sudah transfer"], [TWO, ([], "Rp36.000", True)]),
+        (["mau 2 espresso", "> maaf habis. Latte Rp28.000"], []),
+        (["mau 2 espresso", "> ok, ongkir 10rb"], [TWO]),
+        (["mau 2 espresso dan martabak", "> ok"], [(["Espresso × 2", "martabak × 1"], None, True)]),
+        (
+            ["mau 2 espresso", "> oke, tapi cuma 1"],
+            [(["Espresso × 2", "oke, tapi cuma 1 × 1"], None, True)],
+        ),
         (["mau 2 espresso", "> sip", "batal ya", "> ok"], []),
     ],
-    ids=["agreed", "refused", "unknown item", "another total", "claim to have paid", "called off"],
+    ids=lambda value: " ".join(each for each in value if isinstance(each, str)) or "cards",
 )
 async def test_it_proposes_what_was_agreed_and_asks_about_the_rest(
     stack: Stack, chat: list[str], cards: list[tuple[list[str], str | None, bool]]

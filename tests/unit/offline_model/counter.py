@@ -211,6 +211,7 @@ class Counter:
                     "stock": variant.stock,
                     "available": variant.stock > 0,
                 }
+                | ({"unit": variant.unit, "step": 1 / variant.order_steps} if variant.unit else {})
                 for at, variant in enumerate(product.variants)
             ],
             "description": product.description,

@@ -21,6 +21,9 @@ _LOW_STOCK: Final = re.compile(
 _SOLD_OUT: Final = re.compile(
     r"\*{1,2}(?P<name>[^*\n]+)\*{1,2}[^.\n*]* (?:sedang habis|is sold out for now)"
 )
+_HOW_MUCH: Final = re.compile(
+    r"\*{1,2}([^*\n]+)\*{1,2} (?:dijual dalam|tidak dijual dengan|is sold in|is not sold by) "
+)
 _MARKS: Final = {
     "delivery": ("diambil sendiri", "pick it up"),
     "address": ("alamat lengkap", "full address"),
@@ -58,6 +61,8 @@ class PendingQuestions:
     """The shop reported a sold-out product, which invites an alternative."""
     sold_out: tuple[str, ...] = ()
     """The names of the sold-out products."""
+    unmeasured: tuple[str, ...] = ()
+    """The names of the products whose quantity the shop asked for."""
     cancel: bool = False
     """The shop asked whether to cancel the order."""
     recap: bool = False
@@ -72,6 +77,7 @@ def parse_questions(answer: str) -> PendingQuestions:
         which=tuple(map(_parse_choice, _CHOICE_QUESTION.finditer(answer))),
         low_stock=low_stock or None,
         sold_out=tuple(match["name"].strip() for match in _SOLD_OUT.finditer(answer)),
+        unmeasured=tuple(_HOW_MUCH.findall(answer)),
         **flags,
     )
 

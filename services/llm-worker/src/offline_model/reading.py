@@ -1,6 +1,6 @@
 """Reads a chat that staff answered, for the simulator's owner's phone.
 
-It proposes the customer's items once staff have said yes or named an amount. An item that it cannot
+It proposes the customer's items once staff have said yes or named a total. An item that it cannot
 resolve goes on the card in the customer's words and without a price, so staff must decide.
 """
 
@@ -13,7 +13,7 @@ from typing import Any, Final
 from offline_model.dialogue import Dialogue
 from offline_model.parsing.intents import Intent
 from offline_model.parsing.messages import parse_message
-from offline_model.parsing.notes import amounts_in
+from offline_model.parsing.notes import total_in
 from offline_model.parsing.order_actions import OrderAction
 from offline_model.parsing.phrases import is_yes
 from offline_model.parsing.sentences import is_question, plain, sentences
@@ -28,6 +28,8 @@ from offline_model.policy.tools import Call, MissingCalls, Tools
 PROPOSE: Final = "propose"
 _CHAT_LINE: Final = re.compile(r"^(\d+)\. [^{\n]*(\{.*\})$", re.MULTILINE)
 _BOOKS: Final = re.compile(r"^<books>\n(.*?)^</books>", re.MULTILINE | re.DOTALL)
+_CONDITION: Final = re.compile(r"\b(?:tapi|cuma|hanya|tinggal \d|but|only)\b", re.IGNORECASE)
+"""Limits a yes, which then goes on the card as an item for staff to settle."""
 _MAX_LOOKUP_ROUNDS: Final = 3
 """A reading has five model calls, and a refused proposal takes two."""
 _MAX_QUOTES: Final = 80
@@ -50,7 +52,7 @@ class _Line:
         if self.by != "staff":
             return False
         first = next((plain(sentence) for sentence, _ in sentences(self.text)), "")
-        return is_yes(first) or (bool(amounts_in(self.text)) and not is_question(self.text))
+        return is_yes(first) or (bool(total_in(self.text)) and not is_question(self.text))
 
 
 def next_reading_step(
@@ -65,9 +67,8 @@ def next_reading_step(
         orders = list(_orders(lines, books, dialogue, tools))
     except MissingCalls as error:
         return error.calls
-    payments = list(_payments(lines, books, has_new_order=bool(orders)))
     withdrawals = [] if orders else list(_withdrawals(lines, books))
-    return [Call(PROPOSE, {"orders": orders, "payments": payments, "withdraw": withdrawals})]
+    return [Call(PROPOSE, {"orders": orders, "payments": [], "withdraw": withdrawals})]
 
 
 def _lines(chat: str) -> Iterator[_Line]:
@@ -112,8 +113,7 @@ def _orders(
     if not wishes:
         return
     answers = [line for line in sale if line.agrees and line.number > wishes[-1].number]
-    totals = [amount for line in answers for amount in amounts_in(line.text)]
-    last_answer = next((line for line in reversed(answers) if amounts_in(line.text)), answers[0])
+    last_answer = next((line for line in reversed(answers) if total_in(line.text)), answers[0])
     if card and last_answer.number <= max(card["messages"]):
         return
 
@@ -122,10 +122,12 @@ def _orders(
     turn = Dialogue(dialogue.shop, dialogue.language, incoming, texts, dialogue.results)
     if not (items := list(_items(turn, tools))):
         return
+    if _CONDITION.search(last_answer.text):
+        items.append({"name": last_answer.text[:_MAX_TEXT], "quantity": 1})
     order = {
         "messages": [*(line.number for line in wishes), last_answer.number][-_MAX_QUOTES:],
         "items": items,
-        "total": totals[-1] if totals else None,
+        "total": total_in(last_answer.text),
         "note": "; ".join(note for each in incoming for note in each.purchase.notes)[:_MAX_TEXT],
         "replaces": card and card["id"],
     }
@@ -148,7 +150,7 @@ def _items(turn: Dialogue, tools: Tools) -> Iterator[dict[str, Any]]:
     questions = OpenQuestions(turn.asked, catalogue)
     resolver.look_up((e for m in turn.incoming for e in m.purchase.mentions), has_basket=False)
     changes = ChangeCollector(turn, resolver, questions, has_basket=False).changes({})
-    plan = Planner(resolver, questions, Basket()).plan(changes)
+    plan = Planner(resolver, questions, Basket()).plan(changes, keeps_unknown=True)
 
     wanted = plan.targets | {each.chosen.code: each.wanted for each in plan.short}
     yield from ({"product": code, "quantity": count} for code, count in wanted.items() if count)
@@ -162,23 +164,10 @@ def _items(turn: Dialogue, tools: Tools) -> Iterator[dict[str, Any]]:
         name = f"{count} {item.query}" if count % 1 else item.query
         yield {"name": name[:_MAX_TEXT], "quantity": 1 if count % 1 else count}
     for goods in plan.unmeasured:
-        yield {"name": f"{name_of(goods.product)[:_MAX_TEXT]} (? {goods.unit})", "quantity": 1}
+        yield {
+            "name": f"{name_of(goods.product)[:_MAX_TEXT]} (? {goods.unit or 'x'})",
+            "quantity": 1,
+        }
     for message, text in zip(turn.incoming, turn.texts, strict=True):
         if message.has(Intent.UNCLEAR_QUANTITY):
             yield {"name": text[:_MAX_TEXT], "quantity": 1}
-
-
-def _payments(
-    lines: Sequence[_Line], books: Sequence[_Entry], *, has_new_order: bool
-) -> Iterator[dict[str, Any]]:
-    """Yield the customer's last claim to have paid, as a question: only staff know if it came."""
-    known = [n for entry in books if "payment" in entry for n in entry.get("messages", ())]
-    claims = [line.number for line in lines if line.has(OrderAction.PAID)]
-    unpaid = [
-        entry["id"]
-        for entry in books
-        if "order" in entry and (entry["state"] == "open proposal" or "owes" in entry)
-    ]
-    if claims and claims[-1] > max(known, default=0) and (has_new_order or unpaid):
-        order = "new1" if has_new_order else unpaid[-1]
-        yield {"messages": claims[-1:], "confirmed": False, "order": order}

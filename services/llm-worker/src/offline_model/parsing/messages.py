@@ -12,7 +12,7 @@ from offline_model.parsing.items import LETTERED, may_name
 from offline_model.parsing.normalise import MAX_MESSAGE_LENGTH, language_of, read
 from offline_model.parsing.phrases import ATTACHED, NO, PATTERNS, QUOTED, is_yes
 from offline_model.parsing.purchase import DEAD_LINK, Purchase, read_purchase
-from offline_model.parsing.quantities import is_size
+from offline_model.parsing.quantities import UNREAD_MEASURE, is_size
 from offline_model.parsing.sentences import is_hypothetical, is_question
 from offline_model.parsing.whole_basket import read_keep_only
 
@@ -57,6 +57,7 @@ class ParsedMessage:
 
 _ATTACHMENTS = {"location": Intent.LOCATION, "sticker": Intent.STICKER}
 _COORDINATES = re.compile(r"\s*\(-?\d[\d.]*, -?\d[\d.]*\)\s*$")
+_BARE_DECIMAL = re.compile(r"(?<!\S)\.(?=\d+ ?k[gi])")
 _COURTESIES = frozenset({Intent.GREETING, Intent.THANKS, Intent.GOODBYE})
 _OVERRIDING_INTENTS = frozenset({Intent.PERSON, Intent.ORDER_STATUS, Intent.OFF_TOPIC, Intent.WHO})
 _THANKS = re.compile(r"\b(?:makasih|terima kasih|thanks|thank you)\b")
@@ -93,7 +94,7 @@ _ORDINAL = re.compile(
 def parse_message(message: str) -> ParsedMessage:
     """Parse one message. An unrecognised message yields one `Intent.UNKNOWN` request."""
     message = _TEH_VOCATIVE.sub("", QUOTED.sub("", message[:MAX_MESSAGE_LENGTH]))
-    attached, place, message = _attachment(message)
+    attached, place, message = _attachment(_BARE_DECIMAL.sub("0.", message))
     if attached and not message:
         return ParsedMessage(attached, None, purchase=Purchase(destination=place))
     utterance = read(message)
@@ -111,6 +112,7 @@ def parse_message(message: str) -> ParsedMessage:
     profile, message = notes.profile_changes(message)
     purchase, rest = read_purchase(message)
     is_implied = _IMPLIED_QUANTITY.search(whole) and not read_keep_only(whole)
+    is_implied = is_implied or UNREAD_MEASURE.search(whole)
     is_delivery = purchase.destination is not None and not purchase.destination.is_guess
     if is_implied and (purchase.changes or not (is_delivery or is_question(message))):
         return ParsedMessage((*attached, Request(Intent.UNCLEAR_QUANTITY)), language)

@@ -131,7 +131,10 @@ _SPEAK = re.compile(
     re.IGNORECASE,
 )
 _AMOUNT = r"(?P<number>\d{1,9}(?:[.,]\d{1,3}){0,3})\s*(?P<unit>rb|ribu|k|jt|juta)?\b"
-_MONEY = re.compile(rf"(?P<currency>\brp\.?\s*)?{_AMOUNT}", re.IGNORECASE)
+_TOTAL = re.compile(
+    rf"\b(?:total|jadi|semua|that's|that is|comes to)(?:nya| is)?:? (?:rp\.? ?)?{_AMOUNT}",
+    re.IGNORECASE,
+)
 _BUDGET = re.compile(
     r"(?:di ?bawah|kurang dari|maksimal|max|budget|under|below|less than|cheaper than)"
     rf"\s*(?:rp\.?\s*)?{_AMOUNT}",
@@ -167,15 +170,16 @@ def budget(message: str) -> tuple[int | None, str]:
     return _amount(match) or None, _without(message, match)
 
 
-def amounts_in(message: str) -> list[int]:
-    """Return the numbers that are marked as money: "Rp126.000", "126rb"."""
-    return [_amount(each) for each in _MONEY.finditer(message) if each["currency"] or each["unit"]]
+def total_in(message: str) -> int | None:
+    """Return the amount that is named as a total: "jadi 126rb", but not "jadi 3"."""
+    match = _TOTAL.search(message)
+    return _amount(match) if match and _amount(match) >= _UNITS["rb"] else None
 
 
 def _amount(match: re.Match[str]) -> int:
     unit = (match["unit"] or "").lower()
     number = match["number"]
-    if unit and re.fullmatch(r"\d+[.,]\d", number):  # "1,5 jt"
+    if unit and re.fullmatch(r"\d+[.,]\d\d?", number):  # "1,5 jt"
         return round(float(number.replace(",", ".")) * _UNITS[unit])
     return int(re.sub(r"\D", "", number)) * _UNITS.get(unit, 1)
 

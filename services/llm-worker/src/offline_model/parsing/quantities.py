@@ -60,17 +60,24 @@ _FRACTIONS: Final = (
     (re.compile(r"\b(?:setengah|half a|1/2) (?:liter|litre)\b"), "500ml"),
     (re.compile(r"(?<![\d/.])1/2(?![\d/])"), "0.5"),
     (re.compile(r"(?<![\d/.])3/4(?![\d/])"), "0.75"),
-    (re.compile(r"\bs[ea]kilo\b"), "1kg"),
+    (re.compile(r"\b(?:s[ea]|a )kilo\b"), "1kg"),
     (re.compile(r"\bsemeter\b"), "1m"),
     (re.compile(r"\bseliter\b|(?<!\d)(?<!\d )\bliteran\b"), "1l"),
     (re.compile(r"(?<!\d)(?<!\d )\bkiloan\b"), "1kg"),
 )
 _KILOS: Final = re.compile(
     rf"(?<![\w.,/])(?<!puluh )(\d+|{'|'.join(_DIGITS)})"
-    r"( setengah| and a half| 1/2)? (?:kg|kilos?)\b"
+    r"( setengah| and a half| 1/2)? (kg|kilos?|ons)\b"
 )
-_OUNCES: Final = re.compile(r"(?<![\w.,/])(\d+) ?ons\b")
+_OUNCES: Final = re.compile(r"(?<![\w.,/])(\d+(?:[.,]\d)?) ?ons\b")
 """An Indonesian "ons" is 100 grams."""
+_FRACTION: Final = r"(?:setengah|seperempat|perempat|koma|point|half|quarters?|0\.\d+)"
+_UNIT: Final = r"(?:kg|kilos?|ons|gr|grams?|meter|liter)"
+UNREAD_MEASURE: Final = re.compile(
+    rf"\b(?:{_FRACTION}|ratus|seratus|puluh|belas|hundred|{'|'.join(_DIGITS)})(?: of)?(?: an?)?"
+    rf" (?:{_UNIT}|[\d.]+(?:kg|g))\b|\d(?:kg|m|l) (?:and an? )?(?:{_FRACTION}|\d+g)\b"
+)
+"""What `join_measures` leaves of a measure that it cannot read whole: "dua ratus gram"."""
 _PERSONS: Final = re.compile(r"\b(dua|tiga|empat|lima|two|three|four|five)[ -](?:orang|person)\b")
 _THOUSANDS: Final = re.compile(r"\d{1,3}(?:\.\d{3})+")
 _SMALL_UNITS: Final = frozenset(
@@ -129,8 +136,8 @@ Token: TypeAlias = Count | Size | ListPosition | StopWord | str
 def join_measures(text: str) -> str:
     """Rewrite "200 gr" and "setengah kilo" as one token each. Expects lower case."""
     text = _TWO_SIDES.sub(r"\1\2x", _TYPE.sub(r"type-\1", text))
-    text = _KILOS.sub(lambda m: f"{_DIGITS.get(m[1], m[1])}{'.5' if m[2] else ''}kg", text)
-    text = _OUNCES.sub(r"\g<1>00g", text)
+    text = _KILOS.sub(lambda m: f"{_DIGITS.get(m[1], m[1])}{'.5' if m[2] else ''} {m[3]}", text)
+    text = _OUNCES.sub(lambda m: f"{float(m[1].replace(',', '.')) * 100:.0f}g", text)
     for pattern, size in _FRACTIONS:
         text = pattern.sub(size, text)
     text = _PERSONS.sub(lambda match: f"{_DIGITS[match[1]]}orang", text)

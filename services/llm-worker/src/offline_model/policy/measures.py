@@ -8,9 +8,10 @@ from typing import Final
 from offline_model.parsing.items import Item
 from offline_model.parsing.quantities import sizes_in
 from offline_model.policy import matching, naming
-from offline_model.policy.variants import BY_WEIGHT
+from offline_model.policy.variants import times
 
 _MEASURE: Final = re.compile(r"(\d+(?:\.\d+)?)(kg|g|l|ml|m|cm)")
+_WEIGHT: Final = re.compile(r"[\d.]+k?g")
 _SCALES: Final = {
     "kg": ("g", 1000), "g": ("g", 1), "l": ("ml", 1000), "ml": ("ml", 1), "m": ("cm", 100),
     "cm": ("cm", 1),
@@ -20,7 +21,7 @@ _SCALES: Final = {
 
 @dataclass(frozen=True, slots=True)
 class Measured:
-    """A product that is sold by a measure, in multiples of ``step``."""
+    """A product that is sold in multiples of ``step``. Without ``unit``, no weight fits it."""
 
     product: naming.Product
     unit: str
@@ -41,7 +42,7 @@ class Measured:
     def _amount(self, size: str) -> Decimal | None:
         given = _MEASURE.fullmatch(size)
         own = _symbol(self.unit)
-        if given is None or _SCALES[given[2]][0] != _SCALES[own][0]:
+        if given is None or not own or _SCALES[given[2]][0] != _SCALES[own][0]:
             return None
         return Decimal(given[1]) * _SCALES[given[2]][1] / _SCALES[own][1]
 
@@ -55,17 +56,18 @@ def measured(product: naming.Product | None, item: Item) -> Measured | None:
     unit, step = units.pop()
     if not units and _symbol(unit) and (step != 1 or item.sizes):
         return Measured(product, unit, Decimal(str(step)))
+    return Measured(product, "", Decimal(1)) if _cannot_be_weighed(product, item) else None
 
-    # Without a unit, a product whose names have no size is taken to be sold in whole kilos.
-    names = " ".join(str(each.get("name") or "") for each in (product, *variants))
-    is_by_weight = BY_WEIGHT.search(str(product.get("description") or "")) is not None
-    has_fraction = any(
-        re.fullmatch(r"\d+\.\d+kg", size) or (is_by_weight and re.fullmatch(r"\d+g", size))
-        for size in item.sizes
-    )
-    if has_fraction and not sizes_in(naming.words_of(names)):
-        return Measured(product, "kg", Decimal(1))
-    return None
+
+def _cannot_be_weighed(product: naming.Product, item: Item) -> bool:
+    """Check for a weight that is neither the product's own, nor a number of its packs or kilos."""
+    names = " ".join(naming.name_of(each) for each in (product, *naming.variants_of(product)))
+    stated = sizes_in(naming.words_of(f"{names} {product.get('description') or ''}"))
+    asked = [size for size in item.sizes if _WEIGHT.fullmatch(size) and size not in stated]
+    packs = list(filter(_WEIGHT.fullmatch, sizes_in(naming.words_of(names))))
+    if not asked or len(packs) > 1 or times(product, item)[1]:  # several packs get their question
+        return False
+    return bool(packs) or not re.fullmatch(r"\d+kg", asked[0])
 
 
 def tidy(quantity: float) -> float:

@@ -31,8 +31,8 @@ class Planner:
             self._basket, resolver, questions, self._selector, self._replacements
         )
 
-    def plan(self, changes: Sequence[Change]) -> Plan:
-        """Fold the changes into one plan.
+    def plan(self, changes: Sequence[Change], *, keeps_unknown: bool = False) -> Plan:
+        """Fold the changes into one plan. ``keeps_unknown`` takes no unknown item for small talk.
 
         Raises:
             MissingCalls: something has to be looked up first.
@@ -41,7 +41,7 @@ class Planner:
             if counted := self._with_measure(change):
                 self._apply(counted)
         # if anything matched, unmatched words are small talk
-        has_matches = bool(self._plan.targets)
+        has_matches = bool(self._plan.targets) and not keeps_unknown
         self._plan.open = [
             each
             for each in self._plan.open

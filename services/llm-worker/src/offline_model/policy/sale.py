@@ -28,7 +28,7 @@ from offline_model.policy.basket_sources import start_basket
 from offline_model.policy.change_collector import ChangeCollector
 from offline_model.policy.lookups import STATUS
 from offline_model.policy.measures import tidy
-from offline_model.policy.naming import contains_word, item_named, words_of
+from offline_model.policy.naming import contains_word, item_named, name_of, words_of
 from offline_model.policy.options import Options, without_options
 from offline_model.policy.placed_orders import PlacedOrders
 from offline_model.policy.planned_basket import MIN_SIZE, Plan
@@ -119,6 +119,9 @@ class Sale:
         still_open = self._still_open()
         for choice in filter(self._order.was_repeated, still_open):
             self._order.say("left_out", name=choice.subject)
+        answered = " ".join((*names, *(name_of(each.product) for each in plan.unmeasured)))
+        for name in (each for each in self._dialogue.asked.unmeasured if each not in answered):
+            self._order.say("left_out", name=name)
         place = corrected or places.requested_destination(self._dialogue, addresses, known)
         if basket.lines:
             is_clear = not (plan.open or plan.unmeasured)

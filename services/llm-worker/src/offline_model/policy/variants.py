@@ -14,7 +14,7 @@ from offline_model.policy import naming
 _MIN_PACK_SIZE: Final = 4
 _MIN_UNITLESS_SIZE: Final = 20
 """From this value on, a number may be a size with its unit left out."""
-BY_WEIGHT: Final = re.compile(r"(?:per|se)\s*-?\s*(?:kg|kilo|liter)", re.IGNORECASE)
+_BY_WEIGHT: Final = re.compile(r"(?:per|se)\s*-?\s*(?:kg|kilo|liter)", re.IGNORECASE)
 _MEASURE: Final = re.compile(r"(\d+(?:\.\d+)?)(\D*)")
 
 
@@ -99,7 +99,7 @@ def as_quantity(product: naming.Product, item: Item) -> Item:
 
     A weight without a name may be a baby's, so the description must then say "per kilo" or similar.
     """
-    if not item.words and not BY_WEIGHT.search(str(product.get("description") or "")):
+    if not item.words and not _BY_WEIGHT.search(str(product.get("description") or "")):
         return item
     for size in item.sizes:
         wanted = _MEASURE.fullmatch(size)

@@ -71,7 +71,8 @@ class OrderReply:
             self._open(each)
         for goods in plan.unmeasured:
             step = str(goods.step).replace(".", "," if self.dialogue.language == "id" else ".")
-            self.say("how_much", name=name_of(goods.product), step=step, unit=goods.unit)
+            phrase = "how_much" if goods.unit else "how_many"
+            self.say(phrase, name=name_of(goods.product), step=step, unit=goods.unit)
             self.closes = True
 
     def repeat(self, open_questions: Sequence[Choice]) -> None:
