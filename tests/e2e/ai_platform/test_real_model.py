@@ -72,6 +72,7 @@ async def test_the_key_is_spent_only_in_a_run_with_the_flag(
         )
         async with started(tmp_path, env) as up:
             assert HINT in "\n".join(up.said)
+            assert "But demo-sekar keeps claude-smart, which was chosen in the console." in up.said
             assert HINT in await simulator_page(up)
             assert "Rp24.000" in await reply_to(up, "berapa harga croissant mentega?")
         assert llm.requests + llm.checks + llm.doubt_tests == []

@@ -10,6 +10,8 @@ from dataclasses import replace
 from typing import Final
 from uuid import UUID
 
+from sqlalchemy import text
+
 from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.data_dir import DataDir
 from ai_platform.errors import CommandFailed
@@ -19,11 +21,13 @@ from shared.kernel.clock import utc_now
 from shared.kernel.errors import NotFound
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, SystemRole, system_transaction
+from shared.persistence.unit_of_work import Transaction
 
 CONFIG_NAME: Final = "demo-real-model"
 _OFFLINE: Final = "offline"
 _BUILT_IN: Final = ("default-fast", "claude-fast")
 """Each provider's small model. The first whose key is set is used."""
+_MODEL = text("SELECT llm_config_name FROM tenants WHERE id = :tenant")
 
 
 async def offer_real_model(database: Database, environment: Mapping[str, str]) -> str:
@@ -62,6 +66,18 @@ async def withdraw_real_model(data_dir: DataDir, database: Database) -> None:
     await _switch_shops(data_dir, database, old=CONFIG_NAME, new=_OFFLINE)
     async with system_transaction(database, SystemRole.OPERATOR) as connection:
         await SqlLLMConfigRepository(connection, None, None).deactivate(CONFIG_NAME)
+
+
+async def chosen_models(data_dir: DataDir, database: Database) -> dict[str, str]:
+    """Return the models that somebody chose for demo shops in the console, by the shop's slug."""
+    chosen = {}
+    for demo in stored.load_demos(data_dir):
+        tenant_id = TenantId(UUID(demo.tenant_id))
+        async with Transaction(database, tenant_id) as tx:
+            name = await tx.connection.scalar(_MODEL, {"tenant": tenant_id})
+        if name not in (None, _OFFLINE, CONFIG_NAME):
+            chosen[demo.tenant_slug] = name
+    return chosen
 
 
 async def _switch_shops(data_dir: DataDir, database: Database, *, old: str, new: str) -> None:

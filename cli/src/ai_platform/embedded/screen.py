@@ -3,7 +3,7 @@
 import os
 import shutil
 import sys
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import timedelta
 
 from rich.markup import escape
@@ -47,6 +47,7 @@ class Screen:
         has_simulator: bool = True,
         setup_link: str | None = None,
         real_model: str | None = None,
+        chosen_models: Mapping[str, str] | None = None,
     ) -> None:
         """Print the addresses and credentials once the platform is ready.
 
@@ -70,6 +71,8 @@ class Screen:
         elif demo is not None:
             self._line("Answers come from the [bold]offline demo model[/], not from a real one.")
             self._line(_REAL_MODEL_HINT)
+        for slug, model in (chosen_models or {}).items():
+            self._line(escape(f"But {slug} keeps {model}, which was chosen in the console."))
         if demo is None or demo.api_key is None:
             self._line(escape(_without_login(options)))
         if setup_link is not None:

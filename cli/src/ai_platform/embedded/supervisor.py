@@ -22,7 +22,12 @@ from pydantic import SecretStr
 
 from ai_platform.backup.automatic import AutomaticBackups
 from ai_platform.demo.opening import close_demo_login, ensure_demo_shop, published_catalogues
-from ai_platform.demo.real_model import offer_real_model, use_real_model, withdraw_real_model
+from ai_platform.demo.real_model import (
+    chosen_models,
+    offer_real_model,
+    use_real_model,
+    withdraw_real_model,
+)
 from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.credentials import Credentials, DemoCredentials
 from ai_platform.embedded.data_dir import RunningServer, runtime_dir
@@ -55,6 +60,7 @@ class Supervisor:
         self._tasks: list[asyncio.Task[None]] = []
         self._catalogues: list[str] = []
         self._real_model: str | None = None
+        self._chosen_models: dict[str, str] = {}
         self._postgres: EmbeddedPostgres | None = None
         self._valkey: EmbeddedValkey | None = None
         self._backups: AutomaticBackups | None = None
@@ -225,6 +231,7 @@ class Supervisor:
             )
             if self._options.real_model:
                 await use_real_model(self._options.data_dir, database)
+            self._chosen_models = await chosen_models(self._options.data_dir, database)
             self._catalogues = await published_catalogues(self._options.data_dir, database)
         return demo
 
@@ -286,6 +293,7 @@ class Supervisor:
             has_simulator=has_simulator(os.environ),
             setup_link=setup_link,
             real_model=self._real_model,
+            chosen_models=self._chosen_models,
         )
 
     def _kill_services(self) -> None:
