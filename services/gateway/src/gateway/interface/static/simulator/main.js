@@ -145,12 +145,13 @@ async function read() {
   showOwner(found.owner);
   showSuggestions();
   linkToConsole(found.conversation_id);
-  if (ownerView) await showBooks(whose);
   const fresh = found.data.some((message) => message.status === "unseen");
   if (fresh && document.visibilityState === "visible") await api.see(whose);
-  if (!news) return;
-  refreshPeople();
-  await showTransfers(whose);
+  if (news) {
+    refreshPeople();
+    await showTransfers(whose);
+  }
+  if (ownerView) await showBooks(whose);
 }
 
 // The login page passes on a member who is signed in to this shop already.
