@@ -16,6 +16,7 @@ import uvicorn
 from fastapi import FastAPI
 from starlette.types import ASGIApp, Lifespan, Receive, Scope, Send
 
+from commerce_agent.domain.services.delivery.regions import load_regions
 from gateway.application.public_urls import CLOUD_WEBHOOK_PREFIX, WAHA_WEBHOOK_PREFIX
 from gateway.bootstrap import build
 from gateway.infrastructure.heartbeat_url import call_monitor
@@ -54,6 +55,8 @@ log = structlog.get_logger()
 
 SERVICE = "gateway"
 _GRACE_SECONDS = 10
+_PRELOAD_DELAY_SECONDS = 10
+"""Leaves the processor to the start of the other services."""
 
 
 def create_app(
@@ -194,6 +197,7 @@ async def _monitor(container: Container) -> AsyncIterator[None]:
         tasks = [
             asyncio.create_task(container.health.watch()),
             asyncio.create_task(beat_for_webhooks(database), name="heartbeat-webhooks"),
+            asyncio.create_task(_preload_regions()),
         ]
         if url := settings.observability.heartbeat_url:
             tasks.append(
@@ -205,6 +209,12 @@ async def _monitor(container: Container) -> AsyncIterator[None]:
             yield
         finally:
             await cancel_and_wait(tasks)
+
+
+async def _preload_regions() -> None:
+    """Load the regions in a thread, or the first request with an address holds up the others."""
+    await asyncio.sleep(_PRELOAD_DELAY_SECONDS)
+    await asyncio.to_thread(load_regions)
 
 
 async def _run(server: uvicorn.Server, stop: asyncio.Event) -> None:

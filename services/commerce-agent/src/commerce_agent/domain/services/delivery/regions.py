@@ -153,7 +153,7 @@ def districts_by_name(city: Region) -> Mapping[str, Region]:
 @lru_cache(maxsize=1024)
 def children(region: Region | None) -> tuple[Region, ...]:
     """Return the regions directly inside one; for ``None``, the provinces."""
-    from lokal import wilayah  # 30 MB, which a shop without delivery places does not need
+    from lokal import wilayah  # large, and most commands do not need it
 
     found = wilayah.list_wilayah(region.code if region else None)
     return tuple(Region(each.code, each.name.replace(" Administrasi", "")) for each in found)
@@ -187,6 +187,13 @@ def districts_with(postal_code: str) -> tuple[Region, ...]:
 
     codes = {each.rpartition(".")[0] for each in wilayah.villages_with_postal_code(postal_code)}
     return tuple(_regions()[code] for code in sorted(codes))
+
+
+def load_regions() -> None:
+    """Build the indexes of all regions, which otherwise costs their first user over a second."""
+    official_regions()
+    _city_names()
+    villages_with_shared_names()
 
 
 @cache

@@ -95,7 +95,7 @@ async def save_area(view: CurrentView, form: Annotated[AreaForm, Form()]) -> Res
 
 @router.get("/places")
 async def suggest_places(view: CurrentView, name: Annotated[Places, Query()] = "") -> Response:
-    regions = await asyncio.to_thread(suggest_regions, name, 6)  # the first call loads them all
+    regions = await asyncio.to_thread(suggest_regions, name, 6)  # they may not be loaded yet
     return JSONResponse([each.label for each in regions])
 
 
