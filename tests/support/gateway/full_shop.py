@@ -299,6 +299,10 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
     await gateway_db.execute(
         "INSERT INTO import_answers VALUES ($1, 'note:rahasia', 'on_sale', $2)", shop.id, new_id()
     )
+    await gateway_db.execute(
+        "INSERT INTO earlier_prices (tenant_id, variant_id, price) VALUES ($1, $2, 2)",
+        *(shop.id, ids["variant"]),
+    )
     ids["broadcast"] = str(new_id())
     await gateway_db.execute(
         "INSERT INTO broadcasts (tenant_id, id, channel_id, name, text, created_by)"

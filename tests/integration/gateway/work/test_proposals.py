@@ -146,6 +146,20 @@ async def test_the_payment_of_a_dismissed_change_goes_to_the_order_that_stands(s
     assert await sale.books() == [(200_000, 200_000)]
 
 
+async def test_a_change_of_an_expired_order_is_recorded_as_a_new_sale(sale, work):
+    original = UUID((await sale.by_hand())["id"])
+    change = await sale.order(quantity=3, replaces=original, on_credit=True, is_handed_over=True)
+    payment = await sale.payment(change, 100_000)
+    async with work.uow(work.shop.id) as uow:
+        order = await uow.orders.get(original)
+        order.expire(at=order.expires_at)
+        await uow.stock.release(order)
+        await uow.commit()
+
+    assert [await sale.tap(change), await sale.tap(payment)] == ["done", "done"]
+    assert await sale.books() == [(200_000, 0), (300_000, 100_000)]
+
+
 async def test_a_payment_waits_for_a_proposed_change_of_its_order(sale):
     original = await sale.by_hand()
     change = await sale.order(quantity=3, replaces=UUID(original["id"]))

@@ -10,6 +10,13 @@ from commerce_agent.application.services.deadlines.payment_questions import (
     wait_for_staff,
 )
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
+from commerce_agent.domain.entities.proposals.content import (
+    PaymentBasis,
+    ProposedLine,
+    ProposedOrder,
+    ProposedPayment,
+)
+from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
 from shared.kernel.money import Money
 from tests.support.commerce.own_number.coffee_chat import OK
@@ -53,6 +60,60 @@ async def test_reminder_and_expiry_wait_for_one_day(coffee):
 
     assert REMINDER in await coffee.at(deadline, days=1, minutes=-5)
     assert "belum dibayar" in await coffee.at(deadline, days=1)
+    assert (await coffee.order()).has_expired
+
+
+async def propose(chat, order, content):
+    async with chat.uow(order.tenant_id) as uow:
+        proposal = Proposal.create(
+            tenant_id=order.tenant_id,
+            conversation_id=await chat.chat_env.conversation_id(),
+            content=content,
+            quoted_ids=(),
+            at=order.confirmed_at,
+        )
+        uow.proposals.add(proposal)
+        await uow.commit()
+
+
+def on_her_tab(order):
+    lines = (ProposedLine(name="Kopi", quantity=3),)
+    return ProposedOrder(
+        lines=lines, delivery=order.delivery, agreed_at=order.confirmed_at, replaces=order.id
+    )
+
+
+def paid(order, basis=PaymentBasis.STAFF):
+    return ProposedPayment(
+        order_id=order.id,
+        amount=order.total,
+        method=None,
+        paid_at=order.confirmed_at,
+        paid_before=Money(0, "IDR"),
+        basis=basis,
+    )
+
+
+@pytest.mark.parametrize("card", [on_her_tab, paid])
+async def test_an_order_waits_for_its_card_for_a_week(coffee, card):
+    order = await ordered(coffee)
+    await propose(coffee, order, card(order))
+
+    for days in (0, 1, 2.1, 6):
+        assert await coffee.at(order.expires_at, days=days) == ""
+    assert (await coffee.order()).holds_stock
+
+    assert "belum dibayar" in await coffee.at(order.expires_at, days=8)
+    assert (await coffee.order()).has_expired
+
+
+async def test_a_customers_claim_holds_no_order_for_a_second_day(coffee):
+    order = await ordered(coffee)
+    await propose(coffee, order, paid(order, PaymentBasis.CUSTOMER))
+
+    for days in (0, 1):
+        await coffee.at(order.expires_at, days=days)
+
     assert (await coffee.order()).has_expired
 
 

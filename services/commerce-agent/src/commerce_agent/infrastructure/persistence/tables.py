@@ -21,6 +21,7 @@ from sqlalchemy import (
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB, TSVECTOR, UUID
 
 from commerce_agent.infrastructure.persistence.base.exact import (
+    EXACT,
     exact_columns,
     exact_table,
     exact_twins,
@@ -486,6 +487,17 @@ variants = Table(
 )
 VARIANT = exact_columns(variants)
 EXACT_VARIANTS = exact_table(variants)
+
+earlier_prices = Table(
+    "earlier_prices",
+    metadata,
+    tenant_id(),
+    Column("variant_id", UUID, nullable=False),
+    timestamp_column("ended_at", now=True),
+    Column("price", EXACT, nullable=False),
+    PrimaryKeyConstraint("tenant_id", "variant_id", "ended_at"),
+    belongs_to("variants", "variant_id", ondelete="CASCADE"),
+)
 
 notice_templates = Table(
     "notice_templates",

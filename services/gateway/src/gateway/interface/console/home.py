@@ -70,5 +70,6 @@ async def _today(view: View) -> dict[str, Any]:
         "sales": (await reports.sales()).total,
         "yesterday": (await reports.previous.sales()).total,
         "chats": (await reports.ai_share()).total,
-        "products": (await reports.top_products()).rows,
+        # returns and voided payments can leave a product below zero for the day
+        "products": [row for row in (await reports.top_products()).rows if row.units > 0],
     }

@@ -19,6 +19,7 @@ from commerce_agent.domain.value_objects.ids import OrderId
 from shared.kernel.ids import TenantId
 
 MAX_WAIT: Final = timedelta(days=1)
+_MAX_CARD_WAIT: Final = timedelta(days=7)
 _LAST_NOTICE: Final = timedelta(hours=1)
 """The time to pay after a reminder that waited for an approval."""
 
@@ -28,7 +29,18 @@ async def wait_for_staff(uow: UnitOfWork, order: Order, *, at: datetime) -> date
 
     The caller holds the order's lock and commits.
     """
-    return await _wait_for_answer(uow, order, at=at) or await _wait_for_approval(uow, order, at=at)
+    for wait in (_wait_for_answer, _wait_for_approval, _wait_for_card):
+        if until := await wait(uow, order, at=at):
+            return until
+    return None
+
+
+async def _wait_for_card(uow: UnitOfWork, order: Order, *, at: datetime) -> datetime | None:
+    """Wait, a day at a time, while staff have yet to record what they agreed about an order."""
+    since = await uow.proposals.open_since(order.id)
+    if since is None or since + _MAX_CARD_WAIT <= at:
+        return None
+    return min(at + MAX_WAIT, since + _MAX_CARD_WAIT)
 
 
 async def _wait_for_approval(uow: UnitOfWork, order: Order, *, at: datetime) -> datetime | None:
@@ -69,7 +81,10 @@ async def _wait_for_answer(uow: UnitOfWork, order: Order, *, at: datetime) -> da
 
 
 async def has_staff_written(uow: UnitOfWork, order: Order, *, since: datetime | None) -> bool:
-    """Check for a person's message to the order's customer, in a chat that has a mode."""
+    """Check for a person's message to the order's customer, in a chat that has a mode.
+
+    Automatic texts and messages from API keys do not count.
+    """
     channel_ids = await uow.orders.channels_with_staff_message(order, since=since) if since else []
     for channel_id in channel_ids:
         channel = await uow.channels.get(channel_id)

@@ -26,6 +26,8 @@ from commerce_agent.domain.entities.proposals.proposal import (
     ProposalOutdated,
 )
 from commerce_agent.domain.entities.ticket import PLATFORM
+from commerce_agent.domain.services.payments.deposits import start_of_day
+from commerce_agent.domain.services.proposals.earlier_prices import at_earlier_prices
 from commerce_agent.domain.services.proposals.stated_totals import (
     has_other_sum,
     may_lower_fee,
@@ -34,9 +36,10 @@ from commerce_agent.domain.services.proposals.stated_totals import (
     with_fee,
     with_goods_total,
 )
+from commerce_agent.domain.value_objects.ids import VariantId
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.ids import ConversationId, TenantId
-from shared.kernel.money import Money
+from shared.kernel.money import Money, Price
 
 _USUAL_PRICE_AGE: Final = timedelta(days=45)
 """Covers a customer who orders once a month."""
@@ -109,16 +112,54 @@ class ProposalReviews:
     async def _review_order(
         self, review: ProposalReview, proposed: ProposedOrder
     ) -> ProposalReview:
-        priced = await self._price(review, proposed)
-        on_terms = {}
-        if stated := await self._as_stated(priced, proposed):
-            on_terms[OtherTerms.STATED] = stated
+        tenant_id = review.proposal.tenant_id
+        proposed = await self._without_expired_original(tenant_id, proposed)
+        prices = await self._earlier_prices(tenant_id, proposed)
+        review = replace(review, earlier_prices=prices)
+        priced, stated = await self._on_its_day(review, proposed)
+        on_terms = {OtherTerms.STATED: stated} if stated else {}
         if proposed.claimed is not None:
-            claimed = await self._price(review, proposed.claimed)
-            claimed = await self._as_stated(claimed, proposed.claimed) or claimed
+            claimed, stated = await self._on_its_day(review, proposed.claimed)
+            claimed = stated or claimed
             if claimed.problem is None:
                 on_terms[OtherTerms.CLAIMED] = claimed
         return replace(priced, on_terms=on_terms)
+
+    async def _without_expired_original(
+        self, tenant_id: TenantId, proposed: ProposedOrder
+    ) -> ProposedOrder:
+        """Make a change a sale of its own if its order has expired, since the sale still stands."""
+        if proposed.replaces is None:
+            return proposed
+        async with self.uow(tenant_id) as uow:
+            original = await uow.proposals.current_order(proposed.replaces)
+        if original is None or not original.has_expired:
+            return proposed
+        claimed = proposed.claimed and replace(proposed.claimed, replaces=None)
+        return replace(proposed, replaces=None, claimed=claimed)
+
+    async def _earlier_prices(
+        self, tenant_id: TenantId, proposed: ProposedOrder
+    ) -> dict[VariantId, Price]:
+        """Read the prices at the end of the sale's day: its list may be entered after the sale."""
+        if proposed.basket_id or proposed.replaces:  # those keep their own prices
+            return {}
+        variant_ids = [line.variant_id for line in proposed.lines if line.variant_id]
+        async with self.uow(tenant_id) as uow:
+            tenant = await uow.tenants.get(tenant_id)
+            day_end = start_of_day(proposed.agreed_at, tenant.timezone, days_later=1)
+            amounts = await uow.proposals.earlier_prices(variant_ids, day_end)
+        return {key: Price.of(amount, tenant.currency) for key, amount in amounts.items()}
+
+    async def _on_its_day(
+        self, review: ProposalReview, proposed: ProposedOrder
+    ) -> tuple[ProposalReview, ProposalReview | None]:
+        """Price an order by the list of its day, and also as stated if staff named another sum."""
+        priced = await self._price(review, proposed)
+        if priced.order and review.earlier_prices:
+            proposed = at_earlier_prices(proposed, priced.order, review.earlier_prices)
+            priced = await self._price(review, proposed)
+        return priced, await self._as_stated(priced, proposed)
 
     async def _as_stated(
         self, review: ProposalReview, proposed: ProposedOrder
@@ -171,7 +212,8 @@ class ProposalReviews:
             async with self.uow(tenant_id) as uow:
                 since = proposed.agreed_at - _USUAL_PRICE_AGE
                 earlier = await uow.proposals.orders_since(review.customer_id, since)
-                review = replace(review, differences=differences(proposed, order, earlier))
+                found = differences(proposed, order, earlier, review.earlier_prices)
+                review = replace(review, differences=found)
                 review = replace(review, counted_goods=await counted_goods(uow, order))
                 await _require_same_basket(uow, proposed)
                 # a change may use the units that its original holds

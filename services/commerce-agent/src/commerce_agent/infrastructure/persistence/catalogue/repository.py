@@ -34,6 +34,7 @@ from commerce_agent.infrastructure.persistence.base.identity_map import (
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.catalogue.deletion import delete_unused, lock_ordered
 from commerce_agent.infrastructure.persistence.catalogue.deposits import deposit_row, to_deposit
+from commerce_agent.infrastructure.persistence.catalogue.earlier_prices import record_earlier_prices
 from commerce_agent.infrastructure.persistence.catalogue.low_stock import low_stock_events
 from commerce_agent.infrastructure.persistence.catalogue.movements import (
     record_stock_adjustments,
@@ -334,6 +335,7 @@ class SqlProductRepository(TenantStore):
             if new.id not in written:
                 await self._raise_stock_conflict(old, new)
         await write_sales(self._connection, self._tenant_id, changed)
+        await record_earlier_prices(self._connection, self._tenant_id, changed)
 
     async def _record_stock(self, saved: Sequence[tuple[Product, Sequence[Variant]]]) -> None:
         """Record the stock movements of products, each given with its earlier variants."""

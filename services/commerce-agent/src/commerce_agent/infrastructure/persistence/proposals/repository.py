@@ -1,6 +1,6 @@
 """SQL storage for proposals."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from functools import cache
 from typing import Any, Final, get_args
@@ -33,6 +33,7 @@ from commerce_agent.infrastructure.persistence.base.repository import (
     OneRowRepository,
 )
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
+from commerce_agent.infrastructure.persistence.catalogue.earlier_prices import read_earlier_prices
 from commerce_agent.infrastructure.persistence.orders.conditions import IS_CONFIRMED
 from commerce_agent.infrastructure.persistence.orders.debts import IS_DEBT
 from commerce_agent.infrastructure.persistence.orders.repository import (
@@ -44,10 +45,13 @@ from commerce_agent.infrastructure.persistence.payments.repository import to_pay
 from commerce_agent.infrastructure.persistence.payments.tables import payments
 from commerce_agent.infrastructure.persistence.proposals.tables import (
     ASKED_ORDER,
+    ASKS,
+    IS_OPEN,
     NO_BOOKABLE_ORDER,
     proposals,
 )
 from commerce_agent.infrastructure.persistence.tables import conversations
+from shared.kernel.exact import Exact
 from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.mapping import from_row, to_row
 
@@ -108,6 +112,12 @@ class SqlProposalRepository(OneRowRepository[Proposal]):
         since_booking = query.where(proposals.c.decided_at >= receipt.created_at)  # for the index
         return await self._connection.scalar(since_booking) is not None
 
+    async def open_since(self, order_id: OrderId) -> datetime | None:
+        content = proposals.c.content
+        named = func.coalesce(content["replaces"].astext, content["order_id"].astext)
+        query = select(func.min(proposals.c.created_at)).filter_by(tenant_id=self._tenant_id)
+        return await self._connection.scalar(query.where(IS_OPEN, ~ASKS, named == str(order_id)))
+
     async def current_order(self, order_id: UUID) -> Order | None:
         current = None
         query = self._placed().where(orders.c.id == order_id)
@@ -120,6 +130,11 @@ class SqlProposalRepository(OneRowRepository[Proposal]):
         return await self._sales(
             orders.c.customer_id == customer_id, orders.c.confirmed_at >= since
         )
+
+    async def earlier_prices(
+        self, variant_ids: Collection[VariantId], at: datetime
+    ) -> Mapping[VariantId, Exact]:
+        return await read_earlier_prices(self._connection, self._tenant_id, variant_ids, at)
 
     async def debts_of(self, customer_id: CustomerId, *, with_awaited: bool) -> Sequence[Order]:
         is_unpaid = IS_CONFIRMED if with_awaited else IS_DEBT

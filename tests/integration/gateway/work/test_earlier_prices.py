@@ -1,0 +1,80 @@
+"""A card keeps the prices of its day when a later list changes them."""
+
+from datetime import timedelta
+
+import pytest
+
+from commerce_agent.domain.services.payments.deposits import start_of_day
+from shared.kernel.clock import utc_now
+from tests.support.commerce.own_number.cards import rp
+from tests.support.commerce.own_number.cards import sale as sale
+from tests.support.gateway.console import console_member
+from tests.support.gateway.console import owner as owner
+
+
+async def set_price(sale, amount, *, days_ago=0):
+    change = {"sku": "GAMIS-M", "price": {"amount": amount, "currency": "IDR"}}
+    await sale.work.must("POST", "/products/bulk-update", {"variants": [change]})
+    await sale.work.db.execute(
+        "UPDATE earlier_prices SET ended_at = $2"
+        " WHERE tenant_id = $1 AND ended_at > platform_now() - interval '1 hour'",
+        *(sale.work.shop.id, days(days_ago)),
+    )
+
+
+def days(ago):
+    """Return noon of an earlier day in the shop, or now."""
+    noon = start_of_day(utc_now(), "Asia/Jakarta", days_later=-ago) + timedelta(hours=12)
+    return noon if ago else utc_now()
+
+
+@pytest.mark.quick
+async def test_a_sale_is_recorded_at_the_price_with_which_its_day_ended(sale):
+    for amount, days_ago in ((105_000, 3), (110_000, 1), (120_000, 0)):
+        await set_price(sale, amount, days_ago=days_ago)
+    order = await sale.order(agreed_at=days(3) - timedelta(hours=1))
+
+    assert "Rp105.000 on that day, now Rp120.000" in await sale.page()
+    assert await sale.tap(order, total=210_000) == "done"
+    assert await sale.books() == [(210_000, 0)]
+
+
+async def test_a_price_from_the_chat_holds(sale):
+    await set_price(sale, 120_000)
+    await sale.order(agreed_at=days(2), price=rp(90_000))
+
+    assert "Rp90.000 as agreed, usually Rp120.000" in await sale.page()
+
+
+async def test_the_total_of_the_chat_fits_its_days_prices(sale):
+    await set_price(sale, 120_000)
+    await sale.order(agreed_at=days(2), stated_total=rp(200_000))
+
+    page = await sale.page()
+    assert "Rp100.000 on that day" in page
+    assert "the chat says" not in page
+
+
+async def test_the_form_starts_with_the_earlier_price(sale, http, owner):
+    await set_price(sale, 120_000)
+    order = await sale.order(agreed_at=days(2))
+
+    form = await http.get(f"/console/orders/new?proposal={order}", headers=owner)
+
+    assert 'value="100.000"' in form.text
+
+
+async def test_an_earlier_price_needs_no_right_to_set_prices(sale):
+    await set_price(sale, 120_000)
+    order = await sale.order(agreed_at=days(2))
+
+    _, agent = await console_member(sale.work.db, sale.work.shop, "agent")
+    assert await sale.tap(order, member=agent) == "done"
+
+
+async def test_prices_of_long_ago_are_forgotten(sale):
+    await set_price(sale, 105_000, days_ago=50)
+    await set_price(sale, 110_000)
+
+    query = "SELECT array_agg(price) FROM earlier_prices WHERE tenant_id = $1"
+    assert await sale.work.db.fetchval(query, sale.work.shop.id) == [105_000]
