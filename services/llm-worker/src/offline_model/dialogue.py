@@ -27,6 +27,8 @@ _ANNOTATIONS = ("(The shop wrote first", "(The customer's picture")
 _FIELD = re.compile(r"^\s*(?:[-*]\s*)?\**([A-Za-z][A-Za-z ]{1,30}?)\**\s*:\s*(.*?)\s*$")
 _BULLET = re.compile(r"^\s*[-*•]\s+(.*\S)")
 _NUMBERED = re.compile(r"^\s*(\d{1,2})[.)]\s+(.+)$", re.MULTILINE)
+_ASKED_UNIT = re.compile(r"(?:Mau berapa|How many) (kg|m|l)\b")
+_FRACTION = re.compile(r"\A(?:\d+[.,/]\d+|setengah|seperempat|half)\Z", re.IGNORECASE)
 _PRODUCT_LIST = re.compile(r"^2\. \*", re.MULTILINE)
 """A numbered list of products, after which a bare number is a position."""
 _LINE = re.compile(r"^\d{1,2}\. (.+) × \d[\d.,]*(?: \w+)? – ", re.MULTILINE)
@@ -265,6 +267,8 @@ def read_dialogue(messages: Sequence[BaseMessage], offer_marks: Sequence[str]) -
             history.result(message)
     if _PRODUCT_LIST.search(history.last) and not parse_questions(history.last).which:
         history.incoming = [re.sub(r"\A(\d)\Z", r"nomor \1", each) for each in history.incoming]
+    if unit := _ASKED_UNIT.search(history.last):
+        history.incoming = [_FRACTION.sub(rf"\g<0> {unit[1]}", each) for each in history.incoming]
     incoming = tuple(map(parse_message, history.incoming))
     recent = tuple(history.earlier[-_MAX_HISTORY:])
     earlier = tuple(parse_message(text) for text in recent)

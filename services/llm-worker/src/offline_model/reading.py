@@ -29,7 +29,7 @@ PROPOSE: Final = "propose"
 _CHAT_LINE: Final = re.compile(r"^(\d+)\. [^{\n]*(\{.*\})$", re.MULTILINE)
 _BOOKS: Final = re.compile(r"^<books>\n(.*?)^</books>", re.MULTILINE | re.DOTALL)
 _CONDITION: Final = re.compile(r"\b(?:tapi|cuma|hanya|tinggal \d|but|only)\b", re.IGNORECASE)
-"""Limits a yes, which then goes on the card as an item for staff to settle."""
+"""A limit that staff name. It goes on the card as an item for them to settle."""
 _MAX_LOOKUP_ROUNDS: Final = 3
 """A reading has five model calls, and a refused proposal takes two."""
 _MAX_QUOTES: Final = 80
@@ -52,7 +52,8 @@ class _Line:
         if self.by != "staff":
             return False
         first = next((plain(sentence) for sentence, _ in sentences(self.text)), "")
-        return is_yes(first) or (bool(total_in(self.text)) and not is_question(self.text))
+        is_agreed = is_yes(first.removesuffix(" thing")) or self.text.startswith("👍")
+        return is_agreed or (bool(total_in(self.text)) and not is_question(self.text))
 
 
 def next_reading_step(
@@ -122,8 +123,8 @@ def _orders(
     turn = Dialogue(dialogue.shop, dialogue.language, incoming, texts, dialogue.results)
     if not (items := list(_items(turn, tools))):
         return
-    if _CONDITION.search(last_answer.text):
-        items.append({"name": last_answer.text[:_MAX_TEXT], "quantity": 1})
+    limits = (line.text for line in sale if line.by == "staff" and _CONDITION.search(line.text))
+    items += [{"name": text[:_MAX_TEXT], "quantity": 1} for text in limits]
     order = {
         "messages": [*(line.number for line in wishes), last_answer.number][-_MAX_QUOTES:],
         "items": items,

@@ -12,7 +12,7 @@ from offline_model.parsing.items import LETTERED, may_name
 from offline_model.parsing.normalise import MAX_MESSAGE_LENGTH, language_of, read
 from offline_model.parsing.phrases import ATTACHED, NO, PATTERNS, QUOTED, is_yes
 from offline_model.parsing.purchase import DEAD_LINK, Purchase, read_purchase
-from offline_model.parsing.quantities import UNREAD_MEASURE, is_size
+from offline_model.parsing.quantities import UNREAD_QUANTITY, is_size
 from offline_model.parsing.sentences import is_hypothetical, is_question
 from offline_model.parsing.whole_basket import read_keep_only
 
@@ -112,7 +112,7 @@ def parse_message(message: str) -> ParsedMessage:
     profile, message = notes.profile_changes(message)
     purchase, rest = read_purchase(message)
     is_implied = _IMPLIED_QUANTITY.search(whole) and not read_keep_only(whole)
-    is_implied = is_implied or UNREAD_MEASURE.search(whole)
+    is_implied = is_implied or UNREAD_QUANTITY.search(whole)
     is_delivery = purchase.destination is not None and not purchase.destination.is_guess
     if is_implied and (purchase.changes or not (is_delivery or is_question(message))):
         return ParsedMessage((*attached, Request(Intent.UNCLEAR_QUANTITY)), language)

@@ -71,13 +71,17 @@ _KILOS: Final = re.compile(
 )
 _OUNCES: Final = re.compile(r"(?<![\w.,/])(\d+(?:[.,]\d)?) ?ons\b")
 """An Indonesian "ons" is 100 grams."""
-_FRACTION: Final = r"(?:setengah|seperempat|perempat|koma|point|half|quarters?|0\.\d+)"
-_UNIT: Final = r"(?:kg|kilos?|ons|gr|grams?|meter|liter)"
-UNREAD_MEASURE: Final = re.compile(
-    rf"\b(?:{_FRACTION}|ratus|seratus|puluh|belas|hundred|{'|'.join(_DIGITS)})(?: of)?(?: an?)?"
-    rf" (?:{_UNIT}|[\d.]+(?:kg|g))\b|\d(?:kg|m|l) (?:and an? )?(?:{_FRACTION}|\d+g)\b"
+_DIGIT: Final = "|".join(_DIGITS)
+UNREAD_QUANTITY: Final = re.compile(
+    rf"\b(?:perempat|koma|point|quarters?|\w*ratus|puluh|belas|hundred|{_DIGIT})(?: of a)?"
+    r" (?:kg|kilos?|ons|gr|grams?|meter|liter|[\d.]+k?g)\b|\d(?:kg|m|l) (?:0\.\d|\d+g\b)"
+    r"|(?<!jam )(?<!lusin )\b(?:setengah|seperempat|half)\b"
+    rf"(?! (?:matang|jam|hari|past|an hour|lusin|(?:a )?dozen|\d|{_DIGIT}))"
+    rf"|\b(?:\d+|{_DIGIT}) setengah lusin|\b(?:twenty|thirty|fifty)[ -](?:{_DIGIT})\b"
+    r"|\b(?:(?:thir|four|six|seven|eigh|nine)teen|forty|(?:six|seven|eigh|nine)ty|a few)\b"
+    r"|\b(?:like|want|mau|pesan|beli) \d+(?:-| or | atau )\d|[a-z]{4} \d-\d$"
 )
-"""What `join_measures` leaves of a measure that it cannot read whole: "dua ratus gram"."""
+"""What `join_measures` and `tokenise` cannot read whole: "dua ratus gram", "half a latte"."""
 _PERSONS: Final = re.compile(r"\b(dua|tiga|empat|lima|two|three|four|five)[ -](?:orang|person)\b")
 _THOUSANDS: Final = re.compile(r"\d{1,3}(?:\.\d{3})+")
 _SMALL_UNITS: Final = frozenset(

@@ -12,6 +12,9 @@ from offline_model.policy.variants import times
 
 _MEASURE: Final = re.compile(r"(\d+(?:\.\d+)?)(kg|g|l|ml|m|cm)")
 _WEIGHT: Final = re.compile(r"[\d.]+k?g")
+_DECIMAL: Final = re.compile(r"\d+\.\d+")
+_MAX_BARE_UNITS: Final = 20
+"""A larger number without a unit may be grams."""
 _SCALES: Final = {
     "kg": ("g", 1000), "g": ("g", 1), "l": ("ml", 1000), "ml": ("ml", 1), "m": ("cm", 100),
     "cm": ("cm", 1),
@@ -32,7 +35,8 @@ class Measured:
         amounts = {size: amount for size in item.sizes if (amount := self._amount(size))}
         if not amounts:  # "granola 2" is two kilos, but "2 bags of granola" may not be
             is_plain = not item.counter and matching.covers(self.product, item)
-            return item if item.quantity and is_plain and not item.sizes else None
+            is_likely = 0 < (item.quantity or 0) <= _MAX_BARE_UNITS
+            return item if is_likely and is_plain and not item.sizes else None
         size, amount = amounts.popitem()
         if amounts or item.quantity is not None or amount % self.step:
             return None
@@ -63,6 +67,8 @@ def _cannot_be_weighed(product: naming.Product, item: Item) -> bool:
     """Check for a weight that is neither the product's own, nor a number of its packs or kilos."""
     names = " ".join(naming.name_of(each) for each in (product, *naming.variants_of(product)))
     stated = sizes_in(naming.words_of(f"{names} {product.get('description') or ''}"))
+    if not stated and any(map(_DECIMAL.fullmatch, item.sizes)):
+        return True
     asked = [size for size in item.sizes if _WEIGHT.fullmatch(size) and size not in stated]
     packs = list(filter(_WEIGHT.fullmatch, sizes_in(naming.words_of(names))))
     if not asked or len(packs) > 1 or times(product, item)[1]:  # several packs get their question

@@ -19,7 +19,7 @@ _EXPLAINED_ERRORS: Final = frozenset(
         "out_of_stock", "not_for_sale", "too_many_holds", "bad_quantity", "location_needed",
         "too_far", "bad_shipping_rule", "unknown_order", "no_order", "payment_too_late",
         "no_payment_account", "order_not_open", "nothing_to_pay",
-        "payment_method_unavailable",
+        "payment_method_unavailable", "wrong_unit",
         "order_not_changeable", "payment_still_open",
     }
 )  # fmt: skip
