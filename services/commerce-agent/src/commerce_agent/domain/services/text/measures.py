@@ -32,6 +32,8 @@ _PARTS = {
 _PART = rf"(?:{'|'.join(_PARTS)}|[1-9]/(?:[2458]|10)(?![\d/]))"
 _PART_AFTER = re.compile(rf" (?:and a )?(?P<part>{_PART})", _FLAGS)
 _START = re.compile(rf"(?<![\w/])(?<!\d[.,])(?:(?P<part>{_PART})|se)", _FLAGS)
+_BARE_POINT = re.compile(r"(?<!\S)\.(?=\d+ ?(?:kg|kilo))", _FLAGS)
+_PADDED_KILOS = re.compile(r"(?<![\d.,])(\d[.,]\d\d?)0+(?= ?(?:kg|kilo))", _FLAGS)
 
 
 @dataclass(frozen=True, slots=True)
@@ -163,8 +165,10 @@ def _measures_of(*units: Unit) -> Measures:
 
 
 def written(text: str, unit: Unit) -> set[Decimal]:
-    """Return the weights or lengths in a text, in whole units."""
-    return {Decimal(str(count.value)) for count in _measures_of(unit).find(text)}
+    """Return the weights or lengths in a text, in whole units. "1.250 kg" has both readings."""
+    text = _BARE_POINT.sub("0.", text)
+    readings = {text, _PADDED_KILOS.sub(r"\1", text)}
+    return {Decimal(str(c.value)) for each in readings for c in _measures_of(unit).find(each)}
 
 
 def _in_smallest_units(text: str) -> list[Count]:
