@@ -55,6 +55,13 @@ def test_a_time_is_read_from_the_customers_words(text, time):
     assert read_time(text, HOURS, NOW) == (time and at(time))
 
 
+@pytest.mark.parametrize(("hours", "time"), [("05.00–17.00", "06:00"), ("05.00–21.00", "18:00")])
+def test_six_is_in_the_morning_if_the_shop_is_closed_in_the_evening(hours, time):
+    market = opening_hours(BusinessHours(zone=JAKARTA), hours)
+
+    assert read_time("besok jam 6", market, NOW) == at(f"2026-12-27 {time}")
+
+
 @pytest.mark.parametrize(
     ("wanted", "reason", "earliest"),
     [

@@ -212,8 +212,10 @@ def _clocks(words: str) -> list[time]:
         candidates = [hour]
     elif period in ("pagi", "am", "morning") or (period == "malam" and hour in (12, 1, 2, 3)):
         candidates = [hour % 12]
-    elif period or hour <= 6 or hour == 12:
+    elif period or hour <= 3 or hour == 12:
         candidates = [hour % 12 + 12]
+    elif hour <= 6:  # a market opens before dawn
+        candidates = [hour + 12, hour]
     else:
         candidates = [hour, hour + 12]
     minutes = -30 if match["half"] else int(match["minute"] or 0)  # "setengah 4" is 3.30
