@@ -46,6 +46,7 @@ const people = new PeopleView($("people-list"), (customer) => open(customer.addr
 const ownerView = $("i-answer") && new OwnerView(switchOwner, showPhone);
 
 let shop = null;
+let chatPage = "/console/inbox";
 let address = "";
 let customerName = "";
 let stopListening = () => {};
@@ -157,8 +158,8 @@ async function read() {
 // The login page passes on a member who is signed in to this shop already.
 function linkToConsole(conversationId) {
   const link = document.querySelector("[data-follows-chat]");
-  const then = conversationId ? `/console/inbox/${conversationId}` : "/console/inbox";
-  if (link) link.href = inConsole(then);
+  chatPage = conversationId ? `/console/inbox/${conversationId}` : "/console/inbox";
+  if (link) link.href = inConsole(chatPage);
 }
 
 function inConsole(then) {
@@ -169,7 +170,7 @@ async function showBooks(whose) {
   const view = await api.owner(whose);
   if (whose !== address) return;
   const stay = chat.isAtEnd();
-  ownerView.show(view, inConsole("/console/proposals"));
+  ownerView.show(view, inConsole(chatPage));
   showPhone();
   if (view.answers) {
     $("suggestions").hidden = true;
