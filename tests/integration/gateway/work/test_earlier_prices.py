@@ -1,6 +1,7 @@
 """A card keeps the prices of its day when a later list changes them."""
 
 from datetime import timedelta
+from uuid import UUID
 
 import pytest
 
@@ -78,3 +79,12 @@ async def test_prices_of_long_ago_are_forgotten(sale):
 
     query = "SELECT array_agg(price) FROM earlier_prices WHERE tenant_id = $1"
     assert await sale.work.db.fetchval(query, sale.work.shop.id) == [105_000]
+
+
+async def test_a_change_keeps_the_price_of_its_order(sale):
+    original = await sale.by_hand()
+    await set_price(sale, 120_000)
+    change = await sale.order(quantity=3, replaces=UUID(original["id"]))
+
+    assert await sale.tap(change) == "done"
+    assert await sale.books() == [(200_000, 0), (300_000, 0)]

@@ -165,12 +165,25 @@ async def test_one_tap_enters_money_for_no_order_as_a_paid_old_debt(sale):
 async def test_she_chooses_what_money_for_no_order_pays(sale, is_old, use, books):
     await sale.tab(90_000)
     payment = await sale.payment(None, 130_000, note="brownies", is_outside_books=is_old)
-    assert "What is this money for?" in await sale.page()
+    page = await sale.page()
+    assert "What is this money for?" in page
+    assert "For another debt, which your books lack:" in page
 
     assert await sale.tap(payment, **{"use": use} if use else {}) == "done"
 
     assert await sale.books() == books
     assert await money(sale) == [130_000]
+
+
+async def test_an_instalments_card_names_what_else_she_owes(sale):
+    first = await sale.tab(90_000, hours_ago=72)
+    await sale.tab(110_000)
+    await sale.payment(first, 50_000)
+
+    page = await sale.page()
+
+    assert "Rp40.000 will still be due." in page
+    assert "Other unpaid orders of this customer: Rp110.000" in page
 
 
 async def test_she_names_an_amount_that_the_chat_lacks(sale):

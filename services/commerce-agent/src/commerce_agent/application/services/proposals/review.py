@@ -19,6 +19,7 @@ from commerce_agent.domain.entities.proposals.proposal import (
     ProposalOutdated,
     ProposalRecorded,
 )
+from commerce_agent.domain.services.payments.debts import outstanding_of
 from commerce_agent.domain.services.proposals.payment_plans import PaymentPlan, PaymentUse
 from commerce_agent.domain.value_objects.ids import CustomerId, VariantId
 from shared.kernel.errors import DomainError, Invalid
@@ -50,7 +51,7 @@ class ProposalReview:
     plans: Sequence[PaymentPlan] = ()
     """The ways to book a payment. The first holds unless staff choose another."""
     earlier_prices: Mapping[VariantId, Price] = field(default_factory=dict)
-    """The catalogue's prices on the day of the sale, where they have changed since."""
+    """The catalogue's prices when the sale was made. They may have changed since."""
     differences: Sequence[Difference] = ()
     warnings: Sequence[Invalid] = ()
     shortages: Sequence[Shortage] = ()
@@ -80,6 +81,13 @@ class ProposalReview:
         plan = self.plans[0]
         is_all = plan.use is PaymentUse.ORDERS and plan.surplus is None
         return is_all and [order.id for order in plan.orders] == [self.order.id]
+
+    @property
+    def other_debts(self) -> Money | None:
+        """What the customer owes on the orders that a payment's first plan leaves untouched."""
+        paid = {order.id for plan in self.plans[:1] for order in plan.orders}
+        others = [order for order in self.books.debts if order.id not in paid]
+        return outstanding_of(others) if paid and others else None
 
     @property
     def sets_prices(self) -> bool:

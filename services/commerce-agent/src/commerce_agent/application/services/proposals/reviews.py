@@ -27,7 +27,10 @@ from commerce_agent.domain.entities.proposals.proposal import (
 )
 from commerce_agent.domain.entities.ticket import PLATFORM
 from commerce_agent.domain.services.payments.deposits import start_of_day
-from commerce_agent.domain.services.proposals.earlier_prices import at_earlier_prices
+from commerce_agent.domain.services.proposals.earlier_prices import (
+    at_earlier_prices,
+    regular_prices,
+)
 from commerce_agent.domain.services.proposals.stated_totals import (
     has_other_sum,
     may_lower_fee,
@@ -112,10 +115,15 @@ class ProposalReviews:
     async def _review_order(
         self, review: ProposalReview, proposed: ProposedOrder
     ) -> ProposalReview:
-        tenant_id = review.proposal.tenant_id
-        proposed = await self._without_expired_original(tenant_id, proposed)
-        prices = await self._earlier_prices(tenant_id, proposed)
-        review = replace(review, earlier_prices=prices)
+        async with self.uow(review.proposal.tenant_id) as uow:
+            original = None
+            if proposed.replaces is not None:
+                original = await uow.proposals.current_order(proposed.replaces)
+            review = replace(review, earlier_prices=await _earlier_prices(uow, proposed, original))
+        if original is not None and original.has_expired:  # the sale still stands
+            claimed_sale = proposed.claimed and replace(proposed.claimed, replaces=None)
+            proposed = replace(proposed, replaces=None, claimed=claimed_sale)
+
         priced, stated = await self._on_its_day(review, proposed)
         on_terms = {OtherTerms.STATED: stated} if stated else {}
         if proposed.claimed is not None:
@@ -125,41 +133,17 @@ class ProposalReviews:
                 on_terms[OtherTerms.CLAIMED] = claimed
         return replace(priced, on_terms=on_terms)
 
-    async def _without_expired_original(
-        self, tenant_id: TenantId, proposed: ProposedOrder
-    ) -> ProposedOrder:
-        """Make a change a sale of its own if its order has expired, since the sale still stands."""
-        if proposed.replaces is None:
-            return proposed
-        async with self.uow(tenant_id) as uow:
-            original = await uow.proposals.current_order(proposed.replaces)
-        if original is None or not original.has_expired:
-            return proposed
-        claimed = proposed.claimed and replace(proposed.claimed, replaces=None)
-        return replace(proposed, replaces=None, claimed=claimed)
-
-    async def _earlier_prices(
-        self, tenant_id: TenantId, proposed: ProposedOrder
-    ) -> dict[VariantId, Price]:
-        """Read the prices at the end of the sale's day: its list may be entered after the sale."""
-        if proposed.basket_id or proposed.replaces:  # those keep their own prices
-            return {}
-        variant_ids = [line.variant_id for line in proposed.lines if line.variant_id]
-        async with self.uow(tenant_id) as uow:
-            tenant = await uow.tenants.get(tenant_id)
-            day_end = start_of_day(proposed.agreed_at, tenant.timezone, days_later=1)
-            amounts = await uow.proposals.earlier_prices(variant_ids, day_end)
-        return {key: Price.of(amount, tenant.currency) for key, amount in amounts.items()}
-
     async def _on_its_day(
         self, review: ProposalReview, proposed: ProposedOrder
     ) -> tuple[ProposalReview, ProposalReview | None]:
         """Price an order by the list of its day, and also as stated if staff named another sum."""
         priced = await self._price(review, proposed)
-        if priced.order and review.earlier_prices:
-            proposed = at_earlier_prices(proposed, priced.order, review.earlier_prices)
-            priced = await self._price(review, proposed)
-        return priced, await self._as_stated(priced, proposed)
+        if priced.order is None:
+            return priced, None
+        earlier = at_earlier_prices(proposed, priced.order, review.earlier_prices)
+        if earlier != proposed:
+            priced = await self._price(review, earlier)
+        return priced, await self._as_stated(priced, earlier)
 
     async def _as_stated(
         self, review: ProposalReview, proposed: ProposedOrder
@@ -225,6 +209,23 @@ class ProposalReviews:
         except (Invalid, NotFound, Conflict) as error:
             return replace(review, problem=error)
         return review
+
+
+async def _earlier_prices(
+    uow: UnitOfWork, proposed: ProposedOrder, original: Order | None
+) -> dict[VariantId, Price]:
+    """Return the regular prices of the order that a sale changes, or else those of its day.
+
+    The day's last prices count, because its list may be entered after the sale.
+    """
+    if proposed.basket_id is not None:  # a basket keeps its own prices
+        return {}
+    tenant = await uow.tenants.get(uow.tx.tenant_id)
+    day_end = start_of_day(proposed.agreed_at, tenant.timezone, days_later=1)
+    variant_ids = [line.variant_id for line in proposed.lines if line.variant_id]
+    amounts = await uow.proposals.earlier_prices(variant_ids, day_end)
+    of_day = {key: Price.of(amount, tenant.currency) for key, amount in amounts.items()}
+    return of_day | (regular_prices(original) if original else {})
 
 
 async def _require_same_basket(uow: UnitOfWork, proposed: ProposedOrder) -> None:
