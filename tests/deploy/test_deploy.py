@@ -111,15 +111,13 @@ def test_rollback_and_forward_again(shop: Installation) -> None:
     _assert_sells(shop)
 
 
-def test_rollback_refuses_while_the_ai_only_assists(shop: Installation) -> None:
-    [number] = shop.api("GET", "/v1/whatsapp/sessions")["data"]
-    path = f"/channels/{number['channel_id']}"
-    shop.api("PATCH", path, {"ai_mode": "assist", "allows_demo_model": True})
+def test_rollback_refuses_a_price_that_the_previous_release_would_round(shop: Installation) -> None:
+    shop.query("UPDATE variants SET exact_price = price + 0.25")
     before = shop.starts(), shop.settings
-    assert "the AI does not answer everyone" in shop.make("rollback", fails=True)
+    assert "charge another price" in shop.make("rollback", fails=True)
     assert (shop.starts(), shop.settings) == before
 
-    shop.api("PATCH", path, {"ai_mode": "answer"})
+    shop.query("UPDATE variants SET exact_price = NULL")
     _assert_sells(shop)
 
 
