@@ -243,6 +243,7 @@ def _items(part: Sequence[quantities.Token]) -> Iterator[Item]:
             if item.is_bare_number and not item.counter:  # "42 satu" is one in size 42
                 item = replace(item, sizes=(str(item.quantity),), quantity=token.number)
                 continue
+            number_leads = number_leads or (bool(item.words) and _counts_next(part, at))
             if number_leads and item != Item():
                 yield item
                 item = Item()
@@ -287,6 +288,16 @@ def _counted_variants(part: Sequence[quantities.Token]) -> list[Item]:
             )
         found.append(item)
     return found
+
+
+def _counts_next(part: Sequence[quantities.Token], at: int) -> bool:
+    """Check for the quantity of a second item after a weight: "250 gram granola 2 croissant"."""
+    first = part[0]
+    rest = part[at + 1 :]
+    names = [each for each in rest if isinstance(each, str) and not is_variant_word(each)]
+    is_last = not any(isinstance(each, quantities.Count) for each in rest)
+    weight_leads = isinstance(first, quantities.Size) and first.text.endswith("g")
+    return weight_leads and is_last and bool(names) and _WHICH not in names
 
 
 def _is_weight(token: quantities.Token) -> bool:

@@ -61,6 +61,7 @@ _FRACTIONS: Final = (
     (re.compile(r"(?<![\d/.])1/2(?![\d/])"), "0.5"),
     (re.compile(r"(?<![\d/.])3/4(?![\d/])"), "0.75"),
     (re.compile(r"\b(?:s[ea]|a )kilo\b"), "1kg"),
+    (re.compile(r"(?<![\d.])(\d+)(?:kg| kilo) setengah\b"), r"\1.5kg"),
     (re.compile(r"\bsemeter\b"), "1m"),
     (re.compile(r"\bseliter\b|(?<!\d)(?<!\d )\bliteran\b"), "1l"),
     (re.compile(r"(?<!\d)(?<!\d )\bkiloan\b"), "1kg"),
@@ -73,8 +74,8 @@ _OUNCES: Final = re.compile(r"(?<![\w.,/])(\d+(?:[.,]\d)?) ?ons\b")
 """An Indonesian "ons" is 100 grams."""
 _DIGIT: Final = "|".join(_DIGITS)
 UNREAD_QUANTITY: Final = re.compile(
-    rf"\b(?:perempat|koma|point|quarters?|\w*ratus|puluh|belas|hundred|{_DIGIT})(?: of a)?"
-    r" (?:kg|kilos?|ons|gr|grams?|meter|liter|[\d.]+k?g)\b|\d(?:kg|m|l) (?:0\.\d|\d+g\b)"
+    rf"\b(?:perempat|\w*ratus|puluh|belas|hundred|{_DIGIT}) (?:kg|kilos?|ons|gr|grams?|meter)\b"
+    r"|\b(?:koma|point|quarters? of|\w*ratus) [\d.]+k?g\b|\d(?:kg|m|l) (?:0\.\d|\d+g\b)"
     r"|(?<!jam )(?<!lusin )\b(?:setengah|seperempat|half)\b"
     rf"(?! (?:matang|jam|hari|past|an hour|lusin|(?:a )?dozen|\d|{_DIGIT}))"
     rf"|\b(?:\d+|{_DIGIT}) setengah lusin|\b(?:twenty|thirty|fifty)[ -](?:{_DIGIT})\b"

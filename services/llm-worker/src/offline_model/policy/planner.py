@@ -55,8 +55,9 @@ class Planner:
         if change.kind not in (Kind.ADD, Kind.SET, Kind.LESS, Kind.REPLACE) or not change.is_plain:
             return change
         goods = measured(self._product_to_measure(item, change.item), item)
-        if goods is None:
-            self._plan.unmeasured += self._goods_beside(item)
+        beside = [] if goods and goods.unit else self._goods_beside(item)
+        if goods is None or beside:
+            self._plan.unmeasured += beside
             return change
         counted = goods.counted(item)
         self._plan.unmeasured = [each for each in self._plan.unmeasured if each != goods]
@@ -79,7 +80,7 @@ class Planner:
             return []
         found = self._resolver.catalogue.found(item)
         named = (each for each in found if set(item_named(name_of(each)).words) < set(item.words))
-        return [goods for each in named if (goods := measured(each, item))]
+        return [goods for each in named if (goods := measured(each, item)) and goods.unit]
 
     def _product_to_measure(self, item: Item, replaced: Item) -> Product | None:
         """Find the item's product, with no further search unless it may be sold by measure."""
