@@ -112,9 +112,9 @@ def parse_message(message: str) -> ParsedMessage:
     profile, message = notes.profile_changes(message)
     purchase, rest = read_purchase(message)
     is_implied = _IMPLIED_QUANTITY.search(whole) and not read_keep_only(whole)
-    is_implied = is_implied or UNREAD_QUANTITY.search(whole)
+    is_unread = is_implied or UNREAD_QUANTITY.search(whole)
     is_delivery = purchase.destination is not None and not purchase.destination.is_guess
-    if is_implied and (purchase.changes or not (is_delivery or is_question(message))):
+    if is_unread and (purchase.changes or not (is_delivery or is_question(message))):
         return ParsedMessage((*attached, Request(Intent.UNCLEAR_QUANTITY)), language)
     place = place or _home(profile)
     if place is not None:

@@ -88,7 +88,7 @@ ENGLISH: Final[Mapping[str, str]] = {
     "which": "which one would you like?",
     "how_much": "**{name}** is sold in steps of {step} {unit}. How many {unit} would you like?",
     "how_many": "**{name}** is not sold by that measure. How many would you like?",
-    "wrong_unit": "I am not sure of the quantity. Could you write the product and its weight again?",
+    "wrong_unit": "The quantity is unclear. Could you write the product and its weight again?",
     "choices": "Choices",
     "quantity": "Quantity",
     "note_refused": "Sorry, I can't put that note on the order.",

@@ -29,10 +29,11 @@ def at_earlier_prices(
     lines = []
     for line in proposed.lines:
         same = priced[line.variant_id]
-        if line.variant_id in prices and same:
+        price = prices.get(line.variant_id) if line.variant_id else None
+        if price is not None and same:
             sold = same.pop(0) if len(same) > 1 else same[0]  # equal lines have become one
             is_regular = line.agreed_price is None and sold.price_kind is PriceKind.REGULAR
-            if is_regular and sold.offer.price != prices[line.variant_id]:
-                line = replace(line, agreed_price=prices[line.variant_id] + sold.surcharge)
+            if is_regular and sold.offer.price != price:
+                line = replace(line, agreed_price=price + sold.surcharge)
         lines.append(line)
     return replace(proposed, lines=tuple(lines))

@@ -116,7 +116,9 @@ class SqlProposalRepository(OneRowRepository[Proposal]):
         content = proposals.c.content
         named = func.coalesce(content["replaces"].astext, content["order_id"].astext)
         query = select(func.min(proposals.c.created_at)).filter_by(tenant_id=self._tenant_id)
-        return await self._connection.scalar(query.where(IS_OPEN, ~ASKS, named == str(order_id)))
+        waiting = query.where(IS_OPEN, ~ASKS, named == str(order_id))
+        since: datetime | None = await self._connection.scalar(waiting)
+        return since
 
     async def current_order(self, order_id: UUID) -> Order | None:
         current = None
