@@ -400,3 +400,23 @@ async def test_a_list_warns_of_a_running_sale_and_an_archived_product(lists):
 
     warnings = {warning.code: warning.rows for warning in report.warnings}
     assert warnings == {"sale_running": [1], "still_off_sale": [2]}
+
+
+async def test_no_answer_sells_a_line_without_its_thousands_at_the_old_price(lists):
+    await update(lists, "Pare 6.000\nMelon 16.000\nDuku 9.000")
+    answers = {"note:pare": Answer.ON_SALE, "note:duku": Answer.ON_SALE}
+
+    report = await update(lists, "Melon 16.000\nPare Rp135\nDuku", answers=answers)
+
+    assert [question.key for question in report.update.questions] == ["note:duku"]
+    assert await offered(lists) == {"Melon": 16_000, "Duku": 9000}
+
+
+@pytest.mark.parametrize("line", ["Kosong: bayam", "Bayam 4rb (habis) 🙏"])
+async def test_a_row_that_is_sold_out_anyway_asks_nothing(lists, line):
+    await update(lists, "*SAYUR*\nBayam 4rb\nTomat 9rb\n*SEMBAKO*\nGula 17.500")
+
+    report = await update(lists, f"*SAYUR*\nTomat 9rb\n*SEMBAKO*\nGula 17.500\n{line}")
+
+    assert (report.update.questions, report.update.unclear_prices) == ([], {})
+    assert changes(report) == {"sold_out": ["Bayam"]}

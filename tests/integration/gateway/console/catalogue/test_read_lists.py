@@ -321,6 +321,104 @@ async def test_a_pasted_row_can_be_edited_and_the_unlisted_sold_out(importer):
     assert "Sold out: 1</summary>" in page
 
 
+GROCERIES = """*SAYUR BU YANTI* 🥬
+*SAYUR*
+Bayam 4rb
+Kentang 18rb
+*SEMBAKO*
+Gula 17.500
+Antar komplek 3rb ya bu ibu 🙏"""
+
+
+def groceries(potatoes="18rb", sugar="17.500"):
+    """The model's rows for `GROCERIES`, without the title and the delivery line."""
+    return rows(
+        row("Bayam", "4rb", 3, category="Sayur"),
+        row("Kentang", potatoes, 4, category="Sayur"),
+        row("Gula", sugar, 6, category="Sembako"),
+    )
+
+
+@pytest.mark.parametrize(
+    ("written", "read"), [("17.50", "17.50"), ("17.50", ""), ("17.500", "19.000"), ("17-18rb", "")]
+)
+async def test_an_unclear_price_is_asked_for(importer, llm, worker, written, read):
+    llm.script(groceries(), groceries(sugar=read))
+    await importer.paste(GROCERIES)
+    await importer.apply()
+
+    await importer.paste(GROCERIES.replace("17.500", written))
+
+    page = await importer.page()
+    assert "What does" not in page
+    assert "The price of “Gula” is unclear. It is sold out until you enter the price." in page
+    await importer.post("rows/3", name="Gula", price="18rb")
+    assert "is unclear" not in await importer.page()
+    assert (await importer.apply())["Gula"] == 18_000
+
+
+async def test_a_counted_product_and_a_bare_name_are_asked_for_their_prices(importer):
+    await importer.send(b"Nama,Harga,Stok\nTeh,5000,4\nKopi,7000,9\nSusu,8000,2")
+    await importer.apply()
+
+    await importer.paste("Susu 8rb\nTeh 5-6rb\nKopi")
+
+    page = await importer.page()
+    assert "“Teh” is unclear. It keeps its old price until you enter the new one." in page
+    assert "“Kopi” has no price on this list." in page
+    assert "What does" not in page
+
+
+async def test_lines_that_were_left_out_before_are_shown_without_a_warning(importer, llm, worker):
+    llm.rule = lambda _: groceries()
+    await importer.paste(GROCERIES)
+    first = await importer.page()
+    assert "Rows without a certain price: 1." in first
+    assert "What does" not in first
+    await importer.apply()
+
+    await importer.paste(GROCERIES.replace("3rb", "4rb"))
+    later = await importer.page()
+    assert "notice warn" not in later
+    assert 'class="fault"' not in later
+    assert "Rows that are left out: 2." in later
+    assert "Antar komplek 4rb ya bu ibu" in later
+    await importer.apply()
+    assert "notice warn" not in await importer.page()
+
+    await importer.paste(f"{GROCERIES}\nDurian 50-60rb\nPromo gula 15-16rb")
+    assert "Rows without a certain price: 2." in await importer.page()
+    await importer.apply()
+    await importer.paste(f"{GROCERIES}\nDurian 50-60rb\nPromo gula 15-16rb")
+    assert "Rows without a certain price: 1." in await importer.page()
+
+
+@pytest.mark.browser
+async def test_a_suspicious_price_is_shown_first_and_confirmed(importer, gateway_db, owner):
+    text = "\n".join(f"{good} 18rb" for good in GOODS)
+    await importer.paste(text)
+    await importer.apply()
+    await importer.paste(text.replace("18rb", "19rb").replace("Jamur 19rb", "Jamur 180rb"))
+    await importer.page()
+
+    async with open_browser() as browser, served(gateway_db) as url:
+        context = await browser.new_context(viewport=PHONE, locale="en", has_touch=True)
+        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
+        await context.add_cookies([cookie])
+        page = await context.new_page()
+        await page.goto(f"{url}{importer.address}")
+
+        await expect(page.get_by_text("Check them. (Jamur)")).to_be_in_viewport()
+        await page.get_by_role("button", name="Import 20 rows").tap()
+        dialog = page.locator("dialog[open]")
+        await expect(dialog).to_contain_text("Jamur Rp18.000 → Rp180.000")
+        assert (await importer.prices())["Jamur"] == 18_000
+        await dialog.get_by_role("button", name="Import 20 rows").tap()
+        await expect(page.get_by_text("The import has finished.")).to_be_visible()
+
+    assert (await importer.prices())["Jamur"] == 180_000
+
+
 async def test_a_long_list_resumes_after_a_cut_off_a_restart_and_a_failure(
     importer, llm, working, http, owner
 ):

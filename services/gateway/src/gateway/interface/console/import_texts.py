@@ -23,7 +23,7 @@ from commerce_agent.application.services.imports.report import (
 from commerce_agent.domain.services.imports.cells import BadCell, read_boolean, read_json_object
 from commerce_agent.domain.services.imports.changes import SkipReason
 from commerce_agent.domain.services.imports.readiness import Obstacle
-from commerce_agent.domain.services.imports.updates import ChangeKind
+from commerce_agent.domain.services.imports.updates import Change, ChangeKind, ShopUpdate
 from commerce_agent.domain.value_objects.tenants.locale import minor_digits
 from gateway.interface.console.forms import FieldError
 from gateway.interface.formatting.values import money
@@ -215,6 +215,7 @@ _OTHER_FIELDS: Final = {
 }
 """Fields that an error or an undo can name, but that no column is mapped to."""
 _MAX_WARNED: Final = 8
+_PRICE_WARNINGS: Final = ("large_price_change", "low_price", "zero_price")
 _FLAGS: Final = ("on_sale", "track_stock", "not_counted", "opted_out")
 _POSITION: Final = re.compile(r" \((#\d+)\)$")
 """Ends the name of a column whose header the file has twice."""
@@ -286,6 +287,26 @@ def warned_rows(warning: FileWarning, run: ImportRun) -> str:
         )
         text = f"{_('Row')} {', '.join(map(str, rows))}"
     return f"{text}, …" if warning.count > len(numbers) else text
+
+
+def price_warnings(report: FileReport) -> list[FileWarning]:
+    """List the warnings about prices that may be typing errors."""
+    return [warning for warning in other_warnings(report) if warning.code in _PRICE_WARNINGS]
+
+
+def price_confirmation(warnings: Sequence[FileWarning], update: ShopUpdate) -> str:
+    """Ask whether to import the prices of `price_warnings`, and name the first of them."""
+    rows = {number for warning in warnings for number in warning.rows}
+    changes = chain.from_iterable(update.changes.values())
+    prices = [_price_text(change) for change in changes if change.row in rows][:_MAX_WARNED]
+    if sum(warning.count for warning in warnings) > len(prices):
+        prices.append("…")
+    return _("These prices may be wrong: %(prices)s. Import them anyway?", prices="; ".join(prices))
+
+
+def _price_text(change: Change) -> str:
+    old = "" if change.old_price is None else f"{money(change.old_price)} → "
+    return f"{change.name} {old}{money(change.price)}"
 
 
 def unused_columns(report: FileReport) -> list[str]:

@@ -101,6 +101,8 @@ class CatalogueSheets:
             report.read_list = source if isinstance(source, ReadList) else None
         if report.applied:
             answers = writer.update.answers(request.options.answers)
+            if plan and isinstance(file, ReadList):  # the owner has seen these rows in a preview
+                answers |= plan.newly_left_out()
             async with self.imports.uow(tenant_id) as uow:
                 await uow.import_changes.forget_others(writer.import_id, only_earlier=True)
                 await uow.import_changes.add_answers(writer.import_id, answers)

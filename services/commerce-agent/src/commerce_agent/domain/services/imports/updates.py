@@ -37,6 +37,8 @@ class Question:
     """The shop's similar name. Empty if the question is about a note."""
     has_other_unit: bool = False
     """The price cannot be converted to the twin's unit, so the row can only be new."""
+    is_bare_name: bool = False
+    """The note is a line that names a product, and has neither a price nor a mark."""
     names: dict[int, str] = field(default_factory=dict)
     """By row number, the first rows that have the note."""
 
@@ -74,6 +76,10 @@ class ShopUpdate:
     counts: dict[ChangeKind, int] = field(default_factory=dict)
     changes: dict[ChangeKind, list[Change]] = field(default_factory=dict)
     questions: list[Question] = field(default_factory=list)
+    unclear_prices: dict[int, str] = field(default_factory=dict)
+    """By row number, the names of the shop's variants that wait for a price."""
+    left_out_before: list[int] = field(default_factory=list)
+    """The rows that name none of the shop's products, and that an earlier list left out too."""
 
     def add(self, kind: ChangeKind, change: Change) -> None:
         self.counts[kind] = self.counts.get(kind, 0) + 1

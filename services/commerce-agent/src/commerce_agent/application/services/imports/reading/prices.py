@@ -81,8 +81,8 @@ def read_without_model(text: str, currency: str) -> ReadList:
     proposed = read_price_lines(text, currency, asks=True)
     tiny = {row for row in proposed if _may_lack_thousands(row.price, currency)}
     thousands = 2 * len(tiny) > sum(bool(row.price) for row in proposed)
-    if not thousands:
-        proposed = [replace(row, price="") if row in tiny else row for row in proposed]
+    unclear = set() if thousands else {row.line for row in tiny}
+    proposed = [replace(row, price="") if row.line in unclear else row for row in proposed]
 
     lines = {row.line: row.text for row in proposed}
     check = _Check(ProposedList(rows=tuple(proposed), thousands=thousands), currency, lines)
@@ -90,7 +90,11 @@ def read_without_model(text: str, currency: str) -> ReadList:
     for line in proposed:
         row = check.row(replace(line, weighed=takes_fractions(line.unit)))
         is_multiplied = row.price and line.line in check.multiplied
-        rows[line.line] = replace(row, bare_price=line.price if is_multiplied else "")
+        rows[line.line] = replace(
+            row,
+            bare_price=line.price if is_multiplied else "",
+            has_unclear_price=row.has_unclear_price or line.line in unclear,
+        )
     return ReadList(rows=rows, next_id=max(rows, default=0) + 1)
 
 
@@ -141,11 +145,14 @@ def _completed(row: ListRow, line: ListRow, found: ReadList, *, is_alone: bool) 
     dropped = [note for note in line.notes if not (row.is_sold_out or words_in(note) & kept)]
     written = Name(without_notes(line.name), line.unit)
     is_shortened = is_alone and line.price and not Name(written.text).parts <= name.parts
+    has_other_number = any(word.isdigit() for word in words_in(line.name) - kept)
+    has_figure = row.has_unclear_price or line.has_unclear_price or line.price or has_other_number
     return replace(
         row,
         heading=line.heading or row.heading,
         notes=tuple(dict.fromkeys((*row.notes, *dropped))),
         written=written if is_shortened else None,
+        has_unclear_price=row.price is None and bool(has_figure),
     )
 
 
@@ -191,13 +198,15 @@ class _Check:
         keeps_word = is_sold_out or notes or (says_sold_out(proposed.name) and not proposed.price)
         if says_sold_out(source) and not keeps_word:  # the model may have missed it
             notes = (source,)
+        price = self._price(proposed.price, price_line) if is_named else None
 
         return ListRow(
             name=tidy_line(proposed.name, longest=limits.NAME),
             variant=tidy_line(proposed.variant, longest=limits.VARIANT_NAME),
             category=tidy_line(proposed.category, longest=limits.CATEGORY),
             description=tidy_line(proposed.description, longest=limits.PARAGRAPH),
-            price=self._price(proposed.price, price_line) if is_named else None,
+            price=price,
+            has_unclear_price=price is None and bool(proposed.price),
             unit=tidy_line(proposed.unit, longest=limits.UNIT_NAME),
             is_weighed=proposed.weighed and bool(proposed.unit),
             stock=stock or None,  # a 0 would start counting

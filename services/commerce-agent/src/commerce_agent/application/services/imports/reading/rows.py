@@ -82,6 +82,8 @@ class ListRow:
     """The name in its line, if the model has left out a part of it."""
     is_skipped: bool = False
     """The model gave no row for its line."""
+    has_unclear_price: bool = False
+    """It has no ``price``, although its line has a number that may be one."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,5 +1,6 @@
 """Fits the rows of a list to the shop's variants, before the writer applies them."""
 
+from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
@@ -67,6 +68,11 @@ class ListUpdate:
         self._shop = ShopNames(variants)
         self._options = options
         self._questions: dict[str, Question] = {}
+        self._asked: defaultdict[int, set[str]] = defaultdict(set)
+        """By `SheetRow.key`, the keys of the questions about notes that matter to the row."""
+        self._unclear_prices: dict[int, str] = {}
+        self._left_out: dict[int, str] = {}
+        """By row number, the keys under which lines that name no product are remembered."""
         same = (key.split(":", 2) for key, given in options.answers.items() if given == Answer.SAME)
         self._aliases = {parts[1]: parts[-1] for parts in same if len(parts) == 3}
 
@@ -98,11 +104,25 @@ class ListUpdate:
     def describe(self, update: ShopUpdate) -> None:
         """Add the questions, and the variants that stay as they are, after a pass."""
         update.had_products = bool(self._shop.by_sku)
-        update.questions = list(self._questions.values())
+        asked = set(chain.from_iterable(self._asked.values()))
+        update.questions = [
+            question
+            for key, question in self._questions.items()
+            if key in asked or question.twin or question.answer is not Answer.OPEN
+        ]
+        update.unclear_prices = self._unclear_prices
+        update.left_out_before = [
+            number for number, key in self._left_out.items() if key in self._options.answers
+        ]
         for known in self._unlisted.values():
             if known.row.in_stock and not self._sells_out(known):
                 change = Change(0, known.name.text, known.name.unit, known.row.whole_price)
                 update.add(ChangeKind.NOT_LISTED, change)
+
+    def newly_left_out(self) -> dict[str, Answer]:
+        """Return the answers to store, so that a later list knows the lines that were left out."""
+        keys = (key for key in self._left_out.values() if key not in self._options.answers)
+        return dict.fromkeys(keys, Answer.OFF_SALE)
 
     def _rows(self) -> Iterator[SheetRow]:
         """Yield the rows, with the line's own name where the model's finds a variant without it."""
@@ -170,11 +190,14 @@ class ListUpdate:
         )
         known, meaning = find(row, cells, notes)
         if read.is_skipped and not known:
+            self._leave_out(row)
             raise RowWaits("The AI left this line out. If it is a product, tap it and save it.")
         meaning = min(meaning, self._heading_meaning(row, known), key=_MEANINGS.index)
         if lacks_thousands:
             del cells["price"]
             meaning = meaning if known and meaning is Answer.SOLD_OUT else Answer.OPEN
+        if meaning in (Answer.SOLD_OUT, Answer.OFF_SALE):
+            self._withdraw_questions(row)
         if meaning is not Answer.ON_SALE and any("\t" in note for note in notes):
             cells.pop("description", None)  # "besok" would outlast the day
 
@@ -223,17 +246,38 @@ class ListUpdate:
         is_marked = bool(notes) or AVAILABILITY in cells
         if known is None and (is_marked or without_notes(line) != line):
             named: dict[str, Cell] = {GENERATED_SKU: True, "name": without_notes(line)}
-            known = self._find_twin(named, self._find(named))
+            known = self._find_by_name(named) or self._find_twin(named, self._find(named))
             rest = line.replace(without_notes(line), "").strip(" -:()[]")
         if known is None or known.row.sku in self._named:
+            self._leave_out(row)
             raise UnreadLine
 
-        if any(map(str.isdigit, rest)):  # no answer can make "35-40rb" a price
+        # no answer can make "35-40rb" a price
+        if self._read(row).has_unclear_price or any(map(str.isdigit, rest)):
+            self._unclear_prices[row.number] = known.name.text
             meaning = self._meaning(row, notes)
             return known, Answer.OPEN if meaning is Answer.ON_SALE else meaning
-        if rest or not is_marked:
-            notes = [*notes, rest or line]
-        return known, self._meaning(row, notes)
+        if rest or is_marked:
+            return known, self._meaning(row, [*notes, rest] if rest else notes)
+
+        meaning = self._meaning(row, [line])
+        if question := self._questions.get(f"note:{line.casefold()}"):
+            question.is_bare_name = True
+        return known, meaning
+
+    def _leave_out(self, row: SheetRow) -> None:
+        """Record a line that is not imported. Its numbers, such as a date or a fee, may change."""
+        self._withdraw_questions(row)
+        read = self._read(row)
+        line = f"{read.name} {read.variant}"
+        key = _without_numbers(line)
+        if key and not self._shop.is_named_in(line):
+            self._left_out[row.number] = f"line:{key}"
+
+    def _withdraw_questions(self, row: SheetRow) -> None:
+        """Ask nothing for a row that is not offered, whatever its notes or its price may be."""
+        self._asked.pop(row.key, None)
+        self._unclear_prices.pop(row.number, None)
 
     def _meaning(self, row: SheetRow, notes: Sequence[str]) -> Answer:
         answers = {row.cells.get(AVAILABILITY, Answer.ON_SALE)}
@@ -250,8 +294,8 @@ class ListUpdate:
         make it a new question.
         """
         heading = str(row.cells.get(HEADING, ""))
-        words = {word for word in words_in(heading) if word.isalpha()}  # a date changes daily
-        key = " ".join(sorted(words))
+        key = _without_numbers(heading)  # a date changes daily
+        words = set(key.split())
         usual = words_in(known.category, known.name.text) if known else self._shop.category_words
         is_usual = words - words_in(_name(row.cells).text) <= usual
         is_explained = is_usual or heading == self._title or not self._shop.by_sku
@@ -265,6 +309,7 @@ class ListUpdate:
         """Ask once about a note, or about all the remarks of a column."""
         subject, _, remark = note.partition("\t")
         question = self._ask(f"note:{key}", f"{subject}: …" if remark else note, _MEANINGS)
+        self._asked[row.key].add(question.key)
         if len(question.names) < MAX_SHOWN:
             name = _name(row.cells).text or str(row.cells.get("sku"))
             question.names[row.number] = f"{name} ({remark[:40]})" if remark else name
@@ -356,6 +401,11 @@ def _converted(cells: Mapping[str, Cell], name: Name, known: KnownVariant) -> di
         elif isinstance(cell, Decimal) and field == "on_hand":
             converted[field] = round(cell * ratio.denominator / ratio.numerator, 3)
     return converted
+
+
+def _without_numbers(text: str) -> str:
+    """Return a text's words in alphabetical order, as part of a question's key."""
+    return " ".join(sorted(word for word in words_in(text) if word.isalpha()))
 
 
 def _without(cells: Mapping[str, Cell], *names: str) -> dict[str, Cell]:

@@ -27,6 +27,7 @@ class ShopNames:
     def __init__(self, variants: Sequence[KnownVariant]) -> None:
         self.by_sku = {known.row.sku: known for known in variants}
         self.category_words = words_in(*{known.category for known in variants})
+        self._product_words = {frozenset(words_in(known.product)) for known in variants}
         self.products: defaultdict[str, list[KnownVariant]] = defaultdict(list)
         """By the `Name.key` of the product's name."""
         self._by_key: defaultdict[str, list[KnownVariant]] = defaultdict(list)
@@ -45,6 +46,11 @@ class ShopNames:
             if not (name.unit and known.name.unit) or set(keys) & set(known.name.unit_keys)
         ]
         return max(found, key=lambda known: (known.is_on_sale, known.name == name), default=None)
+
+    def is_named_in(self, line: str) -> bool:
+        """Check whether a line has all the words of some product's name."""
+        words = words_in(line)
+        return any(product <= words for product in self._product_words if product)
 
     def find_at_start(self, line: str) -> tuple[KnownVariant | None, str]:
         """Find the longest name that starts an unread line. Return it with the line's rest."""
