@@ -393,6 +393,13 @@ async def test_lines_that_were_left_out_before_are_shown_without_a_warning(impor
     assert "Rows without a certain price: 1." in await importer.page()
 
 
+async def test_the_product_list_shows_the_size_of_an_only_variant(importer, http, owner):
+    await importer.send("Nama,Varian,Harga\nBawang merah,¼kg,10000".encode())
+    await importer.apply()
+
+    assert "¼kg" in await text_of(http, "/console/products", owner)
+
+
 @pytest.mark.browser
 async def test_a_suspicious_price_is_shown_first_and_confirmed(importer, gateway_db, owner):
     text = "\n".join(f"{good} 18rb" for good in GOODS)
