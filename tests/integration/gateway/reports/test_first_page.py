@@ -38,7 +38,7 @@ async def test_deposits_a_cancellation_and_an_exchange_add_up(shirts, owner):
     assert "Paid orders: 2, on average Rp150.000" in page
     assert lines(page, "sales") == [
         ("Sales", 300_000),
-        ("Deposits on open orders", 250_000),
+        ("Deposits and instalments on open orders", 250_000),
         ("Deposits kept", 20_000),
         ("Overpaid or cancelled", 65_000),
         ("Refunds", -100_000),
