@@ -138,6 +138,21 @@ async def test_home_calls_overdue_only_what_the_list_does(shirts, http, owner, g
     assert "Overdue payments" not in await text_of(http, "/console/home", owner)
 
 
+async def test_a_row_shows_the_next_due_day_that_has_not_passed(shirts, http, owner, gateway_db):
+    move = "UPDATE orders SET due_at = $2::text::timestamptz WHERE id = $1"
+    for day in ("2020-01-10", None):
+        debt = await old_debt(shirts, 10_000)
+        await gateway_db.execute(move, debt["id"], day and f"{day} 12:00+07")
+    assert "Next due" not in await text_of(http, UNPAID, owner)
+
+    for day in ("2099-02-03", "2099-01-25"):
+        debt = await old_debt(shirts, 10_000)
+        await gateway_db.execute(move, debt["id"], f"{day} 12:00+07")
+
+    for url in (UNPAID, OWED):
+        assert re.findall(r"Next due: ([^<]*)", await text_of(http, url, owner)) == ["25 Jan 2099"]
+
+
 async def test_the_list_is_paged_and_filtered_by_customer(shirts, gateway_db, shop):
     debts = []
     for number in range(3):

@@ -57,6 +57,12 @@ class Debtor:
         return self._sum(debt for debt in self.debts if debt.has_goods)
 
     @property
+    def next_due_at(self) -> datetime | None:
+        """The earliest agreed day to pay that has not passed."""
+        upcoming = (debt.due_at for debt in self.debts if debt.due_at and not debt.is_overdue)
+        return min(upcoming, default=None)
+
+    @property
     def has_waiting_proof(self) -> bool:
         return any(debt.has_waiting_proof for debt in self.debts)
 
