@@ -453,7 +453,8 @@ async def test_a_choice_and_a_correction_on_a_phone(coded, gateway_db, owner):
     sari, rina = [await coded.placed(name=name) for name in ("Sari", "Rina")]
     approved = await next_order(coded, sari)
     await coded.record(approved, total(approved))
-    for amount in (112_000, 212_000, -100_000, 1_000_000):
+    await coded.reports(212_000, "TRSF E-BANKING JOKO")
+    for amount in (112_000, -100_000, 1_000_000):
         await coded.reports(amount)
     async with open_browser() as browser, served(gateway_db) as url:
         context = await browser.new_context(viewport=PHONE, locale="en")

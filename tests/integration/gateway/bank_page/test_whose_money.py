@@ -196,6 +196,61 @@ async def test_a_named_line_is_not_offered_for_a_paid_order_while_she_owes(bank)
     assert "For the order" not in choices
 
 
+async def later_receipt(bank, amount):
+    """Record Ani's payment of ``amount`` for an order of today."""
+    debt = await debt_of(bank, await customer(bank, "Bu Ani"), amount)
+    await bank.record(debt, amount)
+
+
+async def earlier_order(bank):
+    order = await bank.placed(name="Lina Blok C")
+    backdate = "UPDATE orders SET confirmed_at = confirmed_at - interval '1 day' WHERE id = $1"
+    await bank.db.execute(backdate, UUID(order["id"]))
+    return order
+
+
+async def earlier_line(bank, text):
+    booked_at = utc_now() - timedelta(hours=20)
+    return await bank.reports(PRICE, text, booked_at=booked_at.isoformat())
+
+
+@pytest.mark.parametrize(
+    ("recorded", "text", "is_order_first"),
+    [(PRICE - 500, "CR HERLINA", True), (PRICE, "CR HERLINA", False), (PRICE - 500, "ANI", False)],
+)
+async def test_a_receipt_for_a_later_order_leads_only_with_its_amount_or_name(
+    bank, recorded, text, is_order_first
+):
+    order = await earlier_order(bank)
+    await later_receipt(bank, recorded)
+
+    line = await earlier_line(bank, text)
+
+    first, second = (await bank.must("GET", f"/bank-lines/{line}"))["candidates"]
+    assert (first["order_ids"] == [order["id"]]) is is_order_first
+    assert second["is_likely"]
+    assert first["is_certain"] is (text == "ANI")
+    assert "Its order was placed after this transfer." in await bank.page(
+        f"/lines/{line}/candidates"
+    )
+
+
+async def test_a_near_receipt_for_a_later_order_keeps_its_line_from_being_private(bank):
+    await later_receipt(bank, PRICE - 500)
+
+    line = await earlier_line(bank, "CR SUAMI")
+
+    assert await bank.must("POST", "/bank-lines/private", {"line_ids": [line]}) == {"line_ids": []}
+
+
+async def test_a_near_receipt_for_a_later_order_keeps_a_line_from_linking(bank):
+    await later_receipt(bank, PRICE - 500)
+    order = await earlier_order(bank)
+    await bank.record(order, PRICE)
+
+    assert not await bank.is_explained(await earlier_line(bank, "CR SUAMI"))
+
+
 async def test_equal_expenses_are_interchangeable(bank):
     fee = {"category": "fees", "method": "bank_transfer", "amount": 2_500}
     for _ in range(12):

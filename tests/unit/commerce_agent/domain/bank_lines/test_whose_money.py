@@ -149,6 +149,14 @@ def test_one_tap_pays_an_order_only_with_a_code_or_a_name_and_without_a_rival():
     assert first_button(coded, *twins) is LineAction.CHOOSE
 
 
+def test_an_order_that_only_a_hint_leads_to_is_never_certain():
+    line = a_line(50_394)
+    order = order_of("Sari", line, code=394)
+
+    assert first_button(line, order) is LineAction.ACCEPT
+    assert first_button(line, replace(order, rests_on_hint=True)) is LineAction.CHOOSE
+
+
 def test_a_transfer_is_taken_for_a_cash_order_only_with_its_customers_name():
     def offered(line):
         return first_button(line, instalment(line, "Sari", [placed(50_000, PaymentMethod.CASH)]))

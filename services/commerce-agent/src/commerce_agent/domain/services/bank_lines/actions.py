@@ -49,7 +49,7 @@ def is_guess(line: BankLine, candidate: Candidate) -> bool:
     """Check whether only a common amount points to an order: no code, name or proof."""
     has_proof = any(order.proof_at for order in candidate.orders)
     is_supported = bool(candidate.entries) or candidate.is_named or has_proof
-    return not (is_supported or is_identified(line, candidate))
+    return not (is_supported or candidate.is_instalment or is_identified(line, candidate))
 
 
 def has_returned(line: BankLine, candidates: Sequence[Candidate]) -> bool:

@@ -106,6 +106,10 @@ class Candidate:
     """True if the line's text has another customer's name instead, and no code speaks for it."""
     hint_count: int = 0
     """As `PayerHints.count` gives it. It never changes the confidence."""
+    rests_on_hint: bool = False
+    """True if it was found only because the line's sender has paid for the customer before."""
+    has_later_order: bool = False
+    """True if the line came before one of its receipts and before that receipt's order."""
     fits_other_line: bool = False
     """True if its entries could as well be corrected to another unexplained line."""
     is_earlier_total: bool = False
@@ -197,6 +201,12 @@ class Candidate:
     def is_likely(self) -> bool:
         return self.confidence > Confidence.WEAK
 
+    @property
+    def is_unsupported_receipt(self) -> bool:
+        """True for a later order's receipt with another amount, and no sign of its payer."""
+        is_supported = self.is_exact or self.is_named or self.hint_count > 0
+        return self.has_later_order and not is_supported
+
     @cached_property
     def at(self) -> datetime:
         """When its newest part was paid or placed."""
@@ -226,7 +236,7 @@ class Candidate:
 
     @property
     def is_instalment(self) -> bool:
-        """True for a customer's orders that only her name points to, and not the amount."""
+        """True for a customer's orders that only the line's text points to, not its amount."""
         return bool(self.dues) and self.amount not in self.expected
 
     @property

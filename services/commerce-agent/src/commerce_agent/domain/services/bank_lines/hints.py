@@ -1,4 +1,4 @@
-"""Signs of a line's payer that are weaker than her name. They only order equal candidates."""
+"""Signs of a line's payer that are weaker than her name. They make nothing certain."""
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
@@ -36,9 +36,15 @@ class PayerHints:
                 senders[customer_id].add(own)
         return cls(dict(senders))
 
+    def has_paid_for(self, customer_id: UUID | None, words: set[str]) -> bool:
+        """Check whether a line's words have a sender who has paid for this customer before."""
+        senders = self.senders.get(customer_id, ()) if customer_id else ()
+        return any(sender <= words for sender in senders)
+
+    def customers_of(self, words: set[str]) -> set[UUID]:
+        """Return the customers for whom a line's sender has paid before."""
+        return {key for key in self.senders if self.has_paid_for(key, words)}
+
     def count(self, candidate: Candidate, words: set[str]) -> int:
         """Count the hints at a candidate's customer in a line's words."""
-        payer_id = candidate.payer_id
-        senders = self.senders.get(payer_id, ()) if payer_id else ()
-        has_paid_before = any(sender <= words for sender in senders)
-        return has_paid_before + (candidate.first_name in words)
+        return self.has_paid_for(candidate.payer_id, words) + (candidate.first_name in words)

@@ -35,7 +35,7 @@ from commerce_agent.domain.services.payments.unique_codes import MAY_STILL_BE_PA
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 
 _MAX_OF_A_KIND: Final = 10
-"""Recorded and open, exact and near candidates are limited apart, so that none hides another."""
+"""Recorded, open, exact, near and hinted candidates are limited apart, so none hides another."""
 _MAX_RATED: Final = 25
 
 
@@ -54,7 +54,8 @@ def rank(
     """
     kinds = defaultdict(list)
     for candidate in found:
-        kinds[bool(candidate.entries), bool(candidate.dues), candidate.is_exact].append(candidate)
+        parts = bool(candidate.entries), bool(candidate.dues)
+        kinds[parts, candidate.is_exact, candidate.rests_on_hint].append(candidate)
 
     words = sender_words(line.text, tenant)
     named = [name for name in customers if name and name <= words]
@@ -199,6 +200,7 @@ def _sort_key(line: BankLine, candidate: Candidate) -> tuple[object, ...]:
         not candidate.is_likely,
         candidate.names_other,
         not is_identified(line, candidate),
+        candidate.is_unsupported_receipt,  # it stays likely, and so a rival of those above it
         not candidate.entries,
         not candidate.is_named,
         len(candidate.orders),
@@ -247,14 +249,17 @@ def _rate(line: BankLine, candidate: Candidate, tenant: Tenant, arrived: OpenCre
 
     if candidate.proposal:
         confidence = min(confidence, Confidence.POSSIBLE)
-    elif not candidate.can_be_accepted:
+    elif candidate.rests_on_hint or not candidate.can_be_accepted:
         confidence = Confidence.POSSIBLE
     if candidate.names_other:
         confidence = min(confidence, Confidence.POSSIBLE)
     if _has_own_line(line, candidate, arrived):
         confidence = Confidence.WEAK
     return replace(
-        candidate, confidence=confidence, fits_other_line=_fits_other_line(candidate, arrived)
+        candidate,
+        confidence=confidence,
+        has_later_order=any(entry.is_newer_than(line, calendar) for entry in candidate.entries),
+        fits_other_line=_fits_other_line(candidate, arrived),
     )
 
 

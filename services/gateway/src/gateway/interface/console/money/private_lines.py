@@ -46,7 +46,9 @@ async def private_lines_dialog(
 ) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
     lines = await private.without_candidate(view.tenant_id, account)
-    return view.fragment("console/money/bank/private.html", lines=lines)
+    known = await private.from_known_senders(view.tenant_id, lines)
+    known_ids = {line.id for line in known}
+    return view.fragment("console/money/bank/private.html", lines=lines, known_ids=known_ids)
 
 
 @router.post("/private")

@@ -57,6 +57,7 @@ from commerce_agent.domain.value_objects.ids import OrderId
 
 
 class _Debtor(NamedTuple):
+    id: UUID
     name: str
     words: frozenset[str]
     debts: Sequence[OpenOrder]
@@ -77,7 +78,8 @@ async def find_candidates(
         new_entry: An entry that is being recorded. It takes the place of its orders.
         taken: The entries that the transaction has linked, but not yet written.
         proposal_amounts: What proposals would book, where the caller has priced them.
-        with_hints: Order equal candidates by `PayerHints`. No automatic link may rest on them.
+        with_hints: Let `PayerHints` order equal candidates, and offer a known sender's debts.
+            No automatic link may rest on them.
     """
     found: dict[UUID, list[Candidate]] = {line.id: [] for line in lines}
     unexplained = [line for line in lines if not line.is_explained]
@@ -169,6 +171,14 @@ async def without_other_names(
     ]
 
 
+async def from_known_senders(uow: UnitOfWork, lines: Sequence[BankLine]) -> list[BankLine]:
+    """Return the credits whose senders have paid for a customer before."""
+    tenant = await uow.tenants.get(uow.tx.tenant_id)
+    hints = await _payer_hints(uow, tenant)
+    credits = (line for line in lines if line.is_credit)
+    return [line for line in credits if hints.customers_of(sender_words(line.text, tenant))]
+
+
 def _searched_span(lines: Sequence[BankLine]) -> tuple[datetime, datetime]:
     times = [line.paid_at for line in lines]
     return min(times) - SEARCHED_WITHIN, max(times) + SEARCHED_WITHIN
@@ -200,11 +210,12 @@ async def _search(
     tenant = await uow.tenants.get(uow.tx.tenant_id)
     without_fee = await _payouts_without_fee(uow, lines, entries, amounts)
     transfers = [line for line in lines if line.is_credit and line.origin is None]
-    instalments = await _instalments(uow, transfers, open_orders, tenant)
+    hints = await _payer_hints(uow, tenant) if with_hints else None
+    instalments = await _instalments(uow, transfers, _debtors(open_orders), tenant, hints)
     mistakes = await _mistakes(uow, transfers, tenant, start=start)
     repeats = await _repeats(uow, transfers, tenant, start=start)
     fitting = {}
-    by_name = {}
+    by_text = {}
     for line in lines:
         proposed_amounts, proposed_names = _proposed(line, proposals, tenant)
         fitting[line.id] = [
@@ -214,11 +225,10 @@ async def _search(
             *gross_payouts(line, without_fee),
             *recorded_settlements(line, entries),
         ]
-        by_name[line.id] = [*proposed_names, *instalments.get(line.id, ())]
+        by_text[line.id] = [*proposed_names, *instalments.get(line.id, ())]
 
     doubtful = [line for line in lines if any(each.is_from_customer for each in fitting[line.id])]
     customers = await _customers_named_by(uow, doubtful, tenant)
-    hints = await _payer_hints(uow, tenant) if with_hints and doubtful else None
     found = {}
     for line in lines:
         ranked = rank(
@@ -228,7 +238,7 @@ async def _search(
         others = []
         own = [each for each in likely if each.is_named and not each.names_other]
         if all(each.precedes(line) for each in own):
-            others += by_name[line.id]
+            others += [each for each in by_text[line.id] if not _has_better_use(line, each, ranked)]
         if not any(each.is_recorded or each.has_code for each in own):
             others += mistakes[line.id]
         if not any(is_identified(line, each) for each in likely):
@@ -240,6 +250,17 @@ async def _search(
             )
         found[line.id] = ranked
     return found
+
+
+def _has_better_use(line: BankLine, candidate: Candidate, ranked: Sequence[Candidate]) -> bool:
+    """Check whether a hinted customer has something that fits the line's amount.
+
+    Even an unlikely receipt counts, because no name has raised its rating.
+    """
+    if not candidate.rests_on_hint:
+        return False
+    own = (each for each in ranked if each.payer_id == candidate.payer_id)
+    return any((each.is_likely or each.entries) and not each.precedes(line) for each in own)
 
 
 async def _customers_named_by(
@@ -322,28 +343,42 @@ def _debtors(open_orders: Sequence[OpenOrder]) -> list[_Debtor]:
         may_be_paid = order.collect_later or order.needs_proof or not order.has_payment_method
         if may_be_paid and order.payer_id and order.outstanding:
             key = order.payer_id if order.collect_later else order.id
-            groups[key, order.payer].append(order)
-    return [_Debtor(name, payer_words(name), debts) for (_, name), debts in groups.items()]
+            groups[key, order.payer_id, order.payer].append(order)
+    return [
+        _Debtor(payer_id, name, payer_words(name), debts)
+        for (_, payer_id, name), debts in groups.items()
+    ]
 
 
 async def _instalments(
-    uow: UnitOfWork, lines: Sequence[BankLine], open_orders: Sequence[OpenOrder], tenant: Tenant
+    uow: UnitOfWork,
+    lines: Sequence[BankLine],
+    debtors: Sequence[_Debtor],
+    tenant: Tenant,
+    hints: PayerHints | None,
 ) -> dict[UUID, list[Candidate]]:
-    """Return, by line, the orders of each customer whom its text names. She may pay any amount."""
-    debtors = [debtor for debtor in _debtors(open_orders) if debtor.words]
-    named = []
+    """Return, by line, the orders of each customer whom it names or whose known sender it has.
+
+    She may pay any amount.
+    """
+    payers = []
     for line in lines:
         words = sender_words(line.text, tenant)
-        named += [(line, debtor) for debtor in debtors if debtor.words <= words]
-    ids = {debt.id for _, debtor in named for debt in debtor.debts}
+        hinted = hints.customers_of(words) if hints else set()
+        for debtor in debtors:
+            is_named = bool(debtor.words) and debtor.words <= words
+            if is_named or debtor.id in hinted:
+                payers.append((line, debtor, is_named))
+    ids = {debt.id for _, debtor, _ in payers for debt in debtor.debts}
     orders = {order.id: order for order in await uow.bank_matches.read_orders(ids)}
 
     calendar = BankCalendar.of(tenant)
     found = defaultdict(list)
-    for line, debtor in named:
+    for line, debtor, is_named in payers:
         earlier = (debt for debt in debtor.debts if not is_older(line, debt.placed_at, calendar))
         if debts := oldest_first(orders[debt.id] for debt in earlier):
-            found[line.id].append(instalment(line, debtor.name, debts))
+            candidate = instalment(line, debtor.name, debts)
+            found[line.id].append(replace(candidate, rests_on_hint=not is_named))
     return found
 
 

@@ -9,7 +9,10 @@ from uuid import UUID
 from commerce_agent.application.ports.cash_book import Balances
 from commerce_agent.application.queries.bank_line_queries import BankLineFilter, BankLineQueries
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
-from commerce_agent.application.services.bank_lines.links.candidates import find_candidates
+from commerce_agent.application.services.bank_lines.links.candidates import (
+    find_candidates,
+    from_known_senders,
+)
 from commerce_agent.application.services.bank_lines.matching.comparisons import (
     BankComparisonService,
     find_offers,
@@ -87,6 +90,13 @@ class PrivateLineService:
             if len(found) >= limits.PRIVATE_LINES:
                 break
         return found[: limits.PRIVATE_LINES]
+
+    async def from_known_senders(
+        self, tenant_id: TenantId, lines: Sequence[BankLine]
+    ) -> list[BankLine]:
+        """Return the credits that may be a customer's money although they have no candidate."""
+        async with self.uow(tenant_id) as uow:
+            return await from_known_senders(uow, lines)
 
     async def returned(self, tenant_id: TenantId, account_id: UUID | None = None) -> list[BankLine]:
         """List the recent private lines that have a new candidate, newest first.
