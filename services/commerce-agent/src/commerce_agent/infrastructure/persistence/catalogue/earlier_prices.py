@@ -8,7 +8,7 @@ from sqlalchemy import select, text
 from sqlalchemy.dialects.postgresql import distinct_on
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.domain.entities.product import Variant
+from commerce_agent.domain.entities.catalogue.variant import Variant
 from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.infrastructure.persistence.tables import earlier_prices
 from shared.kernel.exact import Exact
