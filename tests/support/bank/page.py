@@ -133,3 +133,12 @@ async def bank(packing_api, shop, gateway_db, owner):
     await made.must("PUT", "/selling", SELLING | {"shipping": {"flat_fee": 12_000}})
     yield made
     assert await made.audit() == []
+
+
+async def dues(bank, debts):
+    return [(await bank.state(debt))[2] for debt in debts]
+
+
+async def first_choice(bank, line):
+    dialog = await bank.page(await bank.first_button(line))
+    return unescape(re.search(r'hx-(?:post|get)="(.*?)"', dialog)[1]).removeprefix(PAGE)

@@ -1,14 +1,12 @@
 """Lines whose amount fits nothing: a regular's instalment, and a payout less its fee."""
 
 import asyncio
-import re
-from html import unescape
 from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
-from tests.support.bank.page import PAGE
 from tests.support.bank.page import bank as bank
+from tests.support.bank.page import dues, first_choice
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.packing import packing_api as packing_api
 from tests.support.gateway.returns import idr
@@ -18,15 +16,6 @@ async def debts_of(bank, name, *amounts):
     customer = await bank.must("POST", "/customers", {"name": name})
     path = f"/customers/{customer['id']}/opening-balances"
     return [await bank.must("POST", path, {"amount": idr(amount)}) for amount in amounts]
-
-
-async def dues(bank, debts):
-    return [(await bank.state(debt))[2] for debt in debts]
-
-
-async def first_choice(bank, line):
-    dialog = await bank.page(await bank.first_button(line))
-    return unescape(re.search(r'hx-(?:post|get)="(.*?)"', dialog)[1]).removeprefix(PAGE)
 
 
 async def delivered(bank):

@@ -5,8 +5,8 @@ from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
-from tests.integration.gateway.bank_page.test_debts_and_payouts import dues, first_choice
 from tests.support.bank.page import bank as bank
+from tests.support.bank.page import dues, first_choice
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.corrections import rupiah
 from tests.support.gateway.packing import packing_api as packing_api
