@@ -12,6 +12,8 @@ from tests.support.commerce.own_number.cards import sale as sale
 from tests.support.gateway.console import console_member
 from tests.support.gateway.console import owner as owner
 
+WARNING = "has changed since this sale. It keeps the earlier one."
+
 
 async def set_price(sale, amount, *, days_ago=0):
     change = {"sku": "GAMIS-M", "price": {"amount": amount, "currency": "IDR"}}
@@ -35,7 +37,7 @@ async def test_a_sale_is_recorded_at_the_price_with_which_its_day_ended(sale):
         await set_price(sale, amount, days_ago=days_ago)
     order = await sale.order(agreed_at=days(3) - timedelta(hours=1))
 
-    assert "Rp105.000 on that day, now Rp120.000" in await sale.page()
+    assert WARNING in await sale.page()
     assert await sale.tap(order, total=210_000) == "done"
     assert await sale.books() == [(210_000, 0)]
 
@@ -44,7 +46,7 @@ async def test_a_price_from_the_chat_holds(sale):
     await set_price(sale, 120_000)
     await sale.order(agreed_at=days(2), price=rp(90_000))
 
-    assert "Rp90.000 as agreed, usually Rp120.000" in await sale.page()
+    assert "Rp90.000 as agreed, usually Rp100.000" in await sale.page()
 
 
 async def test_the_total_of_the_chat_fits_its_days_prices(sale):
@@ -52,7 +54,7 @@ async def test_the_total_of_the_chat_fits_its_days_prices(sale):
     await sale.order(agreed_at=days(2), stated_total=rp(200_000))
 
     page = await sale.page()
-    assert "Rp100.000 on that day" in page
+    assert WARNING in page
     assert "the chat says" not in page
 
 
@@ -62,7 +64,8 @@ async def test_the_form_starts_with_the_earlier_price(sale, http, owner):
 
     form = await http.get(f"/console/orders/new?proposal={order}", headers=owner)
 
-    assert 'value="100.000"' in form.text
+    assert "Rp200.000" in form.text
+    assert "Rp240.000" not in form.text
 
 
 async def test_an_earlier_price_needs_no_right_to_set_prices(sale):
@@ -88,3 +91,33 @@ async def test_a_change_keeps_the_price_of_its_order(sale):
 
     assert await sale.tap(change) == "done"
     assert await sale.books() == [(200_000, 0), (300_000, 0)]
+
+
+@pytest.mark.parametrize(("agreed", "total"), [(90_000, 270_000), (None, 300_000)])
+async def test_a_change_keeps_the_price_of_a_recorded_sale(sale, agreed, total):
+    await set_price(sale, 120_000)
+    original = await sale.order(agreed_at=days(2), price=agreed and rp(agreed))
+    assert await sale.tap(original) == "done"
+
+    assert await sale.tap(await sale.order(quantity=3, replaces=original)) == "done"
+    assert (await sale.books())[-1] == (total, 0)
+
+
+async def test_a_quantity_price_applies_to_the_earlier_price(sale):
+    await sale.work.db.execute(
+        """UPDATE variants SET quantity_prices = '[{"min_quantity": 2, "price": 95000}]'
+        WHERE tenant_id = $1 AND sku = 'GAMIS-M'""",
+        sale.work.shop.id,
+    )
+    await set_price(sale, 98_000)
+
+    assert await sale.tap(await sale.order(agreed_at=days(2))) == "done"
+    assert await sale.books() == [(190_000, 0)]
+
+
+async def test_a_price_of_0_is_not_kept(sale):
+    await set_price(sale, 0, days_ago=3)
+    await set_price(sale, 110_000)
+
+    assert await sale.tap(await sale.order(agreed_at=days(2))) == "done"
+    assert await sale.books() == [(220_000, 0)]

@@ -146,16 +146,18 @@ async def test_the_payment_of_a_dismissed_change_goes_to_the_order_that_stands(s
     assert await sale.books() == [(200_000, 200_000)]
 
 
-async def test_a_change_of_an_expired_order_is_recorded_as_a_new_sale(sale, work):
+@pytest.mark.parametrize("names_original", [True, False])
+async def test_a_change_of_an_expired_order_takes_its_place(sale, work, names_original):
     original = UUID((await sale.by_hand())["id"])
     change = await sale.order(quantity=3, replaces=original, on_credit=True, is_handed_over=True)
-    payment = await sale.payment(change, 100_000)
+    payment = await sale.payment(original if names_original else change, 100_000)
     async with work.uow(work.shop.id) as uow:
         order = await uow.orders.get(original)
         order.expire(at=order.expires_at)
         await uow.stock.release(order)
         await uow.commit()
 
+    assert await sale.tap(payment) == "proposal_waits"
     assert [await sale.tap(change), await sale.tap(payment)] == ["done", "done"]
     assert await sale.books() == [(200_000, 0), (300_000, 100_000)]
 

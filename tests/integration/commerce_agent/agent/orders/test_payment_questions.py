@@ -99,10 +99,11 @@ async def test_an_order_waits_for_its_card_for_a_week(coffee, card):
     order = await ordered(coffee)
     await propose(coffee, order, card(order))
 
-    for days in (0, 1, 2.1, 6):
-        assert await coffee.at(order.expires_at, days=days) == ""
+    for days in range(7):
+        assert await coffee.at(order.expires_at, days=days, minutes=-5) == ""
     assert (await coffee.order()).holds_stock
 
+    assert REMINDER in await coffee.at(order.confirmed_at, days=7, minutes=1)
     assert "belum dibayar" in await coffee.at(order.expires_at, days=8)
     assert (await coffee.order()).has_expired
 

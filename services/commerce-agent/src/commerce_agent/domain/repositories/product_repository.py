@@ -1,12 +1,13 @@
 """Repository interface for products."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import Protocol
 
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.value_objects.catalogue.stock import StockCause, StockMode
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from shared.kernel.exact import Exact
 
 
 class ProductRepository(Protocol):
@@ -46,6 +47,12 @@ class ProductRepository(Protocol):
 
     def add(self, product: Product) -> None:
         """Add a new product. The commit raises `SkuTaken` if a concurrent one took a SKU."""
+        ...
+
+    async def earlier_prices(
+        self, variant_ids: Collection[VariantId], at: datetime
+    ) -> Mapping[VariantId, Exact]:
+        """Read the regular prices at a moment of the variants whose price has changed since."""
         ...
 
     async def ordered_variants(self, product: Product) -> frozenset[VariantId]:

@@ -1,6 +1,6 @@
 """Repository interface for proposals."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Protocol
 from uuid import UUID
@@ -9,7 +9,6 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ProposalId, VariantId
-from shared.kernel.exact import Exact
 from shared.kernel.ids import ConversationId
 
 
@@ -51,12 +50,6 @@ class ProposalRepository(Protocol):
 
     async def orders_since(self, customer_id: CustomerId, since: datetime) -> Sequence[Order]:
         """Read a customer's placed orders that were not cancelled, oldest first, without locks."""
-        ...
-
-    async def earlier_prices(
-        self, variant_ids: Collection[VariantId], at: datetime
-    ) -> Mapping[VariantId, Exact]:
-        """Read the regular prices at a moment of the variants whose price has changed since."""
         ...
 
     async def debts_of(self, customer_id: CustomerId, *, with_awaited: bool) -> Sequence[Order]:

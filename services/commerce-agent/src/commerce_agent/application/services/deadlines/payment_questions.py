@@ -21,7 +21,7 @@ from shared.kernel.ids import TenantId
 MAX_WAIT: Final = timedelta(days=1)
 _MAX_CARD_WAIT: Final = timedelta(days=7)
 _LAST_NOTICE: Final = timedelta(hours=1)
-"""The time to pay after a reminder that waited for an approval."""
+"""The time to pay after a reminder that waited for an approval or a card."""
 
 
 async def wait_for_staff(uow: UnitOfWork, order: Order, *, at: datetime) -> datetime | None:
@@ -40,7 +40,11 @@ async def _wait_for_card(uow: UnitOfWork, order: Order, *, at: datetime) -> date
     since = await uow.proposals.open_since(order.id)
     if since is None or since + _MAX_CARD_WAIT <= at:
         return None
-    return min(at + MAX_WAIT, since + _MAX_CARD_WAIT)
+    until = min(at + MAX_WAIT, since + _MAX_CARD_WAIT)
+    if order.holds_stock and order.expires_at and order.expires_at < until + _LAST_NOTICE:
+        order.hold_until(until + _LAST_NOTICE, at=at)
+        await uow.tx.enqueue(expiry_task(order))
+    return until
 
 
 async def _wait_for_approval(uow: UnitOfWork, order: Order, *, at: datetime) -> datetime | None:

@@ -13,6 +13,7 @@ from commerce_agent.domain.entities.orders.decisions import Hold
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.orders.changes import (
     has_lapsed,
+    is_abandoned,
     is_change_void,
     require_changeable,
     start_change,
@@ -77,16 +78,24 @@ class OrderChanges:
         return basket
 
     async def close_payment(
-        self, tenant_id: TenantId, order_id: OrderId, *, fence: EffectKey | None = None
+        self,
+        tenant_id: TenantId,
+        order_id: OrderId,
+        *,
+        fence: EffectKey | None = None,
+        is_recorded: bool = False,
     ) -> CustomerId:
         """End the order's open payment at its provider, and return whose order it is.
 
         Money that the provider reports pays the order as usual. If the provider does not respond,
         the queued check closes the link later. An attempt that has no link or code yet cannot be
-        paid, so it ends without the provider. Raises `OrderNotFound`, `OrderNotChangeable`.
+        paid, so it ends without the provider. With ``is_recorded``, the change is a recorded sale,
+        whose original may have expired. Raises `OrderNotFound`, `OrderNotChangeable`.
         """
         async with self.uow(tenant_id, fence) as uow:
             order = await uow.orders.get(order_id)
+            if is_recorded and is_abandoned(order):
+                return order.customer_id
             require_changeable(order)
             if fence is None:  # the customer's own change, in a turn, withdraws the request
                 order.require_not_held(Hold.CHANGE)

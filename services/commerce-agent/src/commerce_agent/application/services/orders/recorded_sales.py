@@ -11,12 +11,14 @@ from commerce_agent.domain.entities.order import Order, OrderNotFound, OrderNotO
 from commerce_agent.domain.services.customer_texts.deals import approval_reason
 from commerce_agent.domain.services.delivery.limits import Warnings
 from commerce_agent.domain.services.payments.deposit_terms import DepositTerms
+from commerce_agent.domain.services.payments.deposits import start_of_day
 from commerce_agent.domain.services.pricing import PriceTerms
 from commerce_agent.domain.services.staff_adjustments import apply_deal
 from commerce_agent.domain.value_objects.delivery import Delivery
-from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.ids import OrderId, VariantId
 from commerce_agent.domain.value_objects.orders.deals import NO_DEAL, Deal, DealTerms
 from shared.kernel.errors import Invalid
+from shared.kernel.money import Price
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -29,6 +31,41 @@ class RecordedSale:
     deal: DealTerms = NO_DEAL
     basket_id: OrderId | None = None
     """The basket whose recap the customer agreed to. All that the recap charged stays."""
+
+
+class EarlierPrices(Invalid):
+    """A warning that stops nothing. Its data has the goods' ``names``."""
+
+    code = "earlier_prices"
+    message = "Some prices have changed since this sale. It keeps the earlier ones."
+
+
+async def keep_earlier_prices(
+    uow: UnitOfWork,
+    order: Order,
+    sale: RecordedSale,
+    original: Order | None,
+    warnings: Warnings | None,
+) -> None:
+    """Give a priced draft the regular prices of the order that it changes, or else of its day.
+
+    The day's last prices count, because its list may be entered after the sale.
+    """
+    earlier: dict[VariantId, Price] = {}
+    if sale.agreed_at is not None:
+        tenant = await uow.tenants.get(order.tenant_id)
+        day_end = start_of_day(sale.agreed_at, tenant.timezone, days_later=1)
+        variant_ids = [line.variant_id for line in order.catalogue_lines]
+        amounts = await uow.products.earlier_prices(variant_ids, day_end)
+        earlier = {key: Price.of(amount, order.currency) for key, amount in amounts.items()}
+    for sheet in reversed(original.terms.sheets if original else ()):
+        earlier |= sheet.regular
+
+    todays = {line.id: line.unit_price for line in order.lines}
+    order.price_from(tuple(sheet.with_regular(earlier) for sheet in order.terms.sheets))
+    changed = [line.name for line in order.lines if line.unit_price != todays[line.id]]
+    if changed and warnings is not None:
+        warnings.append(EarlierPrices(names=", ".join(dict.fromkeys(changed))))
 
 
 async def find_agreed_basket(uow: UnitOfWork, order: Order, sale: RecordedSale) -> Order | None:

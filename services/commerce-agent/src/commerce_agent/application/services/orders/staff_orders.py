@@ -17,6 +17,7 @@ from commerce_agent.application.services.orders.recaps import show_counter_sale,
 from commerce_agent.application.services.orders.recorded_sales import (
     RecordedSale,
     find_agreed_basket,
+    keep_earlier_prices,
     show_recorded_sale,
 )
 from commerce_agent.application.services.orders.shortages import Shortage, find_shortages
@@ -35,7 +36,12 @@ from commerce_agent.domain.services.ai_modes import chat_mode
 from commerce_agent.domain.services.catalogue.price_sheets import PriceSheet, agreed_on
 from commerce_agent.domain.services.delivery.limits import Warnings
 from commerce_agent.domain.services.orders.agreed_prices import agree_prices
-from commerce_agent.domain.services.orders.changes import link_change, require_changeable
+from commerce_agent.domain.services.orders.changes import (
+    has_lapsed,
+    is_abandoned,
+    link_change,
+    require_changeable,
+)
 from commerce_agent.domain.services.payments.rules import for_delivery
 from commerce_agent.domain.services.staff_adjustments import give_discount, set_shipping_fee
 from commerce_agent.domain.value_objects.ai_mode import AiMode
@@ -167,7 +173,8 @@ class StaffOrderService:
         """List the goods for which `place` needs ``corrects_stock``."""
         async with self.uow(tenant_id) as uow:
             original = await uow.orders.get(quoted.replaces) if quoted.replaces else None
-            return await find_shortages(uow, quoted, had=original)
+            had = None if original and has_lapsed(original) else original
+            return await find_shortages(uow, quoted, had=had)
 
     async def place(
         self,
@@ -329,7 +336,8 @@ async def _fill(
         original = await uow.orders.get(new.replaces)
         if original.customer_id != order.customer_id:
             raise OrderNotFound
-        require_changeable(original)
+        if not (new.recorded and is_abandoned(original)):  # the sale in the chat still stands
+            require_changeable(original)
         link_change(order, original)
     if new.is_silent is not None:
         order.set_silent(new.is_silent)
@@ -341,7 +349,7 @@ async def _fill(
     if basket is not None and basket.replaces == new.replaces:
         order.carry_delivery(basket.delivery)  # a new address then ends the fee that staff set
         order.adjust(basket.adjustments)
-    await _add_items(uow, order, new, agreed_basket, at=at)
+    await _add_items(uow, order, new, agreed_basket, warnings, at=at)
     order.set_delivery(new.delivery)
     order.set_note(new.note)
     await _adjust(uow, order, new)
@@ -369,7 +377,13 @@ async def _show(
 
 
 async def _add_items(
-    uow: UnitOfWork, order: Order, new: NewOrder, agreed_basket: Order | None, *, at: datetime
+    uow: UnitOfWork,
+    order: Order,
+    new: NewOrder,
+    agreed_basket: Order | None,
+    warnings: Warnings | None,
+    *,
+    at: datetime,
 ) -> None:
     """Add the items at the prices agreed now or earlier, or else at today's."""
     for product_id in sorted(each.product_id for each in new.items if not each.is_custom):
@@ -382,10 +396,12 @@ async def _add_items(
     await reprice(uow, order, at=at)
     if agreed_basket is not None:
         order.price_from((*agreed_basket.terms.sheets, *order.terms.sheets))
-    elif new.replaces is not None:
-        original = await uow.orders.get(new.replaces)
-        if agreed := agreed_on(original.terms.sheets):
+    else:
+        original = await uow.orders.get(new.replaces) if new.replaces else None
+        if original and (agreed := agreed_on(original.terms.sheets)):
             order.price_from((*order.terms.sheets, PriceSheet(regular={}, agreed=agreed)))
+        if new.recorded:
+            await keep_earlier_prices(uow, order, new.recorded, original, warnings)
     agree_prices(order, named, await products_in(uow, order))
 
 

@@ -50,7 +50,7 @@ class OrderPlacement:
         tenant_id = review.proposal.tenant_id
         if proposed.replaces is not None:
             require_new(review.books, acceptance)
-            await self.changes.close_payment(tenant_id, proposed.replaces)
+            await self.changes.close_payment(tenant_id, proposed.replaces, is_recorded=True)
         async with self.all_or_nothing():
             async with self.uow(tenant_id) as uow:
                 proposal, conversation = await lock_current(uow, review.proposal.id)

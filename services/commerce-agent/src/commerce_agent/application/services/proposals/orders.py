@@ -1,6 +1,6 @@
 """A proposed order as an order that staff make, and where its prices differ from the shop's."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from enum import StrEnum
 
@@ -11,7 +11,7 @@ from commerce_agent.domain.entities.proposals.content import ProposedLine, Propo
 from commerce_agent.domain.services.orders.agreed_prices import is_usual_price, specially_priced
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.deposits import DepositRule
-from commerce_agent.domain.value_objects.ids import CustomerId, VariantId
+from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.pricing import Adjustments
 from shared.kernel import limits
 from shared.kernel.money import Money, Price
@@ -37,8 +37,6 @@ class Difference:
     """The line's unit. The prices are those of its step."""
     is_usual: bool = False
     """It is a price that the shop often gives, so staff need not look at it."""
-    is_earlier: bool = False
-    """It was the catalogue's price on the day of the sale."""
 
 
 def new_order(
@@ -69,16 +67,12 @@ def new_order(
 
 
 def differences(
-    proposed: ProposedOrder,
-    order: Order,
-    earlier: Sequence[Order] = (),
-    earlier_prices: Mapping[VariantId, Price] | None = None,
+    proposed: ProposedOrder, order: Order, earlier: Sequence[Order] = ()
 ) -> list[Difference]:
     """Compare what was said with the catalogue, the usual fee and the priced order.
 
-    ``earlier`` are the customer's recent orders, and ``earlier_prices`` those of the sale's day.
+    ``earlier`` are the customer's recent orders.
     """
-    of_its_day = earlier_prices or {}
     found = [
         Difference(
             DifferenceKind.PRICE,
@@ -87,7 +81,6 @@ def differences(
             line.label,
             line.unit,
             is_usual=is_usual_price(line, order, earlier),
-            is_earlier=of_its_day.get(line.variant_id) == line.offer.price,
         )
         for line, listed in specially_priced(order)
     ]

@@ -21,9 +21,9 @@ from commerce_agent.domain.entities.proposals.proposal import (
 )
 from commerce_agent.domain.services.payments.debts import outstanding_of
 from commerce_agent.domain.services.proposals.payment_plans import PaymentPlan, PaymentUse
-from commerce_agent.domain.value_objects.ids import CustomerId, VariantId
+from commerce_agent.domain.value_objects.ids import CustomerId
 from shared.kernel.errors import DomainError, Invalid
-from shared.kernel.money import Money, Price
+from shared.kernel.money import Money
 
 
 class OtherTerms(StrEnum):
@@ -50,8 +50,6 @@ class ProposalReview:
     """The order's total, or the money that would be booked."""
     plans: Sequence[PaymentPlan] = ()
     """The ways to book a payment. The first holds unless staff choose another."""
-    earlier_prices: Mapping[VariantId, Price] = field(default_factory=dict)
-    """The catalogue's prices when the sale was made. They may have changed since."""
     differences: Sequence[Difference] = ()
     warnings: Sequence[Invalid] = ()
     shortages: Sequence[Shortage] = ()
@@ -98,7 +96,5 @@ class ProposalReview:
         has_discount = content.deal.lowers_goods and self.order.adjustments.discount is not None
         has_fee = content.deal.shipping_fee is not None and not self.order.is_pick_up
         has_own_fee = has_fee and content.deal.shipping_fee != usual_fee(self.order)
-        has_price = any(
-            each.kind is DifferenceKind.PRICE and not each.is_earlier for each in self.differences
-        )
+        has_price = any(each.kind is DifferenceKind.PRICE for each in self.differences)
         return has_discount or has_own_fee or has_price

@@ -26,11 +26,6 @@ from commerce_agent.domain.entities.proposals.proposal import (
     ProposalOutdated,
 )
 from commerce_agent.domain.entities.ticket import PLATFORM
-from commerce_agent.domain.services.payments.deposits import start_of_day
-from commerce_agent.domain.services.proposals.earlier_prices import (
-    at_earlier_prices,
-    regular_prices,
-)
 from commerce_agent.domain.services.proposals.stated_totals import (
     has_other_sum,
     may_lower_fee,
@@ -39,10 +34,9 @@ from commerce_agent.domain.services.proposals.stated_totals import (
     with_fee,
     with_goods_total,
 )
-from commerce_agent.domain.value_objects.ids import VariantId
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.ids import ConversationId, TenantId
-from shared.kernel.money import Money, Price
+from shared.kernel.money import Money
 
 _USUAL_PRICE_AGE: Final = timedelta(days=45)
 """Covers a customer who orders once a month."""
@@ -115,35 +109,16 @@ class ProposalReviews:
     async def _review_order(
         self, review: ProposalReview, proposed: ProposedOrder
     ) -> ProposalReview:
-        async with self.uow(review.proposal.tenant_id) as uow:
-            original = None
-            if proposed.replaces is not None:
-                original = await uow.proposals.current_order(proposed.replaces)
-            review = replace(review, earlier_prices=await _earlier_prices(uow, proposed, original))
-        if original is not None and original.has_expired:  # the sale still stands
-            claimed_sale = proposed.claimed and replace(proposed.claimed, replaces=None)
-            proposed = replace(proposed, replaces=None, claimed=claimed_sale)
-
-        priced, stated = await self._on_its_day(review, proposed)
-        on_terms = {OtherTerms.STATED: stated} if stated else {}
+        priced = await self._price(review, proposed)
+        on_terms = {}
+        if stated := await self._as_stated(priced, proposed):
+            on_terms[OtherTerms.STATED] = stated
         if proposed.claimed is not None:
-            claimed, stated = await self._on_its_day(review, proposed.claimed)
-            claimed = stated or claimed
+            claimed = await self._price(review, proposed.claimed)
+            claimed = await self._as_stated(claimed, proposed.claimed) or claimed
             if claimed.problem is None:
                 on_terms[OtherTerms.CLAIMED] = claimed
         return replace(priced, on_terms=on_terms)
-
-    async def _on_its_day(
-        self, review: ProposalReview, proposed: ProposedOrder
-    ) -> tuple[ProposalReview, ProposalReview | None]:
-        """Price an order by the list of its day, and also as stated if staff named another sum."""
-        priced = await self._price(review, proposed)
-        if priced.order is None:
-            return priced, None
-        earlier = at_earlier_prices(proposed, priced.order, review.earlier_prices)
-        if earlier != proposed:
-            priced = await self._price(review, earlier)
-        return priced, await self._as_stated(priced, earlier)
 
     async def _as_stated(
         self, review: ProposalReview, proposed: ProposedOrder
@@ -196,8 +171,7 @@ class ProposalReviews:
             async with self.uow(tenant_id) as uow:
                 since = proposed.agreed_at - _USUAL_PRICE_AGE
                 earlier = await uow.proposals.orders_since(review.customer_id, since)
-                found = differences(proposed, order, earlier, review.earlier_prices)
-                review = replace(review, differences=found)
+                review = replace(review, differences=differences(proposed, order, earlier))
                 review = replace(review, counted_goods=await counted_goods(uow, order))
                 await _require_same_basket(uow, proposed)
                 # a change may use the units that its original holds
@@ -209,23 +183,6 @@ class ProposalReviews:
         except (Invalid, NotFound, Conflict) as error:
             return replace(review, problem=error)
         return review
-
-
-async def _earlier_prices(
-    uow: UnitOfWork, proposed: ProposedOrder, original: Order | None
-) -> dict[VariantId, Price]:
-    """Return the regular prices of the order that a sale changes, or else those of its day.
-
-    The day's last prices count, because its list may be entered after the sale.
-    """
-    if proposed.basket_id is not None:  # a basket keeps its own prices
-        return {}
-    tenant = await uow.tenants.get(uow.tx.tenant_id)
-    day_end = start_of_day(proposed.agreed_at, tenant.timezone, days_later=1)
-    variant_ids = [line.variant_id for line in proposed.lines if line.variant_id]
-    amounts = await uow.proposals.earlier_prices(variant_ids, day_end)
-    of_day = {key: Price.of(amount, tenant.currency) for key, amount in amounts.items()}
-    return of_day | (regular_prices(original) if original else {})
 
 
 async def _require_same_basket(uow: UnitOfWork, proposed: ProposedOrder) -> None:

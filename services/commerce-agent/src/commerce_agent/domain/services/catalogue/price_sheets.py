@@ -53,6 +53,11 @@ class PriceSheet:
                 )
         return cls(regular=regular, surcharges=surcharges, lower=lower, packs=packs)
 
+    def with_regular(self, prices: Mapping[VariantId, Price]) -> "PriceSheet":
+        """Replace the regular prices of the variants that this sheet has."""
+        regular = {key: prices.get(key, price) for key, price in self.regular.items()}
+        return replace(self, regular=regular)
+
 
 def price_lines(lines: Sequence[OrderLine], sheets: Sequence[PriceSheet]) -> tuple[OrderLine, ...]:
     """Price each line as staff agreed, or else as the catalogue had it."""

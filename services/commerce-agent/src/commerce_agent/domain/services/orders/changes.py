@@ -28,8 +28,12 @@ def require_changeable(order: Order) -> None:
 
 def has_lapsed(order: Order) -> bool:
     """Check whether an order ended and no proof can revive it. Its change becomes a new order."""
-    has_expired = order.status is OrderStatus.EXPIRED and order.proof_at is None
-    return has_expired or order.status is OrderStatus.CANCELLED
+    return is_abandoned(order) or order.status is OrderStatus.CANCELLED
+
+
+def is_abandoned(order: Order) -> bool:
+    """Check whether an order has expired without a proof of payment."""
+    return order.status is OrderStatus.EXPIRED and order.proof_at is None
 
 
 def is_change_void(original: Order) -> bool:

@@ -32,8 +32,9 @@ _RECORD: Final = text(
 async def record_earlier_prices(
     connection: AsyncConnection, tenant_id: TenantId, changed: Iterable[tuple[Variant, Variant]]
 ) -> None:
-    """Store the prices that end now, and forget those variants' oldest."""
-    if ended := {old.id: old.price.amount for old, new in changed if old.price != new.price}:
+    """Store the prices that end now, and forget the oldest. A price of 0 was a placeholder."""
+    repriced = (old for old, new in changed if old.price != new.price)
+    if ended := {old.id: old.price.amount for old in repriced if old.price.amount}:
         values = {"ids": list(ended), "prices": list(ended.values()), "kept_for": _KEPT_FOR}
         await connection.execute(_RECORD, values | {"tenant": tenant_id})
 

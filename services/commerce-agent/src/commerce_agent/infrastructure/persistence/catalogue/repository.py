@@ -1,6 +1,6 @@
 """SQL repository for products and their variants."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import Any, NoReturn
 from uuid import UUID
@@ -34,7 +34,10 @@ from commerce_agent.infrastructure.persistence.base.identity_map import (
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.catalogue.deletion import delete_unused, lock_ordered
 from commerce_agent.infrastructure.persistence.catalogue.deposits import deposit_row, to_deposit
-from commerce_agent.infrastructure.persistence.catalogue.earlier_prices import record_earlier_prices
+from commerce_agent.infrastructure.persistence.catalogue.earlier_prices import (
+    read_earlier_prices,
+    record_earlier_prices,
+)
 from commerce_agent.infrastructure.persistence.catalogue.low_stock import low_stock_events
 from commerce_agent.infrastructure.persistence.catalogue.movements import (
     record_stock_adjustments,
@@ -60,7 +63,7 @@ from commerce_agent.infrastructure.persistence.catalogue.values import (
 )
 from commerce_agent.infrastructure.persistence.tables import VARIANT, products, variants
 from shared.kernel.events import DomainEvent
-from shared.kernel.exact import Tally
+from shared.kernel.exact import Exact, Tally
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Price
 from shared.persistence.mapping import from_row, to_row
@@ -232,6 +235,11 @@ class SqlProductRepository(TenantStore):
 
     def add(self, product: Product) -> None:
         self._identity_map.add(product)
+
+    async def earlier_prices(
+        self, variant_ids: Collection[VariantId], at: datetime
+    ) -> Mapping[VariantId, Exact]:
+        return await read_earlier_prices(self._connection, self._tenant_id, variant_ids, at)
 
     async def ordered_variants(self, product: Product) -> frozenset[VariantId]:
         return frozenset(await lock_ordered(self._connection, self._tenant_id, [product.id]))

@@ -1,6 +1,6 @@
 """SQL storage for proposals."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from functools import cache
 from typing import Any, Final, get_args
@@ -33,7 +33,6 @@ from commerce_agent.infrastructure.persistence.base.repository import (
     OneRowRepository,
 )
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
-from commerce_agent.infrastructure.persistence.catalogue.earlier_prices import read_earlier_prices
 from commerce_agent.infrastructure.persistence.orders.conditions import IS_CONFIRMED
 from commerce_agent.infrastructure.persistence.orders.debts import IS_DEBT
 from commerce_agent.infrastructure.persistence.orders.repository import (
@@ -51,7 +50,6 @@ from commerce_agent.infrastructure.persistence.proposals.tables import (
     proposals,
 )
 from commerce_agent.infrastructure.persistence.tables import conversations
-from shared.kernel.exact import Exact
 from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.mapping import from_row, to_row
 
@@ -132,11 +130,6 @@ class SqlProposalRepository(OneRowRepository[Proposal]):
         return await self._sales(
             orders.c.customer_id == customer_id, orders.c.confirmed_at >= since
         )
-
-    async def earlier_prices(
-        self, variant_ids: Collection[VariantId], at: datetime
-    ) -> Mapping[VariantId, Exact]:
-        return await read_earlier_prices(self._connection, self._tenant_id, variant_ids, at)
 
     async def debts_of(self, customer_id: CustomerId, *, with_awaited: bool) -> Sequence[Order]:
         is_unpaid = IS_CONFIRMED if with_awaited else IS_DEBT

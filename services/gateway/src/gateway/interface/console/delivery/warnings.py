@@ -1,9 +1,10 @@
-"""The texts that warn staff of a time or an address which a customer could not choose."""
+"""The texts that warn staff of an unusual time, address or price of an order."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from datetime import datetime
 
+from commerce_agent.application.services.orders.recorded_sales import EarlierPrices
 from commerce_agent.domain.services.delivery.routes import PlaceUnclear
 from commerce_agent.domain.services.delivery.schedule import MAX_DAYS_AHEAD, TimeNotAvailable
 from gateway.interface.console.forms import FieldError
@@ -32,6 +33,11 @@ def time_errors() -> Iterator[None]:
 
 
 def _text(warning: Invalid) -> str:
+    if isinstance(warning, EarlierPrices):
+        return _(
+            "The price of %(names)s has changed since this sale. It keeps the earlier one.",
+            names=warning.data["names"],
+        )
     if isinstance(warning, PlaceUnclear):
         return _("The address does not show whether it is in your delivery area.")
     if not isinstance(warning, TimeNotAvailable):

@@ -77,7 +77,8 @@ async def _as_offered(view: View, edited: EditedProposal) -> ProposedOrder:
         view.tenant_id, edited.proposal.conversation_id, corrects_stock=True
     )
     own = next((each for each in reviews if each.proposal.id == edited.proposal.id), None)
-    content = own.on_terms.get(OtherTerms.STATED, own).proposal.content if own else None
+    stated = own.on_terms.get(OtherTerms.STATED) if own else None
+    content = stated.proposal.content if stated else None
     return content if isinstance(content, ProposedOrder) else edited.order
 
 
