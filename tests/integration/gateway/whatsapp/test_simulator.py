@@ -55,6 +55,7 @@ async def test_it_says_which_shops_can_be_written_to(http: httpx2.AsyncClient, s
         "offline": True,
         "label": "offline demo model",
         "catalogue_path": "",
+        "timezone": "Asia/Jakarta",
     }
 
 
