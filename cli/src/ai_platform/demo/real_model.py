@@ -1,7 +1,7 @@
 """The real model that ``up --real-model`` gives the demo shops for one run.
 
 It is a copy of a built-in configuration under a name of its own. The name tells a later start which
-shops the flag has switched, so a model that somebody chose in the console is never changed.
+shops the flag has switched, so a model that was chosen in the console is never changed.
 """
 
 from collections.abc import Mapping
@@ -69,7 +69,7 @@ async def withdraw_real_model(data_dir: DataDir, database: Database) -> None:
 
 
 async def chosen_models(data_dir: DataDir, database: Database) -> dict[str, str]:
-    """Return the models that somebody chose for demo shops in the console, by the shop's slug."""
+    """Return the models that were chosen for demo shops in the console, by the shop's slug."""
     chosen = {}
     for demo in stored.load_demos(data_dir):
         tenant_id = TenantId(UUID(demo.tenant_id))

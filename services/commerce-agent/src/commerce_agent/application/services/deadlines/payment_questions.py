@@ -1,7 +1,8 @@
 """The question to staff whether an order was paid, which comes before its customer is chased.
 
 Staff who write in a chat may have taken the money there without recording it. Code does not read
-their words: any message raises the question.
+their words: any message raises the question. An order also waits for staff to approve its change,
+or to record a proposal about it.
 """
 
 from dataclasses import dataclass, replace
