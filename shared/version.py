@@ -2,6 +2,6 @@
 
 from datetime import date
 
-VERSION = "0.7.0"
-RELEASE_DATE = date(2027, 1, 3)
+VERSION = "0.8.0"
+RELEASE_DATE = date(2027, 1, 4)
 """Change it with the version: the warning about an old release counts from it."""

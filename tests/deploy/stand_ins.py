@@ -12,7 +12,7 @@ from packaging.requirements import Requirement
 from tests.images.buildah import BASE_PACKAGES, SUITE, bootstrap_debian
 from tests.support.servers.compose import OURS, ROOT, TEXT, load
 
-PREVIOUS_RELEASE = "b5473b54"
+PREVIOUS_RELEASE = "48c974a9"
 BUCKET_IMAGE = "chrislusf/seaweedfs:4.18"
 _SERVICES = load(dict.fromkeys(re.findall(r"\$\{(\w+):\?", TEXT), "secret"))["services"]
 PINNED = {name: _SERVICES[name]["image"] for name in ("postgres", "redis", "rabbitmq", "caddy")}
