@@ -4,7 +4,8 @@ and events.
     python -m tests.compat.surface tests/compat/releases/<commit>
 
 records the tree as a release. `test_releases.py` compares every recorded release with today's.
-Of the Python names, only those that docs/public-interface.md lists are recorded.
+Of the Python names, only those that docs/public-interface.md lists are recorded. A class's
+constructor is recorded only once, because the parameters that it gains later are internal.
 """
 
 import dataclasses
@@ -15,6 +16,7 @@ import json
 import pkgutil
 import re
 import sys
+import warnings
 from collections import defaultdict
 from pathlib import Path
 
@@ -28,6 +30,7 @@ from shared.kernel.errors import DomainError
 from shared.kernel.events import DomainEvent
 
 PAGE = Path(__file__).parents[2] / "docs" / "public-interface.md"
+RELEASES = sorted(Path(__file__).with_name("releases").iterdir())
 PACKAGES = ("shared", "llm_worker", "commerce_agent", "gateway", "messenger", "ai_platform")
 NOT_OFFERED = (
     "llm_worker.infrastructure.llm.providers.",
@@ -51,11 +54,29 @@ def listed_names():
 
 
 def python_names():
-    """Return module → listed name → its parameters, or ``None`` if it is not called."""
+    """Return module → listed name → its parameters, or ``None`` if there are none to record."""
+    recorded = _recorded_classes()
+
+    def new_parameters(value):
+        return None if inspect.isclass(value) and value in recorded else parameters(value)
+
     return {
-        module: {name: parameters(_find(module, name)) for name in names}
+        module: {name: new_parameters(_find(module, name)) for name in names}
         for module, names in listed_names().items()
     }
+
+
+def _recorded_classes():
+    """Return the classes whose constructor a release has recorded, under any former name."""
+    with warnings.catch_warnings(action="ignore", category=DeprecationWarning):
+        values = [
+            _find(module, name)
+            for release in RELEASES
+            for module, names in json.loads((release / "python.json").read_text()).items()
+            for name, signature in names.items()
+            if signature is not None and "." not in name
+        ]
+    return set(filter(inspect.isclass, values))
 
 
 def _find(module, name):

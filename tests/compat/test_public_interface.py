@@ -1,6 +1,7 @@
 """The page of the public interface names what exists, and decides what a release records."""
 
 import importlib
+import json
 from pkgutil import resolve_name
 
 import pytest
@@ -29,6 +30,7 @@ def test_a_release_records_only_the_listed_names(tmp_path, monkeypatch):
         "| `gateway.domain.entities.job` | `Job`, `Job.create` |\n"
     )
     monkeypatch.setattr(surface, "PAGE", page)
+    monkeypatch.setattr(surface, "RELEASES", [])
 
     recorded = surface.python_names()
 
@@ -39,8 +41,24 @@ def test_a_release_records_only_the_listed_names(tmp_path, monkeypatch):
     assert job["Job.mark_for_retry"].startswith("self delay_seconds")
 
 
+def test_a_release_does_not_record_what_a_constructor_has_gained(tmp_path, monkeypatch):
+    page = tmp_path / "page.md"
+    page.write_text("| `gateway.domain.entities.job` | `Job`, `Job.create` |\n")
+    monkeypatch.setattr(surface, "PAGE", page)
+    monkeypatch.setattr(surface, "RELEASES", [])
+    first = surface.python_names()["gateway.domain.entities.job"]
+    earlier = {"gateway.domain.entities.job": {"Job": "* id", "Job.create": "cls"}}
+    (tmp_path / "python.json").write_text(json.dumps(earlier))
+    monkeypatch.setattr(surface, "RELEASES", [tmp_path])
+
+    later = surface.python_names()["gateway.domain.entities.job"]
+
+    assert "prompt" in first["Job"].split()
+    assert later == first | {"Job": None}
+
+
 def test_the_page_lists_the_guides_names_and_the_extension_points():
-    recorded = surface.python_names()
+    recorded = surface.listed_names()
     assert "JobService.submit_job" in recorded["gateway.application.services.job_service"]
     assert any("PaymentGateway.create_transaction" in names for names in recorded.values())
 

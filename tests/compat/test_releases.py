@@ -4,15 +4,14 @@ import importlib
 import inspect
 import json
 from functools import cache
-from pathlib import Path
 from pkgutil import resolve_name
 
 import pytest
 
 from shared.compat import RenamedMember
 from tests.compat import surface
+from tests.compat.surface import RELEASES
 
-RELEASES = sorted((Path(__file__).parent / "releases").iterdir())
 pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")
 each_release = pytest.mark.parametrize("release", RELEASES, ids=lambda path: path.name)
 
