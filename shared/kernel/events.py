@@ -7,7 +7,7 @@ from functools import cache
 from typing import Any, ClassVar
 from uuid import UUID
 
-from shared.kernel.exact import json_number, nearest, with_decimals
+from shared.kernel.exact import json_number, nearest, nearest_count, with_decimals
 from shared.kernel.ids import TenantId
 
 
@@ -33,7 +33,7 @@ class DomainEvent:
             if isinstance(value, Decimal):
                 if with_decimals(value):
                     body[f"exact_{name}"] = json_number(value)
-                value = nearest(value)
+                value = nearest_count(value) if name == "quantity" else nearest(value)
             body[name] = json_value(value)
         return body
 

@@ -39,6 +39,11 @@ def nearest(number: Exact) -> int:
     return number if isinstance(number, int) else int(number.to_integral_value(ROUND_HALF_UP))
 
 
+def nearest_count(number: Exact) -> int:
+    """Round like `nearest`, but never a positive number to 0, which would mean "none"."""
+    return max(nearest(number), 1) if number > 0 else nearest(number)
+
+
 def with_decimals(number: Exact) -> Decimal | None:
     """Return the number if it is not whole."""
     value = exact(number)

@@ -41,12 +41,13 @@ async def variant_of(store, farm, sku):
 
 
 @pytest.mark.quick
-async def test_a_weighed_line_is_rounded_once_and_appears_as_one_item(store, farm):
+async def test_a_weighed_line_is_rounded_once_and_counts_steps(store, farm):
     order = await weighed(store, "TELUR", 24.76)
 
     [line] = order["lines"]
-    assert (line["name"], "unit" in line) == ("1,238 kg Ternak Telur", False)
-    assert lines(order) == [("TELUR", 1, 33_736)]  # 1.238 × 27,250 = 33,735.5
+    assert (line["name"], line["unit"]) == ("Ternak Telur", KILO)
+    assert (line["quantity"], line["unit_price"]) == (25, rupiah(1363))
+    assert line["amount"] == rupiah(33_736)  # 1.238 × 27,250 = 33,735.5
     assert line["exact"] == {
         "name": "Ternak Telur", "quantity": 24.76, "unit_price": EGGS_PRICE, "unit": KILO
     }  # fmt: skip
@@ -76,16 +77,51 @@ async def test_a_new_amount_wins_over_an_exact_one_that_is_sent_back(store, farm
     assert (await variant_of(store, farm, "TELUR"))["price"] == rupiah(1400)
 
 
-async def test_the_quantity_of_one_item_means_the_whole_line(store, farm):
+async def test_a_line_at_a_price_with_decimals_can_be_ordered_again_and_raised(store, farm):
+    [line] = (await store.placed(("TELUR", 40)))["lines"]
+
+    again = await store.placed(("TELUR", line["quantity"]))
+    await store.correct(again, {"line_id": line["id"], "quantity": line["quantity"] + 10})
+
+    assert again["subtotal"] == line["amount"] == rupiah(54_500)
+    assert (await store.order(again))["subtotal"] == rupiah(68_125)
+
+
+@pytest.mark.parametrize("steps", [1, 25])
+async def test_a_correction_of_a_weighed_line_counts_steps(store, farm, steps):
     order = await weighed(store, "AYAM", 24.76)
-    line_id = order["lines"][0]["id"]
-    await store.correct(order, {"line_id": line_id, "quantity": 1, "note": "potong 8"})
+
+    await store.correct(order, {"line_id": order["lines"][0]["id"], "quantity": steps})
+
+    assert (await store.order(order))["subtotal"] == rupiah(steps * 1900)
+
+
+async def test_less_than_half_a_step_is_one_step_in_a_line_and_its_event(store, farm):
+    order = await weighed(store, "AYAM", 0.4)
+
+    query = (
+        "SELECT body -> 'quantity', body -> 'exact_quantity' FROM domain_events"
+        " WHERE name = 'order.line_set' AND body ->> 'order_id' = $1"
+    )
+    [row] = await store.db.fetch(query, str(UUID(order["id"])))
+    assert tuple(row) == ("1", "0.4")
+    assert lines(order) == [("AYAM", 1, 1900)]
+
+
+async def test_a_refund_counts_steps_and_takes_no_more_than_is_left(store, farm):
+    order = await weighed(store, "AYAM", 24.76)
     order = await store.pay(await store.order(order))
     line_id = order["lines"][0]["id"]
 
     await store.refund(order, items=[{"line_id": line_id, "quantity": 1}], restock=True)
+    assert (await variant_of(store, farm, "AYAM"))["exact_on_hand"] == 176.24
 
-    assert order["subtotal"] == rupiah(47_044)
+    too_many = {"items": [{"line_id": line_id, "quantity": 25}], "by_hand": True}
+    path = f"/v1/crm/orders/{order['id']}/refund"
+    refusal = await store.api.http.post(path, json=too_many, headers=store.api.key)
+    is_problem(refusal, 422, "bad_refund_items")
+
+    await store.refund(order, items=[{"line_id": line_id, "quantity": 24}], restock=True)
     assert (await store.order(order))["status"] == "refunded"
     assert (await variant_of(store, farm, "AYAM"))["on_hand"] == 200
 
@@ -141,8 +177,9 @@ async def test_an_option_is_charged_by_count_only_if_its_group_says_so(
 
     order = await weighed(store, "AYAM", 30, options=two)
 
-    [(_, quantity, unit_price)] = lines(order)
-    assert order["subtotal"]["amount"] == quantity * unit_price == amount
+    [line] = order["lines"]
+    assert (line["quantity"], line["amount"]) == (30, rupiah(amount))
+    assert ("exact" in line, "by_count" in line["options"][0]) == (by_count, by_count)
     await store.correct(order, {"line_id": order["lines"][0]["id"], "quantity": 10})
     assert (await store.order(order))["subtotal"] == rupiah(25_000 if by_count else 22_000)
 
@@ -188,7 +225,7 @@ async def test_a_unit_named_kilo_can_be_weighed(store):
     assert order["subtotal"] == rupiah(49_520)
 
 
-async def test_the_rest_of_one_item_is_written_off_at_the_counter(store, farm):
+async def test_the_rest_of_a_weighed_line_is_written_off_at_the_counter(store, farm):
     order = await store.pay(await weighed(store, "AYAM", 24.76))
     for step in ("ship", "deliver"):
         await store.must("POST", f"/orders/{order['id']}/{step}", {})
@@ -196,7 +233,7 @@ async def test_the_rest_of_one_item_is_written_off_at_the_counter(store, farm):
     body = {"order_id": order["id"], "by_hand": True}
     await store.must("POST", "/returns/counter", body | {"items": [item | {"exact_quantity": 4}]})
 
-    rest = {"items": [item | {"quantity": 1}], "written_off": {item["line_id"]: 1}}
+    rest = {"items": [item | {"quantity": 21}], "written_off": {item["line_id"]: 21}}
     [line] = (await store.must("POST", "/returns/counter", body | rest))["lines"]
 
     assert (line["exact_quantity"], line["restocked"]) == (20.76, 0)

@@ -92,7 +92,8 @@ async def test_a_change_of_variant_keeps_the_weight(store, eggs):
 
     order = await store.placed(("AYAM", 2))
     await store.correct(order, store.line("AYAM", becomes="BEBEK"))
-    assert lines(await store.order(order)) == [("BEBEK", 1, 4_000)]  # 0.1 kg, as one item
+    [line] = (await store.order(order))["lines"]
+    assert (line["sku"], line["amount"]["amount"]) == ("BEBEK", 4_000)  # 0.1 kg
 
 
 async def test_an_exchange_needs_the_same_steps(store, eggs):

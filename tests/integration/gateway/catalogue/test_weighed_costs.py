@@ -161,7 +161,7 @@ async def test_a_program_changes_a_count_whose_decimals_it_sends_back(farm):
 async def test_a_program_writes_off_the_rounded_quantity_of_a_return(farm):
     order = await farm.weighed(1.6)
     line_id = order["lines"][0]["id"]
-    item = {"line_id": line_id, "quantity": 1, "reason": "defective"}
+    item = {"line_id": line_id, "quantity": 2, "reason": "defective"}
     asked = await farm.must("POST", "/returns", {"order_id": order["id"], "items": [item]})
     await farm.must("POST", f"/returns/{asked['id']}/approve", {})
 

@@ -311,7 +311,7 @@ async def test_a_proposed_weight_has_its_exact_figures_in_the_api(grocery, gatew
     [proposal] = (await grocery.api.must("GET", "/proposals"))["data"]
 
     [line] = proposal["review"]["lines"]
-    assert (line["quantity"], line["unit_price"]["amount"]) == (1, 32_188)
+    assert (line["quantity"], line["amount"]["amount"]) == (25, 32_188)
     assert (line["exact"]["quantity"], line["exact"]["unit_price"]["amount"]) == (24.76, 1_300)
 
 

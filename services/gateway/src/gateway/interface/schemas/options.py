@@ -111,6 +111,9 @@ class ChosenOptionResponse(ResponseBody):
     group: str
     choice: str
     surcharge: PriceAmount = Field(
-        description="For all of `count`. Included in the line's `unit_price`."
+        description="For all of `count`. Included in the line's `unit_price`, unless `by_count`."
     )
     count: int = 1
+    by_count: bool = Field(
+        default=False, exclude_if=not_, description="`surcharge` is added once to the `amount`."
+    )

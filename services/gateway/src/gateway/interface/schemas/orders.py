@@ -22,7 +22,7 @@ from commerce_agent.application.services.orders.order_service import OrderPrevie
 from commerce_agent.application.services.orders.staff_orders import NewOrder
 from commerce_agent.domain.entities.order import MAX_LINES
 from commerce_agent.domain.entities.orders.basket import MAX_LINE_STEPS
-from commerce_agent.domain.entities.orders.line import OrderLine, in_whole_steps
+from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
 from commerce_agent.domain.services.pricing import MAX_TIERS, DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.catalogue.prices import PriceKind
@@ -49,7 +49,8 @@ from gateway.interface.schemas.units import (
     ExactOutput,
     PriceAmount,
     QuantityBody,
-    Rounded,
+    RoundedPrice,
+    RoundedSteps,
     ShownPack,
     ShownUnit,
     UnitBody,
@@ -325,7 +326,7 @@ class Shipment(RequestBody):
 
 
 class ExactLineResponse(ResponseBody):
-    """The figures of a line that appears as one item. They count the steps of `unit`."""
+    """The figures of a line with their decimals. They count the steps of `unit`."""
 
     name: str
     quantity: float
@@ -333,33 +334,35 @@ class ExactLineResponse(ResponseBody):
     unit: ShownUnit = UnitBody()
 
 
-class WholeLineResponse(ResponseBody):
-    """Base class for an order's line, which appears as one item if it has decimals."""
+class LineResponse(ResponseBody):
+    """Base class for the line of an order or a proposal."""
 
+    quantity: RoundedSteps = Field(description="In steps of `unit`, rounded, and at least 1.")
+    unit_price: RoundedPrice = Field(description="Of one step, rounded.")
+    amount: MoneyAmount = Field(description="What the line costs.")
+    unit: ShownUnit = UnitBody()
     exact: ExactLineResponse | None = Field(
-        default=None, exclude_if=not_, description="Only if the line appears as one item."
+        default=None,
+        exclude_if=not_,
+        description="Only if the line has decimals, or an option that is charged by count.",
     )
 
     @model_validator(mode="wrap")
     @classmethod
-    def _as_one_item(cls, line: object, validate: ModelWrapValidatorHandler[Self]) -> Self:
-        if not isinstance(line, OrderLine) or line.is_in_whole_steps:
-            return validate(line)
-        response = validate(in_whole_steps(line))
-        response.exact = ExactLineResponse.model_validate(line)
+    def _add_exact(cls, line: object, validate: ModelWrapValidatorHandler[Self]) -> Self:
+        response = validate(line)
+        if isinstance(line, OrderLine) and not line.is_in_whole_steps:
+            response.exact = ExactLineResponse.model_validate(line)
         return response
 
 
-class OrderLineResponse(WholeLineResponse):
-    """`unit_price` times `quantity` is `amount`. A line with decimals is therefore one item."""
+class OrderLineResponse(LineResponse):
+    """`amount` is `unit_price` times `quantity`, unless the line has `exact`."""
 
     variant_id: VariantId
     product_id: ProductId
     sku: str
     name: str
-    unit_price: MoneyAmount
-    quantity: int
-    amount: MoneyAmount
     id: LineId | None = Field(default=None, description="It changes with the options and note.")
     options: list[ChosenOptionResponse] = []
     note: str = ""
@@ -367,10 +370,9 @@ class OrderLineResponse(WholeLineResponse):
         default=False,
         description="Staff named and priced it. Its ids name no product, and its `sku` is empty.",
     )
-    unit: ShownUnit = UnitBody()
     pack: ShownPack = None
     price_kind: PriceKind = PriceKind.REGULAR
-    regular_unit_price: MoneyAmount | None = Field(
+    regular_unit_price: RoundedPrice | None = Field(
         default=None, description="The unit price without a quantity price or a price list."
     )
 
@@ -434,7 +436,7 @@ class ItemChangeResponse(ResponseBody):
     line_id: LineId | None
     product_id: ProductId | None
     variant_id: VariantId | None
-    quantity: Rounded | None
+    quantity: RoundedSteps | None
     options: list[OptionRequest] | None
     note: str | None
     exact_quantity: ExactOutput = exact_of("quantity")

@@ -5,7 +5,7 @@ from typing import Annotated, Self
 
 from pydantic import Field, model_validator
 
-from commerce_agent.domain.entities.order import MAX_LINES
+from commerce_agent.domain.entities.order import MAX_LINES, Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId, RefundId
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod, PaymentStatus
@@ -13,7 +13,7 @@ from commerce_agent.domain.value_objects.pricing import RefundItems
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody, from_attributes
 from gateway.interface.schemas.money import MoneyInput
 from gateway.interface.schemas.pricing import RefundLine
-from gateway.interface.schemas.units import exact_or
+from gateway.interface.schemas.units import cap_items, exact_or
 from shared.kernel import limits
 from shared.kernel.money import Money
 
@@ -70,6 +70,10 @@ class Refund(RefundWay):
         if "items" in self.model_fields_set and self.amount is None and not self.chosen_items():
             raise ValueError("name at least one item, or leave items out to refund everything")
         return self
+
+    def cap_items(self, order: Order) -> None:
+        left = {line.id: line.quantity for line in order.refunds.remaining(order.lines)}
+        cap_items(self.items, left)
 
     def chosen_items(self) -> RefundItems | None:
         if not (self.items or self.shipping or self.fees):

@@ -17,7 +17,7 @@ from commerce_agent.domain.value_objects.pricing import (
 )
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
 from gateway.interface.schemas.money import AmountInput
-from gateway.interface.schemas.units import ExactOutput, QuantityBody, Rounded, exact_of
+from gateway.interface.schemas.units import ExactOutput, QuantityBody, RoundedSteps, exact_of
 from shared.kernel import limits
 from shared.kernel.errors import Detail
 from shared.kernel.money import CurrencyMismatch
@@ -122,13 +122,13 @@ class ShareResponse(ResponseBody):
     """One part of a refund, in minor units: `amount` = `net` + `service` + `tax`."""
 
     item: str = Field(description="A line's position from `1`, `shipping` or `fees`.")
-    quantity: Rounded = Field(description="The units refunded; 0 in a partial refund by amount.")
+    quantity: RoundedSteps = Field(description="The units refunded; 0 in a refund by amount.")
     amount: int
     net: int
     service: int
     tax: int
     discount: int = Field(description="The discount on this part, which is not paid out.")
-    restocked: Rounded = Field(default=0, description="The units that went back into stock.")
+    restocked: RoundedSteps = Field(default=0, description="The units that went back into stock.")
     exact_quantity: ExactOutput = exact_of("quantity")
     exact_restocked: ExactOutput = exact_of("restocked")
 

@@ -10,7 +10,7 @@ from commerce_agent.application.services.returns.counter_returns import (
     CounterReturn,
 )
 from commerce_agent.application.services.returns.return_service import ReturnItem
-from commerce_agent.domain.entities.order import MAX_LINES, Order
+from commerce_agent.domain.entities.order import MAX_LINES
 from commerce_agent.domain.entities.order_return import ReturnReason, ReturnStatus
 from commerce_agent.domain.entities.orders.basket import MAX_LINE_STEPS
 from commerce_agent.domain.services.pricing import MAX_FEE
@@ -24,15 +24,16 @@ from gateway.interface.schemas.units import (
     ExactOutput,
     QuantityBody,
     Rounded,
+    RoundedSteps,
     ShownUnit,
     UnitBody,
+    cap_items,
+    capped_steps,
     exact_of,
     exact_or,
-    meant_steps,
-    name_whole_lines,
 )
 from shared.kernel import limits
-from shared.kernel.exact import Exact, exact, nearest
+from shared.kernel.exact import Exact, exact
 
 Answer = Annotated[str, Field(max_length=limits.RETURN_NOTE, description="Sent to the customer.")]
 
@@ -97,14 +98,13 @@ class ReturnArrival(RequestBody):
     )
 
     def written_off_steps(self, returned: Mapping[ids.LineId, Exact]) -> dict[ids.LineId, Exact]:
-        """Let the whole number that is shown for a line's ``returned`` steps mean all of them."""
-        in_full = {
-            key: steps
-            for key, steps in returned.items()
-            if self.written_off.get(key) == max(nearest(steps), 1)
+        """Return the steps to write off by line, of the ``returned`` ones."""
+        whole = {
+            key: capped_steps(count, returned.get(key, 0))
+            for key, count in self.written_off.items()
         }
         given = {key: exact(steps) for key, steps in self.exact_written_off.items()}
-        return {**self.written_off, **in_full, **given}
+        return whole | given
 
 
 class ReturnRefund(RefundWay):
@@ -112,20 +112,15 @@ class ReturnRefund(RefundWay):
 
 
 class CounterReturnCreate(ReturnCreate, ReturnArrival, ReturnRefund):
-    def counter_return(self, order: Order) -> CounterReturn:
-        name_whole_lines(order, self.items)
+    def counter_return(self, returnable: Mapping[ids.LineId, Exact]) -> CounterReturn:
+        cap_items(self.items, returnable)
         items = [each.item() for each in self.items]
         returned = {item.line_id: item.quantity for item in items}
-        written_off = self.written_off_steps(returned)
-        for line in order.lines:
-            if line.id in self.written_off and line.id not in self.exact_written_off:
-                count = self.written_off[line.id]
-                written_off[line.id] = meant_steps(line, count, returned.get(line.id))
         return self.build(
             CounterReturn,
             but={"exact_written_off"},
             items=items,
-            written_off=written_off,
+            written_off=self.written_off_steps(returned),
         )
 
 
@@ -138,7 +133,7 @@ class ReturnPolicyBody(RequestBody):
 
 class ReturnableResponse(ResponseBody):
     line_id: ids.LineId
-    quantity: Rounded
+    quantity: RoundedSteps
     exact_quantity: ExactOutput = exact_of("quantity")
 
 
@@ -156,13 +151,13 @@ class ReturnLineResponse(ResponseBody):
     product_id: ids.ProductId
     variant_id: ids.VariantId
     name: str
-    quantity: Rounded
+    quantity: RoundedSteps
     unit: ShownUnit = UnitBody()
     reason: ReturnReason
     note: str
     wanted: WantedItemResponse | None
     priced_by: str = Field(description="Who set the wanted item's price; empty if nobody did.")
-    restocked: Rounded = Field(description="Set on arrival. The other units were written off.")
+    restocked: RoundedSteps = Field(description="Set on arrival. The other units were written off.")
     exact_quantity: ExactOutput = exact_of("quantity")
     exact_restocked: ExactOutput = exact_of("restocked")
 

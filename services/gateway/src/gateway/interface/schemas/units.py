@@ -4,7 +4,7 @@ Those can have decimals. A released field then has the nearest whole number, and
 its name has the number itself.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from decimal import Decimal
 from typing import Annotated, Any, Protocol, Self, TypeVar, cast
 from uuid import UUID
@@ -19,13 +19,11 @@ from pydantic import (
     model_validator,
 )
 
-from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.value_objects.catalogue.units import MAX_STEPS, Pack, Unit
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
 from gateway.interface.schemas.money import MoneyInput
 from shared.kernel import limits
-from shared.kernel.exact import Exact, exact, nearest, with_decimals
+from shared.kernel.exact import Exact, exact, nearest, nearest_count, with_decimals
 from shared.kernel.money import Price
 
 _R = TypeVar("_R", bound=Exact | None)
@@ -33,6 +31,10 @@ _R = TypeVar("_R", bound=Exact | None)
 
 def _rounded(value: object) -> object:
     return nearest(value) if isinstance(value, Decimal) else value
+
+
+def _rounded_steps(value: object) -> object:
+    return nearest_count(value) if isinstance(value, Decimal) else value
 
 
 def _rounded_down(value: object) -> object:
@@ -55,6 +57,8 @@ def _with_three_decimals(value: float) -> float:
 
 
 Rounded = Annotated[int, BeforeValidator(_rounded)]
+RoundedSteps = Annotated[int, BeforeValidator(_rounded_steps)]
+"""A line's quantity. It is 0 only if there is nothing, because 0 in a request removes a line."""
 RoundedDown = Annotated[int, BeforeValidator(_rounded_down)]
 """Stock for sale, all of which a program must be able to order."""
 ExactOutput = Annotated[float | None, BeforeValidator(_unless_whole)]
@@ -111,6 +115,12 @@ class PriceAmount(MoneyAmount):
         return price_of(self.amount, self.exact_amount, self.currency)
 
 
+def _rounded_price(value: object) -> object:
+    return value.rounded() if isinstance(value, Price) else value
+
+
+RoundedPrice = Annotated[MoneyAmount, BeforeValidator(_rounded_price)]
+"""A price in a field that was released without ``exact_amount``."""
 PriceInput = Annotated[PriceAmount, MoneyInput()]
 
 
@@ -133,11 +143,12 @@ class QuantityBody(RequestBody):
         return {"quantity": 1} | value if is_exact else value
 
 
-def meant_steps(line: OrderLine, quantity: int, left: Exact | None = None) -> Exact:
-    """Let the quantity that a program was shown mean all of a line, or all that is ``left``."""
-    steps = line.quantity if left is None else left
-    is_all = not line.is_in_whole_steps and quantity in (1, nearest(steps))
-    return steps if is_all else quantity
+def capped_steps(quantity: Exact, left: Exact) -> Exact:
+    """Take all that is ``left`` for a quantity that exceeds it by less than a step.
+
+    Of 24.76 steps, which a response shows as 25, a quantity of 25 takes 24.76 and 24 takes 24.
+    """
+    return left if left < quantity < left + 1 else quantity
 
 
 class LineQuantity(Protocol):
@@ -146,19 +157,16 @@ class LineQuantity(Protocol):
     exact_quantity: float | None
 
     @property
-    def line_id(self) -> UUID | None: ...
+    def line_id(self) -> UUID: ...
     @property
-    def quantity(self) -> int | None: ...
+    def quantity(self) -> int: ...
 
 
-def name_whole_lines(order: Order, items: Iterable[LineQuantity]) -> None:
-    """Give each item the ``exact_quantity`` that its ``quantity`` means, by `meant_steps`."""
-    lines: dict[UUID | None, OrderLine] = {line.id: line for line in order.lines}
-    left = {line.id: line.quantity for line in order.refunds.remaining(order.lines)}
+def cap_items(items: Iterable[LineQuantity], left: Mapping[Any, Exact]) -> None:
+    """Apply `capped_steps` to the items without an ``exact_quantity``. ``left`` is by line id."""
     for item in items:
-        line = lines.get(item.line_id)
-        if line and item.quantity and item.exact_quantity is None:
-            item.exact_quantity = float(meant_steps(line, item.quantity, left.get(line.id)))
+        if item.exact_quantity is None:
+            item.exact_quantity = float(capped_steps(item.quantity, left.get(item.line_id, 0)))
 
 
 class UnitBody(RequestBody):

@@ -210,15 +210,6 @@ def in_pieces(line: OrderLine) -> OrderLine:
     if not line.is_weighed:
         return replace(line, name=f"{line.name} ({line.unit.name})") if line.unit.name else line
 
-    return _as_one_item(line)
-
-
-def in_whole_steps(line: OrderLine) -> OrderLine:
-    """Return a line for programs, to which its amount is a whole price times a whole quantity."""
-    return line if line.is_in_whole_steps else _as_one_item(line)
-
-
-def _as_one_item(line: OrderLine) -> OrderLine:
     options = tuple(
         replace(
             option,

@@ -46,7 +46,7 @@ from gateway.interface.schemas.orders import (
     chosen_notify,
     order_filter,
 )
-from gateway.interface.schemas.units import exact_or, meant_steps
+from gateway.interface.schemas.units import exact_or
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
@@ -203,11 +203,7 @@ async def set_order_item(
     Returns 404 `order_line_not_found` if the item is not in the order, 409 `order_not_open` if the
     order can no longer be edited and 422 `bad_quantity` for a quantity outside the shop's limit.
     """
-    lines = (await orders.get(tenant, order_id)).lines
-    named = [line for line in lines if variant_id in (line.id, line.variant_id)]
-    steps = meant_steps(named[0], body.quantity) if len(named) == 1 else body.quantity
-    steps = exact_or(body.exact_quantity, steps)
-
+    steps = exact_or(body.exact_quantity, body.quantity)
     others = body.model_dump(exclude={"quantity", "exact_quantity"}, exclude_none=True)
     if not steps or not others:
         return await orders.set_quantity(tenant, order_id, variant_id, steps)

@@ -7,7 +7,6 @@ from typing import Annotated
 from fastapi import APIRouter, Depends, Request, Response
 
 from commerce_agent.application.queries.return_queries import ReturnQueries
-from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.returns.counter_returns import (
     CounterReturnService,
 )
@@ -43,7 +42,7 @@ from gateway.interface.schemas.returns import (
     ReturnResponse,
     ReturnTerms,
 )
-from gateway.interface.schemas.units import name_whole_lines
+from gateway.interface.schemas.units import cap_items
 from shared.kernel.ids import TenantId
 from shared.media.kinds import file_type
 from shared.media.shop import ShopMedia
@@ -88,14 +87,13 @@ async def request_return(
     tenant: Writer,
     caller: CurrentCaller,
     returns: Returns,
-    orders: Service[OrderService],
 ) -> Return:
     """Record a request to return or exchange items, and open its ticket.
 
     Returns 409 `not_returnable` for units that were not shipped, or were refunded or returned
     since. Send an `Idempotency-Key`, or a retry asks for further units.
     """
-    name_whole_lines(await orders.get(tenant, body.order_id), body.items)
+    cap_items(body.items, await returns.returnable(tenant, body.order_id))
     items = [each.item() for each in body.items]
     return await returns.request(tenant, body.order_id, items, actor=caller.name)
 
@@ -105,8 +103,8 @@ async def return_at_counter(
     body: CounterReturnCreate,
     tenant: Writer,
     caller: CurrentCaller,
-    returns: Service[CounterReturnService],
-    orders: Service[OrderService],
+    counter: Service[CounterReturnService],
+    returns: Returns,
 ) -> Return:
     """Take items back and refund or replace them, in one step.
 
@@ -114,8 +112,8 @@ async def return_at_counter(
     about those steps. Send an `Idempotency-Key`, or a retry takes back further units.
     """
     check = partial(caller.require_right, Right.REFUND)
-    new = body.counter_return(await orders.get(tenant, body.order_id))
-    return await returns.complete(tenant, new, actor=caller.name, check_payout=check)
+    new = body.counter_return(await returns.returnable(tenant, body.order_id))
+    return await counter.complete(tenant, new, actor=caller.name, check_payout=check)
 
 
 @router.get("/policy")

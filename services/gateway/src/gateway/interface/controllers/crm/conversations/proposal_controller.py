@@ -54,7 +54,7 @@ from gateway.interface.schemas.common import (
     page_of,
 )
 from gateway.interface.schemas.money import MoneyInput
-from gateway.interface.schemas.orders import WholeLineResponse
+from gateway.interface.schemas.orders import LineResponse
 from gateway.interface.schemas.units import PriceAmount, ShownUnit, UnitBody
 from shared.kernel import limits
 from shared.kernel.ids import ConversationId, TenantId
@@ -74,11 +74,8 @@ _QUESTIONS: Final = (
 )
 
 
-class ProposalLineResponse(WholeLineResponse):
+class ProposalLineResponse(LineResponse):
     label: str
-    quantity: int
-    unit_price: MoneyAmount
-    unit: ShownUnit = UnitBody()
 
 
 class ProposalDifferenceResponse(ResponseBody):

@@ -14,7 +14,6 @@ from commerce_agent.application.services.orders.corrections import (
     Correction,
     CorrectionService,
 )
-from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.domain.entities.order import MAX_LINES, Order
 from commerce_agent.domain.entities.orders.basket import MAX_LINE_STEPS
 from commerce_agent.domain.value_objects.ids import LineId, OrderId, ProductId, VariantId
@@ -34,7 +33,7 @@ from gateway.interface.schemas.orders import (
     chosen_notify,
 )
 from gateway.interface.schemas.pricing import ShippingFeeBody, minor_units
-from gateway.interface.schemas.units import QuantityBody, exact_or, name_whole_lines
+from gateway.interface.schemas.units import QuantityBody, exact_or
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
@@ -200,7 +199,6 @@ async def correct_order(
     expected: ExpectedVersion,
     corrections: Service[CorrectionService],
     tenants: Service[TenantQueries],
-    orders: Service[OrderService],
 ) -> CorrectionResponse:
     """Correct the items, the time or the recipient of a placed order that has not shipped.
 
@@ -214,8 +212,6 @@ async def correct_order(
     `money_moving` (a refund or dispute is under way), `proof` (one is waiting), `free` (the order
     is or would become free) or `amount_taken` (another order awaits the new unique amount).
     """
-    if body.items:
-        name_whole_lines(await orders.get(tenant, order_id), body.items)
     wanted = body.correction(caller, (await tenants.get(tenant)).currency, expected)
     wanted = replace(wanted, answers_request=body.answers_request, keeps_total=body.keep_total)
     corrected = await corrections.correct(tenant, order_id, wanted, is_trial=body.preview)

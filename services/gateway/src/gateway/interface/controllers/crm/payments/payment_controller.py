@@ -25,7 +25,6 @@ from gateway.interface.schemas.payments import (
     Refund,
     RefundReversal,
 )
-from gateway.interface.schemas.units import name_whole_lines
 from shared.kernel import limits
 from shared.kernel.errors import NotFound
 from shared.kernel.ids import TenantId
@@ -73,7 +72,7 @@ async def refund_order(
     """
     caller.require_right(Right.REFUND)
     if body.items and orders:
-        name_whole_lines(await orders.get(tenant, order_id), body.items)
+        body.cap_items(await orders.get(tenant, order_id))
     request = RefundRequest(
         actor=caller.name,
         amount=body.amount,
@@ -165,7 +164,7 @@ async def refund_payment(
     caller.require_right(Right.REFUND)
     if body.items and orders and queries:
         payment = await queries.get(tenant, payment_id)
-        name_whole_lines(await orders.get(tenant, payment.order_id), body.items)
+        body.cap_items(await orders.get(tenant, payment.order_id))
     refunded = await payments.refund(
         tenant,
         payment_id,

@@ -25,7 +25,7 @@ from gateway.interface.controllers.crm.orders.responses import OrderRoute, order
 from gateway.interface.errors import errors
 from gateway.interface.schemas import common
 from gateway.interface.schemas.orders import OrderResponse
-from gateway.interface.schemas.units import ExactOutput, Rounded, ShownUnit, UnitBody, exact_of
+from gateway.interface.schemas.units import ExactOutput, RoundedSteps, ShownUnit, UnitBody, exact_of
 from shared.kernel.ids import TenantId
 
 router = APIRouter(
@@ -85,7 +85,7 @@ class PickedLine(common.ResponseBody):
     """An order's share of a variant. `details` holds the line's options and note."""
 
     number: str
-    quantity: Rounded
+    quantity: RoundedSteps
     details: str
     exact_quantity: ExactOutput = exact_of("quantity")
 
@@ -94,7 +94,7 @@ class PickResponse(common.ResponseBody):
     variant_id: VariantId
     sku: str
     name: str
-    quantity: Rounded
+    quantity: RoundedSteps
     unit: ShownUnit = UnitBody()
     lines: list[PickedLine]
     exact_quantity: ExactOutput = exact_of("quantity")
@@ -115,7 +115,7 @@ class LabelLine(common.ResponseBody):
     sku: str
     name: str
     details: str
-    quantity: Rounded
+    quantity: RoundedSteps
     unit: ShownUnit = UnitBody()
     exact_quantity: ExactOutput = exact_of("quantity")
 
