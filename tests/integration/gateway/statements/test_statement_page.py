@@ -175,3 +175,29 @@ async def test_the_words_of_a_type_column_are_asked_on_a_phone(page, api, text, 
 
     await expect(page.get_by_text("The import has finished.")).to_be_visible()
     assert await amounts(api) == [-52_500, -7_500, 90_000]
+
+
+async def test_a_file_without_a_number_is_noticed_in_another_account(http, api, owner):
+    await http.post(
+        f"{api.base}/bank-lines/import",
+        content=wallet(),
+        params={"account_number": NUMBER, "direction": ["Terima Uang=in", "Kirim Uang=out"]},
+        headers=api.key,
+    )
+    same = "Tanggal,Deskripsi,Nominal\n03/11/2026,Sari,90000\n09/11/2026,Teh,-4000"
+
+    again = await send(http, owner, same, account=NUMBER)
+    elsewhere = await send(http, owner, same, account="0259001122")
+    other = await send(http, owner, same.replace("Sari", "Budi"), account="0259001122")
+    by_program = await http.post(
+        f"{api.base}/bank-lines/import",
+        content=same,
+        params={"account_number": "0259001122", "dry_run": True},
+        headers=api.key,
+    )
+
+    assert f"Lines of this file are already in BCA {NUMBER}." in elsewhere.text
+    assert "Import anyway" in elsewhere.text
+    assert "Import anyway" not in again.text + other.text
+    warnings = {warning["code"]: warning["count"] for warning in by_program.json()["warnings"]}
+    assert warnings["in_other_account"] == 1

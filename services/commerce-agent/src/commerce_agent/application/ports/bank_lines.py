@@ -14,6 +14,7 @@ from commerce_agent.domain.services.bank_lines.paying import Claimant
 from commerce_agent.domain.services.bank_lines.proposals import CustomersProposal
 from commerce_agent.domain.services.bank_lines.qris_settlements import QrisReceipt
 from commerce_agent.domain.services.payments.near_amounts import NearRange
+from commerce_agent.domain.value_objects.bank_readings import Coverage
 from commerce_agent.domain.value_objects.ids import MoneyAccountId, OrderId
 
 
@@ -33,8 +34,26 @@ class BankLineStore(Protocol):
 
     def add(self, line: BankLine) -> None: ...
 
-    async def remove(self, line: BankLine) -> None:
-        """Delete an unexplained line that the transaction has not changed."""
+    async def remove(self, lines: Sequence[BankLine]) -> None:
+        """Delete locked lines that are stored without links."""
+        ...
+
+    async def of_import(self, account_id: UUID, import_id: UUID) -> list[BankLine]:
+        """Return copies of the lines that an import reported, without a lock."""
+        ...
+
+    async def lock_coverage(self, account_id: UUID) -> Coverage:
+        """Make the readings of an account that has had one wait until the commit."""
+        ...
+
+    async def save_coverage(self, account_id: UUID, coverage: Coverage) -> None: ...
+
+    async def last_reported(self, account_id: UUID) -> tuple[datetime | None, date | None]:
+        """Return the latest `created_at` and `listed_until` of the account's lines and reports."""
+        ...
+
+    async def in_other_accounts(self, lines: Sequence[BankLine]) -> list[BankLine]:
+        """Return copies of other accounts' lines with these lines' amounts and days."""
         ...
 
     async def start_reading(

@@ -1,5 +1,6 @@
 """Import an uploaded statement as bank lines."""
 
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime, time
@@ -18,18 +19,21 @@ from commerce_agent.application.services.imports.options import (
     ListKind,
     ParseRequest,
 )
-from commerce_agent.application.services.imports.report import FileReport
+from commerce_agent.application.services.imports.report import FileReport, FileWarning
 from commerce_agent.application.services.imports.statements.accounts import choose_account
 from commerce_agent.application.services.imports.statements.errors import BadStatement
 from commerce_agent.application.services.imports.statements.reader import read_account_number
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
+from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.entities.money_account import AccountKind, MoneyAccount
+from commerce_agent.domain.services.bank_lines.counting import find_copies
 from commerce_agent.domain.value_objects.bank_readings import (
     BankReading,
     IncomingLine,
     LineSource,
     bank_zone,
 )
+from commerce_agent.domain.value_objects.ids import MoneyAccountId
 from commerce_agent.domain.value_objects.tenants.locale import minor_digits
 from shared.kernel.errors import Detail
 from shared.kernel.ids import TenantId
@@ -46,6 +50,8 @@ class StatementImport:
     account: MoneyAccount
     result: ReadingResult
     report: FileReport
+    also_in: MoneyAccount | None = None
+    """Another account that has some of the same lines, if the file does not name its own."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -115,7 +121,28 @@ class StatementService:
         )
         reading = _to_reading(account, lines, report, zone=zone, today=today)
         result = await self.bank_lines.add(tenant_id, reading, dry_run=dry_run)
-        return StatementImport(applied=not dry_run, account=account, result=result, report=report)
+        also_in = None
+        if not report.details["account_number"]:
+            also_in, count = await self._find_copies(tenant_id, result.lines)
+            if also_in is not None:
+                detail = f"some of these lines are already in the account {also_in.name}"
+                report.warnings.append(
+                    FileWarning(code="in_other_account", detail=detail, rows=[], count=count)
+                )
+        return StatementImport(
+            applied=not dry_run, account=account, result=result, report=report, also_in=also_in
+        )
+
+    async def _find_copies(
+        self, tenant_id: TenantId, lines: Sequence[BankLine]
+    ) -> tuple[MoneyAccount | None, int]:
+        """Return the other account that has the most of these lines, and how many it has."""
+        async with self.uow(tenant_id) as uow:
+            copies = find_copies(lines, await uow.bank_lines.in_other_accounts(lines))
+            if not copies:
+                return None, 0
+            [(account_id, count)] = Counter(line.account_id for line in copies).most_common(1)
+            return await uow.money_accounts.get(MoneyAccountId(account_id)), count
 
 
 def _to_line(row: SheetRow, currency: str, zone: ZoneInfo) -> IncomingLine:

@@ -1,10 +1,11 @@
 """Bank line: one movement on a bank account, and the entries of the books that explain it."""
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field, fields, replace
 from datetime import date, datetime
 from decimal import ROUND_HALF_UP, Decimal
 from enum import StrEnum
+from typing import Final
 from uuid import UUID
 
 from commerce_agent.domain.events.bank_line_events import BankLineUnmatched
@@ -68,6 +69,36 @@ class LineLink:
     """A receipt's amount before its correction to the line. Undoing restores it."""
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LineReport:
+    """What one reading said of a line. The fields after the first are those of `BankLine`."""
+
+    import_id: UUID | None
+    """``None`` if it cannot be undone: a feed's report, or one from before imports had ids."""
+    text: str
+    balance: Decimal | None
+    day: date | None
+    booked_at: datetime | None
+    paid_at: datetime
+    not_before: datetime | None
+    origin: LineOrigin | None
+    sources: tuple[LineSource, ...]
+    feed_id: str | None
+    api_id: str | None
+    listed_from: date | None
+    listed_until: date | None
+    is_fresh: bool
+    created_at: datetime
+
+    def repeats(self, other: "LineReport") -> bool:
+        """Check for a feed or program that sends the same again. Each file counts by itself."""
+        is_same = (self.sources, self.day, self.api_id) == (other.sources, other.day, other.api_id)
+        return is_same and LineSource.FILE not in self.sources
+
+
+_REPORTED: Final = tuple(each.name for each in fields(LineReport) if each.name != "import_id")
+
+
 @dataclass(eq=False, kw_only=True)
 class BankLine(Aggregate):
     """A line of an account's statement, stored once however many sources report it."""
@@ -96,6 +127,8 @@ class BankLine(Aggregate):
     listed_from: date | None = None
     listed_until: date | None = None
     """A reading that had this line was complete from `listed_from` until before this day."""
+    reports: tuple[LineReport, ...] = ()
+    """What each reading said, oldest first. Empty until an import reports the line."""
     links: tuple[LineLink, ...] = ()
     explained_at: datetime | None = None
     explained_by: str = ""
@@ -155,27 +188,33 @@ class BankLine(Aggregate):
         is_transfer = self.is_fresh and self.origin is None
         return is_transfer and not (self.is_explained or self.is_held or self.awaits_match)
 
-    def merge(self, other: "BankLine") -> None:
+    def merge(self, other: "BankLine", import_id: UUID | None = None) -> None:
         """Take what another report of the same line adds. The text stays, and so stays erased."""
-        is_posted = self.day is None and other.day is not None
-        # The next statement finds the line by the day and the balance that this one gave.
-        prevails = is_posted or (other.day is not None and LineSource.FILE in other.sources)
-        if is_posted:
-            self.sources = other.sources
-        elif other.day is not None or self.day is None:
-            self.sources = tuple(dict.fromkeys((*self.sources, *other.sources)))
-        self._merge_time(other, is_posted=is_posted)
-        if prevails:
-            self.day = other.day
-        self.origin = self.origin or other.origin
-        self.api_id = self.api_id or other.api_id
-        if other.feed_id and (is_posted or not self.feed_id):
-            self.feed_id = other.feed_id
-        if other.balance is not None and (prevails or self.balance is None):
-            self.balance = other.balance
-        if other.listed_from and other.day == self.day and (is_posted or not self.listed_from):
-            self.listed_from = other.listed_from
-            self.listed_until = other.listed_until
+        report = replace(other._report(import_id), text=other.text if self.text else "")
+        earlier = self.reports or (self._report(None),)
+        if (self.reports or import_id) and not any(map(report.repeats, earlier)):
+            self.reports = (*earlier, report)
+        self._merge_report(report)
+
+    def is_from(self, import_id: UUID) -> bool:
+        return any(report.import_id == import_id for report in self.reports)
+
+    def is_only_from(self, import_id: UUID) -> bool:
+        return {report.import_id for report in self.reports} == {import_id}
+
+    def record_import(self, import_id: UUID) -> None:
+        """Note the import that brought this new line."""
+        self.reports = (self._report(import_id),)
+
+    def withdraw_report(self, import_id: UUID) -> None:
+        """Become what the other readings said. The line must have another."""
+        first, *later = (report for report in self.reports if report.import_id != import_id)
+        self.reports = (first, *later)
+        first = replace(first, text=first.text or self.text)
+        for name in _REPORTED:
+            setattr(self, name, getattr(first, name))
+        for report in later:
+            self._merge_report(report)
 
     def require_unexplained(self) -> None:
         """Raises `BankLineExplained`."""
@@ -244,7 +283,31 @@ class BankLine(Aggregate):
             for link in self.links
         )
 
-    def _merge_time(self, other: "BankLine", *, is_posted: bool) -> None:
+    def _report(self, import_id: UUID | None) -> LineReport:
+        return LineReport(import_id=import_id, **{name: getattr(self, name) for name in _REPORTED})
+
+    def _merge_report(self, other: LineReport) -> None:
+        is_posted = self.day is None and other.day is not None
+        # The next statement finds the line by the day and the balance that this one gave.
+        prevails = is_posted or (other.day is not None and LineSource.FILE in other.sources)
+        if is_posted:
+            self.sources = other.sources
+        elif other.day is not None or self.day is None:
+            self.sources = tuple(dict.fromkeys((*self.sources, *other.sources)))
+        self._merge_time(other, is_posted=is_posted)
+        if prevails:
+            self.day = other.day
+        self.origin = self.origin or other.origin
+        self.api_id = self.api_id or other.api_id
+        if other.feed_id and (is_posted or not self.feed_id):
+            self.feed_id = other.feed_id
+        if other.balance is not None and (prevails or self.balance is None):
+            self.balance = other.balance
+        if other.listed_from and other.day == self.day and (is_posted or not self.listed_from):
+            self.listed_from = other.listed_from
+            self.listed_until = other.listed_until
+
+    def _merge_time(self, other: LineReport, *, is_posted: bool) -> None:
         if self.booked_at is None and other.booked_at is not None:
             self.booked_at = other.booked_at
             self.paid_at = other.booked_at

@@ -74,6 +74,14 @@ class BankReading:
     """With ``complete_from``, the span in which the account has no other lines than these."""
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Coverage:
+    """When an account was last read, and up to when completely."""
+
+    read_at: datetime
+    complete_until: datetime | None
+
+
 def bank_zone(currency: str, shop_timezone: str) -> ZoneInfo:
     """Return the zone of a statement's days. Indonesian banks use WIB in all of the country."""
     return ZoneInfo("Asia/Jakarta" if currency == "IDR" else shop_timezone)

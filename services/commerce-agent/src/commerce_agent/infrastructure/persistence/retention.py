@@ -14,6 +14,7 @@ from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
 
 from commerce_agent.application.tasks import removal_task
+from commerce_agent.infrastructure.persistence.bank_lines.tables import ERASE_TEXT
 from commerce_agent.infrastructure.persistence.turns.step_outcomes import IS_EMPTY_SEARCH
 from shared.config.settings import RetentionSettings
 from shared.kernel.ids import TenantId
@@ -240,8 +241,7 @@ _BANK_TEXTS: Final = Removal(
     table="bank_lines",
     expired="r.text <> '' AND r.created_at < :before",
     age="created_at",
-    remove="UPDATE bank_lines SET text = '', version = version + 1"
-    " WHERE tenant_id = :tenant AND id = ANY(:ids)",
+    remove=f"UPDATE bank_lines SET {ERASE_TEXT} WHERE tenant_id = :tenant AND id = ANY(:ids)",
 )
 
 KINDS: Final = {

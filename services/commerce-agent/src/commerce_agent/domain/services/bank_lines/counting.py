@@ -56,6 +56,12 @@ def find_known(incoming: Sequence[BankLine], stored: Sequence[BankLine]) -> dict
     return {line_id: known.get(same.id, same) for line_id, same in known.items()}
 
 
+def find_copies(lines: Sequence[BankLine], others: Sequence[BankLine]) -> list[BankLine]:
+    """Return those of ``others`` that have the amount, day, text and balance of a line."""
+    printed = {(line.amount, line.day, line.text, line.balance) for line in lines}
+    return [each for each in others if (each.amount, each.day, each.text, each.balance) in printed]
+
+
 def closing_balance(lines: Sequence[BankLine]) -> Decimal | None:
     """Return the balance after one day's lines, which may have been read in any order."""
     listed = [(line.balance, line.amount) for line in lines if line.balance is not None]

@@ -2,9 +2,10 @@
 
 from collections.abc import Collection, Mapping, Sequence
 from datetime import date, datetime
-from typing import Any
+from typing import Any, Final
 from uuid import UUID
 
+from pydantic import TypeAdapter
 from sqlalchemy import (
     ColumnElement,
     Select,
@@ -25,9 +26,10 @@ from commerce_agent.domain.entities.bank_line import (
     BankLineNotFound,
     LineLink,
     LineOrigin,
+    LineReport,
     LinkKind,
 )
-from commerce_agent.domain.value_objects.bank_readings import LineSource
+from commerce_agent.domain.value_objects.bank_readings import Coverage, LineSource
 from commerce_agent.infrastructure.persistence.bank_lines.tables import (
     bank_line_links,
     bank_lines,
@@ -38,6 +40,14 @@ from commerce_agent.infrastructure.persistence.base.repository import TenantStor
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
 from shared.persistence.mapping import from_row, to_row
+
+_REPORTS: Final = TypeAdapter(tuple[LineReport, ...])
+_LAST_REPORTED: Final = text("""
+    SELECT max(greatest(created_at, CAST(report ->> 'created_at' AS timestamptz))),
+           max(greatest(listed_until, CAST(report ->> 'listed_until' AS date)))
+    FROM bank_lines LEFT JOIN LATERAL jsonb_array_elements(reports) report ON true
+    WHERE tenant_id = :tenant_id AND account_id = :account_id
+""")
 
 
 class SqlBankLineStore(TenantStore):
@@ -61,9 +71,44 @@ class SqlBankLineStore(TenantStore):
     def add(self, line: BankLine) -> None:
         self._identity_map.add(line)
 
-    async def remove(self, line: BankLine) -> None:
-        statement = delete(bank_lines).filter_by(tenant_id=self._tenant_id, id=line.id)
-        await self._connection.execute(statement)
+    async def remove(self, lines: Sequence[BankLine]) -> None:
+        statement = delete(bank_lines).filter_by(tenant_id=self._tenant_id)
+        is_named = is_among(bank_lines.c.id, [line.id for line in lines])
+        await self._connection.execute(statement.where(is_named))
+        for line in lines:
+            self._identity_map.forget(line)
+
+    async def of_import(self, account_id: UUID, import_id: UUID) -> list[BankLine]:
+        is_reported = bank_lines.c.reports.contains([{"import_id": str(import_id)}])
+        query = lines_of(self._tenant_id).filter_by(account_id=account_id).where(is_reported)
+        rows = await self._connection.execute(query)
+        return await with_links(self._connection, self._tenant_id, rows.mappings().all())
+
+    async def lock_coverage(self, account_id: UUID) -> Coverage:
+        query = select(bank_readings).filter_by(tenant_id=self._tenant_id, account_id=account_id)
+        rows = await self._connection.execute(query.with_for_update())
+        return from_row(Coverage, rows.mappings().one())
+
+    async def save_coverage(self, account_id: UUID, coverage: Coverage) -> None:
+        own = bank_readings.update().filter_by(tenant_id=self._tenant_id, account_id=account_id)
+        await self._connection.execute(
+            own.values(to_row(coverage, bank_readings, but=("account_id",)))
+        )
+
+    async def last_reported(self, account_id: UUID) -> tuple[datetime | None, date | None]:
+        key = {"tenant_id": self._tenant_id, "account_id": account_id}
+        read_at, listed_until = (await self._connection.execute(_LAST_REPORTED, key)).one()
+        return read_at, listed_until
+
+    async def in_other_accounts(self, lines: Sequence[BankLine]) -> list[BankLine]:
+        columns = bank_lines.c
+        query = lines_of(self._tenant_id).where(
+            ~is_among(columns.account_id, {line.account_id for line in lines}),
+            is_among(columns.whole_amount, {line.whole_amount for line in lines}),
+            is_among(columns.day, {line.day for line in lines}) | columns.day.is_(None),
+        )
+        rows = await self._connection.execute(query)
+        return await with_links(self._connection, self._tenant_id, rows.mappings().all())
 
     async def start_reading(
         self, account_id: UUID, *, complete_until: datetime | None, at: datetime
@@ -179,6 +224,7 @@ async def with_links(
             row,
             origin=row["origin"] and LineOrigin(row["origin"]),
             sources=tuple(map(LineSource, row["sources"])),
+            reports=_REPORTS.validate_python(row["reports"]),
             rejected_ids=frozenset(row["rejected_ids"]),
             candidate_ids=None if row["candidate_ids"] is None else frozenset(row["candidate_ids"]),
             links=tuple(links.get(row["id"], ())),
@@ -204,6 +250,7 @@ def _to_row(line: BankLine) -> Row:
         whole_amount=line.whole_amount,
         is_explained=line.is_explained,
         origin=line.origin and line.origin.value,
+        reports=_REPORTS.dump_python(line.reports, mode="json"),
         rejected_ids=sorted(line.rejected_ids),
         candidate_ids=None if line.candidate_ids is None else sorted(line.candidate_ids),
         sources=[source.value for source in line.sources],

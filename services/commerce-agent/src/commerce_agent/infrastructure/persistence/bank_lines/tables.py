@@ -15,7 +15,7 @@ from sqlalchemy import (
     Uuid,
     text,
 )
-from sqlalchemy.dialects.postgresql import ARRAY
+from sqlalchemy.dialects.postgresql import ARRAY, JSONB
 
 from shared.persistence.metadata import (
     belongs_to,
@@ -29,6 +29,10 @@ IS_FRESH_CREDIT = "is_fresh and not is_explained"
 IS_OPEN_CREDIT = f"""{IS_FRESH_CREDIT} and origin is null and not is_held and not awaits_match
     and bank_lines.created_at > platform_now() - interval '30 days'"""
 """`BankLine.is_open_credit`, for as long as Home asks about a line."""
+ERASE_TEXT = """text = '', version = version + 1, reports = (
+    SELECT coalesce(jsonb_agg(report || jsonb_build_object('text', '') ORDER BY place), '[]')
+    FROM jsonb_array_elements(reports) WITH ORDINALITY AS listed (report, place))"""
+"""The assignments that remove a line's text, and its copies in the line's reports."""
 
 
 def _source_id_index(column: str) -> Index:
@@ -61,6 +65,7 @@ bank_lines = Table(
     Column("api_id", Text),
     Column("listed_from", Date),
     Column("listed_until", Date),
+    Column("reports", JSONB, nullable=False, server_default="[]"),
     Column("is_explained", Boolean, nullable=False),
     timestamp_column("explained_at"),
     Column("explained_by", Text, nullable=False),

@@ -9,6 +9,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from commerce_agent.application.tasks import FORGET_TASK
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.order_status import IN_PROGRESS_STATUSES
+from commerce_agent.infrastructure.persistence.bank_lines.tables import ERASE_TEXT
 from commerce_agent.infrastructure.persistence.customers.erased_addresses import record_erasure
 from commerce_agent.infrastructure.persistence.customers.webhook_erasure import erase_webhooks
 from commerce_agent.infrastructure.persistence.knowledge.repository import SqlKnowledgeRepository
@@ -108,7 +109,7 @@ _CLEAR_FREE_TEXT: Final = """
         WHERE tenant_id = :tenant AND order_id IN (TABLE bought)
         RETURNING id
     ), transferred AS (
-        UPDATE bank_lines SET text = '', version = version + 1
+        UPDATE bank_lines SET @erase_text
         WHERE tenant_id = :tenant AND id IN (
             SELECT line_id FROM bank_line_links WHERE tenant_id = :tenant AND entry_id IN (
                 TABLE paid UNION ALL
@@ -132,7 +133,7 @@ _CLEAR_FREE_TEXT: Final = """
     SELECT forget_words(ARRAY(TABLE theirs), ARRAY(TABLE bought)),
            erase_history(:conversations, ARRAY(TABLE bought)),
            erase_provider_responses(ARRAY(TABLE paid))
-"""
+""".replace("@erase_text", ERASE_TEXT)
 # The gateway erases these jobs' texts unless it crashes. An old one may name a merged conversation.
 CLEAR_ASSISTANT_JOBS: Final = f"""
     UPDATE jobs SET prompt = '{ERASED_TEXT}',

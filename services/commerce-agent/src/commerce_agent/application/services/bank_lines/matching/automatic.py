@@ -20,6 +20,7 @@ from commerce_agent.application.tasks import bank_match_task
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.bank_line import (
     BankLine,
+    BankLineNotFound,
     LineOrigin,
 )
 from shared.kernel.errors import Conflict, Invalid, Unavailable
@@ -90,6 +91,8 @@ class AutomaticBookings:
             async with self.uow(tenant_id) as uow:
                 paid = await match_line(uow, line_id, amount, self.rng)
                 await uow.commit()
+        except BankLineNotFound:  # its import was undone meanwhile
+            return None
         except (Conflict, Invalid) as error:  # the order refused it, so it stays a suggestion
             log.warning("bank_match_refused", line=str(line_id), code=error.code)
             async with self.uow(tenant_id) as uow:

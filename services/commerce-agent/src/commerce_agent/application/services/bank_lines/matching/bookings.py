@@ -183,7 +183,7 @@ class BankLineBookings:
             if not line.is_by_hand:
                 raise CannotRemoveLine
             line.require_unexplained()
-            await uow.bank_lines.remove(line)
+            await uow.bank_lines.remove([line])
             await uow.commit()
 
     async def _unexplained(self, tenant_id: TenantId, line_id: UUID) -> BankLine:

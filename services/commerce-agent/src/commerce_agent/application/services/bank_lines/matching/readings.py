@@ -26,10 +26,11 @@ from commerce_agent.domain.services.bank_lines.matching import (
 from commerce_agent.domain.services.bank_lines.origins import is_marked_by_bank
 from commerce_agent.domain.services.bank_lines.paying import is_not_older, may_be_transfer
 from commerce_agent.domain.services.bank_lines.qris_settlements import settlement_gross
-from commerce_agent.domain.value_objects.bank_readings import BankReading, LineSource
+from commerce_agent.domain.value_objects.bank_readings import BankReading, Coverage, LineSource
 from commerce_agent.domain.value_objects.ids import MoneyAccountId
 from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from shared.kernel.errors import Detail, Invalid
+from shared.kernel.ids import new_id
 
 _SEARCHED: Final = MAX_GAP + timedelta(days=1)
 _UNDATED_FILE_AGE: Final = timedelta(days=92)
@@ -49,6 +50,10 @@ class StoredReading:
     """The stored line for each of the reading's."""
     added: list[BankLine]
     linked: int
+    import_id: UUID | None = None
+    """``None`` for a feed, and for a reading that only repeats what its source has said."""
+    coverage: Coverage | None = None
+    """What this reading alone proves."""
 
 
 async def account_of(uow: UnitOfWork, reading: BankReading) -> MoneyAccount:
@@ -96,11 +101,14 @@ async def store_reading(
     if settings.wider_matching:
         await _disregard_remarks(uow, incoming, known, settings)
     bounds_before = {line.id: line.not_before for line in stored}
+    import_id = None if reading.source is LineSource.FEED else new_id()
     for line in incoming:
         if line.id in known:
-            known[line.id].merge(line)
+            known[line.id].merge(line, import_id)
         else:
             note_absence(line, absent_at, calendar)
+            if import_id:
+                line.record_import(import_id)
             uow.bank_lines.add(line)
 
     lines = [known.get(line.id, line) for line in incoming]
@@ -118,7 +126,14 @@ async def store_reading(
     added = [line for line in incoming if line.id not in known]
     await leave_to_staff(uow, [line for line in added if not line.awaits_match])
     await uow.flush()
-    return StoredReading(lines=lines, added=added, linked=linked)
+    is_news = any(line.is_from(import_id) for line in lines) if import_id else False
+    return StoredReading(
+        lines=lines,
+        added=added,
+        linked=linked,
+        import_id=import_id if is_news else None,
+        coverage=Coverage(read_at=now, complete_until=complete_until),
+    )
 
 
 async def _disregard_remarks(

@@ -93,6 +93,9 @@ async def import_bank_lines(
     `other_account` or `account_required`; `password_required` or `wrong_file_password`;
     `unreadable_file`, `missing_column` or `bad_import_option`. A `bad_statement` lists in
     `unknown_directions` the words that need a `direction`.
+
+    The warning `in_other_account` says that a file without an account number has lines that
+    another account already has. A dry run shows it before anything is stored.
     """
     async with spooled_body(request) as file:
         imported = await statements.import_file(
