@@ -1,4 +1,4 @@
-"""A card keeps the prices of its day when a later list changes them."""
+"""A card keeps the prices of its message's time, and offers those of a later list."""
 
 from datetime import timedelta
 from uuid import UUID
@@ -32,14 +32,81 @@ def days(ago):
 
 
 @pytest.mark.quick
-async def test_a_sale_is_recorded_at_the_price_with_which_its_day_ended(sale):
+async def test_a_sale_is_recorded_at_the_price_of_its_message(sale):
     for amount, days_ago in ((105_000, 3), (110_000, 1), (120_000, 0)):
         await set_price(sale, amount, days_ago=days_ago)
     order = await sale.order(agreed_at=days(3) - timedelta(hours=1))
 
-    assert WARNING in await sale.page()
-    assert await sale.tap(order, total=210_000) == "done"
-    assert await sale.books() == [(210_000, 0)]
+    page = await sale.page()
+    assert WARNING in page
+    assert "Record: Rp200.000" in page
+    assert "Record: Rp240.000, at the new prices" in page
+    assert await sale.tap(order, total=200_000) == "done"
+    assert await sale.books() == [(200_000, 0)]
+
+
+@pytest.mark.parametrize(("terms", "total"), [({}, 200_000), ({"terms": "current"}, 240_000)])
+async def test_a_payment_without_an_amount_follows_the_chosen_total(sale, terms, total):
+    order = await sale.order(agreed_at=utc_now())
+    payment = await sale.payment(order)
+    await set_price(sale, 120_000)
+
+    assert "Record with its payment: Rp240.000, at the new prices" in await sale.page()
+    assert await sale.tap(order, total=total, payment=payment, **terms) == "done"
+    assert await sale.books() == [(total, total)]
+
+
+async def test_a_price_that_was_taken_back_concerns_only_the_sales_of_its_time(sale):
+    await set_price(sale, 120_000, days_ago=1)
+    await set_price(sale, 100_000)
+
+    await sale.order(agreed_at=days(1) - timedelta(hours=1))
+    assert "new prices" not in await sale.page()
+
+    await sale.order(agreed_at=days(1) + timedelta(hours=1), quantity=3)
+    assert "the total is Rp360.000. At the new prices, it is Rp300.000." in await sale.page()
+
+
+async def test_the_new_prices_come_first_if_they_give_the_total_of_the_chat(sale):
+    await set_price(sale, 120_000)
+    await sale.order(agreed_at=days(2), stated_total=rp(240_000))
+
+    page = await sale.page()
+    assert page.index("Record: Rp240.000, at the new prices") < page.index("Record: Rp200.000")
+    assert "as in the chat" not in page
+    assert WARNING not in page
+
+
+async def test_the_new_total_is_refused_after_another_change(sale):
+    await set_price(sale, 120_000, days_ago=1)
+    order = await sale.order(agreed_at=days(2))
+    await set_price(sale, 130_000)
+
+    assert await sale.tap(order, terms="current", total=240_000) == "proposal_total_changed"
+    assert await sale.books() == []
+
+
+async def test_a_program_can_choose_the_new_prices(sale):
+    await set_price(sale, 120_000)
+    order = await sale.order(agreed_at=days(2))
+
+    [listed] = (await sale.work.must("GET", "/proposals"))["data"]
+    assert listed["review"]["total"]["amount"] == 200_000
+    assert listed["review"]["current_total"]["amount"] == 240_000
+    await sale.work.must("POST", f"/proposals/{order}/accept", {"terms": "current"})
+    assert await sale.books() == [(240_000, 0)]
+
+
+async def test_the_form_has_the_cards_price_within_the_minute_of_a_change(sale, http, owner):
+    await set_price(sale, 110_000, days_ago=1)
+    before = await sale.order(agreed_at=days(1) + timedelta(seconds=29))
+    after = await sale.order(agreed_at=days(1) + timedelta(seconds=31))
+    delay = "UPDATE earlier_prices SET ended_at = $2 WHERE tenant_id = $1"
+    await sale.work.db.execute(delay, sale.work.shop.id, days(1) + timedelta(seconds=30))
+
+    for order, total in ((before, "Rp200.000"), (after, "Rp220.000")):
+        form = await http.get(f"/console/orders/new?proposal={order}", headers=owner)
+        assert total in form.text
 
 
 async def test_a_price_from_the_chat_holds(sale):

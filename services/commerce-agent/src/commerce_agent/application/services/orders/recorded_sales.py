@@ -11,7 +11,6 @@ from commerce_agent.domain.entities.order import Order, OrderNotFound, OrderNotO
 from commerce_agent.domain.services.customer_texts.deals import approval_reason
 from commerce_agent.domain.services.delivery.limits import Warnings
 from commerce_agent.domain.services.payments.deposit_terms import DepositTerms
-from commerce_agent.domain.services.payments.deposits import start_of_day
 from commerce_agent.domain.services.pricing import PriceTerms
 from commerce_agent.domain.services.staff_adjustments import apply_deal
 from commerce_agent.domain.value_objects.delivery import Delivery
@@ -28,6 +27,8 @@ class RecordedSale:
     actor: str
     agreed_at: datetime | None = None
     """``None`` for now."""
+    priced_at: datetime | None = None
+    """The time whose regular prices it has. ``None`` for `agreed_at`."""
     deal: DealTerms = NO_DEAL
     basket_id: OrderId | None = None
     """The basket whose recap the customer agreed to. All that the recap charged stays."""
@@ -47,16 +48,11 @@ async def keep_earlier_prices(
     original: Order | None,
     warnings: Warnings | None,
 ) -> None:
-    """Give a priced draft the regular prices of the order that it changes, or else of its day.
-
-    The day's last prices count, because its list may be entered after the sale.
-    """
+    """Give a priced draft the regular prices of the order that it changes, or else of its time."""
     earlier: dict[VariantId, Price] = {}
-    if sale.agreed_at is not None:
-        tenant = await uow.tenants.get(order.tenant_id)
-        day_end = start_of_day(sale.agreed_at, tenant.timezone, days_later=1)
+    if priced_at := sale.priced_at or sale.agreed_at:
         variant_ids = [line.variant_id for line in order.catalogue_lines]
-        amounts = await uow.products.earlier_prices(variant_ids, day_end)
+        amounts = await uow.products.earlier_prices(variant_ids, priced_at)
         earlier = {key: Price.of(amount, order.currency) for key, amount in amounts.items()}
     for sheet in reversed(original.terms.sheets if original else ()):
         earlier |= sheet.regular

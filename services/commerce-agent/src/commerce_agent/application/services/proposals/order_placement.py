@@ -59,7 +59,13 @@ class OrderPlacement:
                 require_new(await find_in_books(uow, proposal, customer_id), acceptance)
                 proposal.close(ProposalStatus.ACCEPTED, at=await uow.now(), actor=acceptance.actor)
                 await uow.commit()
-            new = new_order(proposed, customer_id, actor=acceptance.actor, notify=acceptance.notify)
+            new = new_order(
+                proposed,
+                customer_id,
+                actor=acceptance.actor,
+                notify=acceptance.notify,
+                priced_at=review.priced_at,
+            )
             await self.orders.place(
                 tenant_id,
                 replace(new, corrects_stock=acceptance.corrects_stock),

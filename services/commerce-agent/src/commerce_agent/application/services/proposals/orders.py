@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from datetime import datetime
 from enum import StrEnum
 
 from commerce_agent.application.services.orders.recorded_sales import RecordedSale
@@ -40,7 +41,12 @@ class Difference:
 
 
 def new_order(
-    proposed: ProposedOrder, customer_id: CustomerId, *, actor: str, notify: bool = False
+    proposed: ProposedOrder,
+    customer_id: CustomerId,
+    *,
+    actor: str,
+    notify: bool = False,
+    priced_at: datetime | None = None,
 ) -> NewOrder:
     """Return what `StaffOrderService` prices or places. Without ``notify``, it is silent."""
     deposit = proposed.deposit.amount if proposed.deposit else 0
@@ -56,6 +62,7 @@ def new_order(
         recorded=RecordedSale(
             actor=actor,
             agreed_at=proposed.agreed_at,
+            priced_at=priced_at,
             deal=proposed.deal,
             basket_id=proposed.basket_id,
         ),

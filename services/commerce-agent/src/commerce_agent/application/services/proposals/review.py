@@ -33,6 +33,8 @@ class OtherTerms(StrEnum):
     """The total that staff named, which may be a slip in their sum."""
     CLAIMED = "claimed"
     """The price or the credit that only the customer claims."""
+    CURRENT = "current"
+    """The prices of now, which have changed since the sale's message."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -48,6 +50,8 @@ class ProposalReview:
     """The order that would be placed or paid."""
     total: Money | None = None
     """The order's total, or the money that would be booked."""
+    priced_at: datetime | None = None
+    """As in `RecordedSale`."""
     plans: Sequence[PaymentPlan] = ()
     """The ways to book a payment. The first holds unless staff choose another."""
     differences: Sequence[Difference] = ()

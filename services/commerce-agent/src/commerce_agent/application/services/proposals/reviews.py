@@ -9,6 +9,7 @@ from commerce_agent.application.services.conversations.recorded_proposals import
     find_in_books,
     in_recording_order,
 )
+from commerce_agent.application.services.orders.recorded_sales import EarlierPrices
 from commerce_agent.application.services.orders.shortages import counted_goods, require_not_sold_out
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.application.services.proposals.orders import (
@@ -118,7 +119,21 @@ class ProposalReviews:
             claimed = await self._as_stated(claimed, proposed.claimed) or claimed
             if claimed.problem is None:
                 on_terms[OtherTerms.CLAIMED] = claimed
+        if current := await self._at_current_prices(priced, proposed):
+            on_terms[OtherTerms.CURRENT] = current
         return replace(priced, on_terms=on_terms)
+
+    async def _at_current_prices(
+        self, review: ProposalReview, proposed: ProposedOrder
+    ) -> ProposalReview | None:
+        """Price the order again as of now, since a list may be entered after it took effect."""
+        has_changed = any(isinstance(warning, EarlierPrices) for warning in review.warnings)
+        if review.problem or not has_changed:
+            return None
+        async with self.uow(review.proposal.tenant_id) as uow:
+            now = await uow.now()
+        current = await self._price(replace(review, priced_at=now), proposed)
+        return None if current.problem or current.total == review.total else current
 
     async def _as_stated(
         self, review: ProposalReview, proposed: ProposedOrder
@@ -165,7 +180,9 @@ class ProposalReviews:
         review = replace(review, proposal=replace(review.proposal, content=proposed))
         warnings: list[Invalid] = []
         try:
-            new = new_order(proposed, review.customer_id, actor=PLATFORM)
+            new = new_order(
+                proposed, review.customer_id, actor=PLATFORM, priced_at=review.priced_at
+            )
             order = await self.orders.quote(tenant_id, new, warnings=warnings)
             review = replace(review, order=order, total=order.total, warnings=warnings)
             async with self.uow(tenant_id) as uow:

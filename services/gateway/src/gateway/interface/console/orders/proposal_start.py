@@ -89,6 +89,7 @@ def _fill_terms(view: View, form: OrderForm, proposed: ProposedOrder) -> None:
     form.replaces = proposed.replaces
     form.note = proposed.note
     form.sold_at = proposed.agreed_at.astimezone(view.zone).replace(tzinfo=None)
+    form.message_at = proposed.agreed_at
     if time := proposed.delivery.scheduled_for:
         form.scheduled_for = time.astimezone(view.zone).replace(tzinfo=None)
 

@@ -5,7 +5,7 @@ from datetime import date, datetime, timedelta
 from typing import Annotated, Final, TypeAlias
 
 from fastapi import Query
-from pydantic import Field, NaiveDatetime
+from pydantic import AwareDatetime, Field, NaiveDatetime
 
 from commerce_agent.application.services.orders.recorded_sales import RecordedSale
 from commerce_agent.application.services.orders.staff_orders import NewOrder
@@ -41,6 +41,8 @@ class SaleFields(FormModel):
     starts_silent: bool = False
     sold_at: NaiveDatetime | None = None
     """In the shop's time zone."""
+    message_at: AwareDatetime | None = None
+    """The exact time of a proposal, since ``sold_at`` has only minutes."""
     goods_total: str = Field(default="", max_length=limits.AMOUNT)
     on_credit: bool = False
     pay_by: date | None = None
@@ -59,8 +61,19 @@ class SaleFields(FormModel):
             with errors_on("goods_total", BadDeal):
                 deal = DealTerms(goods_total=goods_total)
         return RecordedSale(
-            actor=view.caller.name, agreed_at=sold_at, deal=deal, basket_id=self.basket
+            actor=view.caller.name,
+            agreed_at=sold_at,
+            priced_at=sold_at and self._priced_at(sold_at),
+            deal=deal,
+            basket_id=self.basket,
         )
+
+    def _priced_at(self, sold_at: datetime) -> datetime:
+        """Return the proposal's time, or the end of the typed minute: a price just set counts."""
+        minute_end = sold_at + timedelta(minutes=1)
+        if self.message_at and sold_at <= self.message_at < minute_end:
+            return self.message_at
+        return minute_end
 
     def with_credit(self, view: View, new: NewOrder) -> NewOrder:
         """Add when the order is to be paid. Raises `FieldError`, `Forbidden`."""

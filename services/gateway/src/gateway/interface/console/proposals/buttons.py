@@ -77,8 +77,14 @@ def _buttons(
 def _order_buttons(review: ProposalReview) -> list[AcceptButton]:
     """Offer the total that staff named first. A customer's claim has one answer of each kind."""
     other = {terms: AcceptButton(review=on, terms=terms) for terms, on in review.on_terms.items()}
-    own = [*filter(None, [other.get(OtherTerms.STATED)]), AcceptButton(review=review)]
-    return [own[0], other[OtherTerms.CLAIMED]] if OtherTerms.CLAIMED in other else own
+    stated = other.get(OtherTerms.STATED)
+    current = other.get(OtherTerms.CURRENT)
+    if stated and current and stated.review.total == current.review.total:
+        stated = other.pop(OtherTerms.CURRENT)  # the new prices explain the named total
+
+    own = [*filter(None, [stated]), AcceptButton(review=review)]
+    buttons = [own[0], other[OtherTerms.CLAIMED]] if OtherTerms.CLAIMED in other else own
+    return [*buttons, *filter(None, [other.get(OtherTerms.CURRENT)])]
 
 
 def _payment_buttons(

@@ -57,7 +57,10 @@ class ProposalCard:
 
     @property
     def warnings(self) -> list[str]:
-        return warning_texts(self.review.warnings)
+        """Those of the first button, whose order the card shows."""
+        is_order = self.review.proposal.content.kind is ProposalKind.ORDER
+        shown = self.buttons[0].review if is_order and self.buttons else self.review
+        return warning_texts(shown.warnings)
 
     @property
     def is_polled(self) -> bool:

@@ -98,6 +98,7 @@ class ProposalReviewResponse(ResponseBody):
     obstacle: str | None = Field(description="The code of the error that accepting would return.")
     stated_total: MoneyAmount | None = Field(description="An order's total on the `stated` terms.")
     claimed_total: MoneyAmount | None = Field(description="Its total on the `claimed` terms.")
+    current_total: MoneyAmount | None = Field(description="Its total at the `current` prices.")
     uses: list[PaymentUse] = Field(description="The ways to book a payment, the default first.")
     sources: list[ProposalSourceResponse] = Field(description="Show these beside the amounts.")
     unread_files: list[UnreadFileResponse]
@@ -121,6 +122,7 @@ class ProposalReviewResponse(ResponseBody):
             obstacle=review.obstacle.code if review.obstacle else None,
             stated_total=totals.get(OtherTerms.STATED),
             claimed_total=totals.get(OtherTerms.CLAIMED),
+            current_total=totals.get(OtherTerms.CURRENT),
             uses=[plan.use for plan in review.plans],
             sources=list(map(ProposalSourceResponse.of, sources)),
             unread_files=[from_attributes(UnreadFileResponse, file) for file in files],
@@ -187,7 +189,8 @@ class AcceptProposalBody(RequestBody):
     )
     terms: OtherTerms | None = Field(
         default=None,
-        description="Record an order as staff `stated` its total, or as the customer `claimed`.",
+        description="Record an order as staff `stated` its total, as the customer `claimed`, or at"
+        " the `current` prices instead of those of its message's time.",
     )
     questions: bool = Field(default=False, description=_QUESTIONS)
     use: PaymentUse | None = Field(default=None, description="One of `review.uses`.")
