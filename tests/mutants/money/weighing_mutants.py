@@ -49,7 +49,7 @@ WEIGHING = (
         name="earlier-total-waives-any-rest",
         breaks="an earlier total pays an order in full, however much dearer it has become",
         file=f"{AGENT}/domain/services/payments/near_amounts.py",
-        old="if gets_change or abs(difference) > max_distance(order.currency):",
+        old="if gets_change or not is_coins(difference, order.currency):",
         new="if gets_change:",
         tests=(f"{TESTS}::test_a_line_that_came_before_the_correction_keeps_its_order",),
         says='== ("confirmed", 140_000, 5_600)',

@@ -19,6 +19,7 @@ from tests.support.gateway.orders import SELLING
 from tests.support.gateway.packing import ADDRESS
 from tests.support.gateway.payments import ACCOUNT
 from tests.support.gateway.served import served
+from tests.support.money.questions import as_answered
 
 EGGS = "TELUR"
 BEEF = "SAPI"
@@ -58,6 +59,14 @@ class WeighingShop(BankingShop):
     async def console(self, order, action, form):
         url = f"/console/orders/{order['id']}/{action}"
         return await self.api.http.post(url, data=form, headers=self.owner)
+
+    async def takes_default(self, order, action, form):
+        question = await self.console(order, action, form)
+        await self.console(order, action, form | as_answered(question.text))
+
+    async def answers_line(self, line, dialog_url):
+        """Record a line with the default answer that its dialog shows."""
+        await self.does(line, "orders", **as_answered(await self.page(dialog_url)))
 
     async def sends_proof(self, order, amount):
         customer_id = UUID(order["customer_id"])
@@ -211,6 +220,19 @@ async def test_a_second_weighing_offers_the_total_that_was_paid(grocer):
     assert await grocer.state(order) == ("paid", 24_000, 0)
 
 
+@pytest.mark.parametrize("mistyped", ["0.2", "20.3"])
+async def test_a_paid_total_is_offered_again_after_a_mistyped_weight(grocer, mistyped):
+    order = await grocer.paid((EGGS, 2 * KILO))
+    await grocer.console(order, "correct", await grocer.form(order, mistyped))
+
+    assert "keep_total" not in await grocer.form(order, "2.2")
+    await grocer.console(order, "correct", await grocer.form(order, "2.03"))
+
+    assert charges(await grocer.order(order)) == {"rounding": -720}
+    assert await grocer.state(order) == ("paid", 48_000, 0)
+    assert await grocer.open_tickets() == []
+
+
 async def test_undoing_a_weighing_returns_to_the_first_total(grocer):
     order = await grocer.paid((EGGS, KILO))
     await grocer.weigh(order, 99, keep=False)
@@ -322,7 +344,10 @@ async def test_a_waiting_proof_pays_the_kept_total(grocer):
     ("sku", "steps", "status", "due"),
     [(BEEF, 104, "confirmed", 5_600), (EGGS, 102, "paid", 0), (EGGS, 99, "paid", 0)],
 )
-async def test_a_line_of_an_earlier_total_takes_one_tap(grocer, sku, steps, status, due):
+@pytest.mark.parametrize("by_program", [False, True])
+async def test_a_line_of_an_earlier_total_pays_its_order(
+    grocer, sku, steps, status, due, by_program
+):
     await grocer.use_codes()
     order = await grocer.placed((sku, KILO))
     await grocer.weigh(order, 150, sku, keep=False)
@@ -330,7 +355,10 @@ async def test_a_line_of_an_earlier_total_takes_one_tap(grocer, sku, steps, stat
     line = await grocer.reports(total(order), "CR JOKO")
     assert "before it was corrected" in await grocer.page(f"?line={line}")
 
-    await grocer.accepts(line)
+    if by_program:
+        await grocer.must("POST", f"/bank-lines/{line}/apply", {"candidate": [order["id"]]})
+    else:
+        await grocer.answers_line(line, await grocer.first_button(line))
 
     assert await grocer.state(order) == (status, total(order), due)
     assert await grocer.open_tickets() == []
@@ -346,7 +374,7 @@ async def test_a_line_that_came_before_the_correction_keeps_its_order(grocer):
     await grocer.run_tasks()
 
     assert await grocer.is_on_home()
-    await grocer.chooses(line)
+    await grocer.must("POST", f"/bank-lines/{line}/apply", {"candidate": [order["id"]]})
     assert await grocer.state(order) == ("confirmed", 140_000, 5_600)
 
 
@@ -359,7 +387,7 @@ async def test_a_line_well_above_the_new_total_leads_to_its_order(grocer):
     choices = await grocer.page(await grocer.first_button(line))
 
     assert f"For the order {order['number']}" in choices
-    assert "Rp14.000 more than is due" in choices
+    assert "Rp14.000 more than" in await grocer.page(f"/lines/{line}/orders?order={order['id']}")
 
 
 async def test_a_part_payment_lowers_the_earlier_total_too(grocer):
@@ -369,7 +397,9 @@ async def test_a_part_payment_lowers_the_earlier_total_too(grocer):
 
     total_line = await grocer.reports(140_000, "CR JOKO")
     assert await grocer.suggestion(total_line) == "Not the shop's"
-    await grocer.chooses(await grocer.reports(90_000, "CR JOKO"))
+    line = await grocer.reports(90_000, "CR JOKO")
+    assert order["number"] in await grocer.page(await grocer.first_button(line))
+    await grocer.answers_line(line, f"/lines/{line}/orders?order={order['id']}")
     assert await grocer.state(order) == ("confirmed", 140_000, 14_000)
 
 
@@ -407,19 +437,7 @@ async def test_a_proof_of_an_earlier_total_goes_to_its_order(grocer):
     stages = [(await grocer.order(each))["stage"] for each in (order, newer)]
     assert stages == ["checking_proof", "awaiting_payment"]
     form = {"method": "bank_transfer", "amount": "24.000"}
-    await grocer.console(order, "approve-proof", form)
-    assert await grocer.state(order) == ("paid", 24_000, 0)
-
-
-async def test_only_the_console_rounds_a_recorded_earlier_total(grocer):
-    order = await grocer.placed((EGGS, KILO))
-    await grocer.weigh(order, 102, keep=False)
-    receipt = {"method": "bank_transfer", "amount": rupiah(24_000), "accept_near": True}
-
-    refused = await grocer.ask("POST", f"/orders/{order['id']}/record-payment", receipt)
-    await grocer.console(order, "record-payment", {"method": "bank_transfer", "amount": "24.000"})
-
-    assert refused.json()["code"] == "amount_too_low"
+    await grocer.takes_default(order, "approve-proof", form)
     assert await grocer.state(order) == ("paid", 24_000, 0)
 
 

@@ -36,7 +36,7 @@ class Phone:
         return None
 
     async def submit(self, dialog, button=None, **entered):
-        """Send a dialog's form with the first answer to each question, and return the response."""
+        """Send a dialog's form with each question's default answer, and return the response."""
         form = dialog.css_first("form")
         values = _values_of(form) | entered
         if button:
@@ -56,7 +56,9 @@ class Phone:
             self.log(f"agrees to {response.json()['detail']!r}")
             return {"agreed": response.json()["detail"]}
         question = LexborHTMLParser(response.text)
-        first = question.css_first(".question [type=radio]")
+        first = question.css_first(".question [checked]") or question.css_first(
+            ".question [type=radio]"
+        )
         if first is None:
             return None
         self.taps += 2

@@ -111,8 +111,9 @@ async def test_unapplied_money_outlasts_its_ticket_until_it_is_refunded(
     tickets = []
     refunds = []
     for order in (await orders_api.confirmed(), await orders_api.confirmed()):
-        over = {"method": "qris", "amount": "150.000", "allow_overpayment": "true"}
-        await http.post(f"/console/orders/{order['id']}/record-payment", data=over, headers=owner)
+        amount = {"amount": 150_000, "currency": "IDR"}
+        over = {"method": "qris", "amount": amount, "allow_overpayment": True}
+        await orders_api.must("POST", f"/orders/{order['id']}/record-payment", over)
         ticket = await gateway_db.fetchval(
             "SELECT id FROM tickets WHERE order_id = $1", order["id"]
         )

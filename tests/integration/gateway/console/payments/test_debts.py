@@ -12,7 +12,7 @@ from ai_platform.audit.audit import audit_database
 from shared.kernel.ids import new_id
 from tests.support.browser import open_browser
 from tests.support.console import PHONE, page_problems
-from tests.support.gateway.console import console_member, copied, field_errors, text_of
+from tests.support.gateway.console import console_member, copied, text_of
 from tests.support.gateway.payments import ACCOUNT
 from tests.support.gateway.returns import idr
 from tests.support.gateway.served import served
@@ -219,7 +219,7 @@ async def test_a_surplus_is_offered_to_her_other_debts(
     form = await form_of(shirts, url, owner, method="cash", amount=amount)
 
     asked = (await shirts.http.post(url, data=form, headers=owner)).text
-    assert re.findall(r'value="(debts|change|surplus)"', asked) == ["debts", "change", "surplus"]
+    assert re.findall(r'value="(debts|change|keep)"', asked) == ["debts", "change", "keep"]
     form |= hidden(asked)
     answered = await shirts.http.post(url, data=form | {"answer": "debts"}, headers=owner)
     if not left:
@@ -237,10 +237,9 @@ async def test_a_proofs_surplus_is_offered_to_her_other_debts(shirts, owner, gat
     await add_proof(gateway_db, order, "first")
     url = f"/console/orders/{order['id']}/approve-proof"
     form = {"amount": "115.000"}
-    assert 'name="pays_debts"' in await text_of(shirts.http, url, owner)
-    assert "pays_debts" in field_errors(await shirts.http.post(url, data=form, headers=owner))
+    form |= hidden((await shirts.http.post(url, data=form, headers=owner)).text)
 
-    await shirts.http.post(url, data=form | {"pays_debts": "true"}, headers=owner)
+    await shirts.http.post(url, data=form | {"answer": "debts"}, headers=owner)
 
     assert await owed(shirts) == {debt["id"]: 7_000}
 
@@ -258,7 +257,9 @@ async def test_a_surplus_approves_no_proof_of_another_transfer(
     await add_proof(gateway_db, debt, digest)
 
     url = f"/console/orders/{order['id']}/approve-proof"
-    await shirts.http.post(url, data={"amount": "115.000", "pays_debts": "true"}, headers=owner)
+    form = {"amount": "115.000"}
+    form |= hidden((await shirts.http.post(url, data=form, headers=owner)).text)
+    await shirts.http.post(url, data=form | {"answer": "debts"}, headers=owner)
 
     query = "SELECT status FROM payment_proofs WHERE order_id = $1"
     assert await gateway_db.fetchval(query, debt["id"]) == status

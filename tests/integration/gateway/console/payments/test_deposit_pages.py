@@ -134,7 +134,7 @@ async def test_a_proof_of_more_than_the_deposit_is_approved(http, orders_api, ga
     url = f"/console/orders/{order['id']}/approve-proof"
 
     short = await http.post(url, data={"amount": "71000"}, headers=owner)
-    assert "allow_partial" in field_errors(short)
+    assert "What about the rest?" in short.text
     assert (await http.post(url, data={"amount": "75000"}, headers=owner)).is_success
     assert (await orders_api.must("GET", f"/orders/{order['id']}"))["amount_due"][
         "amount"

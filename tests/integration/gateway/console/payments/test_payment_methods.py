@@ -15,6 +15,7 @@ from tests.support.gateway.app import is_problem, running, settings_for
 from tests.support.gateway.console import field_errors, text_of
 from tests.support.gateway.orders import orders_api as orders_api
 from tests.support.gateway.payments import ACCOUNT, PNG
+from tests.support.money.debts import hidden
 
 METHODS = {
     "methods": ["link", "bank_transfer", "cod"],
@@ -196,10 +197,11 @@ async def test_a_proof_is_booked_with_the_amount_that_came(http, orders_api, sho
     await prove()
 
     assert (await orders_api.ask("POST", f"{url}/approve-proof", {"amout": 1})).status_code == 422
-    choices = {"1.000": "allow_partial", "900.000.000": "allow_overpayment"}
-    for amount, field in ({"0": "amount", "banyak": "amount"} | choices).items():
-        assert set(field_errors(await approve(data={"amount": amount}))) == {field}
-    form = {"amount": "1rb", "allow_partial": "true", "paid_at": "2020-01-02T09:30"}
+    for amount in ("0", "banyak"):
+        assert set(field_errors(await approve(data={"amount": amount}))) == {"amount"}
+    assert "more than the" in (await approve(data={"amount": "900.000.000"})).text
+    form = {"amount": "1rb", "paid_at": "2020-01-02T09:30"}
+    form |= hidden((await approve(data=form)).text) | {"answer": "part"}
     assert (await approve(data=form)).status_code == 204
     await prove()
     body = {"amount": {"amount": 2_000, "currency": "IDR"}, "allow_partial": True}

@@ -66,10 +66,9 @@ async def test_a_part_is_booked_once_and_its_rest_is_waived(http, orders_api, ow
 @pytest.mark.parametrize(
     ("amount", "answer", "paid", "shown"),
     [
-        ("142.500", "waive", 142_500, "Waived: Rp500"),
-        ("140.500", "fee", 140_500, "Kept by the bank or courier: Rp2.500"),
+        ("130.000", "waive", 130_000, "Waived: Rp13.000"),
         ("150.000", "change", 143_000, "Payment of Rp143.000 recorded"),
-        ("150.000", "surplus", 143_000, "You hold Rp7.000"),
+        ("150.000", "keep", 143_000, "You hold Rp7.000"),
     ],
 )
 async def test_another_amount_is_booked_as_answered(

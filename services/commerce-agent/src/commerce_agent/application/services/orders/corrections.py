@@ -40,6 +40,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactor
 from commerce_agent.domain.entities.order import Order, RecapOutdated
 from commerce_agent.domain.entities.orders.decisions import Hold
 from commerce_agent.domain.entities.orders.errors import NoRequestWaiting
+from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.catalogue.line_prices import Quantities
 from commerce_agent.domain.services.catalogue.price_sheets import offer_on
 from commerce_agent.domain.services.catalogue.stock_use import content_of, stock_used
@@ -192,7 +193,9 @@ class CorrectionService:
             after = await corrected_order(
                 uow, order, request, wanted.shipping, quote, at=at, warnings=warnings
             )
-            keep_offer = find_keep_offer(order, after)
+            usable = await _usable_receipts(uow, order)
+            unapplied = sum(receipt.balance.unapplied for receipt in usable)
+            keep_offer = find_keep_offer(order, after, unapplied=unapplied)
             if keep_offer and wanted.takes(keep_offer):
                 keep_total(order, after, keep_offer.kept)
             changed = changed_parts(order, after)
@@ -329,14 +332,21 @@ async def _apply(
     return surplus
 
 
+async def _usable_receipts(uow: UnitOfWork, order: Order) -> list[Payment]:
+    """Return the order's receipts whose unapplied money can pay it."""
+    return [
+        receipt
+        for receipt in await uow.payments.receipts_of(order.id)
+        if receipt.balance.currency == order.currency
+        and not (receipt.refund_due or receipt.status is PaymentStatus.DISPUTED)
+    ]
+
+
 async def _use_surplus(uow: UnitOfWork, order: Order, *, actor: str, at: datetime) -> None:
     """Pay a dearer order with the unapplied money of its own receipts."""
     held = []
     due = order.outstanding.amount
-    for receipt in await uow.payments.receipts_of(order.id):
-        is_blocked = receipt.refund_due or receipt.status is PaymentStatus.DISPUTED
-        if is_blocked or receipt.balance.currency != order.currency:
-            continue
+    for receipt in await _usable_receipts(uow, order):
         amount = receipt.balance.unapplied
         if await is_kept(uow, receipt):
             amount = min(amount, due)  # or else its rest would get a ticket

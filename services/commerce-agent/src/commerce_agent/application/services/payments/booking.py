@@ -35,6 +35,11 @@ from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.payments.proof import ProofStatus
 from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.services.payments.differences import (
+    Answer,
+    DifferenceChanged,
+    find_difference,
+)
 from commerce_agent.domain.services.payments.near_amounts import (
     accept_near,
     round_order,
@@ -70,14 +75,17 @@ class ReceiptOptions(TypedDict, total=False):
     """What a courier or a bank kept. It pays the order like the amount, and is written off."""
     fee_includes_shipping: bool
     """For `ManualPaymentService`, which then calls `offset_kept_shipping`."""
+    answer: Answer | None
+    """Staff's answer about the difference from what is due. It sets the options that book it."""
     accept_near: bool
     """Let a near amount settle what is due. It then counts as no part and no surplus."""
     accept_earlier: bool
-    """Do the same for one order's total before a correction, if it `settles_as_earlier`."""
+    """For a candidate that a program accepts: do the same if it `settles_as_earlier`."""
     allow_partial: bool
     """Book less than is due. The deposit that was asked for does not need it."""
-    waive_rest: str
-    """The reason to waive what a part payment leaves due, in the same step."""
+    waive_rest: bool
+    """Waive what a part payment leaves due, in the same step."""
+    waiver_reason: str
     allow_overpayment: bool
     """Book money above what is due as unapplied, with a ticket."""
     as_unapplied: bool
@@ -115,6 +123,8 @@ async def book_receipts(
     if expected is not None:
         receipts = await uow.payments.receipts_of(orders[0].id)
         expect_version(len(receipts), expected)
+    if (answer := options.get("answer")) and not options.get("as_unapplied"):
+        amount, options = _apply_answer(orders, answer, method, amount, options)
     if not (options.get("as_unapplied") or "courier_account_id" in options):
         await require_held(uow, claims, Money(_with_fee(amount, options), amount.currency))
     details, line = await _receipt_details(uow, orders, method, amount, actor, options)
@@ -143,6 +153,39 @@ async def book_receipts(
     if line is not None and "bank_line" not in options:
         await bank_links.link_receipts(uow, line, payments)
     return payments
+
+
+def _apply_answer(
+    orders: Sequence[Order],
+    answer: Answer,
+    method: ManualMethod,
+    amount: Money,
+    options: ReceiptOptions,
+) -> tuple[Money, ReceiptOptions]:
+    """Return the amount and the options that book an answer. Raises `DifferenceChanged`.
+
+    `Answer.DEBTS` is not booked here: the caller adds the other debts to the orders.
+    """
+    for order in orders:
+        require_payable(order)
+    came = Money(_with_fee(amount, options), amount.currency)
+    difference = find_difference(orders, came, method)
+    if difference is None or answer not in difference.answers:
+        raise DifferenceChanged
+
+    options = options.copy()
+    match answer:
+        case Answer.PART | Answer.WAIVE:
+            options |= {"allow_partial": True, "waive_rest": answer is Answer.WAIVE}
+        case Answer.ROUNDING:
+            round_order(orders[-1], difference.surplus)
+        case Answer.FEE:
+            options["fee"] = Money(difference.due.amount - amount.amount, amount.currency)
+        case Answer.CHANGE:
+            amount = Money(max(amount.amount - difference.surplus, 0), amount.currency)
+        case Answer.KEEP:
+            options |= {"allow_overpayment": True, "keep_unapplied": True}
+    return amount, options
 
 
 async def _receipt_details(
@@ -221,7 +264,7 @@ async def _book_for_customer(
 
     for share in own_shares:
         await revive_expired(uow, share.order, honour_voucher=options.get("honour_voucher", False))
-        await _settle(uow, share, details, at, waive_rest=options.get("waive_rest", ""))
+        await _settle(uow, share, details, options, at)
         await uow.flush()  # the next order's voucher counts this one's use
     return payment
 
@@ -327,7 +370,11 @@ async def revive_expired(uow: UnitOfWork, order: Order, *, honour_voucher: bool)
 
 
 async def _settle(
-    uow: UnitOfWork, share: ReceiptShare, details: ReceiptDetails, at: datetime, *, waive_rest: str
+    uow: UnitOfWork,
+    share: ReceiptShare,
+    details: ReceiptDetails,
+    options: ReceiptOptions,
+    at: datetime,
 ) -> None:
     """Count an order's share of a receipt."""
     order = share.order
@@ -335,8 +382,9 @@ async def _settle(
         order.write_off(
             share.fee, WriteOffKind.COLLECTION_FEE, reason="", actor=details.actor, at=at
         )
-    if waive_rest and (rest := order.outstanding.amount - share.money):
-        order.write_off(rest, WriteOffKind.WAIVED, reason=waive_rest, actor=details.actor, at=at)
+    if options.get("waive_rest") and (rest := order.outstanding.amount - share.money):
+        reason = options.get("waiver_reason", "")
+        order.write_off(rest, WriteOffKind.WAIVED, reason=reason, actor=details.actor, at=at)
     # Cash at hand-over leaves a transfer's proof waiting: the customer may have paid twice.
     is_cash_rest = details.method is ManualMethod.CASH and order.is_part_paid
     keeps_proof = is_cash_rest or order.is_paid_at_hand_over

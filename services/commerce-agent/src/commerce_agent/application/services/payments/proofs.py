@@ -23,9 +23,8 @@ from commerce_agent.domain.entities.payments.proof import (
     WrongOrderForProof,
 )
 from commerce_agent.domain.services.payments.near_amounts import near_range
-from commerce_agent.domain.services.payments.proof_matching import due_by_transfer
+from commerce_agent.domain.services.payments.proof_matching import due_by_transfer, proof_method
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId
-from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.text import line
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
@@ -68,10 +67,8 @@ class PaymentProofService:
                 amount = order.due_now
                 options["allow_partial"] = True
             elif amount and _lacks_only_cod_fee(order, amount, options):
-                options["allow_partial"] = True
-                options["waive_rest"] = _NO_COD_FEE
-            # Cash has no proof, so the customer of a cash or COD order has transferred instead.
-            method = ManualMethod.BANK_TRANSFER if order.is_paid_at_hand_over else None
+                options |= {"allow_partial": True, "waive_rest": True, "waiver_reason": _NO_COD_FEE}
+            method = proof_method(order)
             debts = [orders[debt_id] for debt_id in other_debts]
             await self.payments.book(
                 uow, order, actor=actor, amount=amount, method=method, other_debts=debts, **options
@@ -140,7 +137,7 @@ class PaymentProofService:
 
 def _lacks_only_cod_fee(order: Order, amount: Money, options: ReceiptOptions) -> bool:
     due = due_by_transfer(order)
-    if due is None or options.get("allow_partial"):
+    if due is None or options.get("allow_partial") or options.get("answer"):
         return False
     if options.get("accept_near"):
         return amount.amount in near_range(due.amount, 0, due.currency)

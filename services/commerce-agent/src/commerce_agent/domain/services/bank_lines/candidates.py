@@ -24,7 +24,6 @@ from commerce_agent.domain.services.payments.debts import reached_by
 from commerce_agent.domain.services.payments.near_amounts import (
     NearRange,
     divide,
-    max_distance,
     near_due_now,
     near_earlier,
     near_outstanding,
@@ -33,6 +32,7 @@ from commerce_agent.domain.services.payments.near_amounts import (
     near_sum,
     settles_as_earlier,
 )
+from commerce_agent.domain.services.payments.rounding import max_distance
 from commerce_agent.domain.value_objects.ids import WALK_IN, OrderId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from shared.kernel.money import Money

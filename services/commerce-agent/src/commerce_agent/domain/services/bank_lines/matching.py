@@ -9,7 +9,7 @@ from uuid import UUID
 from commerce_agent.domain.entities.bank_line import BankLine, LineLink, LinkKind
 from commerce_agent.domain.entities.money_account import AccountKind
 from commerce_agent.domain.services.bank_lines.dating import POSTING_DELAY, BankCalendar
-from commerce_agent.domain.services.payments.near_amounts import max_distance
+from commerce_agent.domain.services.payments.rounding import max_distance
 
 MATCHER: Final = "bank"
 """The actor of what is booked or linked without a person."""

@@ -30,7 +30,7 @@ from commerce_agent.domain.services.bank_lines.matching import (
 )
 from commerce_agent.domain.services.bank_lines.origins import is_marked_by_bank
 from commerce_agent.domain.services.bank_lines.proposals import OpenProposal
-from commerce_agent.domain.services.payments.near_amounts import max_distance
+from commerce_agent.domain.services.payments.rounding import max_distance
 from commerce_agent.domain.services.payments.unique_codes import MAY_STILL_BE_PAID
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 

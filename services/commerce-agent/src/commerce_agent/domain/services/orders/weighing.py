@@ -2,21 +2,15 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from typing import Final
 
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.line import OrderLine
-from commerce_agent.domain.services.payments.near_amounts import max_distance
+from commerce_agent.domain.services.payments.rounding import is_coins, is_rounding
 from commerce_agent.domain.services.pricing import PriceTerms, price_on
 from commerce_agent.domain.value_objects.ids import LineId
 from commerce_agent.domain.value_objects.orders.terms import KeptTotal
-from commerce_agent.domain.value_objects.pricing import Adjustments, Discount, Percent
+from commerce_agent.domain.value_objects.pricing import Adjustments, Discount
 from shared.kernel.money import Money
-
-_MAX_SHARE: Final = Percent(500)
-"""The largest rounding, as a share of what the weighed lines cost."""
-_MAX_ROUND_STEPS: Final = 10
-"""No rounding exceeds this many round amounts: Rp10.000."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -60,10 +54,12 @@ def with_kept_discounts(order: Order, lines: Sequence[OrderLine]) -> Adjustments
     )
 
 
-def find_keep_offer(order: Order, after: Order) -> KeepOffer | None:
+def find_keep_offer(order: Order, after: Order, *, unapplied: int = 0) -> KeepOffer | None:
     """Return the offer for a corrected copy whose goods differ only in weight, and by little.
 
     The limit is on the whole total, so a higher shipping fee counts towards it.
+    ``unapplied`` is the money of the order's receipts that would pay a higher total, such as what
+    a mistyped weight took off it.
     """
     line_ids = _changed_ids(order.lines, after.lines)
     if not (_is_weighing(order.lines, after.lines) and order.total.amount and after.total.amount):
@@ -73,10 +69,14 @@ def find_keep_offer(order: Order, after: Order) -> KeepOffer | None:
         line_ids |= standing.line_ids
     exact = price_on(replace(after.terms, kept_total=None), after.lines, after.adjustments)
     exact_total = exact.total.amount
-    limit = _max_rounding(order, line_ids)
-    if _costs_more_for_less(order, after):
-        limit = max(limit, exact_total - order.total.amount)
-    total = next((told for told in _told_totals(order) if abs(told - exact_total) <= limit), None)
+    excused = exact_total - order.total.amount if _costs_more_for_less(order, after) else 0
+    paid = order.settled + unapplied
+    keepable = (
+        told
+        for told in _told_totals(order, paid)
+        if abs(told - exact_total) <= excused or _rounds_to(order, line_ids, told, exact_total)
+    )
+    total = next(keepable, None)
     if total is None or total == after.total.amount:
         return None
 
@@ -90,7 +90,7 @@ def find_keep_offer(order: Order, after: Order) -> KeepOffer | None:
         total=Money(total, order.currency),
         weighed_total=after.total,
         kept=kept,
-        is_default=_is_default(order, after, total),
+        is_default=_is_default(order, after, total, paid),
     )
 
 
@@ -116,8 +116,9 @@ def _is_slightly_lighter(order: Order, lines: Sequence[OrderLine]) -> bool:
         return False
     weighed = {line.id: line.quantity for line in lines}
     goods = sum(replace(line, quantity=weighed[line.id]).amount.amount for line in order.lines)
-    limit = _max_rounding(order, _changed_ids(order.lines, lines))
-    return 0 < order.subtotal.amount - goods <= limit
+    less = order.subtotal.amount - goods
+    weighed_goods = _amount_of(order, _changed_ids(order.lines, lines))
+    return less > 0 and is_rounding(less, weighed_goods, order.currency)
 
 
 def _costs_more_for_less(order: Order, after: Order) -> bool:
@@ -140,26 +141,30 @@ def _shipping(order: Order) -> tuple[object, ...]:
     return delivery.full_address, delivery.location, service, order.adjustments.shipping_fee
 
 
-def _max_rounding(order: Order, line_ids: frozenset[LineId]) -> int:
-    always_allowed = max_distance(order.currency)
-    goods = sum(line.amount.amount for line in order.lines if line.id in line_ids)
-    share = min(_MAX_SHARE.of(goods), _MAX_ROUND_STEPS * (always_allowed + 1))
-    return max(share, always_allowed)
+def _amount_of(order: Order, line_ids: frozenset[LineId]) -> int:
+    return sum(line.amount.amount for line in order.lines if line.id in line_ids)
 
 
-def _told_totals(order: Order) -> list[int]:
-    """Return the totals that can be kept: an earlier one that is paid, then the present one."""
-    paid = [order.settled] if _was_total(order, order.settled) else []
-    return [*paid, order.total.amount]
+def _rounds_to(order: Order, line_ids: frozenset[LineId], told: int, exact: int) -> bool:
+    """Measure a rounding against what the weighed lines cost when the total was ``told``."""
+    goods = _amount_of(order, line_ids) + told - order.total.amount
+    return is_rounding(told - exact, max(goods, 0), order.currency)
 
 
-def _is_default(order: Order, after: Order, total: int) -> bool:
+def _told_totals(order: Order, paid: int) -> list[int]:
+    """Return the totals that can be kept: earlier ones that are paid, then the present one."""
+    earlier = {earlier.total for earlier in order.terms.earlier_totals}
+    covered = [total for total in earlier if order.settled <= total <= paid]
+    return [*sorted(covered, reverse=True), order.total.amount]
+
+
+def _is_default(order: Order, after: Order, total: int, paid: int) -> bool:
     """Keep what is paid or differs by coins, unless the weighing undoes an earlier correction."""
     if _was_total(order, after.total.amount):
         return False
-    is_paid = order.settled >= total or order.proof_at is not None
-    is_coins = abs(total - after.total.amount) <= max_distance(order.currency)
-    return is_paid or is_coins or _costs_more_for_less(order, after)
+    is_paid = paid >= total or order.proof_at is not None
+    is_small = is_coins(total - after.total.amount, order.currency)
+    return is_paid or is_small or _costs_more_for_less(order, after)
 
 
 def _was_total(order: Order, amount: int) -> bool:

@@ -10,7 +10,7 @@ from typing import TypeAlias
 
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.services.payments.rules import max_unique_amount
+from commerce_agent.domain.services.payments.rounding import is_coins, max_distance
 from commerce_agent.domain.services.pricing import ChargeKind, sum_of
 from commerce_agent.domain.services.refund_shares import refit_refunds
 from commerce_agent.domain.value_objects.ids import OrderId
@@ -37,11 +37,6 @@ class NearRange:
 
     def __contains__(self, amount: int) -> bool:
         return self.low <= amount <= self.high
-
-
-def max_distance(currency: str) -> int:
-    """Return how far a near amount can be from what one order asks for."""
-    return max_unique_amount(currency)
 
 
 def near_range(due: int, code: int, currency: str) -> NearRange:
@@ -83,7 +78,7 @@ def divide(amount: int, ranges: Sequence[NearRange]) -> list[int]:
 def near_outstanding(order: Order) -> NearRange:
     """Return the range that pays an order in full."""
     due = order.outstanding.amount
-    if _involves_courier(order):
+    if involves_courier(order):
         return NearRange.only(due)
     dropped = max(-order.terms.near_rounding, 0)
     return near_range(due, max(_code_of(order) - dropped, 0), order.currency)
@@ -99,7 +94,7 @@ def near_due_now(order: Order) -> NearRange:
 
 def near_earlier(order: Order) -> list[NearRange]:
     """Return the range of each amount that was due before a correction."""
-    if _involves_courier(order):
+    if involves_courier(order):
         return []
     return [near_range(due, _code_of(order), order.currency) for due in order.earlier_dues]
 
@@ -108,7 +103,7 @@ def settles_as_earlier(order: Order, amount: int, method: ManualMethod | None) -
     """Check for an amount that was due before a correction, and is within a rounding of today's."""
     difference = amount - order.outstanding.amount
     gets_change = method is ManualMethod.CASH and difference > 0
-    if gets_change or abs(difference) > max_distance(order.currency):
+    if gets_change or not is_coins(difference, order.currency):
         return False
     return any(amount in near for near in near_earlier(order))
 
@@ -118,7 +113,14 @@ def settles_in_full(orders: Iterable[Order], amount: int, method: ManualMethod |
     return _is_accepted(amount, near_sum(map(near_outstanding, orders)), method)
 
 
-def _near_parts(claims: Sequence[Claim], amount: int, method: ManualMethod) -> list[int] | None:
+def is_near(orders: Iterable[Order], amount: int, method: ManualMethod | None) -> bool:
+    """Check whether an amount is near the orders' totals or next payments."""
+    return _near_parts([(order, None) for order in orders], amount, method) is not None
+
+
+def _near_parts(
+    claims: Sequence[Claim], amount: int, method: ManualMethod | None
+) -> list[int] | None:
     """Divide an amount that is near the orders' totals or next payments; else return ``None``.
 
     A sum that is named for an order stays.
@@ -172,7 +174,7 @@ def undo_rounding(order: Order) -> None:
 
 def near_recorded(order: Order, recorded: int) -> NearRange:
     """Return the range to which the money that was recorded for an order can be corrected."""
-    if _involves_courier(order) or not (order.status.is_paid or order.owes_rest):
+    if involves_courier(order) or not (order.status.is_paid or order.owes_rest):
         return NearRange.only(recorded)
 
     code = _code_of(order)
@@ -225,6 +227,6 @@ def _code_of(order: Order) -> int:
     return sum_of(order.charges, ChargeKind.UNIQUE_AMOUNT)
 
 
-def _involves_courier(order: Order) -> bool:
-    """A courier collects the exact amount, and its account has been charged with that."""
+def involves_courier(order: Order) -> bool:
+    """Check for a bill that cannot be rounded, because a courier's account is charged with it."""
     return order.is_sent_cod or order.advanced > 0

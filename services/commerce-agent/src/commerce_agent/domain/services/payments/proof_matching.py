@@ -16,7 +16,7 @@ from commerce_agent.domain.services.payments.near_amounts import (
     near_range,
 )
 from commerce_agent.domain.services.pricing import total_before_payment
-from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
 from shared.kernel.money import Money
 
 _MAX_EARLIER_FILES: Final = 3
@@ -86,6 +86,12 @@ def total_read(files: Iterable[ProofFile]) -> int:
     """Add up the amounts that were read. A file that was sent twice counts once."""
     distinct = {(file.digest or file.id, file.read_amount or 0) for file in files}
     return sum(amount for _, amount in distinct)
+
+
+def proof_method(order: Order) -> ManualMethod:
+    """Return how a proof's money came. Cash has no proof, so its customer has transferred."""
+    is_qris = order.payment_method is PaymentMethod.QRIS
+    return ManualMethod.QRIS if is_qris else ManualMethod.BANK_TRANSFER
 
 
 def due_by_transfer(order: Order) -> Money | None:

@@ -25,6 +25,7 @@ from commerce_agent.domain.entities.voucher import VoucherRefused
 from commerce_agent.domain.services.bank_lines.actions import is_guess
 from commerce_agent.domain.services.bank_lines.candidates import Candidate
 from commerce_agent.domain.services.bank_lines.moves import qris_fee
+from commerce_agent.domain.services.payments.debts import by_age
 from commerce_agent.domain.value_objects.ids import MoneyAccountId, OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import ManualMethod
@@ -42,6 +43,7 @@ from gateway.interface.console.forms import (
 from gateway.interface.console.orders.recording import (
     Answers,
     RecordForm,
+    first_question,
     record_receipt,
     ticked_orders,
 )
@@ -197,12 +199,17 @@ async def orders_dialog(
 
     offered = {key: rows[key] for key in first if key in rows}
     offered |= {row.order.id: row for row in found.data if row.order.number}
+    ticked = by_age(rows[key].order for key in set(order) if key in rows)
+    question = None
+    if line.is_credit and search is None:
+        question = await first_question(view, _receipt_of(line), ticked, pays_in_turn=in_turn)
     template = "orders.html" if search is None else "_order_choices.html"
     return view.fragment(
         f"console/money/bank/{template}",
         line=line,
         rows=offered.values(),
         ticked=order,
+        question=question,
         in_turn=in_turn,
         recorded=[each for each in candidates if each.entries],
     )
@@ -225,15 +232,15 @@ async def pay_orders(
     ) -> None:
         await lines.pay_orders(view.tenant_id, line.id, claims, **more)
 
-    receipt = RecordForm(
-        method=ManualMethod.BANK_TRANSFER,
-        amount=money_input(line.money),
-        line=line.id,
-        **form.model_dump(exclude={"order", "in_turn"}),
-    )
+    receipt = _receipt_of(line, **form.model_dump(exclude={"order", "in_turn"}))
     return await record_receipt(
         view, receipt, orders, record=record, undo=_undo(line), pays_in_turn=form.in_turn
     )
+
+
+def _receipt_of(line: BankLine, **answers: Any) -> RecordForm:
+    amount = money_input(line.money)
+    return RecordForm(method=ManualMethod.BANK_TRANSFER, amount=amount, line=line.id, **answers)
 
 
 @router.get("/expense")

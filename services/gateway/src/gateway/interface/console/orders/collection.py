@@ -1,44 +1,41 @@
 """Money that staff collect themselves: checking proofs, and completing cash and COD orders."""
 
-from typing import Annotated, Final
+from collections.abc import Mapping
+from typing import Annotated, Any, Final
 
 from fastapi import Form
 from pydantic import Field, NaiveDatetime
 from starlette.responses import Response
 
-from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.payment_checks import likely_total
-from commerce_agent.application.services.payments.booking import AlreadyPaid
-from commerce_agent.application.services.payments.payment_service import NothingToPay
 from commerce_agent.application.services.payments.proofs import PaymentProofService
-from commerce_agent.application.services.payments.receipts import BadReceipt
 from commerce_agent.domain.entities.payments.proof import (
     ProofStatus,
     WrongOrderForProof,
 )
-from commerce_agent.domain.entities.voucher import VoucherRefused
-from commerce_agent.domain.services.payments.debts import outstanding_of
-from commerce_agent.domain.services.payments.deposits import deposit_shares
-from commerce_agent.domain.services.payments.proof_matching import due_by_transfer
-from commerce_agent.domain.services.payments.receipt_shares import AmountTooHigh, AmountTooLow
+from commerce_agent.domain.services.payments.proof_matching import due_by_transfer, proof_method
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId
+from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
-from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
+from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.orders.actions import CancelForm, order_dialog
 from gateway.interface.console.orders.proof_lines import find_proof_lines
-from gateway.interface.console.orders.recording import account_names, other_debts
-from gateway.interface.console.pricing.fields import parse_positive
+from gateway.interface.console.orders.recording import (
+    Answers,
+    RecordForm,
+    account_names,
+    record_receipt,
+)
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.setup.steps import after_step
 from gateway.interface.console.view import CurrentView
 from gateway.interface.controllers.crm.payments.collection_controller import get_payment_proof_file
-from gateway.interface.i18n.errors import error_message
+from gateway.interface.formatting.values import money_input
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
-from shared.kernel.errors import DomainError
 from shared.kernel.money import Money
 
 router = console_router("/console/orders/{order_id:uuid}", Scope.ORDERS_READ)
@@ -46,26 +43,12 @@ files_router = console_router("/console/payments/proofs")
 _MAX_ORDERS: Final = 10
 
 
-_APPROVAL_ERRORS: Final = (
-    AlreadyPaid,
-    AmountTooHigh,
-    AmountTooLow,
-    BadReceipt,
-    NothingToPay,
-    OutOfStock,
-    VoucherRefused,
-)
-
-
-class ApproveForm(FormModel):
+class ApproveForm(Answers):
     amount: str | None = Field(default=None, max_length=limits.AMOUNT)
     paid_at: NaiveDatetime | None = None
     paid_into: str = Field(default="", max_length=limits.NAME)
-    allow_partial: bool = False
-    allow_overpayment: bool = False
-    pays_debts: bool = False
     as_unapplied: bool = False
-    honour_voucher: bool = False
+    receipts: int | None = None
 
 
 class AssignForm(FormModel):
@@ -137,7 +120,6 @@ async def approve_dialog(view: CurrentView, order_id: OrderId) -> Response:
     proofs = await view.payment_checks.of_order(view.tenant_id, order_id)
     waiting = [each for each in proofs if each.proof.status is ProofStatus.WAITING]
     row = waiting[-1] if waiting else None
-    debts = await other_debts(view, [order])
     amount = likely_total(waiting, order)
     sent_at = row.likely_time(order) if row else None
 
@@ -152,7 +134,6 @@ async def approve_dialog(view: CurrentView, order_id: OrderId) -> Response:
         accounts=await account_names(view),
         row=row,
         waiting=waiting,
-        other_debts=outstanding_of(debts) if debts else None,
         at_bank=at_bank,
         amount=amount,
         due_by_transfer=due_by_transfer(order),
@@ -166,56 +147,24 @@ async def approve(
 ) -> Response:
     view.caller.require_may_collect(Right.CHECK_PROOFS)
     form = form or ApproveForm()
-    if form.honour_voucher:
-        view.require(Scope.PAYMENTS_RECORD)
     order = await view.order_queries.get(view.tenant_id, order_id)
-    amount = None
-    if form.amount is not None:
-        amount = Money(parse_positive("amount", form.amount, order.currency), order.currency)
-    covers_deposit = amount is not None and deposit_shares([order], amount.amount) is not None
-    debts = await other_debts(view, [order])
-    try:
-        await view.payment_proofs.approve(
-            view.tenant_id,
-            order_id,
-            actor=view.caller.name,
-            amount=amount,
-            accept_near=not form.allow_overpayment,
-            accept_earlier=not form.allow_overpayment,
-            allow_partial=form.allow_partial or covers_deposit,
-            other_debts=[debt.id for debt in debts if form.pays_debts],
-            allow_overpayment=form.allow_overpayment,
-            as_unapplied=form.as_unapplied,
-            honour_voucher=form.honour_voucher,
-            paid_at=form.paid_at and form.paid_at.replace(tzinfo=view.zone),
-            paid_into=form.paid_into or None,
-        )
-    except _APPROVAL_ERRORS as error:
-        raise _approval_error(error, offers_debts=bool(debts) and not form.pays_debts) from error
-    return done(_("The payment is recorded."), go_to=after_step(view))
 
+    async def record(
+        claims: Mapping[OrderId, Money | None], *, method: ManualMethod, **more: Any
+    ) -> None:
+        debts = [key for key in claims if key != order_id]
+        await view.payment_proofs.approve(view.tenant_id, order_id, other_debts=debts, **more)
 
-def _approval_error(error: DomainError, *, offers_debts: bool) -> FieldError:
-    """Explain a refused approval, beside the choice that books the money anyway."""
-    keep = _("Tick “Keep it as the customer's money” to refund it or use it for another order.")
-    match error:
-        case AmountTooLow():
-            message = _("This is less than is due. Correct it, or tick “It is a part payment”.")
-            return FieldError("allow_partial", message)
-        case AmountTooHigh() if offers_debts:
-            message = _(
-                "This is more than is due. Correct it, or use the rest for the other debts."
-            )
-            return FieldError("pays_debts", message)
-        case AmountTooHigh():
-            message = _("This is more than is due. Correct it, or tick “They paid too much”.")
-            return FieldError("allow_overpayment", message)
-        case BadReceipt():
-            return FieldError(str(error.data["field"]), error_message(error))
-        case OutOfStock():
-            cause = _("This order expired and its items have sold out. Add stock, then try again.")
-            return FieldError("as_unapplied", f"{cause} {keep}")
-    return FieldError("as_unapplied", f"{error_message(error)} {keep}")
+    asked = order.due_now if order.due_now.amount else order.total
+    receipt = RecordForm(
+        method=proof_method(order),
+        amount=money_input(asked) if form.amount is None else form.amount,
+        **form.model_dump(exclude={"amount", "paid_at"}),
+    )
+    paid_at = form.paid_at and form.paid_at.replace(tzinfo=view.zone)
+    return await record_receipt(
+        view, receipt, [order], record=record, paid_at=paid_at, go_to=after_step(view)
+    )
 
 
 @router.get("/dismiss-proof")

@@ -1,7 +1,7 @@
 """Recording money for one order or several. Money that does not fit leads to a question."""
 
 from collections.abc import Awaitable, Callable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import date, datetime
 from functools import partial
 from typing import Annotated, Final, Literal
@@ -22,10 +22,14 @@ from commerce_agent.domain.entities.payments.proof import ProofStatus
 from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.entities.voucher import VoucherRefused
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
-from commerce_agent.domain.services.payments.courier_payouts import is_likely_fee
 from commerce_agent.domain.services.payments.debts import by_age, outstanding_of, reached_by
 from commerce_agent.domain.services.payments.deposits import deposit_shares
-from commerce_agent.domain.services.payments.near_amounts import settles_as_earlier, settles_in_full
+from commerce_agent.domain.services.payments.differences import (
+    Answer,
+    MoneyDifference,
+    find_difference,
+)
+from commerce_agent.domain.services.payments.near_amounts import settles_in_full
 from commerce_agent.domain.services.payments.receipt_shares import AmountTooHigh, AmountTooLow
 from commerce_agent.domain.value_objects.bank_readings import UNKNOWN_TIME
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
@@ -50,8 +54,9 @@ router = console_router("/console/orders", Scope.ORDERS_READ)
 
 _MAX_ORDERS: Final = 100
 
-Mismatch = Literal["less", "more", "paid", "ended", "sold_out", "voucher"]
-Answer = Literal["part", "fee", "waive", "change", "debts", "surplus", "unapplied", "honour"]
+Obstacle = Literal["paid", "ended", "sold_out", "voucher"]
+"""Why an order cannot take money as it is."""
+FormAnswer = Answer | Literal["unapplied", "honour"]
 Recorder = Callable[..., Awaitable[object]]
 """Takes the arguments of `ManualPaymentService.record_many` after the tenant."""
 
@@ -83,7 +88,7 @@ class ReceiptFields(DatedForm):
 class Answers(FormModel):
     """The fields of ``_question.html``."""
 
-    answer: list[Answer] = []
+    answer: list[FormAnswer] = []
     asked: str = ""
     """What the answers were given for. They do not count once the member changes that."""
     reason: str = Field(default="", max_length=limits.REASON)
@@ -93,7 +98,6 @@ class RecordForm(ReceiptFields, Answers):
     amount: str = Field(max_length=limits.AMOUNT)
     fee: str = Field(default="", max_length=limits.AMOUNT)
     note: str = Field(default="", max_length=limits.PAYMENT_NOTE)
-    allow_overpayment: bool = False
     as_unapplied: bool = False
     line: UUID | None = None
     """The bank line that is being recorded, for the form of a courier's payout."""
@@ -107,43 +111,60 @@ class SharedForm(RecordForm):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Entry:
-    """The money that a member has entered, in minor units, and their answers about it."""
+    """The money that a member has entered, and their answers about it."""
 
-    currency: str
-    amount: int
-    fee: int
-    due: int
+    method: ManualMethod
+    amount: Money
+    fee: Money
+    orders: Sequence[Order]
+    """The orders that it pays."""
+    owed: Money
+    """What is due on them, and on any debts that an instalment does not reach."""
+    difference: MoneyDifference | None
     subject: str
     """Identifies these figures, as `Answers.asked` does."""
-    answers: set[Answer]
+    answers: set[FormAnswer]
     is_unapplied: bool
-    is_near: bool
-    """True if it pays the orders in full, although it may differ from what is due."""
-    pays_in_turn: bool = False
+    pays_in_turn: bool
     """The money pays one order after another, and what it does not reach stays due."""
 
     @property
-    def missing(self) -> int:
-        """Negative if more came than is due."""
-        return self.due - self.amount - self.fee
+    def came(self) -> int:
+        return self.amount.amount + self.fee.amount
 
     @property
-    def settles_shortfall(self) -> bool:
-        return bool(self.answers & {"fee", "waive"})
+    def answer(self) -> Answer | None:
+        """The answer that books the difference. An answer that is not on offer does not count."""
+        offered = self.difference.answers if self.difference else []
+        return next((answer for answer in offered if answer in self.answers), None)
 
     @property
-    def kept(self) -> Money:
-        """The amount without the change that the customer got back."""
-        if "change" not in self.answers:
-            return Money(self.amount, self.currency)
-        payable = max(self.due - self.fee, 0)
-        return Money(min(self.amount, payable), self.currency)
+    def pays_in_full(self) -> bool:
+        return settles_in_full(self.orders, self.came, self.method)
 
     @property
-    def total_fee(self) -> Money:
-        """The entered fee, plus a shortfall that the member has called a fee."""
-        shortfall = max(self.missing, 0) if "fee" in self.answers else 0
-        return Money(self.fee + shortfall, self.currency)
+    def is_part(self) -> bool:
+        """True for a deposit, an instalment, or a part payment that was answered so."""
+        is_short = self.came < outstanding_of(self.orders).amount and not self.pays_in_full
+        return is_short and (self.difference is None or self.answer is Answer.PART)
+
+    @property
+    def rest(self) -> Money:
+        """What the customer still owes afterwards."""
+        settled = self.came if self.is_part else outstanding_of(self.orders).amount
+        return Money(self.owed.amount - settled, self.owed.currency)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Question:
+    """What ``_question.html`` shows: an obstacle, or else a difference."""
+
+    obstacle: Obstacle | None
+    difference: MoneyDifference | None
+    subject: str
+    answers: set[FormAnswer]
+    receipts: int | None
+    payout_url: str | None
 
 
 @router.get("/{order_id:uuid}/record-payment")
@@ -237,33 +258,45 @@ async def record_receipt(
     undo: Undo | None = None,
     paid_at: datetime | None = None,
     pays_in_turn: bool = False,
+    go_to: str | None = None,
 ) -> Response:
-    """Book a receipt, or ask what to do with its money. A given ``record`` knows the account.
+    """Book a receipt, or ask what to do with its money.
 
-    ``paid_at`` is the time of the money unless the member has chosen another day.
+    The caller of a given ``record`` has checked the account. ``paid_at`` is the time of the money
+    unless the member has chosen another day.
     """
-    entry = _read_entry(form, orders)
-    if "debts" in entry.answers:
-        orders = [*orders, *await other_debts(view, orders)]
-    if pays_in_turn or "debts" in entry.answers:
-        entry, orders = _in_turn(entry, orders, form.method)
-    if _needs_payments_scope(form.method, entry):
+    entry = await _read_entry(view, form, orders, pays_in_turn=pays_in_turn)
+    if entry.fee.amount or "honour" in entry.answers:
         view.require(Scope.PAYMENTS_RECORD)
     if record is None:
         await require_account(view, form)
         record = partial(view.manual_payments.record_many, view.tenant_id)
-    if "waive" in entry.answers and not form.reason:
-        raise FieldError("reason", _("Give a reason."))
 
     options = _receipt_options(view, form, entry, paid_at)
-    claims = _claims(orders, entry)
-    question = await _book(view, record, claims, form.method, entry.kept, options)
-    if question is None:
-        return done(_recorded_message(entry), undo=undo)
+    try:
+        obstacle = await _book(view, record, entry, options)
+    except (AmountTooLow, AmountTooHigh) as error:
+        if entry.difference is None or entry.answer:
+            raise FieldError("amount", error_message(error)) from error
+        obstacle = None
+    else:
+        if obstacle is None:
+            return done(_recorded_message(entry), undo=undo, go_to=go_to)
 
     if form.asked == entry.subject and not entry.answers:
         raise FieldError("answer", _("Choose one."))
-    return await _ask(view, question, form, orders, entry)
+    question = await _question(view, form, entry, obstacle)
+    return view.fragment("console/orders/dialogs/_question.html", question=question)
+
+
+async def first_question(
+    view: View, form: RecordForm, orders: Sequence[Order], *, pays_in_turn: bool
+) -> _Question | None:
+    """Return the question about a difference that is known before the form is sent."""
+    if not (orders and all(order.is_payable for order in orders)):
+        return None
+    entry = await _read_entry(view, form, orders, pays_in_turn=pays_in_turn)
+    return await _question(view, form, entry, None) if entry.difference else None
 
 
 async def other_debts(view: View, orders: Sequence[Order]) -> list[Order]:
@@ -280,47 +313,51 @@ async def other_debts(view: View, orders: Sequence[Order]) -> list[Order]:
     return [debt for debt in debts if debt.proof_at is None or debt.id in same_transfer]
 
 
-def _read_entry(form: RecordForm, orders: Sequence[Order]) -> _Entry:
+async def _read_entry(
+    view: View, form: RecordForm, orders: Sequence[Order], *, pays_in_turn: bool
+) -> _Entry:
     first = orders[0]
     amount = parse_positive("amount", form.amount, first.currency)
-    fee = parse_money("fee", form.fee or "0", first.currency).amount
-    due = sum(order.outstanding.amount for order in orders)
-
-    subject = f"{form.method} {amount} {fee} {due} {first.id} {len(orders)}"
+    fee = parse_money("fee", form.fee or "0", first.currency)
+    came = Money(amount + fee.amount, first.currency)
+    due = outstanding_of(orders).amount
+    subject = f"{form.method} {amount} {fee.amount} {due} {first.id} {len(orders)}"
     answers = set(form.answer if form.asked == subject else ())
-    is_earlier = len(orders) == 1 and settles_as_earlier(first, amount + fee, form.method)
+
+    debts = await other_debts(view, orders) if came.amount > due else []
+    if Answer.DEBTS in answers:
+        orders = [*orders, *debts]
+        debts = []
+        pays_in_turn = True
+    difference = find_difference(
+        orders,
+        came,
+        form.method,
+        in_turn=pays_in_turn,
+        other_debts=debts,
+        may_lower_bill=view.caller.may(Scope.PAYMENTS_RECORD),
+    )
     return _Entry(
-        currency=first.currency,
-        amount=amount,
+        method=form.method,
+        amount=Money(amount, first.currency),
         fee=fee,
-        due=due,
+        orders=reached_by(came.amount, orders) if pays_in_turn else orders,
+        owed=outstanding_of(orders),
+        difference=difference,
         subject=subject,
         answers=answers,
         is_unapplied=form.as_unapplied or "unapplied" in answers,
-        is_near=is_earlier or settles_in_full(orders, amount + fee, form.method),
+        pays_in_turn=pays_in_turn,
     )
 
 
-def _in_turn(
-    entry: _Entry, debts: Sequence[Order], method: ManualMethod
-) -> tuple[_Entry, list[Order]]:
-    """Measure an entry against all the debts, and return those that its money reaches."""
-    paid = entry.amount + entry.fee
-    reached = reached_by(paid, debts)
-    due = outstanding_of(debts).amount
-    if settles_in_full(reached, paid, method):
-        due += paid - outstanding_of(reached).amount
-    return replace(entry, due=due, is_near=False, pays_in_turn=True), reached
-
-
-def _needs_payments_scope(method: ManualMethod, entry: _Entry) -> bool:
-    """Check for more than a cashier may do: money not taken at the counter, or a lower bill."""
-    lowers_bill = bool(entry.fee) or entry.settles_shortfall or "honour" in entry.answers
-    return lowers_bill or not method.is_taken_at_counter
-
-
 async def require_account(view: View, form: RecordForm) -> None:
-    """Raise `FieldError` for a transfer that does not say which of several accounts got it."""
+    """Check that the member may book into the money's account, and has said which it is.
+
+    Raises `ScopeMissing`, `FieldError`.
+    """
+    if not form.method.is_taken_at_counter:
+        view.require(Scope.PAYMENTS_RECORD)
     is_transfer = form.method is ManualMethod.BANK_TRANSFER
     if is_transfer and not form.account and len(await account_names(view)) > 1:
         raise FieldError("paid_into", _("Choose the account that the money came into."))
@@ -329,73 +366,61 @@ async def require_account(view: View, form: RecordForm) -> None:
 def _receipt_options(
     view: View, form: RecordForm, entry: _Entry, paid_at: datetime | None
 ) -> ReceiptOptions:
-    answers = entry.answers
     return ReceiptOptions(
         note=form.note,
         paid_at=form.moment(view, unless=paid_at or utc_now()) or paid_at,
         paid_into=form.account,
-        fee=None if entry.is_unapplied else entry.total_fee,
-        accept_near=not form.allow_overpayment,
-        accept_earlier=not form.allow_overpayment,
-        allow_partial=entry.pays_in_turn or bool(answers & {"part", "waive"}),
-        waive_rest=form.reason if "waive" in answers else "",
-        allow_overpayment=form.allow_overpayment or "surplus" in answers,
+        fee=None if entry.is_unapplied else entry.fee,
+        answer=entry.answer,
+        waiver_reason=form.reason,
+        accept_near=True,
+        allow_partial=entry.is_part,
         as_unapplied=entry.is_unapplied,
-        honour_voucher="honour" in answers,
+        honour_voucher="honour" in entry.answers,
         expected_receipts=form.receipts,
     )
 
 
-def _claims(orders: Sequence[Order], entry: _Entry) -> Mapping[OrderId, Money | None]:
+def _claims(entry: _Entry) -> Mapping[OrderId, Money | None]:
     """Return each order's share if the money pays deposits. Otherwise booking divides it."""
-    may_be_deposits = not (entry.is_unapplied or entry.settles_shortfall or entry.is_near)
-    shares = deposit_shares(orders, entry.amount + entry.fee) if may_be_deposits else None
-    if shares and not entry.pays_in_turn:
-        return shares
-    return dict.fromkeys(order.id for order in orders)
+    may_be_deposits = entry.is_part and not (entry.is_unapplied or entry.pays_in_turn)
+    shares = deposit_shares(entry.orders, entry.came) if may_be_deposits else None
+    return shares or dict.fromkeys(order.id for order in entry.orders)
 
 
 def _recorded_message(entry: _Entry) -> str:
     if entry.is_unapplied:
         return _("Recorded. Refund it, or use it for another order.")
-    if entry.missing > 0 and not (entry.is_near or entry.settles_shortfall):
-        rest = money(Money(entry.missing, entry.currency))
-        return _("Recorded. %(amount)s is still due.", amount=rest)
+    if entry.rest.amount:
+        return _("Recorded. %(amount)s is still due.", amount=money(entry.rest))
     return _("The payment is recorded.")
 
 
-async def _ask(
-    view: View, question: Mismatch, form: RecordForm, orders: Sequence[Order], entry: _Entry
-) -> Response:
+async def _question(
+    view: View, form: RecordForm, entry: _Entry, obstacle: Obstacle | None
+) -> _Question:
     receipts = None
     if form.receipts is None:
-        receipts = len(await receipts_of(view, orders[0].id))
+        receipts = len(await receipts_of(view, entry.orders[0].id))
 
-    debts = await other_debts(view, orders) if question == "more" else []
-    return view.fragment(
-        "console/orders/dialogs/_question.html",
-        question=question,
-        other_debts=outstanding_of(debts) if debts else None,
-        orders=orders,
-        is_cash=form.method is ManualMethod.CASH,
-        due=Money(entry.due, entry.currency),
-        difference=Money(abs(entry.missing), entry.currency),
-        may_be_fee=is_likely_fee(entry.fee + entry.missing, entry.due),
-        payout_url=_payout_url(form, orders, entry),
+    may_be_payout = entry.came < entry.owed.amount and view.caller.may(Scope.PAYMENTS_RECORD)
+    return _Question(
+        obstacle=obstacle,
+        difference=None if obstacle else entry.difference,
         subject=entry.subject,
         answers=entry.answers,
-        reason=form.reason,
         receipts=receipts,
+        payout_url=_payout_url(form, entry) if may_be_payout else None,
     )
 
 
-def _payout_url(form: RecordForm, orders: Sequence[Order], entry: _Entry) -> str | None:
+def _payout_url(form: RecordForm, entry: _Entry) -> str | None:
     """Return the address of the payout's form with these figures, if couriers have the money."""
-    if not all(order.awaits_payout for order in orders):
+    if not all(order.awaits_payout for order in entry.orders):
         return None
     values = {
-        "order": [order.id for order in orders],
-        "amount": entry.amount,
+        "order": [order.id for order in entry.orders],
+        "amount": entry.amount.amount,
         "day": form.paid_at,
         "line": form.line,
     }
@@ -404,21 +429,17 @@ def _payout_url(form: RecordForm, orders: Sequence[Order], entry: _Entry) -> str
 
 
 async def _book(
-    view: View,
-    record: Recorder,
-    claims: Mapping[OrderId, Money | None],
-    method: ManualMethod,
-    amount: Money,
-    options: ReceiptOptions,
-) -> Mismatch | None:
-    """Book the money, or return what the member must decide first."""
+    view: View, record: Recorder, entry: _Entry, options: ReceiptOptions
+) -> Obstacle | None:
+    """Book the money, or return why its order cannot take it.
+
+    Raises `AmountTooLow` or `AmountTooHigh` for a difference that has no answer yet.
+    """
+    claims = _claims(entry)
     try:
-        await record(claims, method=method, amount=amount, actor=view.caller.name, **options)
-    except (AmountTooLow, AmountTooHigh) as error:
-        is_less = isinstance(error, AmountTooLow)
-        if options["allow_partial" if is_less else "allow_overpayment"]:
-            raise FieldError("amount", error_message(error)) from error
-        return "less" if is_less else "more"
+        await record(
+            claims, method=entry.method, amount=entry.amount, actor=view.caller.name, **options
+        )
     except (AlreadyPaid, NothingToPay, OutOfStock, VoucherRefused) as error:
         if len(claims) > 1:
             message = _(

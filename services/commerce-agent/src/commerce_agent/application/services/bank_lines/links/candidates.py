@@ -46,13 +46,13 @@ from commerce_agent.domain.services.bank_lines.ranking import (
 from commerce_agent.domain.services.payments.amount_search import Fit
 from commerce_agent.domain.services.payments.debts import oldest_first
 from commerce_agent.domain.services.payments.near_amounts import (
-    max_distance,
     near_due_now,
     near_earlier,
     near_outstanding,
     near_range,
     near_sum,
 )
+from commerce_agent.domain.services.payments.rounding import max_distance
 from commerce_agent.domain.value_objects.ids import OrderId
 
 
