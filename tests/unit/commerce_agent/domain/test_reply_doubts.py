@@ -82,6 +82,24 @@ def test_what_code_can_disprove_is_vetoed(draft):
 
 
 @pytest.mark.parametrize(
+    ("draft", "doubts"),
+    [
+        ("Boleh, khusus Kakak 50 aja.", [None]),
+        ("Boleh 50 aja. Kirim ke mana?", [None]),
+        ("Boleh, khusus Kakak Rp50.000 aja.", [None]),
+        ("Oke gocap ya.", [None]),
+        ("Maaf Kak, 50 belum bisa.", []),
+        ("Maaf Kak, belum bisa Rp50.000. Harganya Rp145.000.", []),
+    ],
+)
+@pytest.mark.parametrize("offer", ["tas rotan gocap boleh?", "tas rotan 50rb boleh?"])
+def test_agreeing_to_a_price_that_only_the_customer_named_is_vetoed(offer, draft, doubts):
+    facts = TurnFacts(products=(ProductFact("Tas Rotan", "", 145_000, 5),), customer=(offer,))
+
+    assert [problem.doubt for problem in check_reply(draft, facts)] == doubts
+
+
+@pytest.mark.parametrize(
     "draft",
     [
         "Rp109,000 - Rp9,000 = Rp100,000",

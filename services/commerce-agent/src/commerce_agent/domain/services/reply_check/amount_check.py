@@ -157,6 +157,9 @@ class _AmountCheck:
                 continue
             if self._is_total_as_unit_price(figure):
                 continue
+            is_accepted = self._customer.is_accepted(self._reply, figure)
+            if is_accepted and origins.is_only_customers(figure.value, stated):
+                continue
             if origin := origins.find(figure.value, stated):
                 found[figure] = origin
                 stated.append(figure.value)

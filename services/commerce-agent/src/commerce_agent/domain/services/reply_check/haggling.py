@@ -60,7 +60,7 @@ class CustomerAmounts:
         }
 
     def spell_out(self, reply: ParsedText) -> ParsedText:
-        """Read "buat Kakak 300 ya" as "300rb" if that is a little below a known price."""
+        """Read "buat Kakak 300 ya" as "300rb" if that is hers, or a little below a known price."""
         ends = [each.end for each in reply.counts if self._is_price(reply, each)]
         bare = (each for each in reply.amounts if len(each.value) <= 3)
         short = [each.end for each in bare if re.fullmatch(r"\d{2,3}", reply.quote(each))]
@@ -93,14 +93,32 @@ class CustomerAmounts:
         is_named = figure.roles or within(reply.mentions, Range(clause.start, figure.amount.start))
         return clause.is_question or bool(_INTRODUCES.search(figure.lead) and not is_named)
 
+    def is_accepted(self, reply: ParsedText, figure: Figure) -> bool:
+        """Check for a clause that only agrees to her amount, with its first or last words.
+
+        "Boleh, khusus Kakak 50 aja" does. "Maunya sih bisa 50rb" is unclear, so a model judges it.
+        """
+        clause = figure.clause
+        if figure.value not in self.values or clause.is_question or _DECLINES.search(reply.text):
+            return False
+        rest = reply.text[figure.amount.end : clause.end]
+        agrees = _ACCEPTS.match(clause.text.lstrip()) or _ACCEPTS.search(rest)
+        return bool(agrees) and not reply.subject_words(clause, _ACCEPTS, _HAGGLES)
+
     def _is_short(self, text: ParsedText, count: Count) -> bool:
         """Check whether a bare number may be a price in thousands, and not a number of pieces."""
         return not _is_counted(text, count) and self._is_offer(times(_THOUSAND, count.value))
 
+    def _is_hers(self, reply: ParsedText, count: Count) -> bool:
+        """Check for an amount of the customer in thousands, however low: 50 for "gocap"."""
+        is_bare = count.value >= _MIN_SHORT_AMOUNT and not _is_counted(reply, count)
+        return is_bare and times(_THOUSAND, count.value) in self.values
+
     def _is_price(self, reply: ParsedText, count: Count) -> bool:
         clause = reply.clause_at(count)
         orders = self._evidence.facts.orders
-        if not self._is_short(reply, count) or within(reply.amounts, clause):
+        is_hers = self._is_hers(reply, count) and bool(_ACCEPTS.search(clause.text))
+        if not (is_hers or self._is_short(reply, count)) or within(reply.amounts, clause):
             return False
         if any(line.quantity == count.value for order in orders for line in order.lines):
             return False
@@ -110,7 +128,7 @@ class CustomerAmounts:
             return False
         text = f"{clause.text} {self._evidence.last_message}"
         is_scaled = re.search(rf"\b{count.value}\s?(?:rb|ribu|k|\.000)\b", text, re.IGNORECASE)
-        return count.value >= 100 or bool(is_scaled or _HAGGLES.search(text))
+        return count.value >= 100 or bool(is_hers or is_scaled or _HAGGLES.search(text))
 
     def _is_offer(self, value: int) -> bool:
         """Check whether an amount is a little below a total, or the price of the pieces asked."""

@@ -65,8 +65,7 @@ class Origins:
     def find(self, value: int, stated: Iterable[int]) -> Origin | None:
         """Return the simplest origin. ``stated`` are the reply's other amounts that have one."""
         amount = self._money(value)
-        prices = _labels(value, self._prices(self._evidence.index.products))
-        others = _labels(value, chain(self._computed, self._in_texts, self._elsewhere()))
+        prices, others = self._fact_labels(value)
         labels = ", and ".join([*prices, *others][:_MAX_LABELS])
 
         if value in self._customer.possible_values:
@@ -78,15 +77,29 @@ class Origins:
         if offer := next(self._offers(value), None):
             return Origin(DoubtKind.OFFER, f"No fact gives {amount}. It equals {offer}.")
 
-        nearest = [each for each in stated if each != value][-_MAX_STATED:]
-        calculations = self._calculations(value, {n: self._money(n) for n in nearest})
+        calculations = self._calculations(value, self._nearest(value, stated))
         # the first may be chance where the second is what the reply means
         if likeliest := " or ".join(dict.fromkeys(islice(calculations, 2))):
             text = f"No fact gives {amount}. Perhaps by chance, it equals {likeliest}."
             return Origin(DoubtKind.CALCULATION, text)
         return None
 
+    def is_only_customers(self, value: int, stated: Iterable[int]) -> bool:
+        """Check that no fact and no calculation gives an amount that the customer named."""
+        if self._fact_labels(value) != ([], []):
+            return False
+        return next(self._calculations(value, self._nearest(value, stated)), None) is None
+
+    def _nearest(self, value: int, stated: Iterable[int]) -> Terms:
+        others = [amount for amount in stated if amount != value]
+        return {amount: self._money(amount) for amount in others[-_MAX_STATED:]}
+
     # Facts
+
+    def _fact_labels(self, value: int) -> tuple[list[str], list[str]]:
+        """Name the prices, and the other facts, that have this amount."""
+        prices = _labels(value, self._prices(self._evidence.index.products))
+        return prices, _labels(value, chain(self._computed, self._in_texts, self._elsewhere()))
 
     def _prices(self, products: Products) -> Iterator[Term]:
         for name, product in self._evidence.index.by_price(products):
