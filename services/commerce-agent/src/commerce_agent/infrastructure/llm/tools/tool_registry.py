@@ -20,7 +20,7 @@ from commerce_agent.infrastructure.llm.tools.knowledge_tools import knowledge_to
 from commerce_agent.infrastructure.llm.tools.label_tools import label_tools
 from commerce_agent.infrastructure.llm.tools.order_request_tools import order_request_tools
 from commerce_agent.infrastructure.llm.tools.order_tools import order_tools
-from shared.compat.tools import ADD_TO_ORDER, REMOVED_TOOLS, offered_call
+from shared.compat.tools import ADD_TO_ORDER, OLD_TOOLS, REMOVED_TOOLS, offered_call
 
 _ANY_STATE = (
     *("search_products", "get_product_details", "send_product_image", "send_price_list"),
@@ -44,8 +44,16 @@ _NO_RECAP = "No recap awaits a yes. Call update_basket and wait for the answer."
 def get_tools_for_conversation_state(
     state: ConversationState, tools: Mapping[str, BaseTool], *, ordered: bool = False
 ) -> list[BaseTool]:
-    """Select the tools allowed in ``state``. No built-in one depends on ``ordered``."""
-    return [tools[name] for name in TOOLS_BY_STATE[state]]
+    """Select the tools allowed in ``state``. No built-in one depends on ``ordered``.
+
+    ``tools`` may be those of a release before 0.7.0, which had no ``update_basket``.
+    """
+    if "update_basket" in tools:
+        return [tools[name] for name in TOOLS_BY_STATE[state]]
+
+    has_basket = state in (ConversationState.ORDERING, ConversationState.CHECKOUT)
+    allowed = {*TOOLS_BY_STATE[state], *OLD_TOOLS} - (set() if has_basket else {"quote_total"})
+    return [tool for name, tool in tools.items() if name in allowed]
 
 
 class ToolRegistry:
