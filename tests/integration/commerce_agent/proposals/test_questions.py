@@ -78,7 +78,7 @@ async def test_her_reaction_answers_a_claim_and_confirms_nothing(chat):
     await chat.read(pays(1, 2, order="no such order"))
 
     [payment] = await chat.proposals()
-    assert payment.content.basis == "answered"
+    assert (payment.content.basis, payment.content.is_acknowledged) == ("answered", True)
     assert await chat.quotes(payment) == ["sudah tf 50rb", "👍"]
 
 

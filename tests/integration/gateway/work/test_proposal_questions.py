@@ -130,6 +130,24 @@ async def test_a_program_meets_questions_only_if_it_asks_for_them(sale, work):
     assert await sale.books() == [(100_000, 40_000), (10_000, 10_000)]
 
 
+async def test_every_program_books_an_acknowledged_payment_of_a_known_order(sale, work):
+    order = await sale.tab(72_000)
+    thanked = {"basis": PaymentBasis.ANSWERED, "is_acknowledged": True}
+    payment = await sale.payment(order, 72_000, **thanked)
+    await sale.payment(None, 10_000, **thanked)
+    await sale.payment(order, 5_000, is_called_off=True, **thanked)
+    assert "Has Rp72.000 come in?" in await sale.page()
+
+    [listed] = (await work.must("GET", "/proposals"))["data"]
+    await work.must("POST", f"/proposals/{payment}/accept", {})
+
+    assert (listed["id"], listed["basis"]) == (str(payment), "answered")
+    assert await sale.books() == [(72_000, 72_000)]
+    query = "SELECT name FROM domain_events WHERE body ->> 'proposal_id' = $1"
+    events = {row["name"] for row in await work.db.fetch(query, str(payment))}
+    assert events == {f"proposal.{name}" for name in ("created", "asked", "closed", "answered")}
+
+
 async def test_a_program_still_cannot_pay_more_than_the_order(sale, work):
     first = await sale.tab(60_000)
     await sale.tab(80_000, hours_ago=24)

@@ -77,7 +77,7 @@ class ProposalReviews:
                 for proposal in in_recording_order(
                     await uow.proposals.of_conversation(conversation_id)
                 )
-                if questions or not proposal.asks
+                if questions or not proposal.needs_questions
             ]
         reviews: list[ProposalReview] = []
         for review in unpriced:

@@ -76,7 +76,7 @@ class ProposalService:
         """Raises `ProposalNotFound`, `ProposalOutdated`, `ProposalDecided`, `ProposalAsks`."""
         proposal = await self.get(tenant_id, proposal_id)
         proposal.require_open()
-        if proposal.asks and not questions:
+        if proposal.needs_questions and not questions:
             raise ProposalAsks
         reviews = await self.reviews.of_chat(
             tenant_id, proposal.conversation_id, corrects_stock=corrects_stock, questions=questions

@@ -122,6 +122,8 @@ class ProposedPayment:
     """True if only the customer has taken it back. Staff are asked."""
     source_ids: tuple[UUID, ...] = ()
     """The pictures, voice notes and quoted posts that give an amount which code cannot prove."""
+    is_acknowledged: bool = False
+    """True if staff answered the customer's claim only with thanks or a 👍."""
     has_unclear_amount: bool = False
     """True if staff wrote that money came, but the chat's numbers do not give its amount."""
     old_debt_total: Money | None = None

@@ -124,8 +124,10 @@ class Proposal(Aggregate):
             quoted_ids=quoted_ids,
             created_at=at,
         )
-        event = ProposalAsked if proposal.asks else ProposalCreated
-        proposal._record(event(**proposal._event_fields(at)))
+        if proposal.asks:
+            proposal._record(ProposalAsked(**proposal._event_fields(at)))
+        if not proposal.needs_questions:
+            proposal._record(ProposalCreated(**proposal._event_fields(at)))
         return proposal
 
     @property
@@ -145,6 +147,17 @@ class Proposal(Aggregate):
         if isinstance(content, ProposedReply):
             return False
         return content.is_question or content.order_id is None
+
+    @property
+    def needs_questions(self) -> bool:
+        """True if a program sees it only when it asks for questions.
+
+        An acknowledged payment of a known order `asks`, but release 0.6.0 gave it to every program.
+        """
+        content = self.content
+        if isinstance(content, ProposedPayment) and content.is_acknowledged:
+            return content.is_called_off or content.order_id is None
+        return self.asks
 
     @property
     def source_ids(self) -> tuple[UUID, ...]:
@@ -199,8 +212,10 @@ class Proposal(Aggregate):
         self.status = status
         self.decided_at = at
         self.recorded_as = recorded_as
-        event = ProposalAnswered if self.asks else ProposalClosed
-        self._record(event(**self._event_fields(at), actor=actor))
+        if self.asks:
+            self._record(ProposalAnswered(**self._event_fields(at), actor=actor))
+        if not self.needs_questions:
+            self._record(ProposalClosed(**self._event_fields(at), actor=actor))
 
     def _event_fields(self, at: datetime) -> dict[str, Any]:
         return {

@@ -22,6 +22,7 @@ from commerce_agent.infrastructure.persistence.proposals.tables import (
     ASKS,
     DECISIONS,
     IS_WORK,
+    NEEDS_QUESTIONS,
     proposals,
 )
 from commerce_agent.infrastructure.persistence.tables import conversations, customers, messages
@@ -116,7 +117,7 @@ class SqlProposalQueries(SqlQueries):
         if conversation_id is not None:
             query = query.filter_by(conversation_id=conversation_id)
         if not questions:
-            query = query.where(~ASKS)
+            query = query.where(~NEEDS_QUESTIONS)
         query = query.where(self._visibility.allows(proposals))
         page = await self._select_page(tenant_id, query, limit, cursor, id=proposals.c.id)
         return page.map(to_proposal)

@@ -75,3 +75,9 @@ ASKS = (
 """As `Proposal.asks`."""
 PAID_ORDER = func.coalesce(_CONTENT[ASKED_ORDER].astext, _CONTENT["order_id"].astext)
 """The id of a payment's order, as text."""
+NEEDS_QUESTIONS = ASKS & ~(
+    _CONTENT.contains({"is_acknowledged": True})
+    & ~_CONTENT.contains({"is_called_off": True})
+    & _CONTENT[ASKED_ORDER].astext.is_not(None)
+)
+"""As `Proposal.needs_questions`."""
