@@ -228,3 +228,14 @@ async def test_another_model_waits_for_her_decision(
     await connect("gpt-5.4")
     await decide(http, owner, "save")
     assert await models() == {"gpt-5.4": True}
+
+
+async def test_expected_lines_are_whole_and_can_be_sent_back_with_their_decimals(api):
+    lines = {"lines": {"GULA": 3, "KOPI": 2}, "exact_lines": {"GULA": 2.5}}
+    body = {"messages": ["gula seperempat, kopi 2"]} | lines
+
+    saved = (await api("POST", "/ai/tests", body)).json()["expected"]
+    changed = (await api("POST", "/ai/tests", body | {"lines": {"GULA": 5}})).json()["expected"]
+
+    assert lines.items() <= saved.items()
+    assert (changed["lines"], "exact_lines" in changed) == ({"GULA": 5}, False)

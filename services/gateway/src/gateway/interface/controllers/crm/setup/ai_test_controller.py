@@ -1,21 +1,25 @@
 """Routes for a shop's tests of its AI, and their runs."""
 
+from collections.abc import Mapping
+from operator import not_
 from typing import Annotated, Literal
 from uuid import UUID
 
 from fastapi import APIRouter, Depends
-from pydantic import Field, StringConstraints
+from pydantic import Field, StringConstraints, field_validator
 
 from commerce_agent.application.services.ai_tests.ai_test_service import AiTestService
-from commerce_agent.domain.entities.ai_test import AiTest, AiTestRun, Ending, Outcome, Verdict
+from commerce_agent.domain.entities.ai_test import AiTest, AiTestRun, Ending, Verdict
 from gateway.application.services.llm.configs import LLMConfigs
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import PageOf, RequestBody, ResponseBody, from_attributes
 from gateway.interface.schemas.money import MoneyInput
+from gateway.interface.schemas.units import ExactInput, exact_beside
 from shared.kernel import limits
 from shared.kernel.errors import Invalid
+from shared.kernel.exact import exact, json_number, nearest_count, with_decimals
 from shared.kernel.ids import ConversationId, TenantId
 
 router = APIRouter(
@@ -37,16 +41,65 @@ class AiTestCreate(RequestBody):
     expectation: Text | None = Field(default=None, description="The right reply, in words.")
     order_placed: bool | None = None
     lines: dict[Sku, Count] | None = Field(default=None, description="Quantities by SKU.")
+    exact_lines: dict[Sku, ExactInput] = Field(
+        default={}, description="`lines` with decimals. Each counts only if it rounds to its line."
+    )
     total: Annotated[Count, MoneyInput()] | None = Field(
         default=None, description="Minor units, before payment fees."
     )
     handed_over: bool | None = None
 
+    def expected(self) -> Ending:
+        lines = self.lines and {
+            sku: json_number(exact_beside(self.exact_lines.get(sku), steps, least=1))
+            for sku, steps in self.lines.items()
+        }
+        but = ("messages", "conversation_id", "expectation", "exact_lines")
+        return self.build(Ending, but=but, words=self.expectation or "", lines=lines)
+
+
+class EndingResponse(ResponseBody):
+    """The end of a chat, as expected or as found. An empty field expects nothing."""
+
+    words: str = ""
+    order_placed: bool | None = None
+    lines: dict[str, int] | None = Field(default=None, description="Steps by SKU, rounded.")
+    exact_lines: dict[str, float] = Field(
+        default={},
+        validation_alias="lines",
+        exclude_if=not_,
+        description="The `lines` that have decimals.",
+    )
+    total: int | None = None
+    handed_over: bool | None = None
+
+    @field_validator("lines", mode="before")
+    @classmethod
+    def _round(cls, lines: Mapping[str, float] | None) -> Mapping[str, float] | None:
+        return lines and {sku: nearest_count(exact(steps)) for sku, steps in lines.items()}
+
+    @field_validator("exact_lines", mode="before")
+    @classmethod
+    def _keep_decimals(cls, lines: Mapping[str, float] | None) -> Mapping[str, float]:
+        return {sku: steps for sku, steps in (lines or {}).items() if with_decimals(exact(steps))}
+
+
+class OutcomeResponse(ResponseBody):
+    """One play of a test."""
+
+    verdict: Verdict
+    cause: str = ""
+    reason: str = ""
+    chat: list[tuple[str, str]] = []
+    found: EndingResponse = EndingResponse()
+    cost_nanos: int = 0
+    settings: str = ""
+
 
 class AiTestResponse(ResponseBody):
     id: UUID
     messages: list[str]
-    expected: Ending
+    expected: EndingResponse
     conversation_id: ConversationId | None
     is_starter: bool
 
@@ -64,8 +117,8 @@ class AiTestResultResponse(ResponseBody):
     messages: list[str]
     verdict: Verdict | Literal["waiting"]
     is_worse: bool = Field(description="It failed, and passed with the saved settings.")
-    outcome: Outcome | None
-    before: Outcome | None
+    outcome: OutcomeResponse | None
+    before: OutcomeResponse | None
 
 
 class AiTestRunResponse(ResponseBody):
@@ -98,8 +151,7 @@ async def create_ai_test(
     Also needs the scope `conversations:read`.
     """
     caller.require(Scope.CONVERSATIONS_READ)
-    but = ("messages", "conversation_id", "expectation")
-    expected = body.build(Ending, but=but, words=body.expectation or "")
+    expected = body.expected()
     if body.conversation_id is None:
         test = await tests.save(tenant, AiTest(messages=tuple(body.messages), expected=expected))
     elif body.messages:
