@@ -36,7 +36,28 @@ def problems(document: dict[str, Any]) -> list[str]:
     schemas = document["components"]["schemas"]
     titles = Counter(schema.get("title", name) for name, schema in schemas.items())
     found += [f"Two schemas are called {title}: rename one" for title, n in titles.items() if n > 1]
-    return found + unknown_keywords(document)
+    return found + unknown_keywords(document) + closed_responses(document)
+
+
+def closed_responses(document: dict[str, Any]) -> list[str]:
+    """Report each schema of a response or a webhook that forbids further fields."""
+    components = document["components"]["schemas"]
+    pending = list(root_schemas(document.get("webhooks"), "webhooks"))
+    for path, operations in document["paths"].items():
+        for method, operation in operations.items():
+            pending += root_schemas(operation["responses"], f"{method} {path}")
+
+    found = []
+    reached = set()
+    for root_place, root in pending:  # grows with each component that is reached
+        for place, schema in nested_schemas(root, root_place):
+            if False in (schema.get("additionalProperties"), schema.get("unevaluatedProperties")):
+                found.append(f"{place} forbids further fields, but is part of a response.")
+            name = schema.get("$ref", "").rpartition("/")[2]
+            if name and name not in reached:
+                reached.add(name)
+                pending.append((name, components[name]))
+    return found
 
 
 def unknown_keywords(document: dict[str, Any]) -> list[str]:

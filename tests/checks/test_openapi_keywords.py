@@ -1,4 +1,4 @@
-"""The OpenAPI check refuses schema keywords that clients would ignore."""
+"""The OpenAPI check refuses schema keywords that clients would ignore, and closed responses."""
 
 import runpy
 from collections.abc import Callable
@@ -52,3 +52,19 @@ def test_field_names_values_and_extensions_are_not_keywords(unknown_keywords: Ch
     }
 
     assert unknown_keywords(with_component(schema)) == []
+
+
+def test_only_a_request_may_forbid_further_fields() -> None:
+    closed_responses = runpy.run_path(str(CHECK))["closed_responses"]
+    item = {"$ref": "#/components/schemas/Item"}
+    body = {"content": {"application/json": {"schema": {"items": item}}}}
+    components = with_component({"properties": {"price": {"additionalProperties": False}}})
+
+    def check(operation: Json) -> list[str]:
+        found: list[str] = closed_responses(components | {"paths": {"/": {"post": operation}}})
+        return found
+
+    assert check({"requestBody": body, "responses": {}}) == []
+    assert check({"responses": {"200": body}}) == [
+        "Item.price forbids further fields, but is part of a response."
+    ]

@@ -7,7 +7,7 @@ import pytest
 
 from gateway.main import create_api
 
-AMOUNTS = {"MoneyAmount", "PriceAmount", "PriceUpdate"}
+AMOUNTS = {"MoneyAmount", "MoneyAmountInput", "PriceAmount", "PriceAmountInput", "PriceUpdate"}
 NOT_MONEY = re.compile(
     r"""(\w+_)?(minutes?|seconds|days|grams|tokens|quantity|orders|retries|version)
     | on_hand | low_stock_at | lines | written_off | most_per_line | most_holds | max_uses\w*
@@ -69,6 +69,13 @@ def test_every_money_field_of_a_request_takes_both_shapes():
 def test_a_money_field_of_a_response_has_one_shape():
     found = values_of(part for each in operations() for part in each["responses"].values())
     assert [path for path, types in found if "integer" in types and types & AMOUNTS] == []
+
+
+def test_money_refuses_further_fields_only_in_a_request():
+    schemas = document()["components"]["schemas"]
+
+    assert schemas["MoneyAmountInput"]["additionalProperties"] is False
+    assert "additionalProperties" not in schemas["MoneyAmount"]
 
 
 def test_an_optional_body_is_a_plain_object():

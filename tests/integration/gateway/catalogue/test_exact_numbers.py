@@ -5,7 +5,7 @@ from uuid import UUID
 import pytest
 import pytest_asyncio
 
-from tests.support.gateway.app import is_problem
+from tests.support.gateway.app import is_problem, running, settings_for
 from tests.support.gateway.corrections import lines, rupiah
 from tests.support.gateway.packing import packing_api as packing_api
 from tests.support.gateway.refunds import store as store
@@ -69,6 +69,18 @@ async def test_a_program_that_sells_in_steps_goes_on_after_a_new_price_and_step(
 
     assert order["subtotal"] == rupiah(42_238)  # 1.55 kg
     assert (await variant_of(store, farm, "TELUR"))["unit"] == KILO | {"order_steps": 4}
+
+
+async def test_a_setting_leaves_out_the_fields_that_the_schema_of_0_6_forbids(store, farm):
+    await store.set_variant("TELUR", unit={"order_steps": 4})
+    url = f"{store.api.base}/products/{farm['id']}"
+
+    async with running(settings_for(store.db, api_shows_nested_fields=False)) as older:
+        product = (await older.get(url, headers=store.api.key)).json()
+
+    [eggs] = [variant for variant in product["variants"] if variant["sku"] == "TELUR"]
+    assert (eggs["price"], eggs["unit"]) == (rupiah(1363), KILO)
+    assert (await variant_of(store, farm, "TELUR"))["price"] == EGGS_PRICE
 
 
 async def test_a_new_amount_wins_over_an_exact_one_that_is_sent_back(store, farm):

@@ -32,6 +32,7 @@ from gateway.interface.http.query_parameters import QueryParameters
 from gateway.interface.http.route_matching import PrefilteredRoute
 from gateway.interface.http.stream_guard import set_caller
 from gateway.interface.http.tenant_check import check_path_tenant
+from gateway.interface.nested_fields import nested_fields
 from shared.kernel import limits
 from shared.kernel.errors import DomainError, Unavailable
 from shared.persistence.database import CommitUnclear
@@ -93,6 +94,10 @@ class ApiRoute(PrefilteredRoute):
 
         async def handle(request: Request) -> Response:
             parameters.check(request)
+            with nested_fields(shown=get_container(request).settings.http.api_shows_nested_fields):
+                return await handle_in_currency(request)
+
+        async def handle_in_currency(request: Request) -> Response:
             tenant_id = (await current_caller(request)).tenant_id if has_money else None
             if tenant_id is None:
                 return await route_handler(request)

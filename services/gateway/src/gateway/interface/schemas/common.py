@@ -10,9 +10,12 @@ from pydantic import (
     BeforeValidator,
     ConfigDict,
     Field,
+    GetJsonSchemaHandler,
     ModelWrapValidatorHandler,
     model_validator,
 )
+from pydantic.json_schema import JsonSchemaValue
+from pydantic_core import CoreSchema
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
@@ -31,10 +34,26 @@ A product with a hundred variants has about a third of this.
 """
 
 
-class RequestBody(BaseModel):
-    """Base class for request bodies. Unknown fields are rejected, so a typo is never ignored."""
+class StrictInput(BaseModel):
+    """Base class for a model that rejects unknown fields in a request.
+
+    As part of a response its schema allows them, so that a client accepts a later release's fields.
+    """
 
     model_config = ConfigDict(extra="forbid")
+
+    @classmethod
+    def __get_pydantic_json_schema__(
+        cls, source: CoreSchema, handler: GetJsonSchemaHandler
+    ) -> JsonSchemaValue:
+        schema = handler(source)
+        if handler.mode == "serialization":
+            handler.resolve_ref_schema(schema).pop("additionalProperties", None)
+        return schema
+
+
+class RequestBody(StrictInput):
+    """Base class for request bodies. Unknown fields are rejected, so a typo is never ignored."""
 
     most_values: ClassVar[int] = MAX_BODY_VALUES
 
@@ -79,10 +98,10 @@ def from_attributes(schema: type[M], source: object, /, **given: object) -> M:
     return schema(**read_fields(source, schema, but=given), **given)
 
 
-class MoneyAmount(BaseModel):
+class MoneyAmount(StrictInput):
     """An amount in the currency's minor units. The rupiah has none, so 25000 is Rp25.000."""
 
-    model_config = ConfigDict(from_attributes=True, extra="forbid")
+    model_config = ConfigDict(from_attributes=True)
 
     amount: int = Field(strict=True, ge=0, le=10**12)
     currency: str = Field(pattern=r"^[A-Z]{3}$", examples=["IDR"])

@@ -20,6 +20,7 @@ from pydantic import (
 )
 
 from commerce_agent.domain.value_objects.catalogue.units import MAX_STEPS, Pack, Unit
+from gateway.interface.nested_fields import is_left_out
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
 from gateway.interface.schemas.money import MoneyInput
 from shared.kernel import limits
@@ -93,7 +94,7 @@ class PriceAmount(MoneyAmount):
 
     exact_amount: ExactInput | None = Field(
         default=None,
-        exclude_if=lambda value: value is None,
+        exclude_if=is_left_out,
         description="`amount` with its decimals, absent if it is whole. In a request it counts"
         " only if it rounds to `amount`.",
     )
@@ -187,7 +188,7 @@ class UnitBody(RequestBody):
         strict=True,
         ge=1,
         le=MAX_STEPS,
-        exclude_if=lambda steps: steps is None,
+        exclude_if=is_left_out,
         description="4 lets customers order quarters, whatever `steps` is. It divides 1000, and can"
         " change. Absent if it equals `steps`.",
     )
