@@ -4,6 +4,7 @@ from tests.mutants.money.payment_mutants import AGENT
 from tests.mutants.mutant import Mutant
 
 _QUESTIONS = "tests/integration/gateway/work/test_proposal_questions.py"
+_WHOSE = "tests/integration/gateway/work/test_whose_payment.py"
 _FILES = "tests/integration/commerce_agent/proposals/test_posts_and_files.py"
 _ANY_ORDER = (
     "tests/integration/gateway/bank_feeds/test_money_properties.py"
@@ -54,7 +55,7 @@ PROPOSALS = (
         name="card-overlooks-other-debts",
         breaks="a card does not see money that paid another order of its customer",
         file=f"{AGENT}/application/services/conversations/recorded_proposals.py",
-        old="return InBooks(similar=same.similar, order=order, debts=debts)",
+        old="return InBooks(similar=same.similar, same=same.same, order=order, debts=debts)",
         new="return InBooks(order=order, debts=debts)",
         tests=(f"{_QUESTIONS}::test_an_instalment_that_paid_another_debt_is_not_booked_again",),
         says="possible_duplicate",
@@ -63,8 +64,8 @@ PROPOSALS = (
         name="one-receipt-hides-a-second-card",
         breaks="a receipt that staff entered for two cards is offered to only one",
         file=f"{AGENT}/domain/services/proposals/same_money.py",
-        old="if sum(amounts) < receipt.balance.captured:",
-        new="if not amounts:",
+        old="return receipt.balance.captured - sum(amounts)",
+        new="return 0 if amounts else receipt.balance.captured",
         tests=(f"{_QUESTIONS}::test_two_cards_that_she_entered_as_one_both_ask",),
         says="possible_duplicate",
     ),
@@ -72,8 +73,8 @@ PROPOSALS = (
         name="card-overlooks-booked-money",
         breaks="a card books money again that a line or the customer's page has booked",
         file=f"{AGENT}/application/services/conversations/recorded_proposals.py",
-        old="unspoken_for(proposal, receipts, decided)",
-        new="[]",
+        old="find_same_money(proposal, receipts, tenant, decided)",
+        new="find_same_money(proposal, [], tenant, decided)",
         tests=(_ANY_ORDER,),
         says="counted twice, or for the wrong customer",
     ),
@@ -89,11 +90,20 @@ PROPOSALS = (
     Mutant(
         name="money-for-no-order-pays-a-tab",
         breaks="money for a debt that the books lack lowers another debt",
-        file=f"{AGENT}/domain/services/proposals/payment_plans.py",
+        file=f"{AGENT}/domain/services/proposals/old_debts.py",
         old="    if proposed.is_outside_books and not is_entered:",
         new="    if False:",
-        tests=(f"{_QUESTIONS}::test_she_chooses_what_money_for_no_order_pays",),
+        tests=(f"{_QUESTIONS}::test_a_program_chooses_what_money_for_no_order_pays",),
         says="== books",
+    ),
+    Mutant(
+        name="card-overlooks-the-shop",
+        breaks="a son's cash for his mother's tab counts twice",
+        file=f"{AGENT}/application/services/proposals/targets.py",
+        old="if claim is OwnClaim.FULL or await",
+        new="if True or await",
+        tests=(f"{_WHOSE}::test_an_amount_that_she_types_is_searched_too",),
+        says="SAME in",
     ),
     Mutant(
         name="false-claim-hides-booked-money",

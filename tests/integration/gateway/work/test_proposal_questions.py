@@ -57,6 +57,10 @@ async def refusal_over_rest(sale, proposal):
     return (await api.ask("POST", f"/proposals/{proposal}/accept", {})).json()["code"]
 
 
+async def accept_over_rest(sale, proposal, **body):
+    await sale.work.must("POST", f"/proposals/{proposal}/accept", {"questions": True} | body)
+
+
 async def money(sale):
     return await sale.stored("payments", "captured")
 
@@ -157,11 +161,10 @@ async def test_a_program_still_cannot_pay_more_than_the_order(sale, work):
     assert await money(sale) == []
 
 
-async def test_one_tap_enters_money_for_no_order_as_a_paid_old_debt(sale):
+async def test_an_old_debt_is_entered_once_with_the_chats_note(sale):
     payment = await sale.payment(None, 130_000, "bank_transfer", note="brownies 2 bulan lalu")
-    assert "Rp130.000 is entered as an old debt that is paid" in await sale.page()
 
-    taps = [await sale.tap(payment, use="old_debt") for _ in range(2)]
+    taps = [await sale.tap(payment, old_debt="130.000") for _ in range(2)]
     await sale.run_tasks()
 
     assert taps == ["done", "proposal_decided"]
@@ -180,14 +183,11 @@ async def test_one_tap_enters_money_for_no_order_as_a_paid_old_debt(sale):
         (True, "orders", [(90_000, 90_000)]),
     ],
 )
-async def test_she_chooses_what_money_for_no_order_pays(sale, is_old, use, books):
+async def test_a_program_chooses_what_money_for_no_order_pays(sale, is_old, use, books):
     await sale.tab(90_000)
     payment = await sale.payment(None, 130_000, note="brownies", is_outside_books=is_old)
-    page = await sale.page()
-    assert "What is this money for?" in page
-    assert "For another debt, which your books lack:" in page
 
-    assert await sale.tap(payment, **{"use": use} if use else {}) == "done"
+    await accept_over_rest(sale, payment, use=use)
 
     assert await sale.books() == books
     assert await money(sale) == [130_000]
@@ -209,13 +209,15 @@ async def test_she_names_an_amount_that_the_chat_lacks(sale):
     assert await sale.tap(payment, method="cash") == "amount_unknown"
     assert "Amount received" in await sale.page(f"{PAGE}/{payment}/payment")
 
-    assert await sale.tap(payment, method="qris", amount="75.000", use="old_debt") == "done"
+    assert await sale.tap(payment, method="qris", amount="75.000", is_old_debt=True) == "done"
+    assert await sale.books() == [(75_000, 75_000)]
     assert await sale.stored("payments", "method, captured") == [("qris", 75_000)]
 
 
 async def test_an_old_debt_needs_the_right_to_record_payments(sale, work):
     _, agent = await console_member(work.db, work.shop, "agent")
-    assert await sale.tap(await sale.payment(None, 50_000), member=agent) == "scope_missing"
+    payment = await sale.payment(None, 50_000)
+    assert await sale.tap(payment, member=agent, old_debt="50.000") == "scope_missing"
     assert await sale.books() == []
 
 
@@ -320,7 +322,7 @@ async def test_the_money_of_a_dismissed_order_stays_on_the_page(sale):
     await sale.tap(order, "dismiss")
 
     assert await sale.stored("proposals", "status") == ["dismissed", "withdrawn", "open"]
-    assert "Rp50.000 is entered as an old debt" in await sale.page()
+    assert "Rp50.000 is kept for the customer" in await sale.page()
 
 
 @pytest.mark.parametrize(
@@ -343,11 +345,11 @@ async def test_she_can_keep_the_change(sale):
     assert await sale.books() == [(50_000, 50_000)]
 
 
-async def test_one_sum_pays_its_order_and_an_old_debt(sale):
+async def test_a_programs_sum_pays_its_order_and_an_old_debt(sale):
     await sale.tab(30_000, hours_ago=72)
     payment = await sale.payment(await sale.tab(60_000), 205_000, is_outside_books=True)
 
-    assert await sale.tap(payment) == "done"
+    await accept_over_rest(sale, payment)
     assert await sale.books() == [(30_000, 0), (60_000, 60_000), (145_000, 145_000)]
 
 
@@ -469,11 +471,8 @@ async def test_the_rest_of_an_old_debt_stays_due_and_the_next_instalment_pays_it
     day = utc_now() + timedelta(days=25)
     debt = {"is_outside_books": True, "old_debt_total": rp(170_000)}
     first = await sale.payment(None, 100_000, pay_by=day, **debt)
-    page = await sale.page()
-    assert "Rp170.000 is entered as an old debt." in page
-    assert "Rp70.000 will still be due." in page
 
-    assert await press(sale, first, "Record: Cash") == "done"
+    assert await sale.tap(first, old_debt="170.000") == "done"
     await sale.run_tasks()
     assert await sale.stored("orders", "total, paid, due_at") == [(170_000, 100_000, day)]
 
@@ -482,17 +481,17 @@ async def test_the_rest_of_an_old_debt_stays_due_and_the_next_instalment_pays_it
     assert await sale.stored("sends", "body") == []
 
 
-async def test_money_for_another_old_debt_leaves_the_entered_one_due(sale):
+async def test_a_programs_money_for_another_old_debt_leaves_the_entered_one_due(sale):
     debt = {"is_outside_books": True, "old_debt_total": rp(170_000)}
-    await sale.tap(await sale.payment(None, 100_000, **debt))
+    await accept_over_rest(sale, await sale.payment(None, 100_000, **debt))
 
-    assert await sale.tap(await sale.payment(None, 33_000, is_outside_books=True)) == "done"
+    await accept_over_rest(sale, await sale.payment(None, 33_000, is_outside_books=True))
     assert await sale.books() == [(170_000, 100_000), (33_000, 33_000)]
 
 
-async def test_one_sum_pays_its_order_and_a_part_of_an_old_debt(sale):
+async def test_a_programs_sum_pays_its_order_and_a_part_of_an_old_debt(sale):
     debt = {"is_outside_books": True, "old_debt_total": rp(170_000)}
-    await sale.tap(await sale.payment(await sale.tab(60_000), 160_000, **debt))
+    await accept_over_rest(sale, await sale.payment(await sale.tab(60_000), 160_000, **debt))
     assert await sale.books() == [(60_000, 60_000), (170_000, 100_000)]
 
 

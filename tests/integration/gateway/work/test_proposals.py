@@ -191,7 +191,7 @@ async def test_money_recorded_by_hand_is_not_booked_again(sale, by_hand, method,
     await sale.run_tasks()
 
     assert await sale.tap(payment) == outcome
-    assert ("Is it the same?" in await sale.page()) == (outcome == "possible_duplicate")
+    assert ("Is it the same?" in await sale.page()) == (by_hand == 50_000 and method == "cash")
 
 
 async def test_a_deposit_and_an_equal_rest_are_two_payments(sale):

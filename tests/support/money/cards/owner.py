@@ -2,6 +2,7 @@
 
 She uses what she knows only for a question with equal answers: "Has it come in?", "Is it the
 same?" and "What is this money?". If no answer to the last is true, she leaves the line for later.
+She also says which money is for a debt from before her books.
 """
 
 import json
@@ -85,7 +86,11 @@ class CardOwner:
         payment = self.ledger.cards.get(card_id)
         self._answered.add(payment)
 
-        await self.phone.tap(_true_answer(card, payment, self.ledger) or first)
+        answer = _true_answer(card, payment, self.ledger)
+        if answer is None and payment and payment.is_for_no_order:
+            dialog = await self.phone.tap(card.css_first('[hx-get*="old_debt="]'))
+            answer = dialog.css_first(_ACCEPT)
+        await self.phone.tap(answer or first)
         await self.world.check(payment)
 
     async def _explain_lines(self, *, at_most):

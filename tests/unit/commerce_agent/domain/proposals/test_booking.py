@@ -12,6 +12,7 @@ from commerce_agent.domain.entities.proposals.content import (
     ProposedPayment,
 )
 from commerce_agent.domain.entities.proposals.proposal import Proposal
+from commerce_agent.domain.services.proposals.old_debts import released_plans
 from commerce_agent.domain.services.proposals.payment_plans import (
     PaymentUse,
     amount_to_book,
@@ -89,14 +90,18 @@ def test_a_surplus_stays_the_customers_and_only_a_small_one_may_be_kept(surplus,
     assert any(plan.rounding == rp(surplus) for plan in others) is may_be_rounding
 
 
-def test_money_from_before_the_books_enters_its_old_debt_once_and_pays_no_tab():
+def test_only_a_programs_plans_enter_an_old_debt_and_only_once():
     said = {"is_outside_books": True, "old_debt_total": rp(170_000)}
     entered = an_old_debt(170_000)
 
-    first = plans(100_000, None, [tab(100_000)], **said)[0]
+    proposed = replace(PAYMENT, **said)
+    [kept] = plans(100_000, **said)
+    assert (kept.old_debt, kept.surplus) == (None, rp(100_000))
+
+    first = released_plans(proposed, rp(100_000), None, [tab(100_000)])[0]
     assert (first.orders, first.old_debt, first.rest) == ((), rp(170_000), rp(70_000))
 
-    later = plans(100_000, None, [entered, tab(100_000)], **said)[0]
+    later = released_plans(proposed, rp(100_000), None, [entered, tab(100_000)])[0]
     assert (later.orders, later.old_debt) == ([entered], None)
 
 

@@ -120,6 +120,10 @@ class BankMatchStore(Protocol):
         """Return the receipts of one amount among `unlinked_entries`, found by an index."""
         ...
 
+    async def receipts(self, *, start: datetime, end: datetime) -> list[RecordedEntry]:
+        """Return all customers' money, in any account or with a provider, linked or not."""
+        ...
+
     async def lock_receipts(self, entries: Sequence[RecordedEntry]) -> list[RecordedEntry]:
         """Keep receipts from being reversed until the commit, and leave out those that are."""
         ...

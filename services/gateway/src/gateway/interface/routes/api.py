@@ -53,6 +53,7 @@ from gateway.interface.console.orders import routers as order_routers
 from gateway.interface.console.pricing import order_adjustments, rates, tax
 from gateway.interface.console.proposals import hand_overs, personal_chats, unread_files
 from gateway.interface.console.proposals import routes as proposal_routes
+from gateway.interface.console.proposals import targets as proposal_targets
 from gateway.interface.console.returns import routers as return_routers
 from gateway.interface.console.settings import (
     alerts,
@@ -200,6 +201,7 @@ def include_routes(app: FastAPI) -> None:
         *return_routers,
         vouchers.router,
         proposal_routes.router,
+        proposal_targets.router,
         hand_overs.router,
         personal_chats.router,
         unread_files.router,

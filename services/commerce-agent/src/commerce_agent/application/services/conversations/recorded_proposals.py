@@ -24,13 +24,13 @@ from commerce_agent.domain.entities.proposals.proposal import (
     ProposalStatus,
 )
 from commerce_agent.domain.events.proposal_events import ProposalClosed, ProposalCreated
-from commerce_agent.domain.services.bank_lines.candidates import SEARCHED_WITHIN
+from commerce_agent.domain.services.bank_lines.candidates import SEARCHED_WITHIN, Candidate
 from commerce_agent.domain.services.proposals.same_money import (
+    SameReceipts,
     find_same_money,
     is_entry_of,
     is_settled,
     since_sale,
-    unspoken_for,
 )
 from commerce_agent.domain.value_objects.ids import CustomerId, VariantId
 from shared.kernel.exact import Tally
@@ -50,6 +50,23 @@ class InBooks:
     """The order of a payment, once it is recorded."""
     debts: Sequence[Order] = ()
     """The orders that a payment's customer has yet to pay, oldest first."""
+    same: Sequence[SameReceipts] = ()
+    """Those of a payment's ``similar`` receipts that can be all of it."""
+    candidates: Sequence[Candidate] = ()
+    """Other customers' unpaid orders and open proposals that a payment may be for."""
+    payer_id: CustomerId | None = None
+    """The customer whom staff have chosen for a payment. ``order`` and ``debts`` are then hers."""
+
+    @property
+    def named_dues(self) -> list[Order]:
+        """A payment's order, if it can still be paid."""
+        return [self.order] if self.order and self.order.is_payable else []
+
+    @property
+    def parts(self) -> list[Order | Payment]:
+        """A payment's ``similar`` receipts that are too small to be the same money."""
+        whole = {receipt.id for each in self.same for receipt in each.receipts}
+        return [each for each in self.similar if each.id not in whole]
 
 
 async def find_in_books(uow: UnitOfWork, proposal: Proposal, customer_id: CustomerId) -> InBooks:
@@ -181,14 +198,14 @@ async def _find_money(
     if agreed_at := _agreed_at(proposed, order, decided):
         receipts = since_sale(receipts, agreed_at)
     tenant = await uow.tenants.get(proposal.tenant_id)
-    same = find_same_money(proposal, unspoken_for(proposal, receipts, decided), tenant)
+    same = find_same_money(proposal, receipts, tenant, decided)
 
     certain = same.certain if same.certain and same.certain.id not in recorded.values() else None
     if order is not None and certain and is_entry_of(proposed, order, certain):
         return InBooks(is_recorded=True, recorded_as=certain.id, order=order)
     if order is not None and is_settled(proposed, order, same, debts):
         return InBooks(is_recorded=True, order=order)
-    return InBooks(similar=same.similar, order=order, debts=debts)
+    return InBooks(similar=same.similar, same=same.same, order=order, debts=debts)
 
 
 def _agreed_at(

@@ -17,7 +17,10 @@ from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactor
 from commerce_agent.domain.entities.customer import require_real_customer
 from commerce_agent.domain.entities.order import Order, OrderNotFound
 from commerce_agent.domain.entities.orders.opening_balance import BadOpeningBalance
-from commerce_agent.domain.services.customer_texts.balance_summary import opening_balance_name
+from commerce_agent.domain.services.customer_texts.balance_summary import (
+    money_holder_name,
+    opening_balance_name,
+)
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
@@ -111,12 +114,32 @@ class OpeningBalanceService:
         return order
 
 
+async def add_money_holder(uow: UnitOfWork, customer_id: CustomerId) -> Order:
+    """Add the order on which a customer's money is kept if it pays none. Raises as `add` does."""
+    require_real_customer(customer_id)
+    tenant = await uow.tenants.get(uow.tx.tenant_id)
+    at = await uow.now()
+    order = Order(
+        id=OrderId(new_id()),
+        tenant_id=tenant.id,
+        customer_id=customer_id,
+        currency=tenant.currency,
+        created_at=at,
+        is_test=await uow.conversations.is_test_customer(customer_id),
+    )
+    await _add_beside_basket(uow, order)
+    number = await allocate_number(uow, tenant, order, at=at)
+    order.become_money_holder(name=money_holder_name(tenant.language), number=number, at=at)
+    await uow.flush()
+    return order
+
+
 async def _add_beside_basket(uow: UnitOfWork, order: Order) -> None:
     await add_walk_in_customer(uow)
     customer = await uow.customers.get(order.customer_id)
     if customer.is_erased:
         raise BadOpeningBalance("This customer's data was erased.")
-    if await uow.conversations.is_test_customer(customer.id):
+    if not order.is_test and await uow.conversations.is_test_customer(customer.id):
         raise BadOpeningBalance("A test customer from the simulator cannot have an old debt.")
     order.place_beside_basket()
     uow.orders.add(order)

@@ -11,6 +11,7 @@ from commerce_agent.application.services.proposals.payments import (
     choose_plan,
 )
 from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
+from commerce_agent.application.services.proposals.targets import NO_TARGET, PaymentTarget
 from commerce_agent.domain.entities.proposals.content import (
     ProposedPayment,
 )
@@ -49,6 +50,8 @@ class Acceptance:
     """A payment's amount, if staff correct the proposed one."""
     questions: bool = True
     """As in `ProposalReviews.of_chat`."""
+    target: PaymentTarget | None = NO_TARGET
+    """As `look_up` takes it."""
     corrects_stock: bool = False
     """As in `NewOrder`."""
 

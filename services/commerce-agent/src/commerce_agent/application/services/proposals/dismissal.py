@@ -5,8 +5,8 @@ from uuid import UUID
 
 from commerce_agent.application.services.conversations.recorded_proposals import (
     close_recorded,
-    find_in_books,
 )
+from commerce_agent.application.services.proposals.targets import PaymentTarget, look_up
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.proposals.content import (
@@ -18,6 +18,7 @@ from commerce_agent.domain.entities.proposals.proposal import (
     Proposal,
     ProposalStatus,
 )
+from shared.kernel.money import Money
 
 
 async def dismiss_proposal(
@@ -27,12 +28,19 @@ async def dismiss_proposal(
     *,
     same_as: UUID | None,
     keeps_money: bool,
+    target: PaymentTarget | None,
+    amount: Money | None,
 ) -> None:
     """Close a locked proposal as dismissed, or as recorded elsewhere if the books hold it."""
     proposal.require_open()
     at = await uow.now()
-    books = await find_in_books(uow, proposal, conversation.customer_id)
-    if books.is_recorded or same_as in {each.id for each in books.similar}:
+    books = await look_up(
+        uow, proposal, conversation.customer_id, target if same_as else None, amount=amount
+    )
+    offered = {each.id for each in books.similar}
+    if target and isinstance(proposal.content, ProposedPayment):
+        offered -= {each.id for each in books.parts}
+    if books.is_recorded or same_as in offered:
         proposal.close(
             ProposalStatus.RECORDED_ELSEWHERE,
             at=at,

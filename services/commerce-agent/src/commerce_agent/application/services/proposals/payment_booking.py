@@ -5,9 +5,6 @@ from collections.abc import Callable
 from contextlib import AbstractAsyncContextManager
 from dataclasses import dataclass
 
-from commerce_agent.application.services.conversations.recorded_proposals import (
-    find_in_books,
-)
 from commerce_agent.application.services.orders.opening_balances import OpeningBalanceService
 from commerce_agent.application.services.payments.booking import ReceiptOptions
 from commerce_agent.application.services.payments.receipts import BadReceipt
@@ -27,6 +24,7 @@ from commerce_agent.application.services.proposals.payments import (
     set_payday,
 )
 from commerce_agent.application.services.proposals.review import ProposalReview
+from commerce_agent.application.services.proposals.targets import look_up
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.proposals.content import (
     ProposedPayment,
@@ -60,9 +58,11 @@ class PaymentBooking:
         async with self.all_or_nothing():
             async with self.uow(tenant_id) as uow:
                 proposal, conversation = await lock_current(uow, review.proposal.id)
-                await uow.orders.find_draft(conversation.customer_id)  # an old debt locks it too
+                await uow.orders.find_draft(review.payer_id)  # an old debt locks it too
                 await lock_dues(uow, review.books)
-                books = await find_in_books(uow, proposal, conversation.customer_id)
+                books = await look_up(
+                    uow, proposal, conversation.customer_id, review.target, amount=acceptance.amount
+                )
                 require_new(books, acceptance)
                 require_same_dues(books, seen=review.books)
                 await uow.commit()
@@ -99,6 +99,6 @@ class PaymentBooking:
         if amount is None:
             return None
         debt = await OpeningBalanceService(self.uow).add(
-            review.proposal.tenant_id, review.customer_id, amount, actor=actor, note=proposed.note
+            review.proposal.tenant_id, review.payer_id, amount, actor=actor, note=proposed.note
         )
         return debt.id

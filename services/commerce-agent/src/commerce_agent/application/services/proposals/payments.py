@@ -5,11 +5,13 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from commerce_agent.application.services.conversations.recorded_proposals import InBooks
+from commerce_agent.application.services.orders.opening_balances import add_money_holder
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.booking import ReceiptOptions, book_receipts
 from commerce_agent.application.services.payments.escalations import resolve_overdue
 from commerce_agent.application.services.payments.payment_service import NothingToPay
 from commerce_agent.application.services.payments.proof_filing import close_proofs
+from commerce_agent.application.services.payments.receipts import BadReceipt
 from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
 from commerce_agent.application.unit_of_work import UnitOfWork
@@ -25,11 +27,17 @@ from commerce_agent.domain.entities.proposals.proposal import (
 )
 from commerce_agent.domain.services.payments.near_amounts import round_order
 from commerce_agent.domain.services.payments.receipt_shares import AmountTooHigh
+from commerce_agent.domain.services.proposals.old_debts import (
+    left_for_old_debt,
+    plan_old_debt,
+    released_plans,
+)
 from commerce_agent.domain.services.proposals.payment_plans import (
     PaymentPlan,
     PaymentUse,
     amount_to_book,
     plan_payment,
+    with_payday,
 )
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId
 from commerce_agent.domain.value_objects.payments import ManualMethod
@@ -71,13 +79,20 @@ def review_payment(
     return planned
 
 
+def replan(
+    review: ProposalReview, proposed: ProposedPayment, amount: Money | None
+) -> ProposalReview:
+    """Plan again, with the amount that staff name. A payment that waits still waits."""
+    if review.problem and not isinstance(review.problem, AmountUnknown):
+        return review
+    return _planned(review, replace(proposed, amount=amount or proposed.amount))
+
+
 def choose_plan(
     review: ProposalReview, proposed: ProposedPayment, amount: Money | None, use: PaymentUse | None
 ) -> ProposalReview:
     """Plan again with staff's choices, and keep one plan. Raises `ProposalTotalChanged`."""
-    if review.problem and not isinstance(review.problem, AmountUnknown):
-        return review
-    planned = _planned(review, replace(proposed, amount=amount or proposed.amount))
+    planned = replan(review, proposed, amount)
     if use is None or not planned.plans:
         return replace(planned, plans=planned.plans[:1])
 
@@ -136,8 +151,9 @@ async def book_plan(
         order_ids.append(old_debt_id)
     is_unapplied = not order_ids
     if is_unapplied:
-        assert review.order is not None
-        order_ids.append(review.order.id)
+        holder = review.order or await add_money_holder(uow, review.payer_id)
+        order_ids.append(holder.id)
+    is_for_cancelled = is_unapplied and review.order and not review.order.status.is_paid
 
     orders = await lock_orders(uow, order_ids)
     if plan.rounding is not None:
@@ -148,7 +164,7 @@ async def book_plan(
         allow_overpayment=plan.surplus is not None,
         as_unapplied=is_unapplied,
         # money for a cancelled order has to go back
-        keep_unapplied=not is_unapplied or orders[order_ids[0]].status.is_paid,
+        keep_unapplied=not is_for_cancelled,
         # staff were shown any equal transfer that the bank has confirmed
         expected_receipts=len(await uow.payments.receipts_of(order_ids[0])),
     )
@@ -176,7 +192,15 @@ def _planned(review: ProposalReview, proposed: ProposedPayment) -> ProposalRevie
     amount = amount_to_book(proposed, books.order, books.debts)
     if amount is None or not amount.amount:
         return replace(review, order=books.order, problem=AmountUnknown())
-    plans = plan_payment(proposed, amount, books.order, books.debts)
+    if review.target is None:
+        plans = released_plans(proposed, amount, books.order, books.debts)
+    elif review.target.old_debt is None:
+        plans = plan_payment(proposed, amount, books.order, books.debts)
+    elif left_for_old_debt(amount, books.named_dues).amount:
+        plan = plan_old_debt(amount, books.named_dues, review.target.old_debt)
+        plans = [with_payday(plan, proposed.pay_by, books.order, books.debts)]
+    else:
+        raise BadReceipt("The order takes all of this money.", field="old_debt")
     return replace(review, order=books.order, total=amount, plans=plans, problem=None)
 
 

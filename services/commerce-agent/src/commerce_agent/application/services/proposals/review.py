@@ -12,6 +12,7 @@ from commerce_agent.application.services.proposals.orders import (
     DifferenceKind,
     usual_fee,
 )
+from commerce_agent.application.services.proposals.targets import PaymentTarget
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.proposals.content import ProposedOrder
 from commerce_agent.domain.entities.proposals.proposal import (
@@ -46,6 +47,8 @@ class ProposalReview:
     reading_due_at: datetime | None
     """Set while the chat has messages that may change the proposal."""
     books: InBooks
+    target: PaymentTarget | None = None
+    """As `look_up` takes it. ``None`` gives a payment the `released_plans`."""
     order: Order | None = None
     """The order that would be placed or paid."""
     total: Money | None = None
@@ -76,9 +79,14 @@ class ProposalReview:
         )
 
     @property
+    def payer_id(self) -> CustomerId:
+        """The customer whose money a payment is."""
+        return self.books.payer_id or self.customer_id
+
+    @property
     def pays_only_its_order(self) -> bool:
         """True for a payment whose first plan puts all of it on the order that it names."""
-        if self.order is None or not self.plans:
+        if self.order is None or not self.plans or self.books.payer_id:
             return False
         plan = self.plans[0]
         is_all = plan.use is PaymentUse.ORDERS and plan.surplus is None

@@ -6,18 +6,19 @@ from typing import Final
 
 from commerce_agent.application.services.bank_lines.links.candidates import find_lines_for_proposal
 from commerce_agent.application.services.conversations.recorded_proposals import (
-    find_in_books,
     in_recording_order,
 )
 from commerce_agent.application.services.orders.recorded_sales import EarlierPrices
 from commerce_agent.application.services.orders.shortages import counted_goods, require_not_sold_out
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
+from commerce_agent.application.services.payments.receipts import BadReceipt
 from commerce_agent.application.services.proposals.orders import (
     differences,
     new_order,
 )
-from commerce_agent.application.services.proposals.payments import review_payment
+from commerce_agent.application.services.proposals.payments import replan, review_payment
 from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
+from commerce_agent.application.services.proposals.targets import NO_TARGET, PaymentTarget, look_up
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.entities.order import Order
@@ -57,11 +58,14 @@ class ProposalReviews:
         *,
         corrects_stock: bool = False,
         questions: bool = True,
+        shop_wide: bool = True,
     ) -> list[ProposalReview]:
         """Review a chat's open proposals, in the order in which staff record them.
 
         Without ``questions``, those that ask are left out, and a payment pays only its own order.
+        Without ``shop_wide``, a payment is compared only with its own customer's books.
         """
+        target = NO_TARGET if shop_wide and questions else None
         async with self.uow(tenant_id) as uow:
             conversation = await uow.conversations.find(conversation_id)
             if conversation is None:
@@ -72,7 +76,8 @@ class ProposalReviews:
                     corrects_stock=corrects_stock,
                     customer_id=conversation.customer_id,
                     reading_due_at=conversation.reading_due_at,
-                    books=await find_in_books(uow, proposal, conversation.customer_id),
+                    books=await look_up(uow, proposal, conversation.customer_id, target),
+                    target=target,
                 )
                 for proposal in in_recording_order(
                     await uow.proposals.of_conversation(conversation_id)
@@ -89,6 +94,18 @@ class ProposalReviews:
                 case _:
                     reviews.append(review)
         return reviews
+
+    async def with_target(
+        self, review: ProposalReview, target: PaymentTarget, amount: Money | None
+    ) -> ProposalReview:
+        """Review a payment again, for what and how much staff say it is. Raises as `look_up`."""
+        proposal = review.proposal
+        proposed = proposal.content
+        if not isinstance(proposed, ProposedPayment):
+            raise BadReceipt("Only a payment can be for another customer or debt.", field="orders")
+        async with self.uow(proposal.tenant_id) as uow:
+            books = await look_up(uow, proposal, review.customer_id, target, amount=amount)
+        return replan(replace(review, books=books, target=target), proposed, amount)
 
     async def fitting_lines(self, review: ProposalReview) -> list[BankLine]:
         """Return the bank lines that may be a proposed payment's money, the likeliest first."""

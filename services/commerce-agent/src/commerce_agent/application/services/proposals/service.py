@@ -30,6 +30,7 @@ from commerce_agent.application.services.proposals.payments import (
 )
 from commerce_agent.application.services.proposals.review import ProposalReview
 from commerce_agent.application.services.proposals.reviews import ProposalReviews
+from commerce_agent.application.services.proposals.targets import NO_TARGET, PaymentTarget
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.proposals.content import (
     ProposedOrder,
@@ -72,6 +73,7 @@ class ProposalService:
         *,
         corrects_stock: bool = False,
         questions: bool = True,
+        shop_wide: bool = True,
     ) -> ProposalReview:
         """Raises `ProposalNotFound`, `ProposalOutdated`, `ProposalDecided`, `ProposalAsks`."""
         proposal = await self.get(tenant_id, proposal_id)
@@ -79,7 +81,11 @@ class ProposalService:
         if proposal.needs_questions and not questions:
             raise ProposalAsks
         reviews = await self.reviews.of_chat(
-            tenant_id, proposal.conversation_id, corrects_stock=corrects_stock, questions=questions
+            tenant_id,
+            proposal.conversation_id,
+            corrects_stock=corrects_stock,
+            questions=questions,
+            shop_wide=shop_wide,
         )
         for review in reviews:
             if review.proposal.id == proposal_id:
@@ -103,7 +109,10 @@ class ProposalService:
             proposal_id,
             corrects_stock=acceptance.corrects_stock,
             questions=acceptance.questions,
+            shop_wide=acceptance.target is not None,
         )
+        if acceptance.target and (acceptance.target != NO_TARGET or acceptance.amount):
+            review = await self.reviews.with_target(review, acceptance.target, acceptance.amount)
         review = as_chosen(review, acceptance)
         content = review.proposal.content
         method = acceptance.method_of(content) if isinstance(content, ProposedPayment) else None
@@ -142,6 +151,8 @@ class ProposalService:
         closes_proofs: bool = False,
         same_as: UUID | None = None,
         questions: bool = True,
+        target: PaymentTarget | None = NO_TARGET,
+        amount: Money | None = None,
     ) -> Proposal:
         """Close a proposal without recording it.
 
@@ -149,12 +160,19 @@ class ProposalService:
         stays, as money for no known order.
 
         ``same_as`` is the similar order or receipt that stands for it. The payments then go to
-        that order. Raises `PossibleDuplicate` for any other id, and as `review` does.
+        that order. ``target`` and ``amount`` are those with which `look_up` has found it.
+        Raises `PossibleDuplicate` for any other id, and as `review` does.
         """
         async with self.uow(tenant_id) as uow:
             proposal, conversation = await lock_proposal(uow, proposal_id)
             await dismiss_proposal(
-                uow, proposal, conversation, same_as=same_as, keeps_money=questions
+                uow,
+                proposal,
+                conversation,
+                same_as=same_as,
+                keeps_money=questions,
+                target=target,
+                amount=amount,
             )
             if closes_proofs and answers_proofs(proposal):
                 await close_quoted_proofs(uow, proposal, actor=actor)

@@ -24,20 +24,36 @@ class BadOpeningBalance(Invalid):
 class OpeningBalance(Settlement):
     """The part of `Order` that stands for an old debt. It has one line, and no goods."""
 
+    @property
+    def is_money_holder(self) -> bool:
+        """True if it only stands in for the order of money that pays none. No debt is zero."""
+        return self.is_opening_balance and not self.subtotal.amount
+
     def become_opening_balance(
         self, amount: Money, *, name: str, number: str, at: datetime
     ) -> None:
         """Turn an empty draft into a debt, without a sale's events. Raises `BadOpeningBalance`."""
         debt = _debt_line(name, amount)
         self._move_to(OrderStatus.CONFIRMED)
-        self.lines = (debt,)
+        self._open_books(debt, number=number, at=at)
+        self.fulfilment_status = FulfilmentStatus.DELIVERED
+
+    def become_money_holder(self, *, name: str, number: str, at: datetime) -> None:
+        """Turn an empty draft into a closed opening balance of nothing, without any event.
+
+        Every payment belongs to an order. This one stands in for money that pays none.
+        """
+        self._move_to(OrderStatus.CANCELLED)
+        self._open_books(custom_line(name, Money(0, self.currency), 1), number=number, at=at)
+
+    def _open_books(self, line: OrderLine, *, number: str, at: datetime) -> None:
+        self.lines = (line,)
         self.is_opening_balance = True
         self.is_recorded = True
         self.is_silent = not self.kind.rules.notifies
         self.number = number
         self.confirmed_at = at
         self.delivery = PICK_UP
-        self.fulfilment_status = FulfilmentStatus.DELIVERED
 
     def correct_opening_balance(self, amount: Money, *, actor: str, at: datetime) -> None:
         """Set what was owed before any payment. Zero cancels the debt.

@@ -16,6 +16,7 @@ _TEXTS: Final = {
         "head": "🧾 *Rekap tagihan*\n{shop}, per {day}",
         "order": "*{number}*: sisa *{due}*",
         "opening_balance": "Utang lama",
+        "money_holder": "Uang titipan",
         "paid": "Total {total}, dibayar {paid}",
         "deducted": "Dipotong {amount}",
         "due": "Jatuh tempo {day}",
@@ -29,6 +30,7 @@ _TEXTS: Final = {
         "head": "🧾 *Your statement*\n{shop}, as of {day}",
         "order": "*{number}*: *{due}* to pay",
         "opening_balance": "Old debt",
+        "money_holder": "Money kept",
         "paid": "Total {total}, paid {paid}",
         "deducted": "Deducted {amount}",
         "due": "Due on {day}",
@@ -60,6 +62,10 @@ def balance_summary_text(
         total += "\n" + words["held"].format(amount=format_money(balance.held, language))
     how_to_pay = "\n".join(ways_to_pay(settings, language)) or words["ask"]
     return "\n\n".join((head, *orders, total, how_to_pay))
+
+
+def money_holder_name(language: str) -> str:
+    return _TEXTS[language]["money_holder"]
 
 
 def opening_balance_name(language: str) -> str:

@@ -1,4 +1,4 @@
-"""The ways in which a customer's money can be booked: on her orders, or as an old debt."""
+"""The ways in which a customer's money can be booked: on her orders, or kept for her."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -11,7 +11,6 @@ from commerce_agent.domain.entities.proposals.content import ProposedPayment
 from commerce_agent.domain.services.payments.amount_search import find_fits
 from commerce_agent.domain.services.payments.debts import by_age, outstanding_of, reached_by
 from commerce_agent.domain.services.payments.near_amounts import near_outstanding, settles_in_full
-from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from shared.kernel.money import Money
 
@@ -47,10 +46,6 @@ class PaymentPlan:
     """The new day to pay of the ``postponed`` orders, and of the old debt's rest."""
     postponed: Sequence[Order] = ()
 
-    @property
-    def pays_opening_balance(self) -> bool:
-        return any(order.kind is SaleKind.OPENING_BALANCE for order in self.orders)
-
 
 def amount_to_book(
     proposed: ProposedPayment, named: Order | None, debts: Sequence[Order]
@@ -67,39 +62,15 @@ def plan_payment(
     proposed: ProposedPayment, amount: Money, named: Order | None, debts: Sequence[Order]
 ) -> list[PaymentPlan]:
     """Return the ways to book an amount, the likeliest first. ``debts`` are oldest first."""
-    old_debt = PaymentPlan(use=PaymentUse.OLD_DEBT, old_debt=amount)
-    entered = [debt for debt in debts if _is_same_old_debt(debt, proposed, amount)]
-    others = entered if (named or entered) and proposed.is_outside_books else debts
-    orders = _orders_to_pay(amount.amount, named, others, proposed.method)
+    orders = orders_to_pay(amount.amount, named, debts, proposed.method)
     if orders:
         plans = _plans_for(orders, amount, proposed.method)
     else:
-        plans = [PaymentPlan(use=PaymentUse.ORDERS, surplus=amount)] if named else []
-    if not (named and orders):
-        plans.append(old_debt)
-
-    # An earlier instalment may have entered the old debt since the chat was read.
-    is_entered = bool(entered) and plans[0].surplus is None
-    if proposed.is_outside_books and not is_entered:
-        plans.sort(key=lambda plan: plan.old_debt.amount if plan.old_debt else 0, reverse=True)
-    plans = [_with_whole_debt(plan, proposed.old_debt_total) for plan in plans]
-    return [_with_payday(plan, proposed.pay_by, named, debts) for plan in plans]
+        plans = [PaymentPlan(use=PaymentUse.ORDERS, surplus=amount)]
+    return [with_payday(plan, proposed.pay_by, named, debts) for plan in plans]
 
 
-def _is_same_old_debt(debt: Order, proposed: ProposedPayment, amount: Money) -> bool:
-    """Check for an opening balance whose total or rest is the old debt that the chat names."""
-    said = proposed.old_debt_total or amount
-    return debt.kind is SaleKind.OPENING_BALANCE and said in (debt.total, debt.outstanding)
-
-
-def _with_whole_debt(plan: PaymentPlan, total: Money | None) -> PaymentPlan:
-    paid = plan.old_debt
-    if paid is None or total is None or total.amount <= paid.amount or plan.pays_opening_balance:
-        return plan
-    return replace(plan, old_debt=total, rest=Money(total.amount - paid.amount, total.currency))
-
-
-def _with_payday(
+def with_payday(
     plan: PaymentPlan, pay_by: datetime | None, named: Order | None, debts: Sequence[Order]
 ) -> PaymentPlan:
     """Give the day to the debt that the chat names if some of it stays, or else to all debts."""
@@ -116,7 +87,7 @@ def _with_payday(
     return replace(plan, pay_by=pay_by, postponed=postponed) if postponed else plan
 
 
-def _orders_to_pay(
+def orders_to_pay(
     amount: int, named: Order | None, debts: Sequence[Order], method: ManualMethod | None
 ) -> list[Order]:
     """Choose the named order, or else orders that add up to the amount, or else the oldest."""
@@ -152,7 +123,4 @@ def _plans_for(
     if difference.amount * _MAX_ROUNDING_DIVISOR <= last.total.amount and not last.is_sent_cod:
         use = PaymentUse.ORDERS_AND_ROUNDING
         plans.append(PaymentPlan(use=use, orders=orders, rounding=difference))
-    plans.append(
-        PaymentPlan(use=PaymentUse.ORDERS_AND_OLD_DEBT, orders=orders, old_debt=difference)
-    )
     return plans

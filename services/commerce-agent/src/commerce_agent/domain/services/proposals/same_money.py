@@ -19,6 +19,17 @@ from commerce_agent.domain.services.bank_lines.candidates import (
 from commerce_agent.domain.services.bank_lines.linking import as_line
 from commerce_agent.domain.services.bank_lines.matching import A_DAY, RecordedEntry
 from commerce_agent.domain.services.bank_lines.ranking import certain_candidate, rank
+from commerce_agent.domain.services.payments.near_amounts import near_range
+
+
+@dataclass(frozen=True, slots=True)
+class SameReceipts:
+    """Receipts that together can be all of a proposed payment."""
+
+    receipts: Sequence[Payment]
+    numbers: Sequence[str] = ()
+    """Those of their orders, if they are not the chat's customer's."""
+    payer: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,10 +39,18 @@ class SameMoney:
     similar: Sequence[Payment]
     certain: Payment | None
     """The one that fits exactly and has no rival."""
+    same: Sequence[SameReceipts]
+    """Those of ``similar`` that are enough to hold it. The others can only be a part of it."""
 
 
-def find_same_money(proposal: Proposal, receipts: Sequence[Payment], tenant: Tenant) -> SameMoney:
-    """Search one customer's receipts, whichever orders they paid."""
+def find_same_money(
+    proposal: Proposal,
+    receipts: Sequence[Payment],
+    tenant: Tenant,
+    decided: Sequence[Proposal] = (),
+) -> SameMoney:
+    """Search one customer's receipts, whichever orders they paid, as `unspoken_for` leaves them."""
+    receipts = unspoken_for(proposal, receipts, decided)
     proposed = proposal.content
     assert isinstance(proposed, ProposedPayment)
     amount = proposed.amount.amount if proposed.amount else 0  # an unknown amount fits nothing
@@ -47,7 +66,17 @@ def find_same_money(proposal: Proposal, receipts: Sequence[Payment], tenant: Ten
     similar = [by_id[key] for key in dict.fromkeys((*likely, *recent))]
     certain = certain_candidate(line, ranked)
     is_one_receipt = certain is not None and not certain.is_sum
-    return SameMoney(similar, similar[0] if is_one_receipt else None)
+
+    # Rp113.000 may be the receipt of Rp112.037.
+    enough = [
+        [receipt]
+        for receipt in similar
+        if amount <= near_range(_free_part(receipt, proposal, decided), 0, tenant.currency).high
+    ]
+    sums = [each.entry_ids for each in ranked if each.is_likely and each.is_sum]
+    groups = [*enough, *([by_id[key] for key in ids] for ids in sums[:1])]
+    same = [SameReceipts(group) for group in groups]
+    return SameMoney(similar, similar[0] if is_one_receipt else None, same)
 
 
 def is_entry_of(proposed: ProposedPayment, order: Order, receipt: Payment) -> bool:
@@ -86,14 +115,14 @@ def unspoken_for(
     proposal: Proposal, receipts: Sequence[Payment], decided: Sequence[Proposal]
 ) -> list[Payment]:
     """Return the receipts that hold more than the money of the chat's other payments."""
-    others = [other for other in decided if not _may_include(other, proposal)]
-    free = []
-    for receipt in receipts:
-        ids = {receipt.id, receipt.corrects} - {None}
-        amounts = [_share_of(receipt, other) for other in others if other.recorded_as in ids]
-        if sum(amounts) < receipt.balance.captured:
-            free.append(receipt)
-    return free
+    return [receipt for receipt in receipts if _free_part(receipt, proposal, decided) > 0]
+
+
+def _free_part(receipt: Payment, proposal: Proposal, decided: Sequence[Proposal]) -> int:
+    ids = {receipt.id, receipt.corrects} - {None}
+    others = [each for each in decided if each.recorded_as in ids]
+    amounts = [_share_of(receipt, other) for other in others if not _may_include(other, proposal)]
+    return receipt.balance.captured - sum(amounts)
 
 
 def _unseen(proposed: ProposedPayment, order: Order) -> int:

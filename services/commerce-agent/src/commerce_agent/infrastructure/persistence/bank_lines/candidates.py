@@ -16,6 +16,7 @@ from sqlalchemy import (
     RowMapping,
     Subquery,
     Text,
+    TextClause,
     Uuid,
     bindparam,
     case,
@@ -96,12 +97,8 @@ _RECEIPTS: Final = """
         SELECT transaction_at FROM ledger_entries
         WHERE tenant_id = :tenant AND payment_id = p.id ORDER BY created_at, id LIMIT 1
     ) first
-    WHERE p.tenant_id = :tenant AND {which} AND p.account_id IS NULL AND p.captured > 0
-      AND p.status <> 'reversed' AND p.courier_account_id IS NULL AND NOT o.is_test
-      AND p.is_production
-      AND coalesce(money_account_key(p.method, p.paid_into, NULL), {key}) = {key}
-      AND NOT EXISTS (SELECT FROM bank_line_links WHERE tenant_id = :tenant AND entry_id = p.id
-                      OFFSET 0)
+    WHERE p.tenant_id = :tenant AND {which} AND p.captured > 0 AND p.status <> 'reversed'
+      AND p.courier_account_id IS NULL AND NOT o.is_test AND p.is_production
     GROUP BY p.created_at, first.transaction_at, p.paid_into, p.corrects
 """
 """One transfer for several customers has a receipt for each, which are booked together."""
@@ -109,17 +106,29 @@ _KEY: Final = "(SELECT key FROM money_accounts WHERE tenant_id = :tenant AND id 
 _NO_PAYER: Final = "NULL, NULL, NULL, '', NULL, false"
 _IN_SPAN: Final = "at BETWEEN :start AND :end"
 
-_RECEIPTS_OF_AMOUNT: Final = text(
-    f"""
-    SELECT * FROM ({_RECEIPTS.format(which="p.captured = :amount", key=_KEY, walk_in=WALK_IN)}) e
-    WHERE {_IN_SPAN}
-    """  # noqa: S608 - constants
-)
+_AWAITS_LINE: Final = f"""
+    p.account_id IS NULL
+    AND coalesce(money_account_key(p.method, p.paid_into, NULL), {_KEY}) = {_KEY}
+    AND NOT EXISTS (SELECT FROM bank_line_links WHERE tenant_id = :tenant AND entry_id = p.id
+                    OFFSET 0)
+"""
+
+
+def _receipts_sql(*conditions: str) -> str:
+    return _RECEIPTS.format(which=" AND ".join(conditions), walk_in=WALK_IN)
+
+
+def _in_span(entries: str) -> TextClause:
+    return text(f"SELECT * FROM ({entries}) e WHERE {_IN_SPAN}")  # noqa: S608 - constants
+
+
+_RECEIPTS_OF_AMOUNT: Final = _in_span(_receipts_sql("p.captured = :amount", _AWAITS_LINE))
+_ALL_RECEIPTS: Final = _in_span(_receipts_sql("p.created_at >= :start"))
 # Money moves before it is recorded, so the indexed time of recording bounds each search.
 _ENTRIES: Final = text(
     f"""
     SELECT * FROM (
-        {_RECEIPTS.format(which="p.created_at >= :start", key=_KEY, walk_in=WALK_IN)}
+        {_receipts_sql("p.created_at >= :start", _AWAITS_LINE)}
         UNION ALL
         SELECT ARRAY[r.id], 'refund', -CAST(sum(r.amount) AS bigint), min(r.at), min(r.at),
                min(o.number), bool_or(paid.key IS NOT NULL), {_NO_PAYER}
@@ -224,6 +233,9 @@ class SqlBankMatchStore(TenantStore):
     ) -> list[RecordedEntry]:
         values = {"account": account_id, "amount": amount, "start": start, "end": end}
         return await self._entries(_RECEIPTS_OF_AMOUNT, **values)
+
+    async def receipts(self, *, start: datetime, end: datetime) -> list[RecordedEntry]:
+        return await self._entries(_ALL_RECEIPTS, start=start, end=end)
 
     async def lock_receipts(self, entries: Sequence[RecordedEntry]) -> list[RecordedEntry]:
         ids = [key for entry in entries if entry.kind is LinkKind.RECEIPT for key in entry.ids]

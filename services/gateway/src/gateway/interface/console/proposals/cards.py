@@ -1,16 +1,24 @@
 """A proposal as one member sees it, on the page of proposals and in its chat."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import Final
 
 from commerce_agent.application.services.proposals.review import ProposalReview
+from commerce_agent.application.services.proposals.targets import NO_TARGET, PaymentTarget
 from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.entities.proposals.content import ProposalKind
-from commerce_agent.domain.entities.proposals.proposal import AmountUnknown, ProposalWaits
+from commerce_agent.domain.entities.proposals.content import ProposalKind, ProposedPayment
+from commerce_agent.domain.entities.proposals.proposal import (
+    AmountUnknown,
+    ProposalDecided,
+    ProposalWaits,
+)
+from commerce_agent.domain.services.proposals.old_debts import left_for_old_debt
+from commerce_agent.domain.value_objects.ids import ProposalId
 from commerce_agent.domain.value_objects.payments import ManualMethod
+from commerce_agent.domain.value_objects.tenants.role import Right
 from commerce_agent.infrastructure.persistence.proposals.queries import QuotedMessage, UnreadFile
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.delivery.warnings import warning_texts
@@ -20,6 +28,7 @@ from gateway.interface.console.view import View
 from gateway.interface.i18n.errors import error_message
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import ConversationId
+from shared.kernel.money import Money
 
 _POLLED_WITHIN: Final = timedelta(minutes=5)
 _MAX_BANK_LINES: Final = 3
@@ -40,6 +49,32 @@ class ProposalCard:
     """The customer's unapplied money, which the member may use for an order."""
     bank_lines: Sequence[BankLine]
     """The lines that fit a payment, if the member may see the bank's lines."""
+    manages_orders: bool
+
+    @property
+    def may_choose(self) -> bool:
+        """True for a payment that the member may give to other orders than its own now."""
+        is_payment = self.review.proposal.content.kind is ProposalKind.PAYMENT
+        is_open = not (self.review.books.is_recorded or self.only_waits)
+        return is_payment and is_open and self.manages_orders
+
+    @property
+    def is_in_doubt(self) -> bool:
+        """True if the books give another answer than its own buttons do."""
+        books = self.review.books
+        content = self.review.proposal.content
+        if not isinstance(content, ProposedPayment):
+            return bool(books.similar)
+        is_chosen = self.review.target != NO_TARGET
+        is_open = not is_chosen and (books.candidates or content.is_outside_books)
+        return bool(books.similar or is_open)
+
+    @property
+    def old_debt(self) -> Money | None:
+        """The part of a payment that no order of the chat takes, and so may pay an old debt."""
+        total = self.review.total
+        left = total and left_for_old_debt(total, self.review.books.named_dues)
+        return left if left and left.amount else None
 
     @property
     def obstacle(self) -> str:
@@ -109,8 +144,29 @@ async def load_cards(view: View, conversation_id: ConversationId) -> list[Propos
             held=own_held,
             may_decide=may_decide(view.caller, review),
             bank_lines=lines[:_MAX_BANK_LINES],
+            manages_orders=view.caller.has_right(Right.MANAGE_ORDERS),
         )
         cards.append(card)
         if review.proposal.content.kind is not ProposalKind.REPLY:
             unread_files = ()
     return cards
+
+
+async def load_chosen_card(
+    view: View, proposal_id: ProposalId, target: PaymentTarget, amount: Money | None
+) -> ProposalCard:
+    """Load a payment's card for what staff say it is. Raises as `with_target` does."""
+    proposal = await view.proposals.get(view.tenant_id, proposal_id)
+    proposal.require_open()
+    cards = await load_cards(view, proposal.conversation_id)
+    card = next((each for each in cards if each.review.proposal.id == proposal_id), None)
+    if card is None:
+        raise ProposalDecided
+
+    review = await view.proposals.reviews.with_target(card.review, target, amount)
+    if amount is not None:  # staff who correct the amount may correct the method too
+        assert isinstance(proposal.content, ProposedPayment)
+        unsure = replace(proposal.content, method=None)
+        review = replace(review, proposal=replace(review.proposal, content=unsure))
+    buttons = accept_buttons(view.caller, review, [review], await account_names(view))
+    return replace(card, review=review, buttons=buttons)

@@ -51,10 +51,10 @@ from gateway.interface.console.orders.shortages import (
     not_saved_text,
     stock_errors,
 )
-from gateway.interface.console.pricing.fields import parse_positive
 from gateway.interface.console.proposals.cards import load_cards
 from gateway.interface.console.proposals.hand_overs import load_hand_overs
 from gateway.interface.console.proposals.personal_chats import MAX_PERSONAL_CHATS
+from gateway.interface.console.proposals.targets import TargetFields, card_dialog
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.errors import error_message
@@ -65,18 +65,16 @@ from shared.kernel import limits
 from shared.kernel.clock import utc_now
 from shared.kernel.errors import Conflict, Invalid
 from shared.kernel.ids import ConversationId
-from shared.kernel.money import Money
 
 router = console_router("/console/proposals", Scope.CONVERSATIONS_WRITE)
 
 _CHATS_PER_PAGE: Final = 10
 
 
-class AcceptForm(ShortageFields):
+class AcceptForm(ShortageFields, TargetFields):
     total: int | None = None
     terms: OtherTerms | None = None
     use: PaymentUse | None = None
-    amount: str = Field(default="", max_length=limits.AMOUNT)
     held: PaymentId | None = None
     """The payment whose unapplied money pays the order."""
     payment: ProposalId | None = None
@@ -151,6 +149,7 @@ async def accept_proposal(
     form: Annotated[AcceptForm, Form()],
     payments: Service[ManualPaymentService],
     proposals: Service[ProposalService],
+    customers: Service[CustomerQueries],
 ) -> Response:
     if form.held is not None:
         view.require(Scope.PAYMENTS_RECORD)
@@ -160,9 +159,15 @@ async def accept_proposal(
         corrects_stock = form.has_warned_of(review.shortages)
 
     currency = view.shop.currency
-    amount = (
-        Money(parse_positive("amount", form.amount, currency), currency) if form.amount else None
-    )
+    amount = form.money(currency)
+    target = form.target(currency)
+    if amount and form.total is None and view.caller.has_right(Right.MANAGE_ORDERS):
+        # No card has shown what the shop's books hold of a typed amount.
+        review = await proposals.review(view.tenant_id, proposal_id)
+        books = (await proposals.reviews.with_target(review, target, amount)).books
+        is_unseen = any(each.id not in form.distinct_from for each in books.similar)
+        if is_unseen or (books.candidates and not target.old_debt):
+            return await card_dialog(view, proposal_id, form, customers)
     acceptance = Acceptance(
         actor=view.caller.name,
         authorize=partial(require_may_accept, view.caller),
@@ -172,6 +177,7 @@ async def accept_proposal(
         terms=form.terms,
         use=form.use,
         amount=amount,
+        target=target,
         distinct_from=form.distinct_from,
         method=form.method,
         paid_into=form.paid_into or None if form.method is ManualMethod.BANK_TRANSFER else None,
@@ -207,6 +213,7 @@ async def dismiss_proposal(
     view: CurrentView,
     proposal_id: ProposalId,
     proposals: Service[ProposalService],
+    form: Annotated[TargetFields, Form()],
     same_as: UUID | None = None,
 ) -> Response:
     require_may_decide(view.caller, await proposals.get(view.tenant_id, proposal_id))
@@ -216,6 +223,8 @@ async def dismiss_proposal(
         actor=view.caller.name,
         closes_proofs=view.caller.has_right(Right.CHECK_PROOFS),
         same_as=same_as,
+        target=form.target(view.shop.currency),
+        amount=form.money(view.shop.currency),
     )
     return done()
 
@@ -225,7 +234,7 @@ async def edit_payment_dialog(
     view: CurrentView, proposal_id: ProposalId, proposals: Service[ProposalService]
 ) -> Response:
     view.caller.require_may_collect(Right.TAKE_CASH)
-    review = await proposals.review(view.tenant_id, proposal_id)
+    review = await proposals.review(view.tenant_id, proposal_id, shop_wide=False)
     if review.books.order is not None:
         return await render_record_dialog(view, review.books.order, review.proposal)
     return view.fragment(

@@ -99,6 +99,26 @@ async def find_candidates(
     return found
 
 
+async def find_for_report(uow: UnitOfWork, report: BankLine, sender_id: UUID) -> list[Candidate]:
+    """Return the candidates of money that a chat reports, without those of the chat's customer.
+
+    ``report`` comes from `as_line`. Its money may be in any account, and may have its line already.
+    """
+    start, end = _searched_span([report])
+    orders = await uow.bank_matches.open_orders(start=start, end=end)
+    entries = await uow.bank_matches.receipts(start=start, end=end)
+    proposals = await _open_proposals(uow, orders, {})
+    found = await _search(
+        uow,
+        [report],
+        [entry for entry in entries if entry.payer_id != sender_id and not entry.is_from_courier],
+        [order for order in orders if order.payer_id != sender_id],
+        [each for each in proposals if each.payer_id != sender_id],
+        with_hints=False,
+    )
+    return found[report.id]
+
+
 async def find_lines_for_proposal(
     uow: UnitOfWork, proposal_id: UUID, amount: int
 ) -> list[BankLine]:

@@ -14,6 +14,7 @@ from commerce_agent.application.services.proposals.orders import DifferenceKind
 from commerce_agent.application.services.proposals.requests import ReadingRequests
 from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
 from commerce_agent.application.services.proposals.service import ProposalService
+from commerce_agent.application.services.proposals.targets import NO_TARGET, PaymentTarget
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.entities.proposals.content import (
     PaymentBasis,
@@ -23,6 +24,7 @@ from commerce_agent.domain.entities.proposals.content import (
     ProposedReply,
 )
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
+from commerce_agent.domain.services.bank_lines.candidates import Candidate
 from commerce_agent.domain.services.proposals.payment_plans import PaymentUse
 from commerce_agent.domain.value_objects.ids import ProposalId
 from commerce_agent.domain.value_objects.payments import ManualMethod
@@ -72,6 +74,10 @@ _QUESTIONS: Final = (
     "Include unsure payments, money for no known order and orders that the AI failed to place, and"
     " let a payment pay the customer's other debts and move their day to pay."
 )
+_SHOP_WIDE: Final = (
+    "Treat payments as the console does, which includes `questions`. Money without an order is"
+    " compared with the whole shop's books. By default it is kept for its customer."
+)
 
 
 class ProposalLineResponse(LineResponse):
@@ -88,6 +94,22 @@ class ProposalDifferenceResponse(ResponseBody):
     unit: ShownUnit = UnitBody()
 
 
+class ProposalCandidateResponse(ResponseBody):
+    """Another customer's unpaid orders, or her open proposal, that a payment may be for."""
+
+    customer_id: UUID | None
+    order_ids: list[UUID]
+    proposal_id: UUID | None
+
+    @classmethod
+    def of(cls, candidate: Candidate) -> Self:
+        return cls(
+            customer_id=candidate.payer_id,
+            order_ids=[order.id for order in candidate.orders],
+            proposal_id=candidate.proposal.id if candidate.proposal else None,
+        )
+
+
 class ProposalReviewResponse(ResponseBody):
     """A preview of accepting the proposal now."""
 
@@ -95,6 +117,8 @@ class ProposalReviewResponse(ResponseBody):
     lines: list[ProposalLineResponse]
     differences: list[ProposalDifferenceResponse]
     similar_ids: list[UUID] = Field(description="Recorded orders or payments that may be the same.")
+    part_ids: list[UUID] = Field(description="The similar payments that are too small to be it.")
+    candidates: list[ProposalCandidateResponse] = Field(description="Only with `shop_wide`.")
     obstacle: str | None = Field(description="The code of the error that accepting would return.")
     stated_total: MoneyAmount | None = Field(description="An order's total on the `stated` terms.")
     claimed_total: MoneyAmount | None = Field(description="Its total on the `claimed` terms.")
@@ -114,11 +138,14 @@ class ProposalReviewResponse(ResponseBody):
         sources = [quotes[key] for key in proposal.source_ids if key in quotes]
         files = [file for file in unread if file.conversation_id == proposal.conversation_id]
         totals = {terms: other.total for terms, other in review.on_terms.items()}
+        is_payment = proposal.content.kind is ProposalKind.PAYMENT
         return from_attributes(
             cls,
             review,
             lines=list(review.order.lines) if review.order else [],
             similar_ids=[each.id for each in review.books.similar],
+            part_ids=[each.id for each in review.books.parts] if is_payment else [],
+            candidates=list(map(ProposalCandidateResponse.of, review.books.candidates)),
             obstacle=review.obstacle.code if review.obstacle else None,
             stated_total=totals.get(OtherTerms.STATED),
             claimed_total=totals.get(OtherTerms.CLAIMED),
@@ -172,6 +199,22 @@ class ProposalResponse(ResponseBody):
         )
 
 
+class PaymentTargetBody(RequestBody):
+    customer_id: UUID | None = Field(
+        default=None, description="It pays this customer's debts, and the rest is kept for her."
+    )
+    order_ids: list[UUID] = Field(
+        default=[], max_length=limits.PAID_ORDERS, description="Or these orders of one customer."
+    )
+    old_debt: MoneyAmount | None = Field(
+        default=None, description="A debt from before the books, to enter with the payment."
+    )
+
+    def to_target(self) -> PaymentTarget:
+        old_debt = self.old_debt.money() if self.old_debt else None
+        return self.build(PaymentTarget, order_ids=tuple(self.order_ids), old_debt=old_debt)
+
+
 class AcceptProposalBody(RequestBody):
     expected_total: Annotated[int, Field(strict=True, ge=0, le=10**12), MoneyInput()] | None = (
         Field(default=None, description="The `review.total` that was shown, in minor units.")
@@ -194,6 +237,10 @@ class AcceptProposalBody(RequestBody):
     )
     questions: bool = Field(default=False, description=_QUESTIONS)
     use: PaymentUse | None = Field(default=None, description="One of `review.uses`.")
+    shop_wide: bool = Field(default=False, description=_SHOP_WIDE)
+    target: PaymentTargetBody | None = Field(
+        default=None, description="What a payment is for, if not as in its chat. Sets `shop_wide`."
+    )
 
 
 class DismissProposalBody(RequestBody):
@@ -202,6 +249,9 @@ class DismissProposalBody(RequestBody):
     )
     questions: bool = Field(
         default=False, description="Keep an order's proposed payments as money for no known order."
+    )
+    shop_wide: bool = Field(
+        default=False, description="`same_as` may be another customer's, but none of `part_ids`."
     )
 
 
@@ -219,6 +269,7 @@ async def list_proposals(
     status: ProposalStatus = ProposalStatus.OPEN,
     conversation_id: ConversationId | None = None,
     questions: Annotated[bool, Query(description=_QUESTIONS)] = False,
+    shop_wide: Annotated[bool, Query(description=_SHOP_WIDE)] = False,
     limit: Limit = 20,
     cursor: Cursor = None,
 ) -> PageOf[ProposalResponse]:
@@ -228,6 +279,7 @@ async def list_proposals(
     Listing the open proposals starts them, so ask again shortly.
     """
     caller.require(Scope.ORDERS_READ)
+    questions = questions or shop_wide
     if status is ProposalStatus.OPEN:
         await readings.read_when_quiet(tenant, conversation_id)
     page = await queries.list(
@@ -244,7 +296,9 @@ async def list_proposals(
     reviews = {
         review.proposal.id: ProposalReviewResponse.of(review, quotes, unread)
         for chat in chats
-        for review in await proposals.reviews.of_chat(tenant, chat, questions=questions)
+        for review in await proposals.reviews.of_chat(
+            tenant, chat, questions=questions, shop_wide=shop_wide
+        )
     }
     return page_of(page, lambda proposal: ProposalResponse.of(proposal, reviews.get(proposal.id)))
 
@@ -265,8 +319,14 @@ async def accept_proposal(
     errors of that action.
     """
     await readings.renew(tenant, proposal_id)
+    target = NO_TARGET if body.shop_wide else None
+    if body.target is not None:
+        target = body.target.to_target()
     acceptance = body.build(
         Acceptance,
+        but=("shop_wide",),
+        target=target,
+        questions=body.questions or target is not None,
         actor=caller.name,
         member_id=caller.member_id,
         authorize=partial(require_may_accept, caller),
@@ -288,7 +348,11 @@ async def dismiss_proposal(
     """
     require_may_decide(caller, await proposals.get(tenant, proposal_id))
     dismissed = await proposals.dismiss(
-        tenant, proposal_id, same_as=body.same_as, questions=body.questions
+        tenant,
+        proposal_id,
+        same_as=body.same_as,
+        questions=body.questions or body.shop_wide,
+        target=NO_TARGET if body.shop_wide else None,
     )
     return ProposalResponse.of(dismissed)
 
