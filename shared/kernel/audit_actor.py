@@ -46,6 +46,11 @@ def current_actor() -> AuditActor:
     return AUDIT_ACTOR.get() or AuditActor(kind=ActorKind.SYSTEM)
 
 
+def is_in_console() -> bool:
+    """Check that the current request is a member's in the console, and not a program's."""
+    return current_actor().via is Via.CONSOLE
+
+
 def member_actor(member_id: UUID, name: str) -> AuditActor:
     """Return the current actor, now identified as this member."""
     return replace(current_actor(), kind=ActorKind.MEMBER, id=member_id, name=name)

@@ -27,7 +27,7 @@ DEPOSITS = (
     Mutant(
         name="recorded-sale-not-owed",
         breaks="an unpaid recorded sale is missing from the list of who owes",
-        file=f"{AGENT}/infrastructure/persistence/orders/debts.py",
+        file=f"{AGENT}/infrastructure/persistence/orders/debt_rule.py",
         old="~EXPIRES | orders.c.is_on_credit",
         new="orders.c.is_on_credit",
         tests=(

@@ -69,7 +69,7 @@ RECEIPTS = (
         name="owed-fee-untold",
         breaks="nobody hears that the fee of a fully refunded order is still owed",
         file=f"{SERVICES}/payments/outcomes.py",
-        old="await escalate_unapplied(uow, order, receipt)",
+        old="await leave_unapplied(uow, order, receipt)",
         new="pass",
         tests=(f"{PARTS}::test_the_fee_of_an_order_whose_items_are_all_refunded_gets_a_ticket",),
         says='assert await unsolved(shop) == ["unapplied"]',

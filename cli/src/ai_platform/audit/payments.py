@@ -209,13 +209,14 @@ RULES = (
     ),
     Rule(
         name="payment-unapplied-untold",
-        promise="Unapplied money has a ticket or a pending refund.",
+        promise="Unapplied money is kept for its customer, or has a ticket or a pending refund.",
         query="""
             SELECT p.tenant_id, ARRAY['payment:' || p.id] AS ids,
                    'holds ' || p.unapplied || ' that pay for nothing, and no ticket says so'
                    AS detail
             FROM payments p
             WHERE p.tenant_id = ANY(:tenants) AND p.unapplied > p.refund_asked - p.refunded
+              AND NOT p.keeps_unapplied
               AND NOT EXISTS (SELECT FROM tickets t
                               WHERE t.tenant_id = p.tenant_id AND t.payment_id = p.id)
             """,

@@ -61,14 +61,14 @@ async def test_she_owes_her_receivables_but_not_what_a_courier_holds(shirts, own
 
     listed = await shirts.must("GET", "/receivables")
     assert listed["total"]["amount"] - listed["held_by_couriers"]["amount"] == 450_000
-    assert re.search(r"Owes you</span><strong><span[^>]*>Rp450.000<", page)
+    assert re.search(r"Owes you</span><strong><span[^>]*>Rp420.000<", page)
     assert re.findall(r'id="owed-([^"]+)"', page) == [late["id"], last["id"]]
-    assert "Rp250.000 overdue" in page
-    assert "You hold Rp30.000" in page
+    assert "Rp220.000 overdue" in page
+    assert "Money that you hold, counted in the balance" in page
     assert f"/console/orders/new?repeat={last['id']}" in page
     text = html.unescape(copied(await preview(shirts, owner)))
     assert f"*{late['number']}*: sisa *Rp250.000*\nTotal Rp300.000, dibayar Rp50.000\nLewat" in text
-    assert "*Total tagihan: Rp450.000*\nAda dana Kakak Rp30.000" in text
+    assert "*Total tagihan: Rp420.000*\nTotal ini sudah dipotong dana Kakak Rp30.000" in text
     assert "BCA *1234567890* a.n. Rina" in text
     assert with_courier["number"] not in text
 

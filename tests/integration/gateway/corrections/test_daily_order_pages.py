@@ -79,7 +79,7 @@ async def test_each_order_is_in_its_tabs_and_counted_once(http, clothes, owner, 
     debts = (await text_of(http, f"{ORDERS}?tab=unpaid", owner)).partition("not owed yet")[0]
     assert all(order["number"] in debts for order in (on_credit, *owed_to_send))
     assert (await text_of(http, ORDERS, owner)).count('<tr id="o') == 10
-    assert 0 < await cost_of_list() <= cost_of_one
+    assert 0 < await cost_of_list() <= cost_of_one + 1  # the money held for those who owe
     cancelled = await text_of(http, f"{ORDERS}?tab=unpaid&status=cancelled", owner)
     assert cancelled.count('<tr id="o') == 1
     home = await text_of(http, "/console/home", owner)

@@ -3,7 +3,6 @@
 import pytest
 import pytest_asyncio
 
-from commerce_agent.application.services.payments.escalations import is_kept
 from tests.support.commerce.own_number.cards import sale as sale
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.work import lines_of
@@ -30,13 +29,13 @@ async def test_kept_money_is_visible_and_has_no_deadline(sale, held, is_correcte
         await sale.work.must("POST", f"/payments/{held}/correct", {"method": "qris"})
 
     assert await money_on_home(sale) == {KEPT}
-    assert set(await sale.stored("tickets", "status")) == {"resolved"}
+    assert await sale.stored("tickets", "status") == []
     assert "Rp17.000" in await sale.page("/console/payments?tab=open")
 
 
 async def test_kept_money_that_paid_a_cancelled_order_is_to_be_returned(sale, held):
     order = await sale.order()
-    assert await sale.tap(order, held=held) == "done"
+    assert await sale.tap(order, uses_held=True) == "done"
     assert await money_on_home(sale) == set()
 
     await sale.work.must("POST", f"/orders/{order}/cancel", {})
@@ -65,8 +64,8 @@ async def test_a_program_s_overpayment_is_to_be_returned(sale):
 
 async def pages_about_the_money(sale):
     [order] = await sale.stored("orders", "id")
-    [ticket] = await sale.stored("tickets", "id")
-    paths = ("orders", f"orders/{order}/receipt", f"payments/tickets/{ticket}/actions")
+    tickets = [f"payments/tickets/{key}/actions" for key in await sale.stored("tickets", "id")]
+    paths = ("orders", f"orders/{order}/receipt", *tickets)
     return [(await sale.page(f"/console/{path}")).lower() for path in paths]
 
 
@@ -75,8 +74,6 @@ async def test_no_page_asks_to_return_kept_money(sale, held):
         assert "money to return" not in page
         assert "to be returned" not in page
         assert "kept for the next purchase" in page
-    [description] = await sale.stored("tickets", "description")
-    assert "Amount to refund" not in description
 
 
 async def test_every_page_asks_to_return_other_money(sale):
@@ -93,4 +90,4 @@ async def test_money_is_not_kept_while_a_refund_is_due(sale, held, gateway_db, a
     assert await money_on_home(sale) == {line}
     async with sale.work.uow(tenant) as uow:
         payment = await uow.payments.get(held)
-        assert await is_kept(uow, payment) == (line == KEPT)
+        assert payment.is_kept == (line == KEPT)

@@ -456,12 +456,11 @@ async def test_paid_in_full_without_an_order_means_only_her_debts(sale):
 
 async def test_an_order_is_paid_from_the_money_that_she_holds(sale):
     await sale.tap(await sale.payment(await sale.tab(83_000), 100_000, "bank_transfer"))
-    [held] = await sale.stored("payments", "id")
     order = await sale.order()
     payment = await sale.payment(order, 183_000)
     assert "Pay it from the Rp17.000 that you hold" in await sale.page()
 
-    assert await sale.tap(order, held=held, payment=payment) == "done"
+    assert await sale.tap(order, uses_held=True, payment=payment) == "done"
     assert await sale.books() == [(83_000, 83_000), (200_000, 200_000)]
     assert await sale.stored("payments", "unapplied") == [0, 0]
 

@@ -110,10 +110,9 @@ async def test_what_is_a_customers_debt_and_what_is_not(shirts, http, owner, gat
 
     owed = {old["id"]: 185_000, with_deposit["id"]: 150_000, taken["id"]: 100_000}
     assert list((await listed(shirts)).items()) == list(owed.items())
-    assert await sums_shown(http, owner, shirts.customer) == {"Rp435.000"}
+    assert await sums_shown(http, owner, shirts.customer) == {"Rp405.000"}  # less her Rp30.000
     page = await text_of(http, OWED, owner)
-    assert "You hold Rp30.000" in page
-    assert "Has goods for Rp285.000" in page
+    assert "Has goods for Rp255.000" in page
 
     body = {"method": "cash", "amount": idr(435_000), "all_debts": True}
     await shirts.must("POST", f"/customers/{shirts.customer}/record-payment", body)

@@ -318,7 +318,6 @@ async def get_balance_summaries(request: Request) -> BalanceSummaries:
         customers=container.customer_queries,
         debts=container.debt_queries,
         orders=container.order_overviews,
-        payments=container.payment_queries,
         channels=container.channel_queries,
         chats=helpdesk.conversation_queries,
         conversations=helpdesk.conversations,

@@ -242,12 +242,14 @@ async def test_a_sale_of_something_else_leaves_the_chats_basket(http, orders_api
     assert (await orders_api.must("GET", url))["status"] == "cancelled"
 
 
-async def overpaid(orders_api, headers, gateway_db, sale):
+async def overpaid(orders_api, gateway_db, sale):
     """Record a second payment for a sale, and return the ids of that payment and its ticket."""
-    extra = {"method": "qris", "amount": "66.000", "as_unapplied": "true"}
-    url = f"/console/orders/{sale['id']}/record-payment"
-    response = await orders_api.http.post(url, data=extra, headers=headers)
-    assert response.status_code == 204, response.text
+    extra = {
+        "method": "qris",
+        "amount": {"amount": 66_000, "currency": "IDR"},
+        "as_unapplied": True,
+    }
+    await orders_api.must("POST", f"/orders/{sale['id']}/record-payment", extra)
     payment = "SELECT id FROM payments WHERE order_id = $1 AND method = 'qris'"
     ticket = "SELECT id FROM tickets WHERE order_id = $1"
     return [await gateway_db.fetchval(query, sale["id"]) for query in (payment, ticket)]
@@ -256,7 +258,7 @@ async def overpaid(orders_api, headers, gateway_db, sale):
 async def test_a_ticket_does_not_link_to_the_walk_in_customer(http, orders_api, owner, gateway_db):
     for customer, has_link in ((str(WALK_IN), False), (orders_api.customer, True)):
         sale = await placed(orders_api, owner, customer=customer, paid_now="cash")
-        _, ticket = await overpaid(orders_api, owner, gateway_db, sale)
+        _, ticket = await overpaid(orders_api, gateway_db, sale)
 
         page = await text_of(http, f"/console/tickets/{ticket}", owner)
         actions = f"/console/payments/tickets/{ticket}/actions"
@@ -269,7 +271,7 @@ async def test_a_walk_ins_unapplied_money_is_refunded_and_not_offered_to_others(
     http, orders_api, owner, gateway_db
 ):
     sale = await placed(orders_api, owner, paid_now="cash")
-    payment, _ = await overpaid(orders_api, owner, gateway_db, sale)
+    payment, _ = await overpaid(orders_api, gateway_db, sale)
     url = f"/console/payments/{payment}"
     other = await placed(orders_api, owner, paid_now="cash")
     await orders_api.must("POST", f"/orders/{other['id']}/reverse-payment", {"reason": "Salah"})

@@ -1,11 +1,12 @@
 """Read model of the list of who owes: what customers owe, whatever became of the goods."""
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Protocol
 
 from commerce_agent.application.queries.page import Page
+from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId, OrderId
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
@@ -18,6 +19,8 @@ class Debt:
     order_id: OrderId
     number: str
     amount: Money
+    covered: Money
+    """The part of `amount` that the customer's held money covers."""
     placed_at: datetime
     due_at: datetime | None
     """``None`` if no day was agreed, so that it is never overdue."""
@@ -25,6 +28,10 @@ class Debt:
     has_goods: bool
     has_waiting_proof: bool
     is_opening_balance: bool
+
+    @property
+    def uncovered(self) -> Money:
+        return Money(self.amount.amount - self.covered.amount, self.amount.currency)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -37,7 +44,7 @@ class Debtor:
     debts: Sequence[Debt]
     """The oldest first."""
     unapplied: Money
-    """Their money that pays no order. It lowers `total` only when staff apply it."""
+    """Their money that pays no order. It lowers `balance`, but not `total`."""
 
     @property
     def is_walk_in(self) -> bool:
@@ -46,6 +53,11 @@ class Debtor:
     @property
     def total(self) -> Money:
         return self._sum(self.debts)
+
+    @property
+    def balance(self) -> Money:
+        """What they owe after the money that the shop holds for them."""
+        return self.net().total
 
     @property
     def overdue(self) -> Money:
@@ -66,6 +78,12 @@ class Debtor:
     def has_waiting_proof(self) -> bool:
         return any(debt.has_waiting_proof for debt in self.debts)
 
+    def net(self) -> "Debtor":
+        """Return them with only the uncovered part of each debt."""
+        nothing = Money(0, self.unapplied.currency)
+        debts = [replace(debt, amount=debt.uncovered, covered=nothing) for debt in self.debts]
+        return replace(self, debts=[debt for debt in debts if debt.amount.amount])
+
     def _sum(self, debts: Iterable[Debt]) -> Money:
         return Money(sum(debt.amount.amount for debt in debts), self.unapplied.currency)
 
@@ -82,9 +100,9 @@ class DebtSums:
 
 
 class DebtQueries(Protocol):
-    """Test orders are in none of the results."""
+    """Test orders are in none of the results. ``net`` leaves out what held money covers."""
 
-    async def sums(self, tenant_id: TenantId) -> DebtSums: ...
+    async def sums(self, tenant_id: TenantId, *, net: bool = False) -> DebtSums: ...
 
     async def list(
         self,
@@ -92,6 +110,7 @@ class DebtQueries(Protocol):
         *,
         customer_id: CustomerId | None = None,
         overdue_only: bool = False,
+        net: bool = False,
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[Debtor]:
@@ -103,4 +122,8 @@ class DebtQueries(Protocol):
 
     async def of_customer(self, tenant_id: TenantId, customer_id: CustomerId) -> Sequence[Debt]:
         """List all of a customer's debts, the oldest first."""
+        ...
+
+    async def held_for(self, tenant_id: TenantId, customer_id: CustomerId) -> Sequence[Payment]:
+        """List the payments whose unapplied money counts in a customer's balance."""
         ...

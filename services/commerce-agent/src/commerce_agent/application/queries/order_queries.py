@@ -10,7 +10,7 @@ from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.orders.progress import OrderFacts
-from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, PaymentId
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from shared.kernel.errors import Invalid
@@ -87,8 +87,12 @@ class OrderOverview:
     conversation_id: ConversationId | None
     """The chat in which the customer last wrote."""
     payments: Sequence[Payment]
-    kept_ids: frozenset[PaymentId] = frozenset()
-    """The payments whose unapplied money is kept for the customer's next purchase."""
+    covered: int = 0
+    """The part of its debt that the customer's held money covers, in minor units."""
+
+    @property
+    def is_covered(self) -> bool:
+        return 0 < self.order.outstanding.amount <= self.covered
 
     @property
     def settled_payment(self) -> Payment | None:
@@ -119,8 +123,7 @@ class OrderOverview:
 
     @property
     def has_money_to_return(self) -> bool:
-        others = (payment for payment in self.payments if payment.id not in self.kept_ids)
-        return any(payment.balance.unapplied for payment in others)
+        return any(payment.balance.unapplied and not payment.is_kept for payment in self.payments)
 
     def _sum(self, account: str) -> Money:
         currency = self.order.currency

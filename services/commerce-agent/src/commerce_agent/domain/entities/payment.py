@@ -105,6 +105,8 @@ class Payment(PaymentAttempt):
     """The parts of `Balance.advanced`, by order."""
     payouts: tuple[Payout, ...] = ()
     """The refunds that staff paid themselves. Releases up to 0.3.0 did not list them."""
+    keeps_unapplied: bool = False
+    """True if staff keep its unapplied money for the customer, so that nobody has to return it."""
     _postings: list[Posting] = field(default_factory=list, init=False, repr=False)
 
     @property
@@ -281,6 +283,11 @@ class Payment(PaymentAttempt):
         """The requested refund amount that is not yet known to be refunded."""
         due = self.refund_asked - self.balance.refunded
         return Money(due, self.balance.currency) if due > 0 else None
+
+    @property
+    def is_kept(self) -> bool:
+        """True if it has unapplied money that waits for the customer's purchases."""
+        return self.keeps_unapplied and self.balance.unapplied > 0 and self.refund_due is None
 
     @property
     def refund_key(self) -> str:
@@ -579,6 +586,12 @@ class Payment(PaymentAttempt):
         self.corrects = corrects
         self.is_remittance = is_remittance
         self.courier_account_id = courier_account_id
+
+    def keep_unapplied(self) -> None:
+        self.keeps_unapplied = True
+
+    def stop_keeping(self) -> None:
+        self.keeps_unapplied = False
 
     def choose_notification(self, notifies: bool | None) -> None:
         self.notifies = notifies

@@ -39,6 +39,18 @@ class PaymentRepository(Protocol):
         """Return an order's payments and those of other orders that ever paid it, oldest first."""
         ...
 
+    async def held_for(self, customer_id: CustomerId) -> Sequence[Payment]:
+        """List the payments whose unapplied money counts in a customer's balance, oldest first."""
+        ...
+
+    async def orders_with_held(self, customer_id: CustomerId) -> Sequence[OrderId]:
+        """List the orders to lock before `held_for` is read for a change."""
+        ...
+
+    async def covered_debts(self, customer_id: CustomerId) -> dict[OrderId, int]:
+        """Return the part of each debt that the customer's held money covers, the oldest first."""
+        ...
+
     async def find_unapplied(self, customer_id: CustomerId) -> Payment | None:
         """Find a payment with money that the shop holds for a customer. Test orders have none."""
         ...

@@ -26,11 +26,12 @@ from gateway.application.services.conversations.balance_summaries import (
     CustomerUnreachable,
 )
 from gateway.application.services.conversations.outreach import ChatOfColleague
-from gateway.crm.dependencies import Service, get_balance_summaries
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.console.downloads import TranslatedFiles
 from gateway.interface.console.forms import FieldError, FormModel, Search, done, errors_on
+from gateway.interface.console.orders.balances import balance_of
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.controllers.crm.customer_controller import timeline_kinds
@@ -130,13 +131,11 @@ async def customer_page(
         language=current_language.get(),
     )
     order_ids = [OrderId(each.subject_id) for each in timeline.data if each.kind == "order"]
-    balance = None
-    if caller.has_right(Right.MANAGE_ORDERS):
-        summaries = await get_balance_summaries(view.request)
-        balance = await summaries.balance(view.tenant_id, customer)
+    balance = await balance_of(view, customer)
     return await view.page(
         "console/customers/profile.html",
         balance=balance,
+        held=await view.debt_queries.held_for(view.tenant_id, customer_id) if balance else (),
         last_order=await _order_to_repeat(view, customer_id),
         orders=await view.order_overviews.get_many(view.tenant_id, order_ids),
         customer=customer,

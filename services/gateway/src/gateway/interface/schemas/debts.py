@@ -16,6 +16,7 @@ class DebtResponse(ResponseBody):
     order_id: OrderId
     number: str
     amount: MoneyAmount = Field(description="What is still owed on it.")
+    covered: MoneyAmount = Field(description="The part that the customer's unapplied money covers.")
     placed_at: datetime
     due_at: datetime | None = Field(description="Null if no day to pay was agreed.")
     is_overdue: bool = Field(description="The day of `due_at` is over, in the shop's time zone.")
@@ -32,8 +33,9 @@ class DebtorResponse(ResponseBody):
     overdue: MoneyAmount
     with_goods: MoneyAmount = Field(description=_WITH_GOODS)
     unapplied: MoneyAmount = Field(
-        description="Their money that pays no order. It is not deducted."
+        description="Their money that pays no order. It is not deducted from `total`."
     )
+    balance: MoneyAmount = Field(description="`total` less what is `covered`, as in the console.")
     debts: list[DebtResponse] = Field(description="In the order in which a payment settles them.")
 
 
@@ -44,9 +46,10 @@ class DebtorsResponse(PageOf[DebtorResponse]):
     total: MoneyAmount
     overdue: MoneyAmount
     with_goods: MoneyAmount = Field(description=_WITH_GOODS)
+    balance: MoneyAmount = Field(description="The sum of the debtors' `balance`.")
 
     @classmethod
-    def of(cls, page: Page[Debtor], sums: DebtSums) -> "DebtorsResponse":
+    def of(cls, page: Page[Debtor], sums: DebtSums, net: DebtSums) -> "DebtorsResponse":
         return cls(
             data=[DebtorResponse.model_validate(debtor) for debtor in page.data],
             next_cursor=page.next_cursor,
@@ -54,4 +57,5 @@ class DebtorsResponse(PageOf[DebtorResponse]):
             total=MoneyAmount.model_validate(sums.total),
             overdue=MoneyAmount.model_validate(sums.overdue),
             with_goods=MoneyAmount.model_validate(sums.with_goods),
+            balance=MoneyAmount.model_validate(net.total),
         )

@@ -26,8 +26,7 @@ from commerce_agent.application.services.payments.applications import (
     take_off,
 )
 from commerce_agent.application.services.payments.escalations import (
-    escalate_unapplied,
-    is_kept,
+    leave_unapplied,
     resolve_overdue,
     resolve_unapplied,
 )
@@ -314,7 +313,7 @@ async def _apply(
     if order.used_voucher and not before.used_voucher:
         await retake_voucher_use(uow, order, honour=True)
     for receipt, _ in await take_off(uow, order, surplus, actor=actor, at=at):
-        await escalate_unapplied(uow, order, receipt)
+        await leave_unapplied(uow, order, receipt)
     if order.total != before.total:
         for link in await uow.payments.of_order(order.id):
             if link.status.is_open:  # it asks for the old amount
@@ -348,7 +347,7 @@ async def _use_surplus(uow: UnitOfWork, order: Order, *, actor: str, at: datetim
     due = order.outstanding.amount
     for receipt in await _usable_receipts(uow, order):
         amount = receipt.balance.unapplied
-        if await is_kept(uow, receipt):
+        if receipt.is_kept:
             amount = min(amount, due)  # or else its rest would get a ticket
         held.append((receipt, amount))
         due = max(due - amount, 0)

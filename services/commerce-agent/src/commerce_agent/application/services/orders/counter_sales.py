@@ -38,7 +38,7 @@ async def pay_at_counter(
     at: datetime,
     rng: random.Random,
 ) -> None:
-    """Book a confirmed order's total by its own method.
+    """Book a confirmed order's unpaid amount by its own method.
 
     Raises `BadOrder` if staff cannot record that method, and `BadReceipt` for an unknown account.
     """
@@ -46,12 +46,12 @@ async def pay_at_counter(
     if method is None:
         raise BadOrder("Choose how the customer pays.")
 
-    if order.total.amount:
+    if order.outstanding.amount:
         options = ReceiptOptions(paid_into=paid_into)
         if order.confirmed_at != at:
             options["paid_at"] = order.confirmed_at
-        await book_receipts(uow, [(order, None)], method, order.total, actor, options, rng)
-    else:
+        await book_receipts(uow, [(order, None)], method, order.outstanding, actor, options, rng)
+    elif not order.status.is_paid:
         await complete_sale(uow, order, at=at)
 
 

@@ -23,6 +23,7 @@ from commerce_agent.application.services.orders.recorded_sales import (
 from commerce_agent.application.services.orders.shortages import Shortage, find_shortages
 from commerce_agent.application.services.orders.transitions import confirm_order
 from commerce_agent.application.services.payments.applications import complete_sale
+from commerce_agent.application.services.payments.held_money import use_held_money
 from commerce_agent.application.services.payments.methods import require_method
 from commerce_agent.application.services.payments.proof_placement import take_waiting_proofs
 from commerce_agent.application.services.pricing.order_terms import products_in
@@ -102,6 +103,8 @@ class NewOrder:
     """The customer has the goods, and owes the total until a payment is recorded."""
     corrects_stock: bool = False
     """Staff were warned of a `Shortage`, and have the goods. A count that is too low is raised."""
+    uses_held: bool = False
+    """The money that the shop holds for the customer pays her debts, and then this order."""
 
     @property
     def checkout(self) -> Checkout:
@@ -243,6 +246,8 @@ class StaffOrderService:
         at: datetime,
     ) -> None:
         """Take a confirmed order's money or set its time to pay, and hand over what leaves now."""
+        if new.uses_held and new.checkout is Checkout.COUNTER:
+            await use_held_money(uow, order.customer_id, actor=actor, sale=order)
         match new.checkout:
             case Checkout.COUNTER:
                 if order.needs_proof and (basket_id or new.recorded):  # its payment approves them
@@ -254,6 +259,8 @@ class StaffOrderService:
                 await complete_sale(uow, order, at=at)
             case _:
                 await _set_time_to_pay(uow, order, new, actor=actor, at=at)
+                if new.uses_held:  # after the day to pay is set, which its money would start
+                    await use_held_money(uow, order.customer_id, actor=actor, sale=order)
 
         if new.leaves_now:
             await hand_over_goods(uow, order)

@@ -7,7 +7,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 
 from commerce_agent.application.services.payments.escalations import (
-    escalate_unapplied,
+    leave_unapplied,
+    resolve_missing_account,
     resolve_overdue,
     resolve_sold_out_proof,
 )
@@ -109,6 +110,13 @@ async def close_outdated_links(uow: UnitOfWork, order: Order, *, at: datetime) -
             await uow.tx.enqueue(check_task(link.id))
 
 
+async def end_payment_requests(uow: UnitOfWork, order: Order, at: datetime) -> None:
+    """End the links and the ticket that ask for the amount which was due before."""
+    await resolve_missing_account(uow, order, at=at)
+    if order.is_part_paid:
+        await close_outdated_links(uow, order, at=at)
+
+
 async def paying_receipts(uow: UnitOfWork, order: Order) -> list[Payment]:
     """Return the receipts that hold what the customer has paid for an order."""
     await note_kept_fees(uow, order)
@@ -163,14 +171,14 @@ async def carry_receipts(
     actor: str,
     at: datetime,
 ) -> None:
-    """Pay an order with these unapplied amounts, as no new payment. A surplus gets a ticket."""
+    """Pay an order with these unapplied amounts, as no new payment. A surplus stays hers."""
     carried = 0
     for receipt, amount in shares:
         if part := min(amount, order.outstanding.amount - carried):
             receipt.apply(order.id, part, actor=actor, at=at)
             carried += part
         if part < amount:
-            await escalate_unapplied(uow, order, receipt)
+            await leave_unapplied(uow, order, receipt)
     if carried:
         await book_applied(uow, order, carried, at=at, is_carried=True)
 

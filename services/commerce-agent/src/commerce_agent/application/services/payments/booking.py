@@ -9,16 +9,16 @@ from typing import TypedDict
 from commerce_agent.application.services.bank_lines.links import entries as bank_links
 from commerce_agent.application.services.payments.applications import (
     book_applied,
-    close_outdated_links,
+    end_payment_requests,
 )
 from commerce_agent.application.services.payments.cod.credits import replace_credits
 from commerce_agent.application.services.payments.cod.left_over import require_held
 from commerce_agent.application.services.payments.escalations import (
     escalate_to_staff,
     escalate_unapplied,
-    keep_unapplied,
-    resolve_missing_account,
+    may_keep,
 )
+from commerce_agent.application.services.payments.held_money import settle_covered
 from commerce_agent.application.services.payments.payment_service import NothingToPay
 from commerce_agent.application.services.payments.proof_filing import close_proofs, dismiss_booked
 from commerce_agent.application.services.payments.receipts import (
@@ -54,6 +54,7 @@ from commerce_agent.domain.services.payments.rules import PaymentIssue
 from commerce_agent.domain.value_objects.ids import CustomerId, MoneyAccountId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import ManualMethod
+from shared.kernel.audit_actor import is_in_console
 from shared.kernel.errors import Conflict, Detail
 from shared.kernel.money import Money
 
@@ -87,11 +88,13 @@ class ReceiptOptions(TypedDict, total=False):
     """Waive what a part payment leaves due, in the same step."""
     waiver_reason: str
     allow_overpayment: bool
-    """Book money above what is due as unapplied, with a ticket."""
+    """Book money above what is due as unapplied."""
     as_unapplied: bool
-    """Book all of it as unapplied, with a ticket, whatever the placed order's status."""
+    """Book all of it as unapplied, whatever the placed order's status."""
     keep_unapplied: bool
-    """Keep unapplied money for the customer's next purchase, so that no refund is due."""
+    """Keep unapplied money for the customer, without a ticket, also outside the console."""
+    uses_held_of: CustomerId
+    """For `ManualPaymentService`, which first pays this customer's debts with her held money."""
     honour_voucher: bool
     """Pay an expired order although its voucher has been used up since."""
     expected_receipts: int | None
@@ -146,12 +149,12 @@ async def book_receipts(
 
     if not shares:
         await _accept_proof(uow, orders[0], details)
-    if options.get("keep_unapplied"):
-        await keep_unapplied(uow, orders[0], payments[0])
-    elif unapplied:
-        await _report_unapplied(uow, orders[0], payments[0])
+    if unapplied:
+        await _leave_unapplied(uow, orders[0], payments[0], options)
     if line is not None and "bank_line" not in options:
         await bank_links.link_receipts(uow, line, payments)
+    if is_in_console():
+        await settle_covered(uow, orders, actor=actor)
     return payments
 
 
@@ -397,20 +400,18 @@ async def _settle(
     await end_payment_requests(uow, order, at)
 
 
-async def end_payment_requests(uow: UnitOfWork, order: Order, at: datetime) -> None:
-    """End the links and the ticket that ask for the amount which was due before."""
-    await resolve_missing_account(uow, order, at=at)
-    if order.is_part_paid:
-        await close_outdated_links(uow, order, at=at)
-
-
 async def _accept_proof(uow: UnitOfWork, order: Order, details: ReceiptDetails) -> None:
     """Approve the proof of money that did not pay the order in full. Cash has no proof."""
     if order.proof_at is not None and details.method is not ManualMethod.CASH:
         await close_proofs(uow, order, ProofStatus.APPROVED, actor=details.actor)
 
 
-async def _report_unapplied(uow: UnitOfWork, order: Order, payment: Payment) -> None:
+async def _leave_unapplied(
+    uow: UnitOfWork, order: Order, payment: Payment, options: ReceiptOptions
+) -> None:
+    if options.get("keep_unapplied") or await may_keep(uow, order, payment):
+        payment.keep_unapplied()
+        return
     balance = payment.balance
     if not balance.allocated or payment.moved:
         await escalate_unapplied(uow, order, payment)

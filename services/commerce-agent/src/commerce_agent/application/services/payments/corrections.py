@@ -23,8 +23,6 @@ from commerce_agent.application.services.payments.cod.advances import advance_to
 from commerce_agent.application.services.payments.cod.kept_shipping import restore_kept_shipping
 from commerce_agent.application.services.payments.escalations import (
     escalate_unapplied,
-    is_kept,
-    keep_unapplied,
     resolve_unapplied,
 )
 from commerce_agent.application.services.payments.receipts import (
@@ -282,7 +280,7 @@ async def _enter_again(
     differences = await _differences(uow, wrong, came)
     order = await uow.orders.get(wrong.order_id)
     at = await uow.now()
-    report_unapplied = keep_unapplied if await is_kept(uow, wrong) else escalate_unapplied
+    was_kept = wrong.is_kept
     refunds = wrong.withdraw_refunds(actor=actor)
     await uow.flush()  # the database lets no refunded payment be reversed
     repaid = wrong.withdraw_advances(actor=actor)
@@ -305,7 +303,10 @@ async def _enter_again(
     payment.take_records_of(wrong)
     await _count_differences(uow, differences)
     await follow_correction(uow, wrong, payment, is_same_amount=not differences)
-    await report_unapplied(uow, order, payment)
+    if was_kept:
+        payment.keep_unapplied()
+    else:
+        await escalate_unapplied(uow, order, payment)
     if differences and order.customer_id != WALK_IN:  # no event says that her spending changed
         await uow.flush()
         await uow.customers.count_orders([order.customer_id])

@@ -9,7 +9,7 @@ from commerce_agent.application.services.payments.applications import (
     release_receipts,
 )
 from commerce_agent.application.services.payments.escalations import (
-    escalate_unapplied,
+    leave_unapplied,
     resolve_overdue,
 )
 from commerce_agent.application.services.payments.rest import process_rest
@@ -108,7 +108,7 @@ async def cancel_order(
     await resolve_overdue(uow, order, at=at)
     if order.paid and not wish.keep_deposit:
         for receipt in await release_receipts(uow, order, actor=wish.actor, at=at):
-            await escalate_unapplied(uow, order, receipt)
+            await leave_unapplied(uow, order, receipt)
     if wish.notify:
         await notify_cancelled(uow, order)
 

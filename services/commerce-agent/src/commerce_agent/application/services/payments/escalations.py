@@ -18,12 +18,11 @@ from commerce_agent.domain.value_objects.ids import CustomerId, PaymentAccountId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
 from commerce_agent.domain.value_objects.ticket_texts import SystemText
 from shared.channels.attention import Attention
+from shared.kernel.audit_actor import is_in_console
 from shared.kernel.ids import ConversationId
 from shared.kernel.money import Money
 
 OPENED_BY: Final = "payments"
-KEPT: Final = f"kept {PaymentIssue.UNAPPLIED}"
-"""The end of the source key of the ticket that `keep_unapplied` writes."""
 
 _URGENT: Final = frozenset(
     {
@@ -65,6 +64,8 @@ async def escalate_to_staff(
 
     There is one per payment and issue, or per ``source_key`` if that is given.
     """
+    if trouble in _UNAPPLIED:
+        payment.stop_keeping()
     values = {
         "number": order.number or "",
         "reference": payment.reference,
@@ -90,25 +91,27 @@ async def escalate_unapplied(uow: UnitOfWork, order: Order, payment: Payment) ->
         await _reopen(uow, ticket)
 
 
-async def keep_unapplied(uow: UnitOfWork, order: Order, payment: Payment) -> None:
-    """Record that staff keep a payment's unapplied money for the customer's next purchase.
+async def leave_unapplied(uow: UnitOfWork, order: Order, payment: Payment) -> None:
+    """Keep money that has come free for its customer if `may_keep` allows it, or else escalate."""
+    if await may_keep(uow, order, payment):
+        payment.keep_unapplied()
+    else:
+        await escalate_unapplied(uow, order, payment)
 
-    All unapplied money has a ticket. This one is resolved at once, because nobody has to act.
+
+async def may_keep(uow: UnitOfWork, order: Order, payment: Payment) -> bool:
+    """Check that money which pays no order needs no ticket, because a member sees it arise.
+
+    A program relies on the ticket, and a walk-in has no balance. A payment with an unsolved ticket
+    may hold money that nobody has seen.
     """
-    if not payment.balance.unapplied:
-        return
-    key = _source_key(payment, KEPT)
-    await escalate_to_staff(uow, order, payment, PaymentIssue.UNAPPLIED, source_key=key)
-    await uow.flush()  # a ticket is stored open before it is resolved
-    await _resolve(uow, key, await uow.now())
-
-
-async def is_kept(uow: UnitOfWork, payment: Payment) -> bool:
-    """Check that staff keep a payment's unapplied money: no refund is due, no more came free."""
-    kept = await uow.tickets.find_by_source(_source_key(payment, KEPT))
-    if kept is None or kept.status.is_unsolved or payment.refund_due:
+    if not is_in_console() or order.is_walk_in:
         return False
-    return await uow.tickets.find_by_source(_source_key(payment, PaymentIssue.UNAPPLIED)) is None
+    own = await uow.tickets.unsolved_of_order(payment.order_id)
+    if any(each.links.payment_id == payment.id and issue_of(each) in _UNAPPLIED for each in own):
+        return False
+    moved = await uow.tickets.find_by_source(_source_key(payment, PaymentIssue.UNAPPLIED))
+    return moved is None or not moved.status.is_unsolved
 
 
 async def resolve_ticket(

@@ -7,11 +7,14 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Unpack
 
-from commerce_agent.application.services.payments.applications import book_applied, lock_orders
+from commerce_agent.application.services.payments.applications import (
+    book_applied,
+    end_payment_requests,
+    lock_orders,
+)
 from commerce_agent.application.services.payments.booking import (
     ReceiptOptions,
     book_receipts,
-    end_payment_requests,
     require_payable,
     revive_expired,
 )
@@ -23,6 +26,7 @@ from commerce_agent.application.services.payments.corrections import (
 )
 from commerce_agent.application.services.payments.endings import end_if_settled
 from commerce_agent.application.services.payments.escalations import resolve_unapplied
+from commerce_agent.application.services.payments.held_money import use_held_before
 from commerce_agent.application.services.payments.refund_reversal import (
     orders_to_lock,
     reverse_refund,
@@ -101,6 +105,15 @@ class ManualPaymentService:
         Money belongs to a customer, so each gets a receipt of their own. Raises as `record`.
         """
         async with self.uow(tenant_id) as uow:
+            if "uses_held_of" in options and not options.get("as_unapplied"):
+                expected = options.pop("expected_receipts", None)
+                await use_held_before(
+                    uow,
+                    options["uses_held_of"],
+                    list(claims),
+                    actor=actor,
+                    expected_receipts=expected,
+                )
             orders = await lock_orders(uow, claims)
             wanted = [(orders[order_id], claim) for order_id, claim in claims.items()]
             parcels = [order.id for order in orders.values() if order.awaits_payout]

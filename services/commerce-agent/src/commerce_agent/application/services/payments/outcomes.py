@@ -17,7 +17,7 @@ from commerce_agent.application.services.payments.applications import (
 )
 from commerce_agent.application.services.payments.escalations import (
     escalate_to_staff,
-    escalate_unapplied,
+    leave_unapplied,
     resolve_ticket,
 )
 from commerce_agent.application.services.vouchers import retake_voucher_use
@@ -293,7 +293,7 @@ async def _refund_paid_order(
             await uow.stock.put_back(replace(order, lines=tuple(lines), refunds=Refunds()))
         if is_in_shop and not order.refunds.remaining(order.lines):
             for receipt in await release_receipts(uow, order, actor=payment.refund_actor, at=at):
-                await escalate_unapplied(uow, order, receipt)
+                await leave_unapplied(uow, order, receipt)
     if not order.gross_paid and order.status.is_paid:  # else the remittance ends it
         order.refund(at=at)
 

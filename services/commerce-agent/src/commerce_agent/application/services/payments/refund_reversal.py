@@ -15,7 +15,7 @@ from commerce_agent.application.services.payments.applications import (
 )
 from commerce_agent.application.services.payments.booking import end_payment_requests
 from commerce_agent.application.services.payments.escalations import (
-    escalate_unapplied,
+    leave_unapplied,
     resolve_unapplied,
 )
 from commerce_agent.application.services.payments.refunds import orders_concerned
@@ -169,7 +169,7 @@ async def _settle_receipts(
         taken_from_orders = sum(part.amount for part in payout.parts)
         if len(orders) < len(payout.parts) or payout.amount > taken_from_orders:
             own_order = await uow.orders.get(receipt.order_id)
-            await escalate_unapplied(uow, own_order, receipt)
+            await leave_unapplied(uow, own_order, receipt)
 
 
 def _takes_back(order: Order, before: OrderStatus, amount: int) -> bool:

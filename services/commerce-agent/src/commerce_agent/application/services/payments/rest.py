@@ -15,6 +15,7 @@ from commerce_agent.domain.services.payments import deadlines as payment_deadlin
 from commerce_agent.domain.services.payments.deposits import rest_request_time, start_of_day
 
 _PROOF_RECHECK: Final = timedelta(hours=1)
+_COVERED_RECHECK: Final = timedelta(days=1)
 
 
 async def process_rest(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
@@ -34,6 +35,8 @@ async def process_rest(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
     steps = [each for each in (ask_at, overdue_at) if each is not None]
     if order.proof_at or await uow.unmatched_proofs.may_pay(order):  # the rest may have been paid
         steps = [at + _PROOF_RECHECK]
+    elif min(steps) <= at and await is_covered(uow, order):  # until her money is used or refunded
+        steps = [payment_deadlines.next_daytime(tenant, at + _COVERED_RECHECK)]
     else:
         if ask_at is not None and ask_at <= at:
             order.request_rest(at=at)
@@ -41,3 +44,9 @@ async def process_rest(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
             await escalate_overdue(uow, order, at=at)
     if later := [each for each in steps if each > at]:
         await uow.tx.enqueue(replace(expiry_task(order), available_at=min(later)))
+
+
+async def is_covered(uow: UnitOfWork, order: Order) -> bool:
+    """Check that the money which the shop holds for the customer covers all of this debt."""
+    covered = await uow.payments.covered_debts(order.customer_id)
+    return covered.get(order.id, 0) >= order.outstanding.amount > 0

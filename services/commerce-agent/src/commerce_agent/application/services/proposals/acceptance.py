@@ -54,6 +54,8 @@ class Acceptance:
     """As `look_up` takes it."""
     corrects_stock: bool = False
     """As in `NewOrder`."""
+    uses_held: bool = False
+    """As in `NewOrder`."""
 
     def method_of(self, proposed: ProposedPayment) -> ManualMethod | None:
         """Return the chat's method. Staff who correct the amount may correct that too."""

@@ -68,7 +68,9 @@ class OrderPlacement:
             )
             await self.orders.place(
                 tenant_id,
-                replace(new, corrects_stock=acceptance.corrects_stock),
+                replace(
+                    new, corrects_stock=acceptance.corrects_stock, uses_held=acceptance.uses_held
+                ),
                 actor=acceptance.actor,
                 order_id=OrderId(proposal.id),
                 expected_total=review.total.amount,
@@ -87,7 +89,7 @@ class OrderPlacement:
             order = await uow.orders.get(OrderId(accepted.id))
             customer = await uow.customers.get(order.customer_id)
             proposals = await uow.proposals.of_conversation(conversation.id)
-            if not (customer.blocked or _is_covered(order, proposals)):
+            if not (customer.blocked or order.status.is_paid or _is_covered(order, proposals)):
                 language = await language_for(uow, conversation)
                 await send_confirmation(uow, conversation, order, language)
             await uow.commit()

@@ -22,7 +22,6 @@ from commerce_agent.application.services.proposals.targets import NO_TARGET, Pay
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.content import ProposedOrder, ProposedPayment
 from commerce_agent.domain.entities.proposals.proposal import (
     ProposalOutdated,
@@ -114,15 +113,6 @@ class ProposalReviews:
             return []
         async with self.uow(proposal.tenant_id) as uow:
             return await find_lines_for_proposal(uow, proposal.id, review.total.amount)
-
-    async def held_money(self, review: ProposalReview) -> Payment | None:
-        """Return a payment of a new order's customer whose unapplied money can pay that order."""
-        content = review.proposal.content
-        if not isinstance(content, ProposedOrder) or content.replaces is not None:
-            return None
-        async with self.uow(review.proposal.tenant_id) as uow:
-            payment = await uow.payments.find_unapplied(review.customer_id)
-        return payment if payment and not payment.refund_due else None
 
     async def _review_order(
         self, review: ProposalReview, proposed: ProposedOrder

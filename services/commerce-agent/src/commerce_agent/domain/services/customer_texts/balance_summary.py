@@ -23,7 +23,7 @@ _TEXTS: Final = {
         "overdue": "Lewat jatuh tempo {day}",
         "proof": "Bukti pembayarannya sedang kami cek.",
         "total": "*Total tagihan: {amount}*",
-        "held": "Ada dana Kakak {amount} pada kami, yang belum dipotong dari total ini.",
+        "held": "Total ini sudah dipotong dana Kakak {amount} yang ada pada kami.",
         "ask": "Balas pesan ini untuk cara bayarnya ya.",
     },
     "en": {
@@ -37,7 +37,7 @@ _TEXTS: Final = {
         "overdue": "Overdue since {day}",
         "proof": "We are checking your receipt.",
         "total": "*Total to pay: {amount}*",
-        "held": "We hold {amount} of yours, which is not deducted from this total.",
+        "held": "The {amount} that we hold for you is already deducted.",
         "ask": "Reply to this message to hear how to pay.",
     },
 }

@@ -1,6 +1,6 @@
 """What a customer owes the shop, order by order, and what the shop holds for them."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -15,11 +15,17 @@ class OwedOrder:
     total: Money
     paid: Money
     due: Money
+    covered: Money
+    """The part of `due` that the customer's held money covers."""
     due_at: datetime | None
     is_overdue: bool
     has_waiting_proof: bool
     is_opening_balance: bool = False
     has_goods: bool = False
+
+    @property
+    def is_covered(self) -> bool:
+        return self.covered == self.due
 
     @property
     def deducted(self) -> Money:
@@ -33,19 +39,24 @@ class CustomerBalance:
     currency: str
     orders: Sequence[OwedOrder]
     """The oldest first."""
-    unapplied: Mapping[OrderId, int]
-    """The customer's money that pays no order, in minor units, by the order it came with."""
+    held: Money
+    """The customer's money that pays no order yet."""
 
     @property
     def owed(self) -> Money:
-        return Money(sum(order.due.amount for order in self.orders), self.currency)
+        """What the customer owes after `held`."""
+        return Money(max(self._net, 0), self.currency)
+
+    @property
+    def credit(self) -> Money:
+        """What the shop holds for the customer after their debts."""
+        return Money(max(-self._net, 0), self.currency)
 
     @property
     def overdue(self) -> Money:
-        amounts = (order.due.amount for order in self.orders if order.is_overdue)
-        return Money(sum(amounts), self.currency)
+        late = (order for order in self.orders if order.is_overdue)
+        return Money(sum(order.due.amount - order.covered.amount for order in late), self.currency)
 
     @property
-    def held(self) -> Money:
-        """The unapplied money. It lowers `owed` only when staff apply it to an order."""
-        return Money(sum(self.unapplied.values()), self.currency)
+    def _net(self) -> int:
+        return sum(order.due.amount for order in self.orders) - self.held.amount

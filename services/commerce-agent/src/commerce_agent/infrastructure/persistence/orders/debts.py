@@ -1,24 +1,40 @@
-"""The rule that makes an order its customer's debt, and the SQL queries of who owes."""
+"""The SQL queries of who owes."""
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Sequence
 from typing import Final
 from uuid import UUID
 
-from sqlalchemy import BigInteger, ColumnElement, RowMapping, and_, case, cast, func, select, text
+from sqlalchemy import (
+    BigInteger,
+    ColumnElement,
+    FromClause,
+    RowMapping,
+    and_,
+    case,
+    cast,
+    func,
+    select,
+    text,
+)
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.queries.debts import Debt, Debtor, DebtSums
 from commerce_agent.application.queries.page import Page
+from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.customer_texts.payments import unapplied_money
 from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
-from commerce_agent.infrastructure.persistence.courier_payouts.parcels import IS_ON_THE_ROAD
-from commerce_agent.infrastructure.persistence.orders.conditions import IS_CONFIRMED, IS_PLACED
-from commerce_agent.infrastructure.persistence.orders.receivables import IS_HANDED_OVER, is_overdue
-from commerce_agent.infrastructure.persistence.orders.sale_kinds import COUNTS_AS_SALE, EXPIRES
+from commerce_agent.infrastructure.persistence.orders.debt_rule import IS_DEBT, OLDEST_FIRST
+from commerce_agent.infrastructure.persistence.orders.held_money import (
+    covers,
+    is_covered,
+    read_covered,
+    select_held,
+)
+from commerce_agent.infrastructure.persistence.orders.receivables import is_overdue
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.payments.repository import to_payment
 from commerce_agent.infrastructure.persistence.payments.tables import UNSETTLED, payments
@@ -29,22 +45,6 @@ from shared.persistence.mapping import from_row
 from shared.persistence.tables import tenants
 from shared.persistence.unit_of_work import Transaction
 
-_AWAITS_COURIER: Final = orders.c.awaits_remittance | (
-    IS_ON_THE_ROAD & (orders.c.uncollected < orders.c.outstanding)
-)
-IS_DEBT: Final = and_(
-    IS_PLACED,
-    IS_CONFIRMED,
-    orders.c.outstanding > 0,
-    orders.c.called_off.is_(None),
-    ~EXPIRES | orders.c.is_on_credit | IS_HANDED_OVER,
-    ~_AWAITS_COURIER,
-)
-"""An order whose customer owes all that is outstanding, and can pay it to the shop now.
-
-An order that expires or is paid at hand-over becomes one with its first money, with credit, or
-with its goods. Money for a COD parcel that has left comes from its courier first.
-"""
 _HAS_GOODS: Final = orders.c.fulfilment_status == FulfilmentStatus.DELIVERED
 _BUYER: Final = case((orders.c.customer_id == WALK_IN, orders.c.id), else_=orders.c.customer_id)
 
@@ -52,14 +52,21 @@ _BUYER: Final = case((orders.c.customer_id == WALK_IN, orders.c.id), else_=order
 class SqlDebtQueries(SqlQueries):
     """SQL implementation of `DebtQueries`. It reads only orders that await payment."""
 
-    async def sums(self, tenant_id: TenantId) -> DebtSums:
+    async def sums(self, tenant_id: TenantId, *, net: bool = False) -> DebtSums:
+        debts: FromClause = orders
+        due: ColumnElement[int] = orders.c.outstanding
+        if net:
+            cover = covers(tenant_id)
+            debts = orders.outerjoin(cover, cover.c.id == orders.c.id)
+            due = due - func.coalesce(cover.c.covered, 0)
         query = select(
             func.count(_BUYER.distinct()).label("debtors"),
-            _sum().label("total"),
-            _sum(is_overdue(tenant_id)).label("overdue"),
-            _sum(_HAS_GOODS).label("with_goods"),
+            _sum(due).label("total"),
+            _sum(due, is_overdue(tenant_id)).label("overdue"),
+            _sum(due, _HAS_GOODS).label("with_goods"),
             select(tenants.c.currency).where(tenants.c.id == tenant_id).label("currency"),
-        ).where(_debts_of(tenant_id))
+        )
+        query = query.select_from(debts).where(_debts_of(tenant_id), due > 0)
         row = (await self._execute(tenant_id, query)).one()
         return DebtSums(
             count=row.debtors,
@@ -74,6 +81,7 @@ class SqlDebtQueries(SqlQueries):
         *,
         customer_id: CustomerId | None = None,
         overdue_only: bool = False,
+        net: bool = False,
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[Debtor]:
@@ -85,6 +93,8 @@ class SqlDebtQueries(SqlQueries):
         )
         if customer_id is not None:
             grouped = grouped.where(orders.c.customer_id == customer_id)
+        if net:
+            grouped = grouped.where(~is_covered(tenant_id))
         if overdue_only:
             grouped = grouped.having(func.bool_or(is_overdue(tenant_id)))
         buyers = grouped.subquery()
@@ -93,20 +103,27 @@ class SqlDebtQueries(SqlQueries):
             key = {"since": buyers.c.since, "id": buyers.c.buyer}
             page = await select_page(tx.connection, select(buyers), limit, cursor, **key)
             debtors = await _read_debtors(tx.connection, tenant_id, page.data) if page.data else ()
-        return Page(tuple(debtors), page.next_cursor)
+        if net:
+            debtors = [debtor.net() for debtor in debtors]
+        return Page(tuple(debtor for debtor in debtors if debtor.debts), page.next_cursor)
 
     async def of_customer(self, tenant_id: TenantId, customer_id: CustomerId) -> Sequence[Debt]:
         async with Transaction(self._database, tenant_id) as tx:
-            rows = await _read_debts(tx.connection, tenant_id, [customer_id])
-        return [*map(_to_debt, rows)]
+            found = await _read_debts(tx.connection, tenant_id, [customer_id])
+        return [debt for _, debt in found]
+
+    async def held_for(self, tenant_id: TenantId, customer_id: CustomerId) -> Sequence[Payment]:
+        query = select_held(tenant_id, [customer_id]).with_only_columns(payments)
+        rows = await self._execute(tenant_id, query.order_by(payments.c.id))
+        return [to_payment(row) for row in rows.mappings()]
 
 
 def _debts_of(tenant_id: TenantId) -> ColumnElement[bool]:
     return and_(orders.c.tenant_id == tenant_id, IS_DEBT, ~orders.c.is_test)
 
 
-def _sum(*conditions: ColumnElement[bool]) -> ColumnElement[int]:
-    summed = func.sum(orders.c.outstanding).filter(*conditions)
+def _sum(due: ColumnElement[int], *conditions: ColumnElement[bool]) -> ColumnElement[int]:
+    summed = func.sum(due).filter(*conditions)
     return cast(func.coalesce(summed, 0), BigInteger)
 
 
@@ -115,8 +132,8 @@ async def _read_debtors(
 ) -> Sequence[Debtor]:
     customer_ids = {buyer["customer_id"] for buyer in buyers}
     debts: dict[UUID, list[Debt]] = defaultdict(list)
-    for row in await _read_debts(connection, tenant_id, customer_ids):
-        debts[row["buyer"]].append(_to_debt(row))
+    for buyer_id, debt in await _read_debts(connection, tenant_id, customer_ids):
+        debts[buyer_id].append(debt)
     unapplied = await _read_unapplied(connection, tenant_id, customer_ids - {WALK_IN})
     query = select(customers.c.id, customers.c.name, customers.c.phone).where(
         customers.c.tenant_id == tenant_id, customers.c.id.in_(customer_ids)
@@ -141,7 +158,8 @@ async def _read_debtors(
 
 async def _read_debts(
     connection: AsyncConnection, tenant_id: TenantId, customer_ids: Collection[CustomerId]
-) -> Sequence[RowMapping]:
+) -> Sequence[tuple[UUID, Debt]]:
+    """Return each debt with its buyer."""
     query = (
         select(
             _BUYER.label("buyer"),
@@ -153,13 +171,18 @@ async def _read_debts(
             orders.c.proof_at.is_not(None).label("has_waiting_proof"),
         )
         .where(_debts_of(tenant_id), orders.c.customer_id.in_(customer_ids))
-        .order_by(COUNTS_AS_SALE, orders.c.confirmed_at, orders.c.id)
+        .order_by(*OLDEST_FIRST)
     )
-    return (await connection.execute(query)).mappings().all()
+    rows = (await connection.execute(query)).mappings().all()
+    covered = await read_covered(connection, tenant_id, customer_ids) if rows else {}
+    return [(row["buyer"], _to_debt(row, covered.get(row["order_id"], 0))) for row in rows]
 
 
-def _to_debt(row: RowMapping) -> Debt:
-    return from_row(Debt, row, amount=Money(row["outstanding"], row["currency"]))
+def _to_debt(row: RowMapping, covered: int) -> Debt:
+    amount = Money(row["outstanding"], row["currency"])
+    return from_row(
+        Debt, row, amount=amount, covered=Money(min(covered, amount.amount), amount.currency)
+    )
 
 
 async def _read_unapplied(

@@ -50,8 +50,9 @@ from commerce_agent.infrastructure.persistence.orders.conditions import (
     TO_SEND,
     is_due_on,
 )
-from commerce_agent.infrastructure.persistence.orders.debts import IS_DEBT
+from commerce_agent.infrastructure.persistence.orders.debt_rule import IS_DEBT
 from commerce_agent.infrastructure.persistence.orders.facts import read_facts
+from commerce_agent.infrastructure.persistence.orders.held_money import read_covered
 from commerce_agent.infrastructure.persistence.orders.recorded_sales import IS_FOR_TODAY
 from commerce_agent.infrastructure.persistence.orders.repository import (
     read_orders,
@@ -60,7 +61,6 @@ from commerce_agent.infrastructure.persistence.orders.repository import (
 )
 from commerce_agent.infrastructure.persistence.orders.sale_kinds import COUNTS_AS_SALE
 from commerce_agent.infrastructure.persistence.orders.tables import HAS_RECIPIENT, orders
-from commerce_agent.infrastructure.persistence.payments.kept_money import IS_KEPT
 from commerce_agent.infrastructure.persistence.payments.repository import to_payment
 from commerce_agent.infrastructure.persistence.payments.tables import UNSETTLED, payments
 from commerce_agent.infrastructure.persistence.shipments import shipments
@@ -423,17 +423,16 @@ async def overviews_of(
         customers.c.id, customers.c.name, customers.c.phone, _LATEST_CONVERSATION.label("chat")
     ).where(customers.c.tenant_id == tenant_id, customers.c.id.in_({o.customer_id for o in found}))
     buyers = {row.id: row for row in await connection.execute(buyers_query)}
-    is_kept = (payments.c.unapplied > 0) & IS_KEPT
     payments_query = (
-        select(payments, is_kept.label("is_kept"))
+        select(payments)
         .where(payments.c.tenant_id == tenant_id, payments.c.order_id.in_([o.id for o in found]))
         .order_by(payments.c.id)
     )
     attempts: dict[OrderId, list[Payment]] = defaultdict(list)
-    rows = (await connection.execute(payments_query)).mappings().all()
-    kept_ids = frozenset(row["id"] for row in rows if row["is_kept"])
-    for row in rows:
+    for row in (await connection.execute(payments_query)).mappings():
         attempts[row["order_id"]].append(to_payment(row))
+    unpaid = {order.customer_id for order in found if order.status is OrderStatus.CONFIRMED}
+    covered = await read_covered(connection, tenant_id, unpaid) if unpaid else {}
     return [
         OrderOverview(
             order=order,
@@ -441,7 +440,7 @@ async def overviews_of(
             customer_phone=buyers[order.customer_id].phone,
             conversation_id=buyers[order.customer_id].chat,
             payments=attempts[order.id],
-            kept_ids=kept_ids.intersection(payment.id for payment in attempts[order.id]),
+            covered=covered.get(order.id, 0),
         )
         for order in found
     ]

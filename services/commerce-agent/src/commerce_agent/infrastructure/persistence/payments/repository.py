@@ -20,6 +20,7 @@ from commerce_agent.domain.value_objects.ledger import Balance, LedgerAccount, P
 from commerce_agent.domain.value_objects.payments import PaymentCode, PaymentMethod, PaymentStatus
 from commerce_agent.infrastructure.persistence.base.identity_map import IdentityMap, Row
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
+from commerce_agent.infrastructure.persistence.orders.held_money import read_covered, select_held
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.payments.tables import (
     ledger_entries,
@@ -71,6 +72,17 @@ class SqlPaymentRepository(TenantStore):
 
     async def receipts_of(self, order_id: OrderId) -> Sequence[Payment]:
         return await self._select(concerns_order(self._tenant_id, order_id))
+
+    async def held_for(self, customer_id: CustomerId) -> Sequence[Payment]:
+        held = select_held(self._tenant_id, [customer_id]).with_only_columns(payments.c.id)
+        return await self._select(payments.c.id.in_(held))
+
+    async def orders_with_held(self, customer_id: CustomerId) -> Sequence[OrderId]:
+        held = select_held(self._tenant_id, [customer_id]).with_only_columns(payments.c.order_id)
+        return (await self._connection.scalars(held)).all()
+
+    async def covered_debts(self, customer_id: CustomerId) -> dict[OrderId, int]:
+        return await read_covered(self._connection, self._tenant_id, [customer_id])
 
     async def find_unapplied(self, customer_id: CustomerId) -> Payment | None:
         theirs = select(orders.c.id).filter_by(

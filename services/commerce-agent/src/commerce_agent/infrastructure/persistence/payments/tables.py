@@ -79,6 +79,7 @@ payments = Table(
     Column("refunded", BigInteger, nullable=False, server_default="0"),
     Column("allocated", BigInteger, nullable=False, server_default="0"),
     Column("unapplied", BigInteger, nullable=False, server_default="0"),
+    Column("keeps_unapplied", Boolean, nullable=False, server_default="false"),
     Column("by_hand", BigInteger, nullable=False, server_default="0"),
     Column("refund_asked", BigInteger, nullable=False, server_default="0"),
     Column("refund_actor", Text, nullable=False, server_default=""),

@@ -34,7 +34,7 @@ from commerce_agent.infrastructure.persistence.base.repository import (
 )
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.orders.conditions import IS_CONFIRMED
-from commerce_agent.infrastructure.persistence.orders.debts import IS_DEBT
+from commerce_agent.infrastructure.persistence.orders.debt_rule import IS_DEBT
 from commerce_agent.infrastructure.persistence.orders.repository import (
     read_orders,
     select_replacement,

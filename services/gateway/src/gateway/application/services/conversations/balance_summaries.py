@@ -1,16 +1,13 @@
 """A customer's balance, and the summary of it that staff send them."""
 
-from collections import Counter
 from dataclasses import dataclass
 from hashlib import sha256
-from typing import Protocol
 
 from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.queries.conversation_queries import ConversationQueries
 from commerce_agent.application.queries.customer_queries import CustomerQueries, CustomerRow
 from commerce_agent.application.queries.debts import Debt, DebtQueries
 from commerce_agent.application.queries.order_queries import OrderOverviews
-from commerce_agent.application.queries.page import MAX_PAGE_SIZE, Page
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )
@@ -19,13 +16,11 @@ from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import ConversationNotFound
 from commerce_agent.domain.entities.customer import require_real_customer
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.customer_texts.balance_summary import balance_summary_text
-from commerce_agent.domain.services.customer_texts.payments import unapplied_money
 from commerce_agent.domain.services.customer_texts.system import language_of
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
 from commerce_agent.domain.value_objects.customers.balance import CustomerBalance, OwedOrder
-from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
+from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.whatsapp_templates import WindowClosed
 from gateway.application.services.conversations.outreach import ChatOfColleague
@@ -43,12 +38,6 @@ class NothingOwed(Conflict):
 class CustomerUnreachable(Conflict):
     code = "customer_unreachable"
     message = "This customer has no chat on an active WhatsApp number of the shop."
-
-
-class CustomerPayments(Protocol):
-    async def list(
-        self, tenant_id: TenantId, *, limit: int, customer_id: CustomerId, unapplied: bool
-    ) -> Page[Payment]: ...
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -74,7 +63,6 @@ class BalanceSummaries:
     customers: CustomerQueries
     debts: DebtQueries
     orders: OrderOverviews
-    payments: CustomerPayments
     channels: ChannelQueries
     chats: ConversationQueries
     conversations: ConversationService
@@ -86,16 +74,9 @@ class BalanceSummaries:
         orders = [_owed_order(debt, overviews[debt.order_id].order) for debt in debts]
 
         currency = customer.total_spent.currency
-        payments = await self.payments.list(
-            tenant_id, limit=MAX_PAGE_SIZE, customer_id=customer.id, unapplied=True
-        )
-        unapplied: Counter[OrderId] = Counter()
-        for payment in payments.data:
-            money = unapplied_money(payment)
-            if money and money.currency == currency and payment.is_production:
-                unapplied[payment.order_id] += money.amount
-
-        return CustomerBalance(currency=currency, orders=orders, unapplied=unapplied)
+        payments = await self.debts.held_for(tenant_id, customer.id)
+        held = Money(sum(payment.balance.unapplied for payment in payments), currency)
+        return CustomerBalance(currency=currency, orders=orders, held=held)
 
     async def write(self, tenant_id: TenantId, customer_id: CustomerId) -> BalanceSummary:
         """Write the summary in the customer's language.
@@ -105,7 +86,7 @@ class BalanceSummaries:
         require_real_customer(customer_id)
         customer = await self.customers.get(tenant_id, customer_id)
         balance = await self.balance(tenant_id, customer)
-        if not balance.orders:
+        if not balance.owed.amount:
             raise NothingOwed
         async with self.uow(tenant_id) as uow:
             shop = await uow.tenants.get(tenant_id)
@@ -185,7 +166,8 @@ def _owed_order(debt: Debt, order: Order) -> OwedOrder:
         paid=Money(order.gross_paid, order.currency),
         due=debt.amount,
         due_at=debt.due_at,
-        is_overdue=debt.is_overdue,
+        covered=debt.covered,
+        is_overdue=debt.is_overdue and debt.uncovered.amount > 0,
         has_goods=debt.has_goods,
         has_waiting_proof=debt.has_waiting_proof,
         is_opening_balance=debt.is_opening_balance,

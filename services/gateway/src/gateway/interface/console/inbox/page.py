@@ -27,6 +27,7 @@ from gateway.domain.entities.api_key import Scope
 from gateway.domain.value_objects.features import Feature
 from gateway.interface.console.inbox.filters import PAGE_SIZE, CurrentFilter
 from gateway.interface.console.inbox.timeline import load_timeline
+from gateway.interface.console.orders.balances import balance_of
 from gateway.interface.console.orders.photos import line_photos
 from gateway.interface.console.proposals.cards import load_cards
 from gateway.interface.console.view import View, get_view
@@ -228,8 +229,8 @@ class InboxPage:
         tenant_id = self.tenant_id
         customer_id = conversation.customer_id
         only = self.view.region
-        values: TemplateContext = {"hidden": hidden}
-        if only in (None, "panel-customer"):
+        values: TemplateContext = {"hidden": hidden, "balance": None}
+        if only in (None, "panel-customer", "panel-orders"):
             values["customer"] = await self._customers.get(tenant_id, customer_id)
         if only in (None, "panel-team"):
             values["members"] = [
@@ -246,6 +247,8 @@ class InboxPage:
                 tenant_id, customer_id=customer_id, limit=_PANEL_ITEMS
             )
             values["photos"] = await line_photos(self.view, *values["orders"].data)
+            if values["orders"].data:
+                values["balance"] = await balance_of(self.view, values["customer"])
         if only in (None, "panel-tickets"):
             filters = TicketFilter(
                 customer_id=customer_id,

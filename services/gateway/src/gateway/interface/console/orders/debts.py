@@ -12,7 +12,8 @@ from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.services.orders.debts import DebtService
 from commerce_agent.application.services.orders.deposits import BadDueDate, DepositService
 from commerce_agent.application.services.orders.opening_balances import OpeningBalanceService
-from commerce_agent.domain.entities.order import OrderNotFound
+from commerce_agent.application.services.payments.payment_service import NothingToPay
+from commerce_agent.domain.entities.order import Order, OrderNotFound
 from commerce_agent.domain.entities.orders.opening_balance import BadOpeningBalance
 from commerce_agent.domain.entities.orders.settlement import REST_TERM
 from commerce_agent.domain.services.payments.debts import outstanding_of
@@ -22,6 +23,7 @@ from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
+from gateway.interface.console.orders.balances import after_held
 from gateway.interface.console.orders.pages import receipts_of
 from gateway.interface.console.orders.recording import RecordForm, account_names, record_receipt
 from gateway.interface.console.routing import console_router
@@ -30,6 +32,7 @@ from gateway.interface.i18n.translations import _
 from shared.kernel import limits
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
+from shared.kernel.money import Money
 
 router = console_router("/console", Scope.ORDERS_READ)
 
@@ -124,12 +127,13 @@ async def payment_dialog(
 ) -> Response:
     _require_may_collect(view)
     customer = await customers.get(view.tenant_id, customer_id)
-    owed = await debts.of_customer(view.tenant_id, customer_id)
+    owed, held = await _after_held(view, debts, customer_id)
     return view.fragment(
         "console/customers/record_payment.html",
         customer=customer,
         debts=owed,
         owed=outstanding_of(owed),
+        held=held,
         receipts=len(await receipts_of(view, owed[0].id)),
         accounts=await account_names(view),
     )
@@ -143,10 +147,22 @@ async def record_payment(
     debts: Service[DebtService],
 ) -> Response:
     _require_may_collect(view)
-    owed = await debts.of_customer(view.tenant_id, customer_id)
+    owed, held = await _after_held(view, debts, customer_id)
     if outstanding_of(owed).amount != form.owed:
         raise FieldError("", _("What this customer owes has changed. Close this and look again."))
-    return await record_receipt(view, form, owed, pays_in_turn=True)
+    return await record_receipt(view, form, owed, pays_in_turn=True, uses_held=held.amount > 0)
+
+
+async def _after_held(
+    view: View, debts: DebtService, customer_id: CustomerId
+) -> tuple[list[Order], Money]:
+    """Return the debts that the held money leaves, and what it covers. Raises `NothingToPay`."""
+    order_ids = [order.id for order in await debts.of_customer(view.tenant_id, customer_id)]
+    found = await view.order_overviews.get_many(view.tenant_id, order_ids)
+    left = [after_held(found[key]) for key in order_ids if not found[key].is_covered]
+    if not left:
+        raise NothingToPay("This customer has no debt to pay.")
+    return left, Money(sum(overview.covered for overview in found.values()), left[0].currency)
 
 
 def _require_may_collect(view: View) -> None:

@@ -19,7 +19,7 @@ from commerce_agent.domain.services.catalogue.line_prices import Quantities
 from commerce_agent.domain.services.catalogue.stock_use import Goods, sellable_beside
 from commerce_agent.domain.services.delivery.limits import Warnings
 from commerce_agent.domain.services.orders.changes import is_changeable, require_changeable
-from commerce_agent.domain.services.orders.tender import Tender, likely_tenders
+from commerce_agent.domain.services.orders.tender import likely_tenders
 from commerce_agent.domain.services.pricing import LocationNeeded
 from commerce_agent.domain.value_objects.catalogue.prices import Offer
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
@@ -46,6 +46,7 @@ from gateway.interface.console.forms import (
     errors_on,
 )
 from gateway.interface.console.orders.actions import send_payment_link, visible_chat
+from gateway.interface.console.orders.balances import usable_credit
 from gateway.interface.console.orders.order_form import (
     CustomerForm,
     EnteredForm,
@@ -57,6 +58,7 @@ from gateway.interface.console.orders.order_start import (
     repeat_lines,
     starting_form,
 )
+from gateway.interface.console.orders.pages import tender_of
 from gateway.interface.console.orders.proposal_start import (
     EditedProposal,
     get_proposed_order,
@@ -173,7 +175,8 @@ async def new_order_page(
         replaced=opening.replaced,
         unavailable=opening.unavailable,
         sold=last_sale,
-        sold_tender=Tender.of(last_sale.total, tendered) if last_sale else None,
+        sold_tender=await tender_of(view, last_sale, tendered) if last_sale else None,
+        credit=None if opening.replaced else await usable_credit(view, customer),
         customer=buyer,
         customers=customers.data,
         customer_search=customer_search,
@@ -321,6 +324,11 @@ async def place(view: CurrentView, form: Annotated[OrderForm, Form()]) -> Respon
         raise FieldError("", _("Add at least one product."))
     if form.at_counter:
         _require_may_sell(view, form)
+    if form.held:
+        credit = await usable_credit(view, form.customer)
+        if credit is None or credit.amount != form.held:
+            message = _("The money that you hold for this customer has changed. Reload the page.")
+            raise FieldError("held", message)
     new, _offer = await form.new_order(view, items)
     shortages: Sequence[Shortage] = ()
     if form.short_sku:

@@ -38,6 +38,7 @@ from gateway.domain.entities.api_key import Right
 from gateway.interface.console.catalogue.option_picker import OptionFields
 from gateway.interface.console.delivery.orders import DeliveryDetailsForm
 from gateway.interface.console.forms import (
+    MAX_TYPED_AMOUNT,
     FieldError,
     errors_on,
     parse_money,
@@ -186,6 +187,8 @@ class OrderForm(EnteredForm, DeliveryDetailsForm, SaleFields):
     address: str = Field(default="", max_length=limits.ADDRESS)
     location: str = Field(default="", max_length=limits.URL)
     total: int | None = None
+    held: int = Field(default=0, ge=0, lt=MAX_TYPED_AMOUNT)
+    """The customer's credit as the form showed it, in minor units, if it is to pay the order."""
     send_link: bool = False
     notify: bool = False
     deposit: str = Field(default="", max_length=limits.AMOUNT)
@@ -198,6 +201,10 @@ class OrderForm(EnteredForm, DeliveryDetailsForm, SaleFields):
             return ManualMethod(method), account or None
         except ValueError as error:
             raise FieldError("paid_now", _("Choose how the customer pays.")) from error
+
+    def tender(self, total: Money) -> Tender | None:
+        """Set the cash against what the held money leaves of the total."""
+        return super().tender(Money(max(total.amount - self.held, 0), total.currency))
 
     @property
     def at_counter(self) -> bool:
@@ -242,6 +249,7 @@ class OrderForm(EnteredForm, DeliveryDetailsForm, SaleFields):
             at_counter=self.at_counter,
             recorded=self.recorded_sale(view) if self.records_sale else None,
             is_silent=self.is_silent,
+            uses_held=self.held > 0,
         )
         if self.is_on_tab:
             if self.customer != WALK_IN:  # it is also priced before its customer is chosen

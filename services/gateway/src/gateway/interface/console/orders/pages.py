@@ -45,6 +45,7 @@ from gateway.interface.console.view import CurrentView, View
 from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.files import sheet_download
 from shared.kernel.clock import utc_now
+from shared.kernel.money import Money
 
 router = console_router("/console/orders", Scope.ORDERS_READ)
 
@@ -110,7 +111,7 @@ async def owed_in_total(view: View) -> DebtSums | None:
     """Return the sums of what customers owe, if the member may see them."""
     if not view.caller.has_right(Right.MANAGE_ORDERS):
         return None
-    return await view.debt_queries.sums(view.tenant_id)
+    return await view.debt_queries.sums(view.tenant_id, net=True)
 
 
 @router.get("")
@@ -121,7 +122,7 @@ async def order_list(view: CurrentView, which: Filter, cursor: str | None = None
     is_by_customer = owed is not None and which == _UNPAID_TAB
     debtors = None
     if is_by_customer and cursor is None:
-        debtors = await view.debt_queries.list(view.tenant_id, limit=_PAGE_SIZE)
+        debtors = await view.debt_queries.list(view.tenant_id, net=True, limit=_PAGE_SIZE)
     listed = replace(which, include_debts=not is_by_customer)
     orders = await overviews.list(view.tenant_id, listed, limit=_PAGE_SIZE, cursor=cursor)
     return await view.page(
@@ -194,7 +195,8 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
         numbers={str(each.order.id): each.order.number for each in (overview, *others.values())},
         is_payable=is_payable,
         offers_link=await view.payments.offers_link(order),
-        is_overdue=is_rest_overdue(order, view.shop.timezone, utc_now()),
+        is_overdue=is_rest_overdue(order, view.shop.timezone, utc_now())
+        and not overview.is_covered,
         is_past_deadline=order.is_overdue(facts.now),
         has_other_unpaid=len(unpaid) > 1,
         is_correctable=is_correctable(order),
@@ -218,7 +220,7 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
 async def receipt(view: CurrentView, order_id: OrderId, tendered: Tendered = None) -> Response:
     overview = await view.order_overviews.get(view.tenant_id, order_id)
     payments = await receipts_of(view, order_id)
-    tender = Tender.of(overview.order.total, tendered)
+    tender = await tender_of(view, overview.order, tendered)
     return view.fragment(
         "console/orders/receipt.html", overview=overview, payments=payments, tender=tender
     )
@@ -234,6 +236,15 @@ async def receipts_of(view: View, order_id: OrderId) -> Sequence[Payment]:
     """Return an order's payments, newest first, with those of other orders that paid it."""
     payments = view.payment_queries
     return (await payments.list(view.tenant_id, order_id=order_id, limit=_MAX_PAYMENTS)).data
+
+
+async def tender_of(view: View, sale: Order, tendered: int | None) -> Tender | None:
+    """Set the cash given against the part of a sale that the customer's held money did not pay."""
+    if tendered is None:
+        return None
+    earlier = (each for each in await receipts_of(view, sale.id) if each.order_id != sale.id)
+    held = sum(payment.applied.get(sale.id, 0) for payment in earlier)
+    return Tender.of(Money(sale.total.amount - held, sale.currency), tendered)
 
 
 async def _unapplied_money(view: View, order: Order) -> list[Payment]:

@@ -275,7 +275,7 @@ async def _unsettled_money(view: View, cursor: str | None) -> dict[str, Any]:
 
 async def _who_owes(view: View, cursor: str | None, *, overdue_only: bool) -> dict[str, Any]:
     debtors = await view.debt_queries.list(
-        view.tenant_id, overdue_only=overdue_only, limit=_PAGE_SIZE, cursor=cursor
+        view.tenant_id, overdue_only=overdue_only, net=True, limit=_PAGE_SIZE, cursor=cursor
     )
     return {
         "owed": await owed_in_total(view),

@@ -38,6 +38,7 @@ from commerce_agent.domain.value_objects.payments import ManualMethod
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.forms import FieldError, FormModel, Undo, done, parse_money
+from gateway.interface.console.orders.balances import after_held
 from gateway.interface.console.orders.pages import receipts_of
 from gateway.interface.console.orders.payout_dialog import PayoutDialog, PayoutPrefill
 from gateway.interface.console.pricing.fields import parse_positive
@@ -183,11 +184,15 @@ async def render_record_dialog(
 ) -> Response:
     """Render the form for an order's payment, filled in from a proposed one if that is given."""
     replacement = await view.order_overviews.find_replacement(order)
+    held = Money(0, order.currency)
+    if proposal is None:
+        order, held = await _to_pay(view, order.id)
     return view.fragment(
         "console/orders/dialogs/record_payment.html",
         order=order,
         is_stray=not order.is_payable or replacement is not None,
         replacement=replacement,
+        held=held,
         receipts=len(await receipts_of(view, order.id)),
         proposal=proposal,
         accounts=await account_names(view),
@@ -199,8 +204,16 @@ async def record_payment(
     view: CurrentView, order_id: OrderId, form: Annotated[RecordForm, Form()]
 ) -> Response:
     view.caller.require_may_collect(Right.TAKE_CASH)
-    order = await view.order_queries.get(view.tenant_id, order_id)
-    return await record_receipt(view, form, [order])
+    order, held = await _to_pay(view, order_id)
+    return await record_receipt(view, form, [order], uses_held=held.amount > 0)
+
+
+async def _to_pay(view: View, order_id: OrderId) -> tuple[Order, Money]:
+    """Return an order as the held money leaves it, and that money, unless it would pay all."""
+    overview = await view.order_overviews.get(view.tenant_id, order_id)
+    if overview.is_covered:
+        return overview.order, Money(0, overview.order.currency)
+    return after_held(overview), Money(overview.covered, overview.order.currency)
 
 
 @router.get("/shared-payment")
@@ -259,11 +272,12 @@ async def record_receipt(
     paid_at: datetime | None = None,
     pays_in_turn: bool = False,
     go_to: str | None = None,
+    uses_held: bool = False,
 ) -> Response:
     """Book a receipt, or ask what to do with its money.
 
     The caller of a given ``record`` has checked the account. ``paid_at`` is the time of the money
-    unless the member has chosen another day.
+    unless the member has chosen another day. With ``uses_held``, the orders are `after_held`.
     """
     entry = await _read_entry(view, form, orders, pays_in_turn=pays_in_turn)
     if entry.fee.amount or "honour" in entry.answers:
@@ -273,6 +287,8 @@ async def record_receipt(
         record = partial(view.manual_payments.record_many, view.tenant_id)
 
     options = _receipt_options(view, form, entry, paid_at)
+    if uses_held:
+        options["uses_held_of"] = orders[0].customer_id
     try:
         obstacle = await _book(view, record, entry, options)
     except (AmountTooLow, AmountTooHigh) as error:

@@ -8,8 +8,11 @@ from typing import Final
 from commerce_agent.application.services.proposals.review import ProposalReview
 from commerce_agent.application.services.proposals.targets import NO_TARGET, PaymentTarget
 from commerce_agent.domain.entities.bank_line import BankLine
-from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.entities.proposals.content import ProposalKind, ProposedPayment
+from commerce_agent.domain.entities.proposals.content import (
+    ProposalKind,
+    ProposedOrder,
+    ProposedPayment,
+)
 from commerce_agent.domain.entities.proposals.proposal import (
     AmountUnknown,
     ProposalDecided,
@@ -22,6 +25,7 @@ from commerce_agent.domain.value_objects.tenants.role import Right
 from commerce_agent.infrastructure.persistence.proposals.queries import QuotedMessage, UnreadFile
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.delivery.warnings import warning_texts
+from gateway.interface.console.orders.balances import usable_credit
 from gateway.interface.console.orders.recording import account_names
 from gateway.interface.console.proposals.buttons import AcceptButton, accept_buttons, may_decide
 from gateway.interface.console.view import View
@@ -45,8 +49,8 @@ class ProposalCard:
     buttons: Sequence[AcceptButton]
     """Those that can be used now, and that the member has the rights for."""
     may_decide: bool
-    held: Payment | None
-    """The customer's unapplied money, which the member may use for an order."""
+    held: Money | None
+    """What the shop holds beyond the customer's debts, if the member may use it for this order."""
     bank_lines: Sequence[BankLine]
     """The lines that fit a payment, if the member may see the bank's lines."""
     manages_orders: bool
@@ -118,13 +122,12 @@ async def load_cards(view: View, conversation_id: ConversationId) -> list[Propos
     )
     accounts = await account_names(view)
     sees_bank = view.caller.may(Scope.BANK_READ)
-    may_apply = view.caller.may(Scope.PAYMENTS_RECORD)
-    held: Payment | None = None
+    held: Money | None = None
     cards = []
     for review in reviews:
-        own_held = (
-            await view.proposals.reviews.held_money(review) if may_apply and not held else None
-        )
+        content = review.proposal.content
+        may_use_held = isinstance(content, ProposedOrder) and not (content.replaces or held)
+        own_held = await usable_credit(view, review.customer_id) if may_use_held else None
         held = held or own_held
         lines = await view.proposals.reviews.fitting_lines(review) if sees_bank else []
         buttons = accept_buttons(view.caller, review, reviews, accounts)

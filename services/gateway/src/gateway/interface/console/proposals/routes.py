@@ -9,7 +9,6 @@ from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.queries.customer_queries import CustomerQueries
-from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.proposals.acceptance import Acceptance
 from commerce_agent.application.services.proposals.requests import ReadingRequests
 from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
@@ -23,7 +22,7 @@ from commerce_agent.domain.entities.proposals.proposal import (
     ProposalWaits,
 )
 from commerce_agent.domain.services.proposals.payment_plans import PaymentUse
-from commerce_agent.domain.value_objects.ids import OrderId, PaymentId, ProposalId
+from commerce_agent.domain.value_objects.ids import ProposalId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.tenants.role import Right
 from commerce_agent.infrastructure.persistence.orders.hand_overs import SqlHandOverQueries
@@ -75,8 +74,7 @@ class AcceptForm(ShortageFields, TargetFields):
     total: int | None = None
     terms: OtherTerms | None = None
     use: PaymentUse | None = None
-    held: PaymentId | None = None
-    """The payment whose unapplied money pays the order."""
+    uses_held: bool = False
     payment: ProposalId | None = None
     """The payment to record after the order."""
     distinct_from: list[UUID] = []
@@ -147,11 +145,10 @@ async def accept_proposal(
     view: CurrentView,
     proposal_id: ProposalId,
     form: Annotated[AcceptForm, Form()],
-    payments: Service[ManualPaymentService],
     proposals: Service[ProposalService],
     customers: Service[CustomerQueries],
 ) -> Response:
-    if form.held is not None:
+    if form.uses_held:
         view.require(Scope.PAYMENTS_RECORD)
     corrects_stock = False
     if form.short_sku:
@@ -183,6 +180,7 @@ async def accept_proposal(
         paid_into=form.paid_into or None if form.method is ManualMethod.BANK_TRANSFER else None,
         notify=form.notify,
         corrects_stock=corrects_stock,
+        uses_held=form.uses_held,
     )
     try:
         with stock_errors():
@@ -192,9 +190,6 @@ async def accept_proposal(
     except StockError:
         return done(not_saved_text())
     try:
-        if form.held is not None:
-            order_id = OrderId(proposal.id)
-            await payments.apply(view.tenant_id, form.held, order_id, actor=view.caller.name)
         if form.payment is not None:
             of_payment = replace(acceptance, expected_total=None, terms=None, distinct_from=())
             await proposals.accept(view.tenant_id, form.payment, of_payment)

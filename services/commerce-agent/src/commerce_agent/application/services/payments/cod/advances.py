@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from datetime import datetime
 
 from commerce_agent.application.services.payments.applications import paying_receipts
-from commerce_agent.application.services.payments.escalations import escalate_unapplied
+from commerce_agent.application.services.payments.escalations import leave_unapplied
 from commerce_agent.application.services.payments.receipts import find_account
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
@@ -74,4 +74,4 @@ async def advance_to(
             payment.apply(holder_id, part, actor=actor, at=at)
             holder = await uow.orders.get(holder_id)
             holder.restore(part)
-    await escalate_unapplied(uow, order, payment)
+    await leave_unapplied(uow, order, payment)

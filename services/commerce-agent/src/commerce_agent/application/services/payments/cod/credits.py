@@ -8,7 +8,7 @@ from datetime import datetime
 
 from commerce_agent.application.services.payments.applications import carry_receipts
 from commerce_agent.application.services.payments.cod.advances import advance
-from commerce_agent.application.services.payments.escalations import escalate_unapplied
+from commerce_agent.application.services.payments.escalations import leave_unapplied
 from commerce_agent.application.services.payments.returns import reopen_return
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
@@ -58,4 +58,4 @@ async def _pass_on(
     if replacement is not None and replacement.awaits_payment and not replacement.is_sent_cod:
         await carry_receipts(uow, [(payment, credit.amount)], replacement, actor=PLATFORM, at=at)
     else:
-        await escalate_unapplied(uow, order, payment)
+        await leave_unapplied(uow, order, payment)

@@ -37,11 +37,11 @@ from commerce_agent.infrastructure.persistence.courier_payouts.parcels import (
 )
 from commerce_agent.infrastructure.persistence.money_accounts.tables import money_accounts
 from commerce_agent.infrastructure.persistence.orders.conditions import SENT
-from commerce_agent.infrastructure.persistence.orders.debts import IS_DEBT
+from commerce_agent.infrastructure.persistence.orders.debt_rule import IS_DEBT
+from commerce_agent.infrastructure.persistence.orders.held_money import IS_KEPT, is_covered
 from commerce_agent.infrastructure.persistence.orders.receivables import is_overdue
 from commerce_agent.infrastructure.persistence.orders.sale_kinds import EXPIRES
 from commerce_agent.infrastructure.persistence.orders.tables import HAS_PAYMENT_QUESTION, orders
-from commerce_agent.infrastructure.persistence.payments.kept_money import IS_KEPT
 from commerce_agent.infrastructure.persistence.payments.tables import (
     UNSETTLED,
     payment_proofs,
@@ -282,6 +282,7 @@ DEBTS: Final = WorkKind(
         orders,
         IS_DEBT,
         is_overdue(TENANT),
+        ~is_covered(TENANT),
         opened_at=orders.c.due_at,
         due_at=orders.c.due_at,
         is_test=orders.c.is_test,

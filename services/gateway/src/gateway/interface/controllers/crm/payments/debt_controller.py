@@ -44,7 +44,7 @@ async def list_debts(
     page = await debts.list(
         tenant, customer_id=customer_id, overdue_only=overdue, limit=limit, cursor=cursor
     )
-    return DebtorsResponse.of(page, await debts.sums(tenant))
+    return DebtorsResponse.of(page, await debts.sums(tenant), await debts.sums(tenant, net=True))
 
 
 @router.post(

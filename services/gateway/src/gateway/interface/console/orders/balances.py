@@ -1,0 +1,38 @@
+"""A customer's balance for the pages and forms that show it."""
+
+from dataclasses import replace
+
+from commerce_agent.application.queries.customer_queries import CustomerRow
+from commerce_agent.application.queries.order_queries import OrderOverview
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.value_objects.customers.balance import CustomerBalance
+from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId
+from gateway.crm.dependencies import get_balance_summaries
+from gateway.domain.entities.api_key import Right, Scope
+from gateway.interface.console.view import View
+from shared.kernel.money import Money
+
+
+async def balance_of(view: View, customer: CustomerRow) -> CustomerBalance | None:
+    """Return the balance, if the member may see it."""
+    if not view.caller.has_right(Right.MANAGE_ORDERS):
+        return None
+    summaries = await get_balance_summaries(view.request)
+    return await summaries.balance(view.tenant_id, customer)
+
+
+async def usable_credit(view: View, customer_id: CustomerId) -> Money | None:
+    """Return what the shop holds beyond a customer's debts, if the member may use it for a sale."""
+    if customer_id == WALK_IN or not view.caller.may(Scope.PAYMENTS_RECORD):
+        return None
+    if not await view.debt_queries.held_for(view.tenant_id, customer_id):
+        return None
+    customer = await view.customer_queries.get(view.tenant_id, customer_id)
+    summaries = await get_balance_summaries(view.request)
+    credit = (await summaries.balance(view.tenant_id, customer)).credit
+    return credit if credit.amount else None
+
+
+def after_held(overview: OrderOverview) -> Order:
+    """Return the order as it will be once the held money has paid its part. Nothing is stored."""
+    return replace(overview.order, paid=overview.order.paid + overview.covered)
