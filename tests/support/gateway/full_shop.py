@@ -303,6 +303,10 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         "INSERT INTO earlier_prices (tenant_id, variant_id, price) VALUES ($1, $2, 2)",
         *(shop.id, ids["variant"]),
     )
+    await gateway_db.execute(
+        "INSERT INTO cost_changes (tenant_id, variant_id, id, source) VALUES ($1, $2, $2, 'set')",
+        *(shop.id, ids["variant"]),
+    )
     ids["broadcast"] = str(new_id())
     await gateway_db.execute(
         "INSERT INTO broadcasts (tenant_id, id, channel_id, name, text, created_by)"

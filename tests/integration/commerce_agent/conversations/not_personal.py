@@ -45,6 +45,7 @@ COLUMNS = {
     "sends": "author released_by error_code question",
     "shipments": "provider courier service collection actor status provider_id problem",
     "simulator_messages": "native_id",
+    "cost_changes": "source",
     "stock_movements": "kind actor via note",
     "ticket_comments": "author",
     "ticket_events": "name actor",

@@ -438,7 +438,7 @@ async def test_a_correction_keeps_the_value_of_the_goods_and_earlier_days(
     assert next(filter(None, days)) == 900_000
 
 
-async def test_an_order_that_takes_its_units_again_gets_their_present_cost(shirts):
+async def test_an_order_whose_payment_is_reversed_keeps_the_cost_of_its_units(shirts):
     order = await shirts.placed(M=20)
     await shirts.pay(order, 2_000_000)
     await shirts.receive_goods(5, 80_000)
@@ -446,7 +446,7 @@ async def test_an_order_that_takes_its_units_again_gets_their_present_cost(shirt
 
     await shirts.pay(order, 2_000_000)
 
-    assert (await shirts.cost(), await shirts.sold_and_in_stock()) == (64_000, 1_600_000)
+    assert (await shirts.cost(), await shirts.sold_and_in_stock()) == (80_000, 1_600_000)
 
 
 async def test_a_cancelled_exchange_releases_its_units_at_their_own_cost(shirts):

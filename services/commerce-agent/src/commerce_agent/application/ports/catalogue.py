@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from typing import Any, Protocol
 from uuid import UUID
 
@@ -98,6 +99,16 @@ class OutOfStock(Conflict):
         """The unit of the ordered variant, whose steps the numbers count."""
 
 
+class StockUsed(Conflict):
+    """An undo would take the stock below zero.
+
+    ``data`` holds ``sku``, ``missing``, ``product_id``, and the last ``order_id`` that took some.
+    """
+
+    code = "stock_used"
+    message = "These goods have been sold since, so the stock would fall below zero."
+
+
 class Stock(Protocol):
     """Moves the stock of an order's lines and logs each movement, in the caller's transaction.
 
@@ -112,16 +123,32 @@ class Stock(Protocol):
     """
 
     async def reserve(
-        self, order: Order, *, had: Order | None = None, corrects_stock: bool = False
+        self,
+        order: Order,
+        *,
+        had: Order | None = None,
+        corrects_stock: bool = False,
+        sold_at: datetime | None = None,
     ) -> None:
         """Reserve the order's units. Those that it ``had`` keep their cost; others get the stock's.
 
         With ``corrects_stock``, a count is first raised by what is missing. Other orders keep
-        their reservations.
+        their reservations. A sale that is recorded late gets the costs of ``sold_at``.
 
         Raises:
             OutOfStock: a line has insufficient stock; the caller must not commit.
         """
+        ...
+
+    async def reserve_again(self, order: Order) -> None:
+        """Undo `release` or `put_back`: reserve the units, with all costs as if they had stayed.
+
+        Raises `OutOfStock`.
+        """
+        ...
+
+    async def void(self, order: Order, *, left_at: datetime | None) -> None:
+        """Undo all movements of an order and its returns. Use `restock_voided`."""
         ...
 
     async def require_available(self, order: Order) -> None:

@@ -7,9 +7,10 @@ from uuid import UUID
 
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.services.variants import end_of_today
-from commerce_agent.application.unit_of_work import UnitOfWorkFactory
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.catalogue.errors import VariantNotFound
 from commerce_agent.domain.entities.catalogue.variant import Variant, validate_price, validate_stock
+from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.services.catalogue.average_cost import average_cost, step_cost
 from commerce_agent.domain.services.catalogue.stock_use import content_of
@@ -107,6 +108,16 @@ def _changes(
             change.value += item.quantity * cost.amount
             change.costed_steps += item.quantity * content.count
     return [change for change in by_sku.values() if change.steps]
+
+
+async def restock_voided(uow: UnitOfWork, order: Order) -> None:
+    """Make the stock and all costs what they would be had the locked order never been placed.
+
+    Call it once, instead of `Stock.release` or `Stock.put_back`, whatever the order's status is.
+    Goods that a later count has seen on the shelf are not added a second time.
+    """
+    left_at = await uow.returns.handed_over_at(order.id)
+    await uow.stock.void(order, left_at=left_at)
 
 
 @dataclass(frozen=True, slots=True)

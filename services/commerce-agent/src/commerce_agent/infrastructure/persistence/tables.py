@@ -499,6 +499,21 @@ earlier_prices = Table(
     belongs_to("variants", "variant_id", ondelete="CASCADE"),
 )
 
+cost_changes = Table(
+    "cost_changes",
+    metadata,
+    tenant_id(),
+    Column("variant_id", UUID, nullable=False),
+    timestamp_column("created_at", now=True),
+    Column("id", UUID, nullable=False),
+    Column("source", Text, nullable=False),
+    Column("old_cost", EXACT),
+    Column("new_cost", EXACT),
+    PrimaryKeyConstraint("tenant_id", "variant_id", "created_at", "id"),
+    belongs_to("variants", "variant_id", ondelete="CASCADE"),
+)
+"""The costs that each variant had. A replay of its history writes the later rows again."""
+
 notice_templates = Table(
     "notice_templates",
     metadata,

@@ -93,7 +93,8 @@ async def confirm_order(
         scheduled_for=scheduled_for,
         placed_at=placed_at,
     )
-    await uow.stock.reserve(order, had=replaced, corrects_stock=corrects_stock)
+    sold_at = placed_at if placed_at and placed_at < at else None
+    await uow.stock.reserve(order, had=replaced, corrects_stock=corrects_stock, sold_at=sold_at)
     await take_voucher_use(uow, order, at=placed_at or at)
 
     if replaced is not None:

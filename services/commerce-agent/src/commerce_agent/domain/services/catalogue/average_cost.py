@@ -36,3 +36,26 @@ def average_with_packs(
     """Do as `average_cost`, for the contents of packs that hold ``count`` steps each."""
     added_cost = step_cost(pack_cost, count, steps=steps)
     return average_cost(available, cost, added=packs * count, added_cost=added_cost, steps=steps)
+
+
+def average_with_found(
+    available: Exact, cost: Exact | None, *, found: Exact, value: int, steps: int
+) -> Exact | None:
+    """Return the cost of a stock that includes ``found`` steps, which were lost at ``value``."""
+    if not value or cost is None or not available >= found > 0:
+        return cost
+    own = step_cost(value, found, steps=steps)
+    return average_cost(available - found, cost, added=found, added_cost=own, steps=steps)
+
+
+def costs_when_taken_again(
+    available: Exact, cost: Exact, own: Exact, *, units: Exact, kept: Exact, steps: int
+) -> tuple[Exact, Exact]:
+    """Return the stock's cost and an order's, after the order takes units again.
+
+    The ``kept`` ones leave at the order's ``own`` cost, and the others at the stock's.
+    """
+    cost = average_cost(available, cost, added=-kept, added_cost=own, steps=steps)
+    if kept < units:
+        own = average_cost(kept, own, added=units - kept, added_cost=cost, steps=steps)
+    return cost, own

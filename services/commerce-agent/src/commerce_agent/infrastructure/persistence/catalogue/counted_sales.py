@@ -17,8 +17,8 @@ from commerce_agent.domain.value_objects.catalogue.stock import MovementKind
 from commerce_agent.domain.value_objects.ids import OrderId, VariantId
 from commerce_agent.infrastructure.persistence.base.exact import stored
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
-from commerce_agent.infrastructure.persistence.catalogue.movements import movement_row
-from commerce_agent.infrastructure.persistence.catalogue.stock_losses import revise_loss
+from commerce_agent.infrastructure.persistence.catalogue.movements import SETS_COUNT, movement_row
+from commerce_agent.infrastructure.persistence.catalogue.stock_losses import IS_UNDONE, revise_loss
 from commerce_agent.infrastructure.persistence.orders.tables import (
     MOVEMENT,
     orders,
@@ -34,11 +34,6 @@ _OF_SAME_VARIANT: Final = (_OTHER.tenant_id == MOVEMENT.tenant_id) & (
 )
 _IS_FIRST: Final = ~exists().where(
     _OF_SAME_VARIANT, _OTHER.order_id.is_(None), _OTHER.created_at < MOVEMENT.created_at
-)
-_SETS_COUNT: Final = (
-    MOVEMENT.kind.in_([MovementKind.COUNTED, MovementKind.IMPORTED])
-    & MOVEMENT.receipt_id.is_(None)
-    & MOVEMENT.corrected_for.is_(None)
 )
 
 
@@ -74,7 +69,7 @@ class CountedSales(TenantStore):
         A later count of the shelf has settled them. Units that were sold since stay sold.
         """
         rows = await self._adjustments(order, variant_id, MOVEMENT.created_at > order.created_at)
-        own = [row for row in rows if row.explains and row.corrected_for == order.id]
+        own = _explaining(order, rows)
         if not own:
             return 0
 
@@ -108,7 +103,8 @@ class CountedSales(TenantStore):
         query = (
             select(
                 *MOVEMENT["id", "created_at", "on_hand", "set_aside", "explains", "corrected_for"],
-                _SETS_COUNT.label("sets_count"),
+                (SETS_COUNT & ~IS_UNDONE).label("sets_count"),
+                (IS_UNDONE | MOVEMENT.undoes.is_not(None)).label("is_void"),
                 _IS_FIRST.label("is_first"),
                 (MOVEMENT.created_at > held_since.scalar_subquery()).label("was_held"),
                 products.c.created_at.label("entered_at"),
@@ -133,9 +129,15 @@ class CountedSales(TenantStore):
         await revise_loss(self._connection, self._tenant_id, count_id, movement_id=row["id"])
 
 
+def _explaining(order: Order, rows: Sequence[Row[Any]]) -> list[Row[Any]]:
+    return [
+        row for row in rows if row.explains and row.corrected_for == order.id and not row.is_void
+    ]
+
+
 def _still_given(order: Order, rows: Sequence[Row[Any]]) -> list[Row[Any]]:
     """Return the order's movements for the counts whose units it still has."""
-    own = [row for row in rows if row.explains and row.corrected_for == order.id]
+    own = _explaining(order, rows)
     units: Tally[UUID] = Tally()
     for row in own:
         units[row.explains] += row.on_hand

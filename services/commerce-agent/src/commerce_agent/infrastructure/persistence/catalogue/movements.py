@@ -1,7 +1,8 @@
 """Writes the stock history."""
 
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, Final
+from uuid import UUID
 
 from sqlalchemy.ext.asyncio import AsyncConnection
 
@@ -14,10 +15,18 @@ from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.infrastructure.persistence.base.bulk import insert_many
 from commerce_agent.infrastructure.persistence.base.exact import stored
 from commerce_agent.infrastructure.persistence.catalogue.stock_losses import record_losses
-from commerce_agent.infrastructure.persistence.orders.tables import stock_movements
+from commerce_agent.infrastructure.persistence.orders.tables import MOVEMENT, stock_movements
 from shared.kernel.audit_actor import current_actor
 from shared.kernel.exact import Exact
 from shared.kernel.ids import TenantId, new_id
+
+SETS_COUNT: Final = (
+    MOVEMENT.kind.in_([MovementKind.COUNTED, MovementKind.IMPORTED])
+    & MOVEMENT.receipt_id.is_(None)
+    & MOVEMENT.corrected_for.is_(None)
+    & MOVEMENT.undoes.is_(None)
+)
+"""Whether a movement says what was in stock, instead of what came or went."""
 
 
 def movement_row(
@@ -44,8 +53,8 @@ async def record_stock_adjustments(
     tenant_id: TenantId,
     added: Mapping[VariantId, Exact],
     cause: StockCause = StockCause(),  # noqa: B008 - immutable
-) -> None:
-    """Record stock movements for changes to the quantity on hand that no order made.
+) -> dict[VariantId, UUID]:
+    """Record changes to the quantity on hand that no order made, and return the movements' ids.
 
     A sale elsewhere is stored as a count with a receipt id, which release 0.3.0 can read.
     """
@@ -54,6 +63,7 @@ async def record_stock_adjustments(
     rows = [
         movement_row(tenant_id, variant_id, kind, number)
         | {"note": cause.note, "receipt_id": cause.receipt_id}
+        | {"is_stocktake": cause.reason is CountReason.STOCKTAKE}
         | stored(cost=costs.get(variant_id), set_aside=cause.set_aside.get(variant_id))
         for variant_id, number in added.items()
         if number
@@ -61,3 +71,4 @@ async def record_stock_adjustments(
     await insert_many(connection, stock_movements, rows)
     if cause.reason is CountReason.STOCKTAKE:
         await record_losses(connection, tenant_id, [row["id"] for row in rows])
+    return {row["variant_id"]: row["id"] for row in rows}

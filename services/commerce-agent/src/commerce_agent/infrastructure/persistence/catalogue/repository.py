@@ -32,6 +32,10 @@ from commerce_agent.infrastructure.persistence.base.identity_map import (
     violated_constraint,
 )
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
+from commerce_agent.infrastructure.persistence.catalogue.cost_changes import (
+    CostSource,
+    record_cost_changes,
+)
 from commerce_agent.infrastructure.persistence.catalogue.deletion import delete_unused, lock_ordered
 from commerce_agent.infrastructure.persistence.catalogue.deposits import deposit_row, to_deposit
 from commerce_agent.infrastructure.persistence.catalogue.earlier_prices import (
@@ -346,19 +350,26 @@ class SqlProductRepository(TenantStore):
         await record_earlier_prices(self._connection, self._tenant_id, changed)
 
     async def _record_stock(self, saved: Sequence[tuple[Product, Sequence[Variant]]]) -> None:
-        """Record the stock movements of products, each given with its earlier variants."""
+        """Record the movements and costs of products, each given with its earlier variants."""
         found: Tally[VariantId] = Tally()
         repacked: Tally[VariantId] = Tally()
+        costs = {}
         for product, earlier in saved:
             had = Tally({variant.id: variant.on_hand for variant in earlier})
+            old_costs = {variant.id: _cost(variant) for variant in earlier}
             moved = product.pull_repacked()
             for variant in product.variants:
                 repacked[variant.id] = moved[variant.id]
                 found[variant.id] = variant.on_hand - had[variant.id] - moved[variant.id]
+                if old_costs.get(variant.id, _cost(variant)) != _cost(variant):
+                    costs[variant.id] = (old_costs[variant.id], _cost(variant))
 
-        await record_stock_adjustments(self._connection, self._tenant_id, found, self._stock_cause)
-        cause = StockCause(MovementKind.REPACKED)
-        await record_stock_adjustments(self._connection, self._tenant_id, repacked, cause)
+        store = (self._connection, self._tenant_id)
+        is_delivery = self._stock_cause.kind is MovementKind.RECEIVED
+        await record_cost_changes(*store, {} if is_delivery else costs, CostSource.SET)
+        await record_stock_adjustments(*store, found, self._stock_cause)
+        await record_cost_changes(*store, costs if is_delivery else {}, CostSource.AVERAGE)
+        await record_stock_adjustments(*store, repacked, StockCause(MovementKind.REPACKED))
 
     async def _raise_stock_conflict(self, old: Variant, new: Variant) -> NoReturn:
         condition = (variants.c.tenant_id == self._tenant_id) & (variants.c.id == new.id)
@@ -378,6 +389,10 @@ class SqlProductRepository(TenantStore):
         } | _variant_columns(variant)
 
 
+def _cost(variant: Variant) -> Exact | None:
+    return None if variant.cost is None else variant.cost.amount
+
+
 def _variant_columns(variant: Variant) -> Row:
     """The columns that the catalogue may change."""
     return to_row(
@@ -388,7 +403,7 @@ def _variant_columns(variant: Variant) -> Row:
         attributes=dict(variant.attributes),
         **stored(
             price=variant.price.amount,
-            cost=None if variant.cost is None else variant.cost.amount,
+            cost=_cost(variant),
             on_hand=variant.on_hand,
             low_stock_at=variant.low_stock_at,
         ),

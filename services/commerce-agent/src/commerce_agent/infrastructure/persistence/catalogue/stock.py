@@ -7,8 +7,9 @@ A pack's line moves the row of its base. A line from before its variant became a
 the variant's own row, which takes the units from the base and passes on those that come back.
 """
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
+from datetime import datetime
 from decimal import Decimal
 from typing import Any, TypeAlias
 from uuid import UUID
@@ -20,7 +21,11 @@ from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return
 from commerce_agent.domain.entities.orders.line import OrderLine
-from commerce_agent.domain.services.catalogue.average_cost import average_cost, average_with_packs
+from commerce_agent.domain.services.catalogue.average_cost import (
+    average_cost,
+    average_with_packs,
+    costs_when_taken_again,
+)
 from commerce_agent.domain.services.catalogue.stock_use import (
     Goods,
     Line,
@@ -38,6 +43,8 @@ from commerce_agent.domain.value_objects.catalogue.units import Pack
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.infrastructure.persistence.base.exact import EXACT, exact_columns, stored
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
+from commerce_agent.infrastructure.persistence.catalogue.cost_changes import CostSource, change_cost
+from commerce_agent.infrastructure.persistence.catalogue.cost_history import CostHistory, Place
 from commerce_agent.infrastructure.persistence.catalogue.counted_sales import CountedSales
 from commerce_agent.infrastructure.persistence.catalogue.low_stock import low_stock_events
 from commerce_agent.infrastructure.persistence.catalogue.movements import (
@@ -46,6 +53,7 @@ from commerce_agent.infrastructure.persistence.catalogue.movements import (
 )
 from commerce_agent.infrastructure.persistence.catalogue.shelves import read_shelves
 from commerce_agent.infrastructure.persistence.catalogue.stock_losses import record_losses
+from commerce_agent.infrastructure.persistence.catalogue.stock_undo import StockUndo
 from commerce_agent.infrastructure.persistence.orders.costs import (
     STOCK_SKU,
     STOCK_STEPS,
@@ -125,6 +133,7 @@ _IDS = select(variants.c.sku, variants.c.id).where(
 _HELD_BY_RETURN = select(
     func.sum(MOVEMENT.reserved),
     func.sum(MOVEMENT.reserved * MOVEMENT.cost),
+    func.min(MOVEMENT.created_at),
 ).where(
     MOVEMENT.tenant_id == bindparam("tenant"),
     MOVEMENT.order_id == bindparam("order"),
@@ -144,9 +153,52 @@ class SqlStock(TenantStore):
         # Netted, so that a changed order, which releases and reserves again, crosses no limit.
         self._added: Tally[VariantId] = Tally()
         self._counted = CountedSales(connection, tenant_id)
+        self._undo = StockUndo(connection, tenant_id)
+        self._costs = CostHistory(connection, tenant_id)
 
     async def reserve(
-        self, order: Order, *, had: Order | None = None, corrects_stock: bool = False
+        self,
+        order: Order,
+        *,
+        had: Order | None = None,
+        corrects_stock: bool = False,
+        sold_at: datetime | None = None,
+    ) -> None:
+        await self._reserve(order, had, corrects_stock=corrects_stock, sold_at=sold_at, undone={})
+
+    async def reserve_again(self, order: Order) -> None:
+        found = await self._undo.find(MOVEMENT.order_id == order.id, MOVEMENT.return_id.is_(None))
+        undone = {}
+        for (_, variant_id), wanted in await self._to_move(order):
+            if back := _last_given_back(found[variant_id], wanted):
+                undone[variant_id] = [back.id]
+                self._added[variant_id] += await self._undo.give_counted(back)
+                self._costs.replay_later(variant_id, Place(back.created_at, back.id))
+        await self._reserve(order, order, corrects_stock=False, sold_at=None, undone=undone)
+
+    async def void(self, order: Order, *, left_at: datetime | None) -> None:
+        moved = select(stock_movements.c.variant_id).filter_by(
+            tenant_id=self._tenant_id, order_id=order.id
+        )
+        own = (MOVEMENT.order_id == order.id) | (MOVEMENT.corrected_for == order.id)
+        found = await self._undo.find(MOVEMENT.variant_id.in_(moved.correlate(None)), own)
+        for variant_id, movements in found.items():
+            variant, added = await self._undo.reverse(movements, left_at=left_at)
+            self._added[variant_id] += added
+            first = min(Place(row.sold_at or row.created_at, row.id) for row in movements)
+            self._costs.replay_later(variant_id, first)
+            if variant.pack_sku and added > 0:
+                base = await self._supply(_LOCK_SUPPLY, order, variant_id)
+                await self._repack(base, variant_id, -added, base.own_cost)
+
+    async def _reserve(
+        self,
+        order: Order,
+        had: Order | None,
+        *,
+        corrects_stock: bool,
+        sold_at: datetime | None,
+        undone: Mapping[VariantId, list[UUID]],
     ) -> None:
         if order.is_test and not corrects_stock:
             await self.require_available(order)
@@ -155,12 +207,18 @@ class SqlStock(TenantStore):
             # A count may have missed the units that it had, and not those that a change adds.
             if not await self._give_counted(order, variant_id, wanted) and 0 < kept < wanted:
                 await self._give_counted(order, variant_id, kept)
+            if sold_at is not None:
+                self._costs.add_late_sale(variant_id, order.id, sold_at)
 
             moved = await self._update(_RESERVE, order, variant_id, wanted)
             if moved is None:
                 supply = await self._supply(_LOCK_SUPPLY, order, variant_id)
                 if supply.was_made_to_order or not supply.track_stock:
-                    await self._record(order, variant_id, MovementKind.MADE_TO_ORDER)
+                    facts: dict[str, Any] = {
+                        "kept": None if supply.own_cost is None else 0,
+                        "sold_at": sold_at,
+                    }
+                    await self._record(order, variant_id, MovementKind.MADE_TO_ORDER, **facts)
                     continue
                 if corrects_stock:
                     await self._raise_count(order, supply, wanted)
@@ -170,7 +228,9 @@ class SqlStock(TenantStore):
                 moved = await self._update(_RESERVE, order, variant_id, wanted)
                 assert moved is not None
 
-            await self._record(order, variant_id, MovementKind.RESERVED, reserved=wanted)
+            facts = {"kept": None if moved.own_cost is None else kept, "sold_at": sold_at}
+            facts["undoes"] = undone.get(variant_id)
+            await self._record(order, variant_id, MovementKind.RESERVED, reserved=wanted, **facts)
             if _differ(moved.cost, moved.own_cost):
                 await self._take_again(order, moved, wanted, kept)
 
@@ -250,11 +310,12 @@ class SqlStock(TenantStore):
     async def release_wanted(self, order: Order, order_return: Return) -> None:
         for (_, variant_id), _ in await self._moves(_wanted(order_return)):
             values = self._key(order, variant_id) | {"return": order_return.id}
-            held, value = (await self._connection.execute(_HELD_BY_RETURN, values)).one()
+            held, value, since = (await self._connection.execute(_HELD_BY_RETURN, values)).one()
             if held:
                 kind = MovementKind.RELEASED
                 cost = None if value is None else exact(Decimal(value) / held)
                 await self._shift(order, order_return, variant_id, kind, 0, -held, cost)
+                self._costs.replay_later(variant_id, Place(since))  # ``cost`` may be outdated
 
     async def restock(self, order: Order, order_return: Return) -> None:
         lines = [
@@ -280,6 +341,7 @@ class SqlStock(TenantStore):
         await record_losses(self._connection, self._tenant_id, movement_ids)
 
     async def flush(self) -> list[DomainEvent]:
+        await self._costs.flush()
         events = await low_stock_events(self._connection, self._tenant_id, self._added)
         self._added = +self._added
         return events
@@ -362,7 +424,7 @@ class SqlStock(TenantStore):
                 pack_cost=cost,
                 steps=base.steps_per_unit,
             )
-            await self._set_cost(base.id, average)
+            await self._set_cost(base, average, CostSource.SET)
 
     async def _take_back(
         self, order: Order, moved: Row[Any], units: Exact, cost: Exact | None
@@ -379,25 +441,26 @@ class SqlStock(TenantStore):
                 added_cost=cost,
                 steps=moved.steps_per_unit,
             )
-            await self._set_cost(moved.id, cost)
+            await self._set_cost(moved, cost)
 
     async def _take_again(self, order: Order, moved: Row[Any], units: Exact, kept: Exact) -> None:
         """Value units that are taken again: ``kept`` at the order's cost, others at today's."""
-        own = moved.own_cost
-        steps = moved.steps_per_unit
-        cost = average_cost(
-            moved.available + units, moved.cost, added=-kept, added_cost=own, steps=steps
+        cost, own = costs_when_taken_again(
+            moved.available + units,
+            moved.cost,
+            moved.own_cost,
+            units=units,
+            kept=kept,
+            steps=moved.steps_per_unit,
         )
-        await self._set_cost(moved.id, cost)
+        await self._set_cost(moved, cost)
         if kept < units:
-            cost = average_cost(kept, own, added=units - kept, added_cost=cost, steps=steps)
-            await replace_cost(self._connection, order, moved.id, cost)
+            await replace_cost(self._connection, order, moved.id, own)
 
-    async def _set_cost(self, variant_id: VariantId, cost: Exact) -> None:
-        key = {"tenant": self._tenant_id, "variant": variant_id}
-        await self._connection.execute(
-            update(variants).where(*_BY_ID).values(stored(cost=cost)), key
-        )
+    async def _set_cost(
+        self, variant: Row[Any], cost: Exact, source: CostSource = CostSource.AVERAGE
+    ) -> None:
+        await change_cost(self._connection, self._tenant_id, variant.id, variant.cost, cost, source)
 
     async def _shift(
         self,
@@ -449,13 +512,21 @@ class SqlStock(TenantStore):
         *,
         reserved: Exact = 0,
         on_hand: Exact = 0,
+        **facts: Any,
     ) -> None:
         self._added[variant_id] += on_hand - reserved
         row = movement_row(self._tenant_id, variant_id, kind, on_hand, reserved)
-        await self._connection.execute(_MOVEMENT, row | {"order_id": order.id})
+        await self._connection.execute(_MOVEMENT, row | facts | {"order_id": order.id})
 
     def _key(self, order: Order, variant_id: VariantId) -> dict[str, Any]:
         return {"tenant": self._tenant_id, "order": order.id, "variant": variant_id}
+
+
+def _last_given_back(movements: Sequence[Row[Any]], units: Exact) -> Row[Any] | None:
+    """Find an order's last movement that gave back this many units and was not undone."""
+    undone = {movement_id for row in movements for movement_id in row.undoes or ()}
+    standing = (row for row in reversed(movements) if not (row.undoes or row.id in undone))
+    return next((row for row in standing if row.on_hand - row.reserved == units), None)
 
 
 def _sellable(supply: Row[Any], available: Exact) -> Exact:

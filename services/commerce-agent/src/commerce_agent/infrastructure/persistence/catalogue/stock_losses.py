@@ -1,50 +1,65 @@
 """Units that a stock count lost or found again, with their cost, for the profit report."""
 
 from collections.abc import Collection
-from typing import Any, Final
+from datetime import datetime
+from typing import Any, Final, NamedTuple
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Row, Select, case, exists, func, insert, select, update
+from sqlalchemy import ColumnElement, Row, Select, case, exists, func, insert, select
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.domain.services.catalogue.average_cost import average_cost, step_cost
+from commerce_agent.domain.services.catalogue.average_cost import average_with_found
+from commerce_agent.domain.services.catalogue.cost_replay import Loss, loss_of
 from commerce_agent.domain.value_objects.catalogue.stock import MovementKind
+from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.infrastructure.persistence.base.exact import EXACT, exact_columns, stored
+from commerce_agent.infrastructure.persistence.catalogue.cost_changes import change_cost
 from commerce_agent.infrastructure.persistence.orders.tables import MOVEMENT, stock_movements
 from commerce_agent.infrastructure.persistence.reports.tables import stock_losses
 from commerce_agent.infrastructure.persistence.tables import VARIANT, variants
-from shared.kernel.exact import Exact, nearest
-from shared.kernel.ids import TenantId
+from shared.kernel.exact import exact
+from shared.kernel.ids import TenantId, new_id
 from shared.kernel.money import divide_half_up
 
 _LOSS: Final = exact_columns(stock_losses)
 _OF_VARIANT: Final = (_LOSS.tenant_id == MOVEMENT.tenant_id) & (
     _LOSS.variant_id == MOVEMENT.variant_id
 )
-_OF_MOVEMENT: Final = (_LOSS.tenant_id == MOVEMENT.tenant_id) & (_LOSS.id == MOVEMENT.id)
+_OF_MOVEMENT: Final = _OF_VARIANT & (func.coalesce(_LOSS.count_id, _LOSS.id) == MOVEMENT.id)
 _STILL_LOST: Final = select(func.sum(_LOSS.units)).where(_OF_VARIANT).scalar_subquery()
 _STILL_LOST_COST: Final = select(func.sum(_LOSS.cost)).where(_OF_VARIANT).scalar_subquery()
 _FOLLOWS_LOSS: Final = exists().where(_OF_VARIANT, _LOSS.counted_at <= MOVEMENT.created_at)
+_LATER: Final = exact_columns(stock_movements.alias("later"))
+_ADJUSTS_VARIANT: Final = (
+    (_LATER.tenant_id == MOVEMENT.tenant_id)
+    & (_LATER.variant_id == MOVEMENT.variant_id)
+    & _LATER.order_id.is_(None)
+)
+IS_UNDONE: Final = exists().where(
+    _ADJUSTS_VARIANT,
+    _LATER.created_at >= MOVEMENT.created_at,
+    MOVEMENT.id == func.any(_LATER.undoes),
+)
+"""Whether a movement that no order made was undone."""
 _IS_COUNT: Final = (
     (MOVEMENT.kind == MovementKind.COUNTED)
     & MOVEMENT.receipt_id.is_(None)
     & MOVEMENT.explains.is_(None)
+    & MOVEMENT.undoes.is_(None)
+    & ~IS_UNDONE
 )
-_LATER: Final = exact_columns(stock_movements.alias("later"))
-_EXPLAINS: Final = (
-    (_LATER.tenant_id == MOVEMENT.tenant_id)
-    & (_LATER.variant_id == MOVEMENT.variant_id)
-    & _LATER.order_id.is_(None)
-    & (_LATER.explains == MOVEMENT.id)
-)
+_EXPLAINS: Final = _ADJUSTS_VARIANT & (_LATER.explains == MOVEMENT.id)
 _SOLD: Final = select(func.coalesce(func.sum(_LATER.on_hand), 0)).where(_EXPLAINS).scalar_subquery()
 _MISSING: Final = func.greatest(-MOVEMENT.on_hand - _SOLD, 0)
 """The units that a count took off, without those of sales that were recorded afterwards."""
 
-LOST_UNITS: Final = func.coalesce(select(_LOSS.units).where(_OF_MOVEMENT).scalar_subquery(), 0)
+LOST_UNITS: Final = (
+    select(func.coalesce(func.sum(_LOSS.units), 0)).where(_OF_MOVEMENT).scalar_subquery()
+)
 """The units that a movement has recorded as lost, or negative, as found."""
+_LOST_COST: Final = select(func.sum(_LOSS.cost)).where(_OF_MOVEMENT).scalar_subquery()
 UNEXPLAINED_UNITS: Final = case(
-    (~_IS_COUNT | exists().where(_OF_MOVEMENT), 0),
+    (~_IS_COUNT | (LOST_UNITS != 0), 0),
     (MOVEMENT.on_hand < 0, _MISSING),
     (_FOLLOWS_LOSS, -func.least(MOVEMENT.on_hand, _STILL_LOST)),
     else_=0,
@@ -52,9 +67,44 @@ UNEXPLAINED_UNITS: Final = case(
 """The units that `record_losses` would record for a movement. Only lost units can be found."""
 
 
+class RecordedLoss(NamedTuple):
+    total: Loss
+    recorded_at: datetime
+
+
+async def read_losses(
+    connection: AsyncConnection, tenant: TenantId, variant_id: VariantId
+) -> dict[UUID, RecordedLoss]:
+    """Return what each count of a variant has lost, with all later revisions."""
+    count_id = func.coalesce(_LOSS.count_id, MOVEMENT.explains, _LOSS.id)
+    query = (
+        select(count_id, func.sum(_LOSS.units), func.sum(_LOSS.cost), func.min(_LOSS.created_at))
+        .outerjoin_from(stock_losses, stock_movements, _OF_VARIANT & (_LOSS.id == MOVEMENT.id))
+        .where(_LOSS.tenant_id == tenant, _LOSS.variant_id == variant_id)
+        .group_by(count_id)
+    )
+    rows = await connection.execute(query)
+    return {key: RecordedLoss(Loss(exact(units), int(cost)), at) for key, units, cost, at in rows}
+
+
+async def correct_loss(
+    connection: AsyncConnection,
+    tenant: TenantId,
+    variant_id: VariantId,
+    count_id: UUID,
+    counted_at: datetime,
+    change: Loss,
+) -> None:
+    """Add to a count's loss with an entry of today."""
+    if change != Loss():
+        row = {"tenant_id": tenant, "id": new_id(), "variant_id": variant_id, "count_id": count_id}
+        row |= stored(units=change.units) | {"cost": change.cost, "counted_at": counted_at}
+        await connection.execute(insert(stock_losses), row)
+
+
 async def record_losses(
     connection: AsyncConnection, tenant: TenantId, movement_ids: Collection[UUID]
-) -> None:
+) -> list[UUID]:
     """Do as `Stock.record_losses`."""
     counts = (
         select(MOVEMENT.id)
@@ -63,8 +113,8 @@ async def record_losses(
         .order_by(variants.c.sku, MOVEMENT.created_at, MOVEMENT.id)
         .with_for_update(of=variants, key_share=True)
     )
-    for movement_id in (await connection.scalars(counts)).all():
-        await _record_loss(connection, tenant, movement_id)
+    ids = (await connection.scalars(counts)).all()
+    return [count_id for count_id in ids if await _record_loss(connection, tenant, count_id)]
 
 
 async def revise_loss(
@@ -75,33 +125,35 @@ async def revise_loss(
     revised = select(func.coalesce(func.sum(revisions.units), 0)).where(
         _EXPLAINS, revisions.tenant_id == tenant, revisions.id == _LATER.id
     )
-    first = stock_losses.alias("first")
-    lost = exact_columns(first).units
     query = (
-        _select_count(tenant, count_id, _MISSING - lost - revised.scalar_subquery())
-        .add_columns(lost.label("lost"), first.c.cost.label("lost_cost"))
-        .join(first, (first.c.tenant_id == tenant) & (first.c.id == MOVEMENT.id))
-        .where(lost > 0)
+        _select_count(tenant, count_id, _MISSING - LOST_UNITS - revised.scalar_subquery())
+        .add_columns(LOST_UNITS.label("lost"), _LOST_COST.label("lost_cost"))
+        .where(LOST_UNITS > 0)
     )
     count = (await connection.execute(query)).first()
     if count is None:
         return
 
     units = max(count.units, -count.still_lost)  # a later count may have found them again
-    cost = divide_half_up(count.lost_cost * abs(units), count.lost)
+    cost = divide_half_up(int(count.lost_cost) * abs(units), count.lost)
     if units:
-        await _book(connection, tenant, movement_id, count, units, cost if units > 0 else -cost)
+        loss = Loss(units, cost if units > 0 else -cost)
+        row = {"tenant_id": tenant, "id": movement_id, "variant_id": count.variant_id}
+        row |= stored(units=loss.units) | {"cost": loss.cost, "counted_at": count.created_at}
+        await connection.execute(insert(stock_losses), row)
+        await _value_found(connection, tenant, count, loss)
 
 
-async def _record_loss(connection: AsyncConnection, tenant: TenantId, movement_id: UUID) -> None:
-    count = (await connection.execute(_select_count(tenant, movement_id, UNEXPLAINED_UNITS))).one()
+async def _record_loss(connection: AsyncConnection, tenant: TenantId, count_id: UUID) -> bool:
+    count = (await connection.execute(_select_count(tenant, count_id, UNEXPLAINED_UNITS))).one()
     if not count.units:
-        return
+        return False
 
-    cost = nearest(count.units * (count.cost or 0))
-    if count.units < 0:  # found units are worth what they were lost at
-        cost = -divide_half_up(int(count.still_lost_cost) * -count.units, count.still_lost)
-    await _book(connection, tenant, movement_id, count, count.units, cost)
+    still_lost = Loss(count.still_lost or 0, int(count.still_lost_cost or 0))
+    loss = loss_of(count.units, count.cost, still_lost)
+    await correct_loss(connection, tenant, count.variant_id, count_id, count.created_at, loss)
+    await _value_found(connection, tenant, count, loss)
+    return True
 
 
 def _select_count(
@@ -117,32 +169,15 @@ def _select_count(
     return query.where(MOVEMENT.tenant_id == tenant, MOVEMENT.id == movement_id)
 
 
-async def _book(
-    connection: AsyncConnection,
-    tenant: TenantId,
-    movement_id: UUID,
-    count: Row[Any],
-    units: Exact,
-    cost: int,
+async def _value_found(
+    connection: AsyncConnection, tenant: TenantId, count: Row[Any], loss: Loss
 ) -> None:
-    """Record a loss. Units that are no longer lost enter the average cost at their own."""
-    found = -units
-    available = count.on_hand - count.reserved
-    if cost and count.cost is not None and available >= found > 0:
-        steps = count.steps_per_unit
-        own_cost = step_cost(-cost, found, steps=steps)
-        average = average_cost(
-            available - found, count.cost, added=found, added_cost=own_cost, steps=steps
-        )
-        variant = update(variants).filter_by(tenant_id=tenant, id=count.variant_id)
-        await connection.execute(variant.values(stored(cost=average)))
-
-    loss = insert(stock_losses).values(
-        tenant_id=tenant,
-        id=movement_id,
-        variant_id=count.variant_id,
-        **stored(units=units),
-        cost=cost,
-        counted_at=count.created_at,
+    """Let units that are no longer lost enter the average cost at their own."""
+    average = average_with_found(
+        count.on_hand - count.reserved,
+        count.cost,
+        found=-loss.units,
+        value=-loss.cost,
+        steps=count.steps_per_unit,
     )
-    await connection.execute(loss)
+    await change_cost(connection, tenant, count.variant_id, count.cost, average)

@@ -1,6 +1,6 @@
 """Keeps what the reports need of a placed order. `Order` has no cost, so it cannot leak one."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from datetime import datetime
 from uuid import UUID
 
@@ -10,10 +10,18 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.catalogue.stock_use import content_of
 from commerce_agent.domain.services.refund_shares import paid_shares
+from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.infrastructure.persistence.base.exact import EXACT, stored, stored_sql
-from commerce_agent.infrastructure.persistence.orders.tables import EXACT_LINES, LINE, order_lines
+from commerce_agent.infrastructure.persistence.orders.tables import (
+    EXACT_LINES,
+    LINE,
+    order_lines,
+    orders,
+)
 from commerce_agent.infrastructure.persistence.tables import EXACT_VARIANTS, variants
 from shared.kernel.exact import Exact, exact
+from shared.kernel.ids import TenantId
 
 STOCK_SKU = func.coalesce(order_lines.c.pack_sku, order_lines.c.sku)
 STOCK_STEPS = func.coalesce(LINE.pack_count, 1)
@@ -36,6 +44,9 @@ _RECORD = text(
     ) costed
     WHERE l.tenant_id = :tenant AND l.order_id = :order AND l.position = costed.position
     """  # noqa: S608 - constants
+)
+_NOTE_CHANGE = text(
+    "INSERT INTO report_changes (tenant_id, subject_id, since) VALUES (:tenant, :order, 'epoch')"
 )
 _CLOSE_BILL = text(
     f"""
@@ -89,6 +100,45 @@ async def replace_cost(
     sku = select(variants.c.sku).filter_by(tenant_id=order.tenant_id, id=variant_id)
     lines = lines.where(sku.scalar_subquery() == STOCK_SKU)
     await connection.execute(lines.values(stored(cost=literal(cost, EXACT) * STOCK_STEPS)))
+
+
+async def read_costs(
+    connection: AsyncConnection, tenant_id: TenantId, order_ids: Collection[OrderId], sku: str
+) -> dict[OrderId, Exact | None]:
+    """Return what a step of one stock costs in each of these orders that has some."""
+    cost = func.max(LINE.cost / STOCK_STEPS, type_=EXACT).label("cost")
+    query = select(order_lines.c.order_id, cost).where(
+        order_lines.c.tenant_id == tenant_id,
+        order_lines.c.order_id == func.any(list(order_ids)),
+        sku == STOCK_SKU,
+    )
+    rows = await connection.execute(query.group_by(order_lines.c.order_id))
+    return {row.order_id: row.cost for row in rows}
+
+
+async def correct_cost(
+    connection: AsyncConnection,
+    tenant_id: TenantId,
+    order_id: OrderId,
+    sku: str,
+    cost: Exact | None,
+    *,
+    is_new: bool,
+) -> None:
+    """Correct the cost of an order's units from one stock. A sale's difference counts today."""
+    key = {"tenant": tenant_id, "order": order_id}
+    status = select(orders.c.status).filter_by(tenant_id=tenant_id, id=order_id)
+    if not is_new and OrderStatus((await connection.execute(status)).scalar_one()).is_paid:
+        # Read again under the lock, which only a sale needs.
+        locked = await connection.execute(status.with_for_update(key_share=True))
+        stays_sold = OrderStatus(locked.scalar_one()).is_paid
+        await connection.execute(_CLOSE_BILL, key | {"at": None, "stays_sold": stays_sold})
+    else:
+        await connection.execute(_NOTE_CHANGE, key)
+
+    lines = update(order_lines).filter_by(tenant_id=tenant_id, order_id=order_id)
+    value = None if cost is None else literal(cost, EXACT) * STOCK_STEPS
+    await connection.execute(lines.where(sku == STOCK_SKU).values(stored(cost=value)))
 
 
 async def close_bill(

@@ -22,6 +22,7 @@ from commerce_agent.domain.value_objects.order_status import (
     OrderStatus,
 )
 from commerce_agent.infrastructure.persistence.base.exact import (
+    EXACT,
     exact_columns,
     exact_table,
     exact_twins,
@@ -327,6 +328,10 @@ stock_movements = Table(
     Column("explains", UUID),  # the count that had missed the goods of ``corrected_for``
     Column("cost", BigInteger),
     *exact_twins("on_hand", "reserved", "set_aside", "cost"),
+    Column("undoes", ARRAY(UUID)),  # the movements that it takes back
+    Column("is_stocktake", Boolean),
+    Column("kept", EXACT),  # of units that an order takes again: those that keep its cost
+    timestamp_column("sold_at"),  # of a sale that was recorded late
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("variants", "variant_id", ondelete="CASCADE"),
@@ -335,7 +340,7 @@ stock_movements = Table(
         _MOVEMENT_FITS_KIND,
         name="kind",
     ),
-    Index("ix_stock_movements_variant", "tenant_id", "variant_id"),
+    Index("ix_stock_movements_variant", "tenant_id", "variant_id", "created_at"),
     Index("ix_stock_movements_order", "tenant_id", "order_id"),
     Index(
         "ix_stock_movements_adjustments",

@@ -53,6 +53,7 @@ stock_losses = Table(
     *exact_twins("units"),
     Column("cost", BigInteger, nullable=False),
     timestamp_column("counted_at", required=True),
+    Column("count_id", UUID),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tenants", ondelete="CASCADE"),
@@ -61,7 +62,8 @@ stock_losses = Table(
 )
 """The append-only record of lost units and their whole cost. Found units are negative.
 
-``id`` is that of the count's movement. A row outlasts its variant, so earlier days keep it.
+A row names its ``count_id``, or else has the ``id`` of the count's movement or of one that explains
+it. It outlasts its variant, so earlier days keep it.
 """
 
 message_charges = Table(
