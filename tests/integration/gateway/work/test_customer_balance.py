@@ -121,6 +121,7 @@ async def test_a_card_that_pays_the_balance_settles_her_debt(sale, held):
     order = await sale.tab(100_000)
     payment = await sale.payment(order, 60_000)
 
+    assert "You also hold Rp40.000" in await sale.page()
     assert await sale.tap(payment, distinct_from=[held]) == "done"
 
     assert (await sale.books())[-1] == (100_000, 100_000)
@@ -138,7 +139,10 @@ async def test_her_next_sale_uses_the_held_money(sale, held, paid_now, paid):
     page = await sale.page(f"/console/orders/new?customer={sale.customer}")
     assert "Pay it from the Rp40.000" in page
 
-    await post(sale, "orders/new", **counter_sale(sale, paid_now=paid_now, tendered=60_000))
+    form = counter_sale(sale, paid_now=paid_now, tendered=60_000)
+    preview = await sale.http.post("/console/orders/new/preview", data=form, headers=sale.owner)
+    assert "that you holdRp60.000" in Markup(preview.text).striptags()
+    await post(sale, "orders/new", **form)
 
     assert (await sale.books())[-1] == (100_000, paid)
     assert sum(await sale.stored("payments", "captured")) == 70_000 + paid

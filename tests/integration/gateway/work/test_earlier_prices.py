@@ -109,6 +109,34 @@ async def test_the_form_has_the_cards_price_within_the_minute_of_a_change(sale, 
         assert total in form.text
 
 
+async def start_sale(sale, amount):
+    terms = {"price": {"amount": amount, "currency": "IDR"}, "last_day": "2099-01-01"}
+    await sale.work.must(
+        "POST", "/products/bulk-update", {"variants": [{"sku": "GAMIS-M", "sale": terms}]}
+    )
+
+
+async def test_a_sale_price_that_began_after_the_message_is_only_offered(sale):
+    await sale.order(agreed_at=utc_now())
+    await start_sale(sale, 70_000)
+
+    assert "the total is Rp200.000. At the new prices, it is Rp140.000." in await sale.page()
+
+
+@pytest.mark.parametrize(("next_price", "total"), [(None, "Rp200.000"), (90_000, "Rp180.000")])
+async def test_a_sale_price_that_has_ended_since_the_message_holds(sale, next_price, total):
+    await sale.work.db.execute(
+        "UPDATE variants SET sale_price = 70000, sale_last_day = $2"
+        " WHERE tenant_id = $1 AND sku = 'GAMIS-M'",
+        *(sale.work.shop.id, days(2).date()),
+    )
+    await sale.order(agreed_at=days(2))
+    if next_price:
+        await start_sale(sale, next_price)
+
+    assert f"the total is Rp140.000. At the new prices, it is {total}." in await sale.page()
+
+
 async def test_a_price_from_the_chat_holds(sale):
     await set_price(sale, 120_000)
     await sale.order(agreed_at=days(2), price=rp(90_000))

@@ -5,9 +5,9 @@ from datetime import datetime
 from typing import Protocol
 
 from commerce_agent.domain.entities.product import Product
+from commerce_agent.domain.value_objects.catalogue.prices import PricesAt
 from commerce_agent.domain.value_objects.catalogue.stock import StockCause, StockMode
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from shared.kernel.exact import Exact
 
 
 class ProductRepository(Protocol):
@@ -51,8 +51,8 @@ class ProductRepository(Protocol):
 
     async def earlier_prices(
         self, variant_ids: Collection[VariantId], at: datetime
-    ) -> Mapping[VariantId, Exact]:
-        """Read the regular prices at a moment of the variants whose price has changed since."""
+    ) -> Mapping[VariantId, PricesAt]:
+        """Read the prices that variants had at a moment."""
         ...
 
     async def ordered_variants(self, product: Product) -> frozenset[VariantId]:

@@ -495,6 +495,8 @@ earlier_prices = Table(
     Column("variant_id", UUID, nullable=False),
     timestamp_column("ended_at", now=True),
     Column("price", EXACT, nullable=False),
+    Column("sale_price", EXACT),
+    Column("sale_last_day", Date),
     PrimaryKeyConstraint("tenant_id", "variant_id", "ended_at"),
     belongs_to("variants", "variant_id", ondelete="CASCADE"),
 )

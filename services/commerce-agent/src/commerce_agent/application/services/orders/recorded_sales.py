@@ -28,7 +28,7 @@ class RecordedSale:
     agreed_at: datetime | None = None
     """``None`` for now."""
     priced_at: datetime | None = None
-    """The time whose regular prices it has. ``None`` for `agreed_at`."""
+    """The time whose prices it has. ``None`` for `agreed_at`."""
     deal: DealTerms = NO_DEAL
     basket_id: OrderId | None = None
     """The basket whose recap the customer agreed to. All that the recap charged stays."""
@@ -48,17 +48,18 @@ async def keep_earlier_prices(
     original: Order | None,
     warnings: Warnings | None,
 ) -> None:
-    """Give a priced draft the regular prices of the order that it changes, or else of its time."""
-    earlier: dict[VariantId, Price] = {}
+    """Give a priced draft the prices of its time, and the regular ones of an order it changes."""
+    sheets = order.terms.sheets
     if priced_at := sale.priced_at or sale.agreed_at:
         variant_ids = [line.variant_id for line in order.catalogue_lines]
-        amounts = await uow.products.earlier_prices(variant_ids, priced_at)
-        earlier = {key: Price.of(amount, order.currency) for key, amount in amounts.items()}
+        earlier = await uow.products.earlier_prices(variant_ids, priced_at)
+        sheets = tuple(sheet.at(earlier, order.currency) for sheet in sheets)
+    kept: dict[VariantId, Price] = {}
     for sheet in reversed(original.terms.sheets if original else ()):
-        earlier |= sheet.regular
+        kept |= sheet.regular
 
     todays = {line.id: line.unit_price for line in order.lines}
-    order.price_from(tuple(sheet.with_regular(earlier) for sheet in order.terms.sheets))
+    order.price_from(tuple(sheet.with_regular(kept) for sheet in sheets))
     changed = [line.name for line in order.lines if line.unit_price != todays[line.id]]
     if changed and warnings is not None:
         warnings.append(EarlierPrices(names=", ".join(dict.fromkeys(changed))))

@@ -7,7 +7,7 @@ from commerce_agent.domain.entities.orders.line import OrderLine, with_price
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.services.catalogue.line_prices import NO_LOWER_PRICES, LowerPrices
 from commerce_agent.domain.value_objects.catalogue.options import ChosenOption
-from commerce_agent.domain.value_objects.catalogue.prices import Offer
+from commerce_agent.domain.value_objects.catalogue.prices import Offer, PricesAt
 from commerce_agent.domain.value_objects.catalogue.units import Pack
 from commerce_agent.domain.value_objects.ids import LineId, ProductId, VariantId
 from shared.kernel.exact import Exact
@@ -57,6 +57,15 @@ class PriceSheet:
         """Replace the regular prices of the variants that this sheet has."""
         regular = {key: prices.get(key, price) for key, price in self.regular.items()}
         return replace(self, regular=regular)
+
+    def at(self, prices: Mapping[VariantId, PricesAt], currency: str) -> "PriceSheet":
+        """Give these variants their regular and sale prices of another moment."""
+        regular = {key: Price.of(each.regular, currency) for key, each in prices.items()}
+        on_sale = {key: price for key, price in self.lower.on_sale.items() if key not in prices}
+        for key, each in prices.items():
+            if each.on_sale is not None:
+                on_sale[key] = Price.of(each.on_sale, currency)
+        return replace(self.with_regular(regular), lower=replace(self.lower, on_sale=on_sale))
 
 
 def price_lines(lines: Sequence[OrderLine], sheets: Sequence[PriceSheet]) -> tuple[OrderLine, ...]:

@@ -85,6 +85,14 @@ class Offer:
         return exact(self.regular_price.amount - self.price.amount)
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PricesAt:
+    """A variant's prices at some moment, in minor units."""
+
+    regular: Exact
+    on_sale: Exact | None
+
+
 def offer(variant: Priced, customer: ListPrices | None = None, quantity: Exact = 0) -> Offer:
     """Choose the lowest of the regular, sale, price-list and quantity price.
 

@@ -1,17 +1,16 @@
-"""The regular prices that variants had before their last changes."""
+"""The regular and sale prices that variants had before their last changes."""
 
 from collections.abc import Collection, Iterable
 from datetime import datetime, timedelta
 from typing import Final
 
-from sqlalchemy import select, text
-from sqlalchemy.dialects.postgresql import distinct_on
+from sqlalchemy import text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.catalogue.variant import Variant
+from commerce_agent.domain.value_objects.catalogue.prices import PricesAt
 from commerce_agent.domain.value_objects.ids import VariantId
-from commerce_agent.infrastructure.persistence.tables import earlier_prices
-from shared.kernel.exact import Exact
+from commerce_agent.infrastructure.persistence.base.exact import EXACT
 from shared.kernel.ids import TenantId
 
 _KEPT_FOR: Final = timedelta(days=45)
@@ -22,18 +21,41 @@ _RECORD: Final = text(
         WHERE tenant_id = :tenant AND variant_id = ANY(CAST(:ids AS uuid[]))
           AND ended_at < platform_now() - CAST(:kept_for AS interval)
     )
-    INSERT INTO earlier_prices (tenant_id, variant_id, price)
-    SELECT :tenant, * FROM unnest(CAST(:ids AS uuid[]), CAST(:prices AS numeric[]))
+    INSERT INTO earlier_prices (tenant_id, variant_id, price, sale_price, sale_last_day)
+    SELECT :tenant, v.id, ended.price, exact_value(v.sale_price, v.exact_sale_price),
+           v.sale_last_day
+    FROM unnest(CAST(:ids AS uuid[]), CAST(:prices AS numeric[])) AS ended (id, price)
+    JOIN variants v ON v.tenant_id = :tenant AND v.id = ended.id
     ON CONFLICT DO NOTHING
     """
 )
+_READ: Final = text(
+    """
+    SELECT v.id, held.price, CASE WHEN held.sale_last_day >= CAST(
+               CAST(:at AS timestamptz) AT TIME ZONE t.timezone AS date
+           ) THEN held.sale_price END AS sale_price
+    FROM variants v JOIN tenants t ON t.id = v.tenant_id
+    CROSS JOIN LATERAL (
+        SELECT ended_at, price, sale_price, sale_last_day FROM earlier_prices e
+        WHERE e.tenant_id = :tenant AND e.variant_id = v.id AND e.ended_at >= :at
+        UNION ALL
+        SELECT 'infinity', exact_value(v.price, v.exact_price),
+               exact_value(v.sale_price, v.exact_sale_price), v.sale_last_day
+        ORDER BY ended_at LIMIT 1
+    ) held
+    WHERE v.tenant_id = :tenant AND v.id = ANY(CAST(:ids AS uuid[]))
+    """
+).columns(price=EXACT, sale_price=EXACT)
 
 
 async def record_earlier_prices(
     connection: AsyncConnection, tenant_id: TenantId, changed: Iterable[tuple[Variant, Variant]]
 ) -> None:
-    """Store the prices that end now, and forget the oldest. A price of 0 was a placeholder."""
-    repriced = (old for old, new in changed if old.price != new.price)
+    """Store the prices that end now, and forget the oldest. A price of 0 was a placeholder.
+
+    It reads the stored sale, so it must run before `write_sales`: an entity drops an ended one.
+    """
+    repriced = (old for old, new in changed if (old.price, old.sale) != (new.price, new.sale))
     if ended := {old.id: old.price.amount for old in repriced if old.price.amount}:
         values = {"ids": list(ended), "prices": list(ended.values()), "kept_for": _KEPT_FOR}
         await connection.execute(_RECORD, values | {"tenant": tenant_id})
@@ -41,14 +63,7 @@ async def record_earlier_prices(
 
 async def read_earlier_prices(
     connection: AsyncConnection, tenant_id: TenantId, ids: Collection[VariantId], at: datetime
-) -> dict[VariantId, Exact]:
-    """Return the prices at a moment of the variants whose price has changed since."""
-    columns = earlier_prices.c
-    query = (
-        select(columns.variant_id, columns.price)
-        .filter_by(tenant_id=tenant_id)
-        .where(columns.variant_id.in_(ids), columns.ended_at >= at)
-        .ext(distinct_on(columns.variant_id))
-        .order_by(columns.variant_id, columns.ended_at)
-    )
-    return {row.variant_id: row.price for row in await connection.execute(query)}
+) -> dict[VariantId, PricesAt]:
+    """Return the prices that variants had at a moment."""
+    rows = await connection.execute(_READ, {"tenant": tenant_id, "ids": list(ids), "at": at})
+    return {row.id: PricesAt(regular=row.price, on_sale=row.sale_price) for row in rows}

@@ -18,6 +18,7 @@ from commerce_agent.domain.entities.catalogue.variant import Variant
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.events.product_events import ProductDeleted
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
+from commerce_agent.domain.value_objects.catalogue.prices import PricesAt
 from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, StockCause, StockMode
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.infrastructure.persistence.base.bulk import (
@@ -242,7 +243,7 @@ class SqlProductRepository(TenantStore):
 
     async def earlier_prices(
         self, variant_ids: Collection[VariantId], at: datetime
-    ) -> Mapping[VariantId, Exact]:
+    ) -> Mapping[VariantId, PricesAt]:
         return await read_earlier_prices(self._connection, self._tenant_id, variant_ids, at)
 
     async def ordered_variants(self, product: Product) -> frozenset[VariantId]:
@@ -346,8 +347,8 @@ class SqlProductRepository(TenantStore):
         for old, new in changed:
             if new.id not in written:
                 await self._raise_stock_conflict(old, new)
-        await write_sales(self._connection, self._tenant_id, changed)
         await record_earlier_prices(self._connection, self._tenant_id, changed)
+        await write_sales(self._connection, self._tenant_id, changed)
 
     async def _record_stock(self, saved: Sequence[tuple[Product, Sequence[Variant]]]) -> None:
         """Record the movements and costs of products, each given with its earlier variants."""

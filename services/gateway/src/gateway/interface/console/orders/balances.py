@@ -21,11 +21,18 @@ async def balance_of(view: View, customer: CustomerRow) -> CustomerBalance | Non
     return await summaries.balance(view.tenant_id, customer)
 
 
+async def held_money(view: View, customer_id: CustomerId) -> Money | None:
+    """Return what the shop holds for a customer before her debts, if anything."""
+    payments = await view.debt_queries.held_for(view.tenant_id, customer_id)
+    amount = sum(payment.balance.unapplied for payment in payments)
+    return Money(amount, view.shop.currency) if amount else None
+
+
 async def usable_credit(view: View, customer_id: CustomerId) -> Money | None:
     """Return what the shop holds beyond a customer's debts, if the member may use it for a sale."""
     if customer_id == WALK_IN or not view.caller.may(Scope.PAYMENTS_RECORD):
         return None
-    if not await view.debt_queries.held_for(view.tenant_id, customer_id):
+    if not await held_money(view, customer_id):
         return None
     customer = await view.customer_queries.get(view.tenant_id, customer_id)
     summaries = await get_balance_summaries(view.request)

@@ -169,6 +169,8 @@ async def new_order_page(
         tenant_id, limit=_MAX_CUSTOMERS, search=customer_search, include_tests=False
     )
     last_sale = await _find_order(view, sold)
+    credit = None if opening.replaced else await usable_credit(view, customer)
+    opening.form.held = credit.amount if credit else 0
     response = await view.page(
         "console/orders/new.html",
         edited=edited,
@@ -176,7 +178,7 @@ async def new_order_page(
         unavailable=opening.unavailable,
         sold=last_sale,
         sold_tender=await tender_of(view, last_sale, tendered) if last_sale else None,
-        credit=None if opening.replaced else await usable_credit(view, customer),
+        credit=credit,
         customer=buyer,
         customers=customers.data,
         customer_search=customer_search,
@@ -492,7 +494,8 @@ async def _summary(view: View, form: OrderForm, items: Sequence[OrderItem]) -> d
         "quote": quote,
         "offer": offer,
         "tender": tender,
-        "likely_tenders": likely_tenders(quote.total) if quote else [],
+        "likely_tenders": likely_tenders(form.to_pay(quote.total)) if quote else [],
+        "to_pay": form.to_pay(quote.total) if quote else None,
         "shortages": await view.staff_orders.shortages(view.tenant_id, quote) if quote else [],
         "problem": problem,
         "warnings": warning_texts(warnings),

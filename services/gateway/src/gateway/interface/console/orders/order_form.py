@@ -202,9 +202,12 @@ class OrderForm(EnteredForm, DeliveryDetailsForm, SaleFields):
         except ValueError as error:
             raise FieldError("paid_now", _("Choose how the customer pays.")) from error
 
+    def to_pay(self, total: Money) -> Money:
+        """Return what the held money leaves of the total."""
+        return Money(max(total.amount - self.held, 0), total.currency)
+
     def tender(self, total: Money) -> Tender | None:
-        """Set the cash against what the held money leaves of the total."""
-        return super().tender(Money(max(total.amount - self.held, 0), total.currency))
+        return super().tender(self.to_pay(total))
 
     @property
     def at_counter(self) -> bool:

@@ -25,7 +25,7 @@ from commerce_agent.domain.value_objects.tenants.role import Right
 from commerce_agent.infrastructure.persistence.proposals.queries import QuotedMessage, UnreadFile
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.delivery.warnings import warning_texts
-from gateway.interface.console.orders.balances import usable_credit
+from gateway.interface.console.orders.balances import held_money, usable_credit
 from gateway.interface.console.orders.recording import account_names
 from gateway.interface.console.proposals.buttons import AcceptButton, accept_buttons, may_decide
 from gateway.interface.console.view import View
@@ -51,6 +51,8 @@ class ProposalCard:
     may_decide: bool
     held: Money | None
     """What the shop holds beyond the customer's debts, if the member may use it for this order."""
+    also_held: Money | None
+    """All that the shop holds for a payment's customer, so that staff check its amount."""
     bank_lines: Sequence[BankLine]
     """The lines that fit a payment, if the member may see the bank's lines."""
     manages_orders: bool
@@ -145,6 +147,7 @@ async def load_cards(view: View, conversation_id: ConversationId) -> list[Propos
             unread_files=unread_files,
             buttons=buttons,
             held=own_held,
+            also_held=await held_money(view, review.customer_id) if review.plans else None,
             may_decide=may_decide(view.caller, review),
             bank_lines=lines[:_MAX_BANK_LINES],
             manages_orders=view.caller.has_right(Right.MANAGE_ORDERS),
@@ -172,4 +175,4 @@ async def load_chosen_card(
         unsure = replace(proposal.content, method=None)
         review = replace(review, proposal=replace(review.proposal, content=unsure))
     buttons = accept_buttons(view.caller, review, [review], await account_names(view))
-    return replace(card, review=review, buttons=buttons)
+    return replace(card, review=review, buttons=buttons, also_held=None)
