@@ -37,6 +37,8 @@ class AuditActor:
     via: Via | None = None
     address: str | None = None
     """The client's IPv4 address or IPv6 network."""
+    request_id: UUID | None = None
+    """Identifies a request of a member or an API key, whose steps are undone together."""
 
 
 AUDIT_ACTOR: ContextVar[AuditActor | None] = ContextVar("audit_actor", default=None)

@@ -10,7 +10,7 @@ RULES = (
             SELECT p.tenant_id, ARRAY['proposal:' || p.id] AS ids,
                    p.status || ' ' || p.kind AS detail
             FROM proposals p
-            LEFT JOIN orders o ON o.tenant_id = p.tenant_id AND o.id = p.id
+            LEFT JOIN orders o ON o.tenant_id = p.tenant_id AND o.id = p.id AND NOT o.is_voided
             LEFT JOIN payments r ON r.tenant_id = p.tenant_id AND r.id = p.recorded_as
                  AND p.status <> 'recorded_elsewhere'
             WHERE p.tenant_id = ANY(:tenants) AND p.kind <> 'reply'

@@ -3,6 +3,8 @@
 COLUMNS = {
     # Codes, references, and names of staff or products, beside what is erased
     "account_entries": "kind currency actor note",
+    "activities": "actor",
+    "activity_steps": "kind data",
     "ai_test_runs": "model profile replaces",
     "bank_line_links": "kind",
     "bank_lines": "currency origin sources feed_id api_id explained_by",

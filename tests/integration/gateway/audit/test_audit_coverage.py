@@ -39,6 +39,7 @@ NOT_AUDITED = {
     "unmatched_proofs", "bank_lines", "bank_line_links", "bank_readings",
     "payment_proofs", "sandbox_payments", "reconciliations", "import_runs", "voucher_misses",
     "erased_addresses",
+    "activities", "activity_steps", "activity_subjects", "order_versions",
     "import_answers", "earlier_prices", "cost_changes",
     "sale_entries", "import_changes", "shipments", "message_charges", "stock_losses",
     "former_member_names",

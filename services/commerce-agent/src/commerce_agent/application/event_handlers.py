@@ -17,6 +17,7 @@ from commerce_agent.application.services.conversations.order_follow_up import up
 from commerce_agent.application.services.conversations.participants import release_assignments
 from commerce_agent.application.services.conversations.recorded_proposals import (
     check_new_proposals,
+    note_decided_card,
     settle_card_messages,
 )
 from commerce_agent.application.services.customers.customer_service import recount_orders
@@ -44,6 +45,7 @@ from commerce_agent.domain.events.order_events import (
     OrderProofRejected,
     OrderRefunded,
     OrderReopened,
+    OrderRestored,
     OrderRestRequested,
     OrderResumed,
     OrderReversed,
@@ -138,7 +140,8 @@ EVENT_HANDLERS: Final[Mapping[str, ForEach | Batch | Enqueue]] = {
         PaymentReceived: tasks.unmatched_payment_notification,
     }),
     "bank lines": Batch({
-        OrderConfirmed | OrderCorrected | OrderPartPaid | OrderReopened: plan_search,
+        OrderConfirmed | OrderCorrected | OrderPartPaid | OrderReopened
+        | OrderRestored: plan_search,
     }),
     "deals": Enqueue({
         OrderDealProposed | OrderDealDecided: tasks.deal_follow_up,
@@ -148,7 +151,7 @@ EVENT_HANDLERS: Final[Mapping[str, ForEach | Batch | Enqueue]] = {
     }),
     "conversation states": Batch({
         OrderConfirmed | OrderPaid | OrderShipped | OrderDelivered | OrderCancelled | OrderExpired
-        | OrderReopened | OrderCorrected | OrderPartPaid: update_chat_states,
+        | OrderReopened | OrderCorrected | OrderPartPaid | OrderRestored: update_chat_states,
     }),
     "orders that a chat called off": ForEach({
         OrderCancelled | OrderExpired | OrderRefunded | OrderReversed
@@ -157,12 +160,15 @@ EVENT_HANDLERS: Final[Mapping[str, ForEach | Batch | Enqueue]] = {
     "messages of decided cards": ForEach({
         ProposalClosed: settle_card_messages,
     }),
+    "activity": ForEach({
+        ProposalClosed: note_decided_card,
+    }),
     "proposals": Batch({
         ProposalCreated: check_new_proposals,
     }),
     "customers' order counts": Batch({
         OrderPaid | OrderRefunded | OrderReversed | OrderReopened | OrderCorrected
-        | OrderPartPaid | OrderCancelled | OrderResumed | PaymentRefunded
+        | OrderPartPaid | OrderCancelled | OrderResumed | OrderRestored | PaymentRefunded
         | PaymentRefundReversed: recount_orders,
     }),
 }  # fmt: skip

@@ -13,6 +13,7 @@ from datetime import datetime
 from types import TracebackType
 from typing import Any, Protocol, Self
 
+from commerce_agent.application.ports.activity import ActivityLog
 from commerce_agent.application.ports.alerts import AlertPhones
 from commerce_agent.application.ports.bank_feeds import BankFeedStore
 from commerce_agent.application.ports.bank_lines import (
@@ -153,6 +154,7 @@ class UnitOfWork(Protocol):
     restore_review: RestoreReviewStore
     model_health: ModelHealthStore
     bank_feeds: BankFeedStore
+    activity: ActivityLog
     tx: Transaction
 
     replayed: str | None

@@ -4,6 +4,7 @@ import random
 from datetime import timedelta
 from functools import partial
 
+from commerce_agent.application.services.activity.service import UndoService
 from commerce_agent.application.services.bank_feeds.connection import BankFeedService
 from commerce_agent.application.services.bank_feeds.webhook import FeedWebhook
 from commerce_agent.application.services.bank_lines.matching.bookings import BankLineBookings
@@ -73,6 +74,7 @@ from commerce_agent.infrastructure.delivery.gateways import HttpCourierGateways
 from commerce_agent.infrastructure.moota import MootaClient
 from commerce_agent.infrastructure.payment.qr_images import StoredQrImages
 from commerce_agent.infrastructure.payment.sandbox_client import notification
+from commerce_agent.infrastructure.persistence.activity.queries import SqlActivityQueries
 from commerce_agent.infrastructure.persistence.bank_lines.comparisons import (
     SqlBankComparisonQueries,
 )
@@ -268,6 +270,8 @@ def build_commerce(resources: Resources) -> CommerceServices:
         payment_proofs=PaymentProofService(uow, manual_payments),
         payment_checks=SqlPaymentCheckQueries(database),
         cash_orders=CashOrderService(uow, manual_payments),
+        undo=UndoService(uow),
+        activity_queries=SqlActivityQueries(database),
         hand_overs=HandOverService(uow),
         hand_over_queries=SqlHandOverQueries(database),
         deposits=DepositService(uow),

@@ -8,6 +8,7 @@ from typing import Self
 from commerce_agent.application.ports.alerts import AlertSettings
 from commerce_agent.application.ports.catalogue import CatalogueSearch
 from commerce_agent.application.ports.webhooks import WebhookEndpoints, WebhookSecrets
+from commerce_agent.application.queries.activity_queries import ActivityQueries
 from commerce_agent.application.queries.bank_comparisons import BankComparisonQueries
 from commerce_agent.application.queries.bank_line_queries import BankLineQueries
 from commerce_agent.application.queries.channel_queries import ChannelQueries
@@ -22,6 +23,7 @@ from commerce_agent.application.queries.receivables import ReceivableQueries
 from commerce_agent.application.queries.return_queries import ReturnQueries
 from commerce_agent.application.queries.stock_queries import StockQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries
+from commerce_agent.application.services.activity.service import UndoService
 from commerce_agent.application.services.ai_tests.ai_test_service import AiTestService
 from commerce_agent.application.services.bank_feeds.connection import BankFeedService
 from commerce_agent.application.services.bank_feeds.webhook import FeedWebhook
@@ -358,6 +360,8 @@ class CommerceServices:
     payment_proofs: PaymentProofService
     payment_checks: SqlPaymentCheckQueries
     cash_orders: CashOrderService
+    undo: UndoService
+    activity_queries: ActivityQueries
     hand_overs: HandOverService
     hand_over_queries: SqlHandOverQueries
     deposits: DepositService

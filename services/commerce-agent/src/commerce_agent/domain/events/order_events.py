@@ -276,6 +276,16 @@ class OrderResumed(OrderEvent):
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
+class OrderRestored(OrderEvent):
+    """An undo took a step back, such as a hand-over, a waiver or a cancellation."""
+
+    name: ClassVar[str] = "order.restored"
+
+    number: str
+    actor: str
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderReversed(OrderEvent):
     """The provider reversed the order's payment."""
 

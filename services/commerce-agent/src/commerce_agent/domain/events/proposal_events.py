@@ -28,6 +28,13 @@ class ProposalClosed(ProposalEvent):
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
+class ProposalReopened(ProposalEvent):
+    """An undo opened it. It is no new proposal, which a program might accept at once."""
+
+    name: ClassVar[str] = "proposal.reopened"
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
 class ProposalAsked(ProposalCreated):
     """A question has its own events, because a program may accept every new proposal."""
 

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from datetime import datetime
 from typing import Protocol
+from uuid import UUID
 
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
@@ -111,6 +112,14 @@ class OrderRepository(Protocol):
 
         The two must have at most one draft between them, and no unwritten changes.
         """
+        ...
+
+    async def save_version(self, order_id: OrderId) -> UUID:
+        """Keep a copy of an order as it is stored, and return the copy's id."""
+        ...
+
+    async def find_version(self, version_id: UUID) -> Order | None:
+        """Read such a copy, unless its customer has been erased."""
         ...
 
     def add(self, order: Order) -> None:

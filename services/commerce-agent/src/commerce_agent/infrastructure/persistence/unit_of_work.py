@@ -5,6 +5,7 @@ from types import TracebackType
 from typing import Any, Self
 
 from commerce_agent.application.event_handlers import handle_events
+from commerce_agent.application.ports.activity import ActivityLog
 from commerce_agent.application.ports.alerts import AlertPhones
 from commerce_agent.application.ports.bank_feeds import BankFeedStore
 from commerce_agent.application.ports.bank_lines import (
@@ -82,6 +83,7 @@ from commerce_agent.domain.repositories.whatsapp_template_repository import (
     WhatsAppTemplateRepository,
 )
 from commerce_agent.domain.value_objects.ids import TurnId
+from commerce_agent.infrastructure.persistence.activity.log import SqlActivityLog
 from commerce_agent.infrastructure.persistence.ai_tests import SqlAiTestRepository
 from commerce_agent.infrastructure.persistence.alerts.recipients import SqlAlertPhones
 from commerce_agent.infrastructure.persistence.bank_feeds.store import SqlBankFeedStore
@@ -268,6 +270,7 @@ class SqlUnitOfWork:
     restore_review: LazyStore[RestoreReviewStore] = tenant_store(SqlRestoreReviewStore)
     model_health: LazyStore[ModelHealthStore] = tenant_store(SqlModelHealthStore)
     bank_feeds: LazyStore[BankFeedStore] = tenant_store(SqlBankFeedStore)
+    activity: LazyStore[ActivityLog] = tenant_store(SqlActivityLog)
 
     def __init__(
         self,

@@ -6,6 +6,7 @@ from enum import StrEnum
 from typing import Final
 from uuid import UUID
 
+from commerce_agent.domain.entities.activity.step import Undoer
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.decisions import Decision
 from commerce_agent.domain.value_objects.ids import UserId
@@ -74,6 +75,13 @@ INCLUDED_IN: Final = {
 }
 _POWERFUL_SCOPES: Final = frozenset({Scope.ALL, Scope.MEMBERS_WRITE, Scope.PAYMENT_ACCOUNTS_WRITE})
 """Whoever holds one of these can let others into the shop or redirect its money."""
+_BOOKS_SCOPES: Final = (
+    Scope.PAYMENTS_RECORD,
+    Scope.ORDERS_WRITE,
+    Scope.STOCK_WRITE,
+    Scope.BANK_READ,
+)
+"""An undo can touch all of these, so only a caller with each may undo another's activity."""
 
 
 class UnknownScope(Invalid):
@@ -224,6 +232,11 @@ class Caller:
             Rights.REFUND: self.has_right(Right.REFUND),
         }
         return Rights(sum(each.value for each, is_held in held.items() if is_held))
+
+    @property
+    def undoer(self) -> Undoer:
+        manages_books = all(map(self.may, _BOOKS_SCOPES))
+        return Undoer(id=self.key_id, name=self.name, manages_books=manages_books)
 
     @property
     def may_read_requests(self) -> bool:

@@ -326,6 +326,12 @@ MENU: Final = (
         Link("payments/bank", N_("Bank lines"), Scope.BANK_READ),
         about=N_("Cash book, closing the day, expenses, tabs and debts"),
     ),
+    _section(
+        "activity",
+        N_("Activity"),
+        Scope.ORDERS_READ,
+        about=N_("Undo a mistake: each day's sales, payments, goods and cards"),
+    ),
     _section("returns", N_("Returns"), Scope.ORDERS_READ, feature=Feature.RETURNS),
     _section(
         "customers",

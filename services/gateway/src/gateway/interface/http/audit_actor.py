@@ -7,7 +7,7 @@ from gateway.domain.entities.api_key import Caller
 from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.http.origin import client_address
 from shared.kernel.audit_actor import AUDIT_ACTOR, ActorKind, AuditActor, Via, acting_as
-from shared.kernel.ids import TenantId
+from shared.kernel.ids import TenantId, new_id
 
 
 def attribute_to_caller(request: Request, caller: Caller) -> None:
@@ -38,6 +38,7 @@ def _actor(request: Request, caller: Caller) -> AuditActor:
         name=caller.name,
         via=via,
         address=address,
+        request_id=new_id(),
     )
 
 

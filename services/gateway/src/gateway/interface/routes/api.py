@@ -22,6 +22,7 @@ from gateway.interface.console import (
 from gateway.interface.console import jobs as console_jobs
 from gateway.interface.console import knowledge as console_knowledge
 from gateway.interface.console import stream as console_stream
+from gateway.interface.console.activity import routes as activity
 from gateway.interface.console.audit_log import page as audit_log_page
 from gateway.interface.console.broadcasts import consent, editor
 from gateway.interface.console.broadcasts import pages as broadcast_pages
@@ -164,6 +165,7 @@ def include_routes(app: FastAPI) -> None:
         home.router,
         reports.router,
         cash_book.router,
+        activity.router,
         expenses.router,
         money_accounts.router,
         statements.router,

@@ -58,6 +58,7 @@ from gateway.interface.controllers.crm.pricing import (
     tax_controller,
 )
 from gateway.interface.controllers.crm.reports import (
+    activity_controller,
     bank_comparison_controller,
     cash_book_controller,
     expense_controller,
@@ -121,6 +122,7 @@ CRM_ROUTERS = tuple(
         report_controller,
         cash_book_controller,
         expense_controller,
+        activity_controller,
         money_account_controller,
         courier_payout_controller,
         bank_comparison_controller,

@@ -89,6 +89,10 @@ class PaymentProofStore(Protocol):
 
     async def of_messages(self, ids: Sequence[MessageId]) -> Sequence[PaymentProof]: ...
 
+    async def reopen(self, order_id: OrderId, ids: Sequence[MessageId]) -> bool:
+        """Let these proofs of an order wait again. Returns whether any had been decided."""
+        ...
+
     async def waiting_for(self, order: Order) -> Sequence[Proof]:
         """Return the proofs that wait on an order, or else the unmatched ones that may pay it."""
         ...

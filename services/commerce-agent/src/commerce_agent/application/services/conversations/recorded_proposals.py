@@ -9,6 +9,12 @@ from uuid import UUID
 from commerce_agent.application.ports.conversations.message_store import MessageResolution
 from commerce_agent.application.services.conversations.waiting import settle_waiting
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.cards import (
+    CardDismissed,
+    CardMatched,
+    CardRecorded,
+    CardStep,
+)
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
@@ -36,6 +42,12 @@ from commerce_agent.domain.value_objects.ids import CustomerId, VariantId
 from shared.kernel.exact import Tally
 
 _MAX_SIMILAR: Final = 3
+_CARD_STEPS: Final[Mapping[ProposalStatus, type[CardStep]]] = {
+    ProposalStatus.ACCEPTED: CardRecorded,
+    ProposalStatus.EDITED: CardRecorded,
+    ProposalStatus.DISMISSED: CardDismissed,
+    ProposalStatus.RECORDED_ELSEWHERE: CardMatched,
+}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -94,6 +106,18 @@ async def check_new_proposals(uow: UnitOfWork, events: Sequence[ProposalCreated]
     """Close what was recorded while the chat was being read."""
     for conversation_id in {event.conversation_id for event in events}:
         await close_recorded(uow, await uow.conversations.get(conversation_id))
+
+
+async def note_decided_card(uow: UnitOfWork, event: ProposalClosed) -> None:
+    """Note the decision on an order's or a payment's card, so that it can be undone."""
+    proposal = await uow.proposals.get(event.proposal_id)
+    content = proposal.content
+    kind = _CARD_STEPS.get(proposal.status)
+    if kind is None or isinstance(content, ProposedReply):
+        return
+    amount = content.stated_total if isinstance(content, ProposedOrder) else content.amount
+    step = kind(proposal_id=proposal.id, conversation_id=event.conversation_id, amount=amount)
+    await uow.activity.note(step)
 
 
 async def settle_card_messages(uow: UnitOfWork, event: ProposalClosed) -> None:

@@ -2,12 +2,14 @@
 
 from dataclasses import dataclass
 
+from commerce_agent.application.services.orders.steps import note_cancellation, noting
 from commerce_agent.application.services.orders.transitions import ship_order
 from commerce_agent.application.services.payments.booking import AlreadyPaid
 from commerce_agent.application.services.payments.cod.credits import replace_credits
 from commerce_agent.application.services.payments.endings import take_back_order
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
+from commerce_agent.domain.entities.activity.orders import GoodsHandedOver
 from commerce_agent.domain.entities.order import CancellationRequest, Order
 from commerce_agent.domain.services.orders.guards import require_cash_due
 from commerce_agent.domain.value_objects.ids import OrderId
@@ -42,10 +44,11 @@ class CashOrderService:
             pays_first = order.lacks_deposit or is_credited or not order.is_paid_at_hand_over
             if pays_first:  # its goods leave only when it is paid
                 await self.payments.book(uow, order, method=ManualMethod.CASH, actor=actor)
-            if not order.fulfilment_status.is_dispatched:
-                await ship_order(uow, order, at=at)
-            if order.fulfilment_status is not FulfilmentStatus.DELIVERED:
-                order.deliver(at=at)
+            async with noting(uow, order, GoodsHandedOver):
+                if not order.fulfilment_status.is_dispatched:
+                    await ship_order(uow, order, at=at)
+                if order.fulfilment_status is not FulfilmentStatus.DELIVERED:
+                    order.deliver(at=at)
             if not pays_first:
                 await self.payments.book_total(uow, order, actor=actor)
             await uow.commit()
@@ -82,6 +85,7 @@ class CashOrderService:
                 notify=order.notifies(notify),
                 keep_deposit=keep_deposit,
             )
+            await note_cancellation(uow, order)
             await take_back_order(uow, order, request, restock=restock)
             await uow.commit()
         return order

@@ -20,6 +20,7 @@ from commerce_agent.application.services.orders.shortages import (
     find_shortages,
     require_not_sold_out,
 )
+from commerce_agent.application.services.orders.steps import note_correction
 from commerce_agent.application.services.payments.applications import (
     carry_receipts,
     complete_sale,
@@ -209,6 +210,7 @@ class CorrectionService:
                 await require_not_sold_out(uow, after, had=order)
             if changed:
                 await _require_free(uow, order, after, changed)
+                await note_correction(uow, order, total=after.total)
                 surplus = await _apply(uow, order, after, changed, wanted, at=at)
             is_answer = wanted.request is None or wanted.answers_request
             if is_answer:
@@ -229,6 +231,13 @@ class CorrectionService:
             shortages=shortages,
             keep_offer=keep_offer,
         )
+
+
+async def restore_order(uow: UnitOfWork, order: Order, earlier: Order, *, actor: str) -> None:
+    """Correct a locked order to an earlier copy of itself. Raises as a correction does."""
+    if changed := changed_parts(order, earlier):
+        await _require_free(uow, order, earlier, changed)
+        await _apply(uow, order, earlier, changed, Correction(actor=actor), at=await uow.now())
 
 
 def _request_for(order: Order, wanted: Correction) -> CorrectionRequest:

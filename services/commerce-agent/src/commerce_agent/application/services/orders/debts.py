@@ -69,6 +69,7 @@ class DebtService:
         reached = reached_by(amount.amount + (fee.amount if fee else 0), debts)
         claims = dict.fromkeys(order.id for order in reached)
         options.setdefault("allow_partial", True)
+        options["is_for_debts"] = True
         [payment] = await self.payments.record_many(
             debts[0].tenant_id, claims, method=method, amount=amount, actor=actor, **options
         )

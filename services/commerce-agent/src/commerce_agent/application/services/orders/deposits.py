@@ -4,11 +4,13 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from commerce_agent.application.services.notifications.templates import find_custom_template
+from commerce_agent.application.services.orders.steps import noting
 from commerce_agent.application.services.payments.escalations import resolve_overdue
 from commerce_agent.application.services.payments.methods import has_provider
 from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.tasks import instructions_task
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
+from commerce_agent.domain.entities.activity.orders import PaydaySet
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
@@ -99,7 +101,8 @@ class DepositService:
                 require_due_date(due_at, tenant, at=at)
                 await resolve_overdue(uow, order, at=at)
             term = tenant.payment_settings.deposits.term
-            order.allow_collect_later(at=at, due_at=due_at, term=term, actor=actor)
+            async with noting(uow, order, PaydaySet):
+                order.allow_collect_later(at=at, due_at=due_at, term=term, actor=actor)
             if order.fulfilment_status.is_dispatched:  # its returns counted it as paid
                 rebook_credits(order, await uow.returns.of_order(order.id), at=at)
             await process_rest(uow, order, at=at)

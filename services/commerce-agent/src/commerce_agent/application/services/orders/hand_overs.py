@@ -6,11 +6,13 @@ from datetime import datetime
 from uuid import UUID
 
 from commerce_agent.application.services.orders.counter_sales import hand_over_goods
+from commerce_agent.application.services.orders.steps import noting
 from commerce_agent.application.services.orders.transitions import deliver_order
 from commerce_agent.application.services.payments.applications import complete_sale
 from commerce_agent.application.services.payments.escalations import resolve_overdue
 from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.activity.orders import GoodsHandedOver, GoodsKept
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.events.order_events import OrderPrepared
 from commerce_agent.domain.value_objects.ids import OrderId
@@ -63,7 +65,8 @@ class HandOverService:
                 if order is None or not order.awaits_hand_over:
                     continue
                 try:
-                    was_counted = await _hand_over(uow, order, actor=actor)
+                    async with noting(uow, order, GoodsHandedOver):
+                        was_counted = await _hand_over(uow, order, actor=actor)
                 except Conflict:
                     result.refused.append(order)
                     continue
@@ -80,7 +83,8 @@ class HandOverService:
             async with self.uow(tenant_id) as uow:
                 order = await uow.orders.find(order_id)
                 if order is not None and order.awaits_hand_over:
-                    order.decline_hand_over(at=await uow.now())
+                    async with noting(uow, order, GoodsKept):
+                        order.decline_hand_over(at=await uow.now())
                     await uow.stock.withdraw_counted(order)
                     await uow.commit()
 

@@ -8,12 +8,14 @@ from commerce_agent.application.services.orders.counter_sales import (
     tab_method,
 )
 from commerce_agent.application.services.orders.deposits import require_due_date
+from commerce_agent.application.services.orders.steps import note_cancellation, note_correction
 from commerce_agent.application.services.orders.transitions import allocate_number
 from commerce_agent.application.services.payments.applications import close_outdated_links
 from commerce_agent.application.services.payments.endings import end_if_settled
 from commerce_agent.application.services.payments.escalations import resolve_overdue
 from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.activity.orders import OldDebtEntered
 from commerce_agent.domain.entities.customer import require_real_customer
 from commerce_agent.domain.entities.order import Order, OrderNotFound
 from commerce_agent.domain.entities.orders.opening_balance import BadOpeningBalance
@@ -74,6 +76,7 @@ class OpeningBalanceService:
             name = opening_balance_name(tenant.language)
             number = await allocate_number(uow, tenant, order, at=at)
             order.become_opening_balance(amount, name=name, number=number, at=at)
+            await uow.activity.note(OldDebtEntered(order_id=order.id, amount=amount))
             term = tenant.payment_settings.deposits.term
             order.allow_collect_later(at=at, due_at=due_at, term=term, actor=actor)
             await process_rest(uow, order, at=at)
@@ -104,6 +107,10 @@ class OpeningBalanceService:
             order.require_currency(amount)
 
             at = await uow.now()
+            if amount.amount:
+                await note_correction(uow, order, total=amount)
+            else:
+                await note_cancellation(uow, order)
             order.correct_opening_balance(amount, actor=actor, at=at)
             await close_outdated_links(uow, order, at=at)
             if amount.amount:

@@ -16,6 +16,7 @@ from commerce_agent.application.services.orders.changes import (
 )
 from commerce_agent.application.services.orders.postage import Postage, book_postage
 from commerce_agent.application.services.orders.recaps import require_current_terms, show_order
+from commerce_agent.application.services.orders.steps import note_cancellation, noting
 from commerce_agent.application.services.orders.transitions import (
     confirm_order,
     deliver_order,
@@ -33,6 +34,11 @@ from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.tasks import expiry_task, follow_up_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.activity.orders import (
+    GoodsHandedOver,
+    GoodsShipped,
+    PackingStarted,
+)
 from commerce_agent.domain.entities.customer import require_real_customer
 from commerce_agent.domain.entities.order import CancellationRequest, Order, PriceChange
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
@@ -487,6 +493,7 @@ class OrderService:
             if order.is_open:
                 await uow.unmatched_proofs.leave_basket(order)
             at = await uow.now()
+            await note_cancellation(uow, order)
             if order.is_free_and_in_shop:
                 await uow.stock.put_back(order)
                 order.refund(at=at)
@@ -534,7 +541,8 @@ class OrderService:
         """Mark the order as being packed. Raises `OrderNotFound`, `IllegalOrderTransition`."""
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(order_id)
-            order.prepare(at=await uow.now())
+            async with noting(uow, order, PackingStarted):
+                order.prepare(at=await uow.now())
             await uow.commit()
         return order
 
@@ -553,7 +561,8 @@ class OrderService:
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(order_id)
             at = await uow.now()
-            await ship_order(uow, order, tracking=tracking, at=at)
+            async with noting(uow, order, GoodsShipped):
+                await ship_order(uow, order, tracking=tracking, at=at)
             await book_postage(uow, order, postage)
             await process_rest(uow, order, at=at)
             await uow.commit()
@@ -563,7 +572,8 @@ class OrderService:
         """Mark the order delivered. Raises `OrderNotFound`, `IllegalOrderTransition`."""
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(order_id)
-            await deliver_order(uow, order, at=await uow.now())
+            async with noting(uow, order, GoodsHandedOver):
+                await deliver_order(uow, order, at=await uow.now())
             await uow.commit()
         return order
 

@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 from commerce_agent.application.services.deadlines.timers import schedule_expiry
 from commerce_agent.application.services.orders.changes import PLATFORM, find_replaced
 from commerce_agent.application.services.orders.shortages import require_not_sold_out
+from commerce_agent.application.services.orders.steps import note_cancellation
 from commerce_agent.application.services.payments.applications import (
     carry_receipts,
     complete_sale,
@@ -22,6 +23,7 @@ from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.services.vouchers import take_voucher_use
 from commerce_agent.application.tasks import notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.orders import SaleEntered
 from commerce_agent.domain.entities.order import CancellationRequest, Order, RecapOutdated
 from commerce_agent.domain.entities.orders.decisions import Hold
 from commerce_agent.domain.entities.payment import Payment
@@ -93,6 +95,7 @@ async def confirm_order(
         scheduled_for=scheduled_for,
         placed_at=placed_at,
     )
+    await uow.activity.note(SaleEntered(order_id=order.id, amount=order.total))
     sold_at = placed_at if placed_at and placed_at < at else None
     await uow.stock.reserve(order, had=replaced, corrects_stock=corrects_stock, sold_at=sold_at)
     await take_voucher_use(uow, order, at=placed_at or at)
@@ -142,6 +145,7 @@ async def _cancel_replaced(
 ) -> list[tuple[Payment, int]]:
     """Cancel the order that ``order`` replaces, and return what each receipt had paid of it."""
     await uow.stock.lock(replaced, order)
+    await note_cancellation(uow, replaced)
     receipts = await uow.payments.receipts_of(replaced.id)
     carried = [(receipt, receipt.applied.get(replaced.id, 0)) for receipt in receipts]
     await release_receipts(uow, replaced, actor=PLATFORM, at=at)

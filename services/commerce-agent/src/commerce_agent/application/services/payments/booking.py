@@ -20,7 +20,11 @@ from commerce_agent.application.services.payments.escalations import (
 )
 from commerce_agent.application.services.payments.held_money import settle_covered
 from commerce_agent.application.services.payments.payment_service import NothingToPay
-from commerce_agent.application.services.payments.proof_filing import close_proofs, dismiss_booked
+from commerce_agent.application.services.payments.proof_filing import (
+    close_proofs,
+    dismiss_booked,
+    note_waiting_proofs,
+)
 from commerce_agent.application.services.payments.receipts import (
     BadReceipt,
     ReceiptDetails,
@@ -29,6 +33,7 @@ from commerce_agent.application.services.payments.receipts import (
 from commerce_agent.application.services.payments.returns import drop_paid_credits
 from commerce_agent.application.services.vouchers import retake_voucher_use
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.payments import MoneyRecorded
 from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.write_off import WriteOffKind
@@ -103,6 +108,8 @@ class ReceiptOptions(TypedDict, total=False):
     """True if the customer is told. By default, the order decides."""
     bank_line: BankLine
     """The line that it is booked from, which the caller has locked and will link."""
+    is_for_debts: bool
+    """Staff named the customer, and code chose her orders."""
     is_simulated: bool
     """The simulator's money, which is in no account and has no bank line."""
 
@@ -140,12 +147,18 @@ async def book_receipts(
     if not any(order.proof_at for order in orders):
         await dismiss_booked(uow, orders[0], amount, paid_at=details.paid_at or at, actor=actor)
 
+    for order in orders:
+        await note_waiting_proofs(uow, order)
+
     payments = []
     for first in first_orders:
         payment = await _book_for_customer(
             uow, first, shares, details, options, unapplied=unapplied, rng=rng, at=at
         )
         payments.append(payment)
+        if not (details.is_simulated or details.courier_account_id):  # a payout has its own step
+            is_for_debts = options.get("is_for_debts", False)
+            await uow.activity.note(MoneyRecorded.of(payment, is_for_debts=is_for_debts))
 
     if not shares:
         await _accept_proof(uow, orders[0], details)

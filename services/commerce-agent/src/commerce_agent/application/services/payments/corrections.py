@@ -33,6 +33,7 @@ from commerce_agent.application.services.payments.receipts import (
 )
 from commerce_agent.application.tasks import reversal_task
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.payments import MoneyCorrected, MoneyRecorded
 from commerce_agent.domain.entities.payment import Payment, PaymentNotFound
 from commerce_agent.domain.services.payments.near_amounts import (
     NearRange,
@@ -127,6 +128,8 @@ async def reverse_receipt(
     there as an advance.
     """
     orders = await lock_orders(uow, payment.order_ids)
+    if payment.courier_account_id is None:
+        await uow.activity.note_undone(MoneyRecorded.of(await _first_entry(uow, payment)))
     await undo_repayments(uow, payment, actor=actor)
     applied = payment.applied
     balance = payment.balance
@@ -223,6 +226,12 @@ async def correct_amounts(
     return standing
 
 
+async def _first_entry(uow: UnitOfWork, receipt: Payment) -> Payment:
+    while receipt.corrects is not None:
+        receipt = await uow.payments.get(receipt.corrects)
+    return receipt
+
+
 def _details_of(receipt: Payment, actor: str) -> ReceiptDetails:
     return ReceiptDetails(
         method=ManualMethod(receipt.method),
@@ -278,6 +287,7 @@ async def _enter_again(
     """Replace a receipt by one with these details, for the amount that ``came``."""
     actor = details.actor
     differences = await _differences(uow, wrong, came)
+    await uow.activity.note(MoneyCorrected.of(wrong))
     order = await uow.orders.get(wrong.order_id)
     at = await uow.now()
     was_kept = wrong.is_kept

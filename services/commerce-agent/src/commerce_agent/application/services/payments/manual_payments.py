@@ -36,6 +36,8 @@ from commerce_agent.application.services.payments.status_sync import (
     PaymentStatusSync,
 )
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.activity.orders import RestWaived
+from commerce_agent.domain.entities.activity.payments import MoneyApplied
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.entities.payment import Payment
@@ -178,6 +180,7 @@ class ManualPaymentService:
             require_payable(order)
             require_waivable(order)
             rest = order.outstanding.amount
+            await uow.activity.note(RestWaived(order_id=order.id, amount=order.outstanding))
             order.write_off(rest, WriteOffKind.WAIVED, reason=reason, actor=actor, at=at)
             await end_if_settled(uow, order, actor=actor, at=at, by_credit=not order.paid)
             await uow.commit()
@@ -217,6 +220,10 @@ class ManualPaymentService:
             await revive_expired(uow, order, honour_voucher=honour_voucher)
             at = await uow.now()
             payment.apply(order.id, moved, actor=actor, at=at)
+            applied = Money(moved, order.currency)
+            await uow.activity.note(
+                MoneyApplied(payment_id=payment.id, order_ids=(order.id,), amount=applied)
+            )
             await book_applied(uow, order, moved, at=at)
             await resolve_unapplied(uow, payment, at=at)
             await end_payment_requests(uow, order, at)

@@ -26,6 +26,7 @@ from commerce_agent.application.services.payments.proof_placement import (
 )
 from commerce_agent.application.tasks import expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.orders import ProofsDecided
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payments.proof import (
@@ -220,6 +221,13 @@ async def acknowledge_proofs(
     return True
 
 
+async def note_waiting_proofs(uow: UnitOfWork, order: Order) -> None:
+    """Note the proofs that are about to be decided, so that an undo lets them wait again."""
+    if order.proof_at is not None and uow.activity.is_noting:
+        waiting = tuple(proof.id for proof in await uow.payment_proofs.waiting_for(order))
+        await uow.activity.note(ProofsDecided(order_id=order.id, proof_ids=waiting))
+
+
 async def close_proofs(
     uow: UnitOfWork, order: Order, status: ProofStatus, *, actor: str, reason: str = ""
 ) -> None:
@@ -231,6 +239,8 @@ async def close_proofs(
     at = await uow.now()
     held = order.holds_stock
     hold = hold_for(tenant, order, at)
+    if status is not ProofStatus.APPROVED:  # its receipt has noted them
+        await note_waiting_proofs(uow, order)
     if status is ProofStatus.REJECTED:
         order.reject_proof(actor=actor, hold=hold, at=at)
     else:

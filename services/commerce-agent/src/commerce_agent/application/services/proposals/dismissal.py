@@ -8,6 +8,7 @@ from commerce_agent.application.services.conversations.recorded_proposals import
 )
 from commerce_agent.application.services.proposals.targets import PaymentTarget, look_up
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.cards import CardReplaced
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.proposals.content import (
     ProposedOrder,
@@ -78,6 +79,13 @@ async def _close_with_payments(
         elif (
             keeps_money and isinstance(payment.content, ProposedPayment) and payment.content.amount
         ):
-            uow.proposals.add(payment.without_order(at=at))
+            successor = payment.without_order(at=at)
+            uow.proposals.add(successor)
+            step = CardReplaced(
+                proposal_id=payment.id,
+                conversation_id=payment.conversation_id,
+                successor_id=successor.id,
+            )
+            await uow.activity.note(step)
         else:
             payment.close(ProposalStatus.DISMISSED, at=at)

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from commerce_agent.application.services.conversations.recorded_proposals import InBooks
 from commerce_agent.application.services.orders.opening_balances import add_money_holder
+from commerce_agent.application.services.orders.steps import noting
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.booking import ReceiptOptions, book_receipts
 from commerce_agent.application.services.payments.escalations import resolve_overdue
@@ -15,6 +16,7 @@ from commerce_agent.application.services.payments.receipts import BadReceipt
 from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.orders import PaydaySet
 from commerce_agent.domain.entities.order import OrderNotFound
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.payments.proof import ProofStatus
@@ -127,10 +129,11 @@ async def set_payday(
     orders = await lock_orders(uow, order_ids)
     for order in orders.values():
         await resolve_overdue(uow, order, at=at)
-        if order.collect_later:
-            order.allow_collect_later(at=at, due_at=plan.pay_by, actor=actor)
-        else:
-            order.keep_payment_deadline(plan.pay_by)
+        async with noting(uow, order, PaydaySet):
+            if order.collect_later:
+                order.allow_collect_later(at=at, due_at=plan.pay_by, actor=actor)
+            else:
+                order.keep_payment_deadline(plan.pay_by)
         await process_rest(uow, order, at=at)
 
 

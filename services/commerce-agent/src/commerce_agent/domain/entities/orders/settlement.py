@@ -560,18 +560,7 @@ class Settlement(OrderState):
         self._take_back(WriteOffKind.WAIVED, self.written_off_as(WriteOffKind.WAIVED), at)
         if self.is_sent_cod:
             self.uncollected += uncollected
-        if not (self.is_in_shop or self.is_paid_at_hand_over):
-            self.collect_later = True
-        if not self.runs_unpaid:
-            self.fulfilment_status = FulfilmentStatus.UNFULFILLED
-        if self.is_on_credit or self.is_part_paid:
-            self._start_credit(at)
-        else:
-            self.due_at = self.rest_asked_at = None
-            if self.called_off is None or self.expires_at is None:
-                is_begun = self.fulfilment_status is not FulfilmentStatus.UNFULFILLED
-                expires = self.kind.rules.expires and not is_begun
-                self.expires_at = self.reservation_start(at) + hold if expires else None
+        self._await_payment(hold=hold, at=at)
         self._record(
             OrderReopened(
                 **self._event_fields(at), number=self.number or "", expires_at=self.expires_at
@@ -592,6 +581,21 @@ class Settlement(OrderState):
     def record_courier_holds(self, amount: int) -> None:
         """Note what the courier's account has now been charged for this order."""
         self.courier_holds = amount
+
+    def _await_payment(self, *, hold: timedelta, at: datetime) -> None:
+        """Give an order that is unpaid again its due date, or its time to pay."""
+        if not (self.is_in_shop or self.is_paid_at_hand_over):
+            self.collect_later = True
+        if not self.runs_unpaid:
+            self.fulfilment_status = FulfilmentStatus.UNFULFILLED
+        if self.is_on_credit or self.is_part_paid:
+            self._start_credit(at)
+        else:
+            self.due_at = self.rest_asked_at = None
+            if self.called_off is None or self.expires_at is None:
+                is_begun = self.fulfilment_status is not FulfilmentStatus.UNFULFILLED
+                expires = self.kind.rules.expires and not is_begun
+                self.expires_at = self.reservation_start(at) + hold if expires else None
 
     def _take_back(self, kind: WriteOffKind, amount: int, at: datetime, actor: str = "") -> None:
         if amount:

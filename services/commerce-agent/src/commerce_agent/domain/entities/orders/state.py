@@ -135,6 +135,10 @@ class OrderState(Aggregate):
     """That message. It stays when staff decline, so that it is not proposed again."""
     hand_over_declined_at: datetime | None = None
     """When staff last said that they still have the goods."""
+    undo_count: int = 0
+    """How often an undo has changed it. The database lets each take it to any status."""
+    is_voided: bool = False
+    """True for a cancelled order that was entered by mistake."""
     at_counter: bool = field(default=False, init=False)
     """True while it is placed and handed over in one step. Only its events store this."""
     left_by: datetime | None = field(default=None, init=False)
@@ -211,6 +215,12 @@ class OrderState(Aggregate):
         if self.status is OrderStatus.EXPIRED:
             return self.proof_at is not None and self.expires_at is None
         return self.status.holds_stock and not self.fulfilment_status.is_dispatched
+
+    @property
+    def has_sold_stock(self) -> bool:
+        """True while the order's units are deducted: it is paid, or has left unpaid."""
+        has_left = self.status is OrderStatus.CONFIRMED and self.fulfilment_status.is_dispatched
+        return self.status.is_paid or has_left
 
     @property
     def has_expired(self) -> bool:

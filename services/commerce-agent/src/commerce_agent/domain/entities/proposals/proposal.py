@@ -17,6 +17,7 @@ from commerce_agent.domain.events.proposal_events import (
     ProposalAsked,
     ProposalClosed,
     ProposalCreated,
+    ProposalReopened,
 )
 from commerce_agent.domain.value_objects.ids import OrderId, ProposalId
 from shared.kernel.errors import Conflict, NotFound
@@ -216,6 +217,20 @@ class Proposal(Aggregate):
             self._record(ProposalAnswered(**self._event_fields(at), actor=actor))
         if not self.needs_questions:
             self._record(ProposalClosed(**self._event_fields(at), actor=actor))
+
+    def reopen(self, *, at: datetime) -> None:
+        """Undo `close`."""
+        self.status = ProposalStatus.OPEN
+        self.decided_at = None
+        self.recorded_as = None
+        self._record(ProposalReopened(**self._event_fields(at)))
+
+    def propose_again(self, *, at: datetime) -> "Proposal":
+        """Withdraw a recorded order's proposal, and return it as an open one with a new id."""
+        self.status = ProposalStatus.WITHDRAWN
+        again = replace(self, id=ProposalId(new_id()), version=1)
+        again.reopen(at=at)
+        return again
 
     def _event_fields(self, at: datetime) -> dict[str, Any]:
         return {

@@ -172,6 +172,10 @@ DELETE_CHAT_ROWS: Final = _deletions(
         "payment_proofs",
         "order_id IN (SELECT id FROM orders WHERE tenant_id = :tenant AND customer_id = :customer)",
     ),
+    (
+        "order_versions",
+        "order_id IN (SELECT id FROM orders WHERE tenant_id = :tenant AND customer_id = :customer)",
+    ),
     ("unmatched_proofs", "customer_id = :customer"),
     (
         "queue_messages",

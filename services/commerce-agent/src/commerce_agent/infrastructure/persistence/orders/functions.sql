@@ -1,7 +1,8 @@
--- Enforce the transitions of `OrderStatus`, with five exceptions. Paying an order that the shop
+-- Enforce the transitions of `OrderStatus`, with six exceptions. Paying an order that the shop
 -- has begun moves its status to its fulfilment status. A part payment places an expired order
 -- again. Reversing a recorded payment, or one of several, makes its order unpaid again. So does
 -- a correction that makes it dearer before it ships. Reversing a refund resumes its order.
+-- An undo, which counts itself, can take a placed order to any status.
 CREATE FUNCTION orders_follow_the_graph() RETURNS trigger
 LANGUAGE plpgsql AS $$
 DECLARE
@@ -12,6 +13,8 @@ BEGIN
             RETURN NEW;
         END IF;
         refused := 'an order begins as a draft, not ' || NEW.status;
+    ELSIF NEW.undo_count > OLD.undo_count AND 'draft' NOT IN (OLD.status, NEW.status) THEN
+        RETURN NEW;
     ELSIF NEW.status = OLD.status OR (OLD.status, NEW.status) IN (
         ('draft', 'confirmed'), ('draft', 'cancelled'),
         ('confirmed', 'paid'), ('confirmed', 'cancelled'), ('confirmed', 'expired'),

@@ -5,6 +5,7 @@ from dataclasses import asdict
 from datetime import datetime
 from itertools import pairwise
 from typing import Any
+from uuid import UUID
 
 from sqlalchemy import (
     ColumnElement,
@@ -91,11 +92,16 @@ from commerce_agent.infrastructure.persistence.orders.tables import (
     order_numbers,
     orders,
 )
+from commerce_agent.infrastructure.persistence.orders.versions import (
+    EARLIER_LINES,
+    EARLIER_ORDER,
+    SAVE_VERSION,
+)
 from commerce_agent.infrastructure.persistence.payments.tables import payments
 from commerce_agent.infrastructure.persistence.tables import conversations
 from shared.kernel.events import DomainEvent
 from shared.kernel.exact import exact
-from shared.kernel.ids import ChannelId, TenantId
+from shared.kernel.ids import ChannelId, TenantId, new_id
 from shared.kernel.money import Price
 from shared.persistence.mapping import from_row, to_row
 from shared.persistence.tables import bank_feeds, channels
@@ -294,6 +300,20 @@ class SqlOrderRepository(TenantStore):
             .where(orders.c.tenant_id == self._tenant_id, orders.c.customer_id == source)
             .values(customer_id=target)
         )
+
+    async def save_version(self, order_id: OrderId) -> UUID:
+        version_id = new_id()
+        values = {"tenant": self._tenant_id, "order": order_id, "version": version_id}
+        await self._connection.execute(SAVE_VERSION, values)
+        return version_id
+
+    async def find_version(self, version_id: UUID) -> Order | None:
+        version = {"version": version_id}
+        order = select(orders).add_cte(text(EARLIER_ORDER).columns().cte(orders.name))
+        row = (await self._connection.execute(order, version)).mappings().first()
+        lines = select(*LINE).add_cte(text(EARLIER_LINES).columns().cte(order_lines.name))
+        found = await self._connection.execute(lines.order_by(order_lines.c.position), version)
+        return to_order(row, found.mappings().all()) if row else None
 
     def add(self, order: Order) -> None:
         self._identity_map.add(order)

@@ -109,6 +109,8 @@ orders = Table(
     Column("earlier_bills", JSONB, nullable=False, server_default=text("'[]'")),
     Column("is_quiet_change", Boolean, nullable=False, server_default="false"),
     Column("is_recorded", Boolean, nullable=False, server_default="false"),
+    Column("undo_count", Integer, nullable=False, server_default="0"),
+    Column("is_voided", Boolean, nullable=False, server_default="false"),
     Column("is_silent", Boolean, nullable=False, server_default="false"),
     Column("is_opening_balance", Boolean, nullable=False, server_default="false"),
     timestamp_column("hand_over_proposed_at"),

@@ -110,6 +110,15 @@ class SqlPaymentProofStore(TenantStore):
         values = {"tenant": self._tenant_id, "customer": customer_id, "since": since}
         return await self._connection.scalar(_UNFILED, values) is not None
 
+    async def reopen(self, order_id: OrderId, ids: Sequence[MessageId]) -> bool:
+        statement = (
+            update(proofs)
+            .filter_by(tenant_id=self._tenant_id, order_id=order_id)
+            .where(proofs.c.id.in_(ids), proofs.c.status != ProofStatus.WAITING)
+            .values(status=ProofStatus.WAITING.value, decided_by="", decided_at=None, reason="")
+        )
+        return (await self._connection.execute(statement)).rowcount > 0
+
     async def move(self, source: OrderId, target: OrderId) -> None:
         await self._connection.execute(
             update(proofs)

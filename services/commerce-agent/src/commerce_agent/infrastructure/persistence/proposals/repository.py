@@ -69,6 +69,13 @@ class SqlProposalRepository(OneRowRepository[Proposal]):
         super().__init__(connection, tenant_id, _MAPPING)
         self._visibility = visibility
 
+    async def find(self, wanted: ProposalId) -> Proposal | None:
+        return await self._first(proposals.c.id == wanted)
+
+    async def recorded_as(self, record_id: UUID) -> Sequence[Proposal]:
+        is_its = (proposals.c.id == record_id) | (proposals.c.recorded_as == record_id)
+        return await self._all(is_its, proposals.c.status.in_(_RECORDED))
+
     async def conversation_of(self, wanted: ProposalId) -> ConversationId:
         query = select(proposals.c.conversation_id).filter_by(tenant_id=self._tenant_id, id=wanted)
         found = await self._connection.scalar(query.where(self._visibility.allows(proposals)))

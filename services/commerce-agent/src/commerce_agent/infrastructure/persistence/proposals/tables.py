@@ -17,7 +17,13 @@ from sqlalchemy import (
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB
 
 from commerce_agent.domain.entities.proposals.proposal import ProposalStatus
-from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import (
+    belongs_to,
+    lookup_index,
+    metadata,
+    tenant_id,
+    timestamp_column,
+)
 
 IS_OPEN = text("status = 'open'")
 IS_WORK = "proposals.status = 'open' AND proposals.kind <> 'reply'"
@@ -44,6 +50,7 @@ proposals = Table(
     PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("conversations", "conversation_id", ondelete="CASCADE"),
     Index("ix_proposals_conversation", "conversation_id", "created_at"),
+    lookup_index("ix_proposals_recorded_as", "recorded_as"),
     Index("ix_proposals_decided", "tenant_id", "decided_at"),
     Index("ix_proposals_open", "tenant_id", "created_at", postgresql_where=IS_OPEN),
 )

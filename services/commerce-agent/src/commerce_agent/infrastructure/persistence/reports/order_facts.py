@@ -220,6 +220,7 @@ ORDER_FIGURES: Final = f"""
             SELECT id, currency, total, confirmed_at, subtotal, charges, included_charges, refunds,
                    write_offs, earlier_bills, adjustments -> 'exchange_of' IS NULL AS is_sale,
                    {counts_as_sale_sql("orders")} AS counts_as_sale,
+                   status = 'cancelled' AS is_cancelled, is_voided,
                    is_reversed, fulfilment_status IN ('shipped', 'delivered') AS has_left,
                    (SELECT coalesce(books_since, '-infinity') FROM tenants
                     WHERE id = :tenant) AS books_since,
@@ -230,12 +231,12 @@ ORDER_FIGURES: Final = f"""
     ), of_cancelled AS (
         SELECT m.*, c.at AS cancelled_at, m.metric <> 'refunds' OR m.at < c.at AS is_kept
         FROM moves m, LATERAL (
-            SELECT at FROM sale_entries
-            WHERE tenant_id = :tenant AND order_id = m.id AND kind = 'cancelled' LIMIT 1) c
-        WHERE m.metric <> 'unapplied'
+            SELECT at FROM sale_entries WHERE tenant_id = :tenant AND order_id = m.id
+              AND kind = 'cancelled' ORDER BY at DESC LIMIT 1) c
+        WHERE m.metric <> 'unapplied' AND m.id IN (SELECT id FROM sold WHERE is_cancelled)
     ), all_figures AS (
         SELECT id, confirmed_at AS at, 'orders_placed' AS metric, '' AS key, 1::bigint AS value
-        FROM sold WHERE confirmed_at IS NOT NULL
+        FROM sold WHERE confirmed_at IS NOT NULL AND NOT is_voided
         UNION ALL
         SELECT id, at, metric, currency,
                CASE WHEN metric IN ('sales', 'unapplied') THEN amount ELSE -amount END FROM moves

@@ -119,6 +119,7 @@ LOST_GOODS: Final = f"""
     SELECT o.id, lost.at, 'profit', 'lost', lost.cost FROM sold o, LATERAL (
         SELECT max(at) AS at FROM sale_entries WHERE tenant_id = :tenant AND order_id = o.id
           AND kind = CASE WHEN o.is_reversed THEN 'reversed' ELSE 'cancelled' END
+          AND (o.is_reversed OR o.is_cancelled)
         HAVING count(*) > 0
     ) ended, LATERAL (
         SELECT at, round(sum(sum(cost)) OVER w) - round(sum(sum(cost)) OVER w - sum(cost)) FROM (
@@ -137,7 +138,7 @@ LOST_GOODS: Final = f"""
     ) lost (at, cost)
 """  # noqa: S608 - constants
 """The cost of the goods that did not go back into stock when an order ended without a sale: it was
-cancelled, or its provider reversed it. Both are final, and so is where its goods are.
+cancelled, or its provider reversed it. A cancellation that was undone does not count.
 Each variant's running total is rounded."""
 
 _COSTS_OF_TRADE: Final = sql_list(each for each in ExpenseCategory if each.lowers_profit)

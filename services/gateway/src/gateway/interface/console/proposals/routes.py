@@ -221,7 +221,7 @@ async def dismiss_proposal(
         target=form.target(view.shop.currency),
         amount=form.money(view.shop.currency),
     )
-    return done()
+    return done(_("The card is closed."))
 
 
 @router.get("/{proposal_id:uuid}/payment")

@@ -1,0 +1,1 @@
+"""Undoing what staff and programs have decided about money, goods and cards."""

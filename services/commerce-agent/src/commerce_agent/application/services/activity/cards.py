@@ -1,0 +1,67 @@
+"""Opening a proposal's card again. The caller holds its chat's lock."""
+
+from uuid import UUID
+
+from commerce_agent.application.services.activity.undoing import Undoing
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.cards import CardRecorded, CardReplaced, CardStep
+from commerce_agent.domain.entities.activity.step import CannotUndo
+from commerce_agent.domain.entities.proposals.content import ProposedPayment
+from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
+from commerce_agent.domain.value_objects.ids import OrderId
+
+
+async def reopen_recorded(uow: UnitOfWork, step: CardRecorded, undoing: Undoing) -> None:
+    """Do nothing: the card opens with the undo of its sale or payment, in the same activity."""
+
+
+async def reopen_closed(uow: UnitOfWork, step: CardStep, undoing: Undoing) -> None:
+    proposal = await uow.proposals.find(step.proposal_id)
+    if proposal is None:
+        raise CannotUndo("The chat of this card has been erased.")
+    if proposal.status in (ProposalStatus.DISMISSED, ProposalStatus.RECORDED_ELSEWHERE):
+        proposal.reopen(at=await uow.now())
+
+
+async def restore_replaced(uow: UnitOfWork, step: CardReplaced, undoing: Undoing) -> None:
+    """Give a payment back to its order's card, unless staff have decided on that money since."""
+    successor = await uow.proposals.find(step.successor_id)
+    if successor is None or successor.status is ProposalStatus.WITHDRAWN:
+        return  # a later reading has proposed that money in its own way
+    if not successor.is_open:
+        raise await undoing.later_step(successor.id, CardStep)
+    at = await uow.now()
+    successor.close(ProposalStatus.WITHDRAWN, at=at)
+    (await uow.proposals.get(step.proposal_id)).reopen(at=at)
+
+
+async def reopen_cards_of(uow: UnitOfWork, record_id: UUID, undoing: Undoing) -> list[Proposal]:
+    """Open the cards for which an order or a receipt stood in the books, and return them."""
+    reopened = []
+    for proposal in await uow.proposals.recorded_as(record_id):
+        await undoing.include([proposal.id], CardStep)
+        if proposal.id == record_id:
+            reopened.append(await _propose_again(uow, proposal))
+        else:
+            proposal.reopen(at=await uow.now())
+            reopened.append(proposal)
+    return reopened
+
+
+async def detach_payments(uow: UnitOfWork, order_id: OrderId, cards: list[Proposal]) -> None:
+    """Let these cards' money be for no known order, because theirs is void and has no card."""
+    for card in cards:
+        if card.pays(order_id) and isinstance(card.content, ProposedPayment):
+            uow.proposals.add(card.without_order(at=await uow.now()))
+
+
+async def _propose_again(uow: UnitOfWork, recorded: Proposal) -> Proposal:
+    """Open an order's card under a new id, because its voided order keeps the old one."""
+    again = recorded.propose_again(at=await uow.now())
+    uow.proposals.add(again)
+    for other in await uow.proposals.of_conversation(
+        recorded.conversation_id, closed_since=recorded.created_at
+    ):
+        if other.pays(recorded.id):
+            other.move_payment(OrderId(again.id))
+    return again

@@ -1,0 +1,213 @@
+"""Undoing the steps of an order that stays a sale. The caller holds its lock."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+from commerce_agent.application.services.activity.undoing import Undoing
+from commerce_agent.application.services.orders.corrections import restore_order
+from commerce_agent.application.services.payments.applications import (
+    book_applied,
+    close_outdated_links,
+    complete_sale,
+)
+from commerce_agent.application.services.payments.escalations import (
+    resolve_overdue,
+    resolve_unapplied,
+)
+from commerce_agent.application.services.vouchers import retake_voucher_use
+from commerce_agent.application.tasks import expiry_task
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.orders import (
+    ProofsDecided,
+    RestWaived,
+    SaleCancelled,
+    SaleCorrected,
+    SaleEntered,
+    StandingChanged,
+)
+from commerce_agent.domain.entities.activity.step import CannotUndo
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.order_return import ReturnStatus
+from commerce_agent.domain.entities.orders.write_off import WriteOffKind
+from commerce_agent.domain.services.payments.deadlines import hold_for
+from commerce_agent.domain.services.payments.near_amounts import undo_rounding
+from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+from shared.kernel.errors import Detail
+
+
+async def restore_standing(uow: UnitOfWork, step: StandingChanged, undoing: Undoing) -> None:
+    """Put the goods back where they were, and the day to pay. Money that came since stays."""
+    order = await _get_standing(uow, step.order_id, undoing)
+    if step.before.fulfilment_status is not step.after.fulfilment_status:
+        await _require_goods_unmoved(uow, order, step, undoing)
+    elif step.after.collect_later > step.before.collect_later and _has_left_unpaid(order, step):
+        raise await undoing.later_step(order.id, StandingChanged)
+
+    before = replace(order)
+    at = await uow.now()
+    order.go_back(step.before, step.after, hold=await _hold(uow, order), actor=undoing.actor, at=at)
+    if order.due_at != before.due_at:
+        await resolve_overdue(uow, before, at=at)
+    await _follow(uow, before, order)
+    # A count may have taken the goods off, and the rule for that depends on where they are.
+    await uow.stock.withdraw_counted(order)
+    if not order.is_hand_over_declined:
+        await uow.stock.give_counted(order)
+
+
+async def take_back_waiver(uow: UnitOfWork, step: RestWaived, undoing: Undoing) -> None:
+    assert step.amount is not None
+    order = await _get_standing(uow, step.order_id, undoing)
+    if waived := min(step.amount.amount, order.written_off_as(WriteOffKind.WAIVED)):
+        await owe_again(uow, order, undoing, waived=waived)
+
+
+async def owe_again(uow: UnitOfWork, order: Order, undoing: Undoing, *, waived: int = 0) -> None:
+    """Let an order wait for the money that it lost, or for what was ``waived``."""
+    if not order.can_reopen:
+        return
+    before = replace(order)
+    hold = await _hold(uow, order)
+    order.owe_again(waived=waived, hold=hold, actor=undoing.actor, at=await uow.now())
+    if not waived:
+        undo_rounding(order)
+    await close_outdated_links(uow, order, at=await uow.now())
+    await _follow(uow, before, order)
+
+
+async def restore_content(uow: UnitOfWork, step: SaleCorrected, undoing: Undoing) -> None:
+    """Correct the order to what it was, at the prices that it had."""
+    order = await _get_standing(uow, step.order_id, undoing)
+    earlier = await uow.orders.find_version(step.version_id)
+    if earlier is None:
+        raise CannotUndo("This customer's data was erased.")
+    if len(order.refunds.done) != len(earlier.refunds.done):
+        raise await undoing.later_step(order.id)
+    if not order.kind.rules.counts_as_sale:
+        await _restore_old_debt(uow, order, earlier, undoing)
+    elif order.fulfilment_status.is_dispatched:
+        raise await undoing.later_step(order.id, StandingChanged)
+    else:
+        await restore_order(uow, order, earlier, actor=undoing.actor)
+
+
+async def reinstate(uow: UnitOfWork, step: SaleCancelled, undoing: Undoing) -> None:
+    """Place a cancelled order again, with its stock and its money. Raises `OutOfStock`."""
+    order = await uow.orders.get(step.order_id)
+    if step.ended_returns:
+        raise CannotUndo("This order ended together with its return. Enter the sale again.")
+    if order.status.is_paid:
+        return  # its money came before the provider had confirmed the cancellation
+    if (current := await uow.proposals.current_order(order.id)) and current.id != order.id:
+        raise await undoing.later_step(current.id, SaleEntered)
+
+    before = replace(order)
+    at = await uow.now()
+    order.reinstate(
+        step.before,
+        refund_count=step.refund_count,
+        hold=await _hold(uow, order),
+        actor=undoing.actor,
+        at=at,
+    )
+    await retake_voucher_use(uow, order, honour=True)
+    await _follow(uow, before, order)
+    await uow.flush()
+    await _give_money_back(uow, order, step, undoing)
+    if before.status is OrderStatus.REFUNDED:  # it cost nothing, and counted as paid
+        await complete_sale(uow, order, at=at, by_credit=True)
+
+
+async def reopen_proofs(uow: UnitOfWork, step: ProofsDecided, undoing: Undoing) -> None:
+    """Let the proofs wait for staff again."""
+    order = await uow.orders.get(step.order_id)
+    if not order.is_voided and await uow.payment_proofs.reopen(order.id, step.proof_ids):
+        order.receive_proof(at=await uow.now())
+
+
+async def require_no_returns(uow: UnitOfWork, order: Order, undoing: Undoing) -> None:
+    """Raise `LaterStep` for a return that is open, or whose goods have arrived."""
+    for order_return in await uow.returns.of_order(order.id):
+        is_dropped = order_return.status in (ReturnStatus.REFUSED, ReturnStatus.CANCELLED)
+        if order_return.received_at or not is_dropped:
+            message = Detail("This order has a return. Undo that first.")
+            raise await undoing.later_step(order_return.id, message=message)
+
+
+async def _get_standing(uow: UnitOfWork, order_id: OrderId, undoing: Undoing) -> Order:
+    """Return an order that has not ended. Raises `LaterStep`."""
+    order = await uow.orders.get(order_id)
+    if order.has_expired:
+        raise CannotUndo("This order has expired since.")
+    if not order.can_reopen or (order.called_off and not order.status.is_paid):
+        raise await undoing.later_step(order.id)
+    return order
+
+
+async def _require_goods_unmoved(
+    uow: UnitOfWork, order: Order, step: StandingChanged, undoing: Undoing
+) -> None:
+    if order.fulfilment_status is not step.after.fulfilment_status:
+        raise await undoing.later_step(order.id, StandingChanged)
+    await require_no_returns(uow, order, undoing)
+    for receipt in await uow.payments.receipts_of(order.id):
+        if receipt.status.has_money and (receipt.courier_account_id or receipt.is_advance):
+            message = Detail("The courier's money for this parcel is booked. Undo that first.")
+            raise await undoing.later_step(receipt.id, message=message)
+
+
+def _has_left_unpaid(order: Order, step: StandingChanged) -> bool:
+    """Check whether goods have left on the credit that a step gave."""
+    has_moved = order.fulfilment_status is not step.after.fulfilment_status
+    return has_moved and not (order.is_in_shop or order.status.is_paid)
+
+
+async def _restore_old_debt(
+    uow: UnitOfWork, order: Order, earlier: Order, undoing: Undoing
+) -> None:
+    if earlier.total.amount < order.settled:
+        raise await undoing.later_step(order.id)
+    if order.status.is_paid:
+        await owe_again(uow, order, undoing)
+    at = await uow.now()
+    order.correct_opening_balance(earlier.subtotal, actor=undoing.actor, at=at)
+    if not order.outstanding.amount:
+        await complete_sale(uow, order, at=at, by_credit=True)
+
+
+async def _give_money_back(
+    uow: UnitOfWork, order: Order, step: SaleCancelled, undoing: Undoing
+) -> None:
+    """Apply the money that the cancellation took off, unless it has been used since."""
+    at = await uow.now()
+    applied = 0
+    for payment_id, amount in step.receipts.items():
+        receipt = await uow.payments.get(payment_id)
+        missing = amount - receipt.applied.get(order.id, 0)
+        if missing <= 0 or not receipt.status.has_money:
+            continue
+        if receipt.balance.unapplied < missing or receipt.refund_due:
+            message = Detail("This order's money has been refunded or used. Undo that first.")
+            raise await undoing.later_step(receipt.id, message=message)
+        receipt.apply(order.id, missing, actor=undoing.actor, at=at)
+        await resolve_unapplied(uow, receipt, at=at)
+        applied += missing
+    if applied:
+        await book_applied(uow, order, applied, at=at, is_carried=True)
+
+
+async def _hold(uow: UnitOfWork, order: Order) -> timedelta:
+    return hold_for(await uow.tenants.get(order.tenant_id), order, await uow.now())
+
+
+async def _follow(uow: UnitOfWork, before: Order, order: Order) -> None:
+    """Move the stock as the order has moved, and start the timer of one that is unpaid."""
+    if order.holds_stock and before.has_sold_stock:
+        await uow.stock.reserve_sold(order)
+    elif not (before.holds_stock or before.has_sold_stock):
+        await uow.stock.reserve(order, had=before)
+        if order.has_sold_stock:
+            await uow.stock.consume(order)
+    if not order.status.is_paid:
+        await uow.tx.enqueue(expiry_task(order))

@@ -1,0 +1,127 @@
+"""Undoing what staff did with a customer's money. The caller holds the orders' locks."""
+
+from commerce_agent.application.services.activity.cards import reopen_cards_of
+from commerce_agent.application.services.activity.orders import owe_again
+from commerce_agent.application.services.activity.undoing import Undoing
+from commerce_agent.application.services.payments.applications import lock_orders
+from commerce_agent.application.services.payments.corrections import (
+    correct_receipt,
+    reverse_receipt,
+)
+from commerce_agent.application.services.payments.escalations import keep_unapplied
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.orders import OldDebtEntered, ProofsDecided, RestWaived
+from commerce_agent.domain.entities.activity.payments import (
+    MoneyApplied,
+    MoneyCorrected,
+    MoneyRecorded,
+    PaymentStep,
+)
+from commerce_agent.domain.entities.activity.step import CannotUndo
+from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.entities.proposals.proposal import Proposal
+from commerce_agent.domain.value_objects.ids import PaymentId
+from commerce_agent.domain.value_objects.payments import PaymentStatus
+from shared.kernel.errors import Detail
+
+
+async def take_back_recorded(uow: UnitOfWork, step: MoneyRecorded, undoing: Undoing) -> None:
+    await reverse_entered(uow, await entries_of(uow, step.payment_id), undoing)
+
+
+async def take_back_receipt(uow: UnitOfWork, payment_id: PaymentId, undoing: Undoing) -> None:
+    """Undo a receipt, and the old debt or the approved proof that the same tap came with."""
+    entries = await entries_of(uow, payment_id)
+    recorded = await uow.activity.standing(entries[0].id, MoneyRecorded)
+    tap = recorded[0].done if recorded else None
+    await reverse_entered(uow, entries, undoing)
+
+    order_ids = {order_id for entry in entries for order_id in entry.order_ids}
+    beside = await uow.activity.steps_of(tap.id) if tap else ()
+    await undoing.take_back(
+        [
+            stored
+            for stored in beside
+            if isinstance(stored.step, OldDebtEntered | ProofsDecided)
+            and stored.step.order_id in order_ids
+        ]
+    )
+
+
+async def entries_of(uow: UnitOfWork, payment_id: PaymentId) -> list[Payment]:
+    """Return a receipt as it was first entered and after each correction. The last one counts."""
+    named = await uow.payments.get(payment_id)
+    of_order = {payment.id: payment for payment in await uow.payments.of_order(named.order_id)}
+    corrections = {payment.corrects: payment for payment in of_order.values()}
+    entries = [named]
+    while entries[0].corrects in of_order:
+        entries.insert(0, of_order[entries[0].corrects])
+    while entries[-1].id in corrections:
+        entries.append(corrections[entries[-1].id])
+    return entries
+
+
+async def reverse_entered(
+    uow: UnitOfWork, entries: list[Payment], undoing: Undoing
+) -> list[Proposal]:
+    """Reverse the receipt of these `entries_of`, and return the cards that are open again."""
+    receipt = entries[-1]
+    if receipt.status is PaymentStatus.REVERSED:
+        return []
+    await _require_reversible(uow, receipt, undoing)
+
+    await reverse_receipt(uow, receipt, reason="", actor=undoing.actor, notify=False)
+    await undoing.include([entry.id for entry in entries], PaymentStep)
+    await uow.flush()
+    return [card for entry in entries for card in await reopen_cards_of(uow, entry.id, undoing)]
+
+
+async def restore_details(uow: UnitOfWork, step: MoneyCorrected, undoing: Undoing) -> None:
+    entries = await entries_of(uow, step.payment_id)
+    wrong = next(entry for entry in entries if entry.id == step.payment_id)
+    for entry in entries[entries.index(wrong) + 1 :]:
+        if await uow.activity.standing(entry.id, MoneyCorrected):
+            raise await undoing.later_step(entry.id, MoneyCorrected)
+    await correct_receipt(
+        uow,
+        entries[-1],
+        method=step.method,
+        paid_into=step.paid_into or None,
+        paid_at=step.paid_at,
+        amount=step.amount,
+        reason="",
+        actor=undoing.actor,
+        rng=undoing.rng,
+    )
+
+
+async def take_off_applied(uow: UnitOfWork, step: MoneyApplied, undoing: Undoing) -> None:
+    """Hold the money for the customer again, as far as it still pays that order."""
+    assert step.amount is not None
+    receipt = (await entries_of(uow, step.payment_id))[-1]
+    order = await uow.orders.get(step.order_ids[0])
+    amount = min(step.amount.amount, receipt.applied.get(order.id, 0))
+    if not amount:
+        return
+    if order.refunds.done:
+        raise await undoing.later_step(order.id)
+
+    receipt.unapply(order.id, amount, actor=undoing.actor, at=await uow.now())
+    order.withdraw(amount)
+    await owe_again(uow, order, undoing)
+    await keep_unapplied(uow, await uow.orders.get(receipt.order_id), receipt)
+
+
+async def _require_reversible(uow: UnitOfWork, receipt: Payment, undoing: Undoing) -> None:
+    if not receipt.is_recorded:
+        raise CannotUndo("A provider took this payment, so it can only be refunded.")
+    if receipt.is_advance or receipt.courier_account_id is not None:
+        message = Detail("This payment is part of a courier's payout. Undo the payout instead.")
+        raise await undoing.later_step(receipt.id, message=message)
+    if receipt.status is not PaymentStatus.PAID:
+        message = Detail("Some of this payment has been refunded. Undo the refund first.")
+        raise await undoing.later_step(receipt.id, message=message)
+    # Reopening an order takes its waivers back, which only their own undo should do.
+    for order_id in await lock_orders(uow, receipt.applied):
+        if order_id not in undoing.voiding and await uow.activity.standing(order_id, RestWaived):
+            raise await undoing.later_step(order_id, RestWaived)

@@ -1,0 +1,103 @@
+"""Undoing an activity, voiding a sale and taking back a payment."""
+
+import random
+from collections.abc import Collection
+from dataclasses import dataclass, field
+from uuid import UUID
+
+from commerce_agent.application.services.activity.payments import take_back_receipt
+from commerce_agent.application.services.activity.table import REVERSALS
+from commerce_agent.application.services.activity.undoing import Remainder, Undoing
+from commerce_agent.application.services.activity.voiding import void_sale
+from commerce_agent.application.services.payments.applications import lock_orders
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.activity.step import (
+    ActivityNotFound,
+    CannotUndo,
+    Undoer,
+    UndoNotAllowed,
+)
+from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
+from shared.kernel.ids import TenantId
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Undone:
+    """The result of an undo."""
+
+    is_repeat: bool
+    """True if all of it had been undone before, so that nothing has changed."""
+    remainders: list[Remainder]
+    retype: UUID | None
+
+
+@dataclass(frozen=True, slots=True)
+class UndoService:
+    """Each undo is one transaction, and sends the customer no message.
+
+    All raise `UndoNotAllowed`, `LaterStep` and `CannotUndo`, and then change nothing.
+    """
+
+    uow: UnitOfWorkFactory
+    rng: random.Random = field(default_factory=random.Random)
+
+    async def undo(self, tenant_id: TenantId, activity_id: UUID, by: Undoer) -> Undone:
+        """Take back an activity's standing steps. Raises `ActivityNotFound`."""
+        async with self.uow(tenant_id) as uow:
+            steps = await uow.activity.steps_of(activity_id)
+            tap = steps[0].done if steps else None
+            if tap is None or not by.may_see(tap):
+                raise ActivityNotFound
+            standing = [stored for stored in steps if stored.undone is None]
+            if standing and not by.may_undo(tap, at=await uow.now()):
+                raise UndoNotAllowed
+
+            subject_ids = {key for stored in steps for key in stored.step.subject_ids}
+            undoing = await self._begin(uow, subject_ids, by)
+            await undoing.take_back(standing)
+            if await uow.activity.has_told_customer(subject_ids, since=tap.created_at):
+                undoing.remainders.add(Remainder.MESSAGE_SENT)
+            return await _commit(undoing, by)
+
+    async def void(self, tenant_id: TenantId, order_id: OrderId, by: Undoer) -> Undone:
+        """Void a sale that was entered by mistake, whoever placed it. Raises `OrderNotFound`."""
+        async with self.uow(tenant_id) as uow:
+            undoing = await self._begin(uow, [order_id], by)
+            order = await uow.orders.get(order_id)
+            if order.adjustments.exchange_of and not order.is_voided:
+                raise CannotUndo("This order is the replacement of a return. Undo that return.")
+            if order.number and await uow.activity.has_told_customer([order_id]):
+                undoing.remainders.add(Remainder.MESSAGE_SENT)
+            await void_sale(uow, order, undoing)
+            return await _commit(undoing, by)
+
+    async def take_back_payment(
+        self, tenant_id: TenantId, payment_id: PaymentId, by: Undoer
+    ) -> Undone:
+        """Undo a recorded payment, whoever booked it. Raises `PaymentNotFound`."""
+        async with self.uow(tenant_id) as uow:
+            undoing = await self._begin(uow, [payment_id], by)
+            await take_back_receipt(uow, payment_id, undoing)
+            return await _commit(undoing, by)
+
+    async def _begin(self, uow: UnitOfWork, subject_ids: Collection[UUID], by: Undoer) -> Undoing:
+        """Take the locks in the order of all other writers, although the steps run backwards."""
+        await uow.activity.begin_undo()
+        conversation_ids, order_ids = await uow.activity.records_among(subject_ids)
+        for conversation_id in conversation_ids:
+            await uow.conversations.find(conversation_id)
+        await lock_orders(uow, order_ids)
+        return Undoing(uow=uow, table=REVERSALS, actor=by.name, rng=self.rng)
+
+
+async def _commit(undoing: Undoing, by: Undoer) -> Undone:
+    """Commit, if the caller may undo all that was taken back along with what they asked for."""
+    uow = undoing.uow
+    await uow.flush()
+    undone = await uow.activity.undone_now()
+    at = await uow.now()
+    if not all(by.may_undo(stored.done, at=at) for stored in undone):
+        raise UndoNotAllowed
+    await uow.commit()
+    remainders = [each for each in Remainder if undone and each in undoing.remainders]
+    return Undone(is_repeat=not undone, remainders=remainders, retype=undoing.retype)

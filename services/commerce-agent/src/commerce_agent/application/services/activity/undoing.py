@@ -1,0 +1,85 @@
+"""The state of one undo, which each step's reversal receives."""
+
+import random
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from enum import StrEnum
+from typing import Any
+from uuid import UUID
+
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.step import LaterStep, Step, StoredStep
+
+
+class Remainder(StrEnum):
+    """Something that an undo leaves as it is, because it has left the platform or is real."""
+
+    MESSAGE_SENT = "message_sent"
+    PROVIDER_PAYMENT = "provider_payment"
+    MONEY_KEPT = "money_kept"
+    """Money that also pays for something else, or was not entered for this sale, stays hers."""
+
+
+@dataclass(frozen=True, slots=True)
+class Reversal:
+    """A row of the undo table."""
+
+    undo: Callable[[UnitOfWork, Any, "Undoing"], Awaitable[None]]
+    waits_for: tuple[type[Step], ...] = ()
+    """The kinds of a later step on the same record that have to be undone first."""
+
+
+@dataclass(slots=True, kw_only=True)
+class Undoing:
+    """One undo, in one transaction. The chats and orders that its steps name are locked."""
+
+    uow: UnitOfWork
+    table: Mapping[type[Step], Reversal]
+    actor: str
+    rng: random.Random
+    remainders: set[Remainder] = field(default_factory=set)
+    voiding: set[UUID] = field(default_factory=set)
+    """The orders that it voids, whose other steps stand in nothing's way."""
+    retype: UUID | None = None
+    """A voided sale that had no card, so that staff may want to enter it again."""
+
+    async def take_back(self, steps: Sequence[StoredStep]) -> None:
+        """Undo steps, the last one first. One that an earlier of them included is skipped."""
+        for stored in reversed(steps):
+            standing = await self._standing_beside(stored.step)
+            if stored.id not in {each.id for each in standing} and stored.step.subject_ids:
+                continue
+            self._require_last(stored, standing)
+            await self.uow.activity.mark_undone([stored])
+            await self.table[type(stored.step)].undo(self.uow, stored.step, self)
+            await self.uow.flush()
+
+    async def include(self, subject_ids: Iterable[UUID], *kinds: type[Step]) -> None:
+        """Count the standing steps about these records as undone, because the caller undid them."""
+        for subject_id in subject_ids:
+            steps = await self.uow.activity.standing(subject_id, *kinds)
+            about = [stored for stored in steps if stored.step.subject_ids[0] == subject_id]
+            await self.uow.activity.mark_undone(about)
+
+    async def later_step(
+        self, subject_id: UUID, *kinds: type[Step], message: str = ""
+    ) -> LaterStep:
+        """Build the error that leads to a record's newest standing step, or else to the record."""
+        steps = await self.uow.activity.standing(subject_id, *kinds)
+        return _in_the_way(subject_id, steps[-1] if steps else None, message)
+
+    async def _standing_beside(self, step: Step) -> Sequence[StoredStep]:
+        return await self.uow.activity.standing(step.subject_ids[0]) if step.subject_ids else ()
+
+    def _require_last(self, stored: StoredStep, standing: Sequence[StoredStep]) -> None:
+        waits_for = self.table[type(stored.step)].waits_for
+        for later in reversed(standing):
+            if later.id == stored.id:
+                return
+            if isinstance(later.step, waits_for):
+                raise _in_the_way(stored.step.subject_ids[0], later, "")
+
+
+def _in_the_way(subject_id: UUID, stored: StoredStep | None, message: str) -> LaterStep:
+    activity_id = str(stored.done.id) if stored and stored.done else None
+    return LaterStep(message, subject_id=str(subject_id), activity_id=activity_id)

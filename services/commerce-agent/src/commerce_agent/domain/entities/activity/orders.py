@@ -1,0 +1,93 @@
+"""The steps that staff take on orders."""
+
+from dataclasses import dataclass, field
+from typing import ClassVar
+from uuid import UUID
+
+from commerce_agent.domain.entities.activity.step import Step
+from commerce_agent.domain.value_objects.ids import MessageId, OrderId, PaymentId
+from commerce_agent.domain.value_objects.orders.standing import Standing
+
+
+@dataclass(frozen=True, kw_only=True)
+class OrderStep(Step):
+    order_id: OrderId
+
+
+@dataclass(frozen=True, kw_only=True)
+class SaleEntered(OrderStep):
+    kind: ClassVar[str] = "sale_entered"
+
+
+@dataclass(frozen=True, kw_only=True)
+class OldDebtEntered(OrderStep):
+    kind: ClassVar[str] = "old_debt_entered"
+
+
+@dataclass(frozen=True, kw_only=True)
+class SaleCorrected(OrderStep):
+    kind: ClassVar[str] = "sale_corrected"
+
+    version_id: UUID
+    """The stored copy of the order before it."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class SaleCancelled(OrderStep):
+    """An order was cancelled, replaced, or came back unpaid."""
+
+    kind: ClassVar[str] = "sale_cancelled"
+
+    before: Standing
+    receipts: dict[PaymentId, int] = field(default_factory=dict)
+    """What each receipt had paid of it."""
+    refund_count: int = 0
+    """How many refunds and credits it had. A lost parcel adds one."""
+    ended_returns: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class RestWaived(OrderStep):
+    kind: ClassVar[str] = "rest_waived"
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProofsDecided(OrderStep):
+    kind: ClassVar[str] = "proofs_decided"
+
+    proof_ids: tuple[MessageId, ...]
+
+
+@dataclass(frozen=True, kw_only=True)
+class StandingChanged(OrderStep):
+    """A step that moves an order's goods or its day to pay, and no money."""
+
+    before: Standing
+    after: Standing
+
+
+@dataclass(frozen=True, kw_only=True)
+class PackingStarted(StandingChanged):
+    kind: ClassVar[str] = "packing_started"
+
+
+@dataclass(frozen=True, kw_only=True)
+class GoodsShipped(StandingChanged):
+    kind: ClassVar[str] = "goods_shipped"
+
+
+@dataclass(frozen=True, kw_only=True)
+class GoodsHandedOver(StandingChanged):
+    kind: ClassVar[str] = "goods_handed_over"
+
+
+@dataclass(frozen=True, kw_only=True)
+class GoodsKept(StandingChanged):
+    """Staff said that they still have the goods of a recorded sale."""
+
+    kind: ClassVar[str] = "goods_kept"
+
+
+@dataclass(frozen=True, kw_only=True)
+class PaydaySet(StandingChanged):
+    kind: ClassVar[str] = "payday_set"

@@ -1,0 +1,63 @@
+"""The steps that staff take with customers' money."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import ClassVar, Self
+
+from commerce_agent.domain.entities.activity.step import Step
+from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
+from commerce_agent.domain.value_objects.payments import ManualMethod
+from shared.kernel.money import Money
+
+
+@dataclass(frozen=True, kw_only=True)
+class PaymentStep(Step):
+    payment_id: PaymentId
+    order_ids: tuple[OrderId, ...]
+
+
+@dataclass(frozen=True, kw_only=True)
+class MoneyRecorded(PaymentStep):
+    kind: ClassVar[str] = "money_recorded"
+
+    is_for_debts: bool = False
+    """True if staff named the customer and no order. Such money outlasts a voided sale."""
+
+    @classmethod
+    def of(cls, receipt: Payment, *, is_for_debts: bool = False) -> Self:
+        return cls(
+            payment_id=receipt.id,
+            order_ids=tuple(sorted(receipt.order_ids)),
+            amount=Money(receipt.balance.captured, receipt.balance.currency),
+            is_for_debts=is_for_debts,
+        )
+
+
+@dataclass(frozen=True, kw_only=True)
+class MoneyCorrected(PaymentStep):
+    """The fields are those of the receipt before its correction."""
+
+    kind: ClassVar[str] = "money_corrected"
+
+    method: ManualMethod
+    paid_into: str
+    paid_at: datetime
+
+    @classmethod
+    def of(cls, wrong: Payment) -> Self:
+        return cls(
+            payment_id=wrong.id,
+            order_ids=tuple(sorted(wrong.order_ids)),
+            amount=Money(wrong.balance.captured, wrong.balance.currency),
+            method=ManualMethod(wrong.method),
+            paid_into=wrong.paid_into,
+            paid_at=wrong.paid_at or wrong.created_at,
+        )
+
+
+@dataclass(frozen=True, kw_only=True)
+class MoneyApplied(PaymentStep):
+    """Money that the shop held for a customer paid the one order of ``order_ids``."""
+
+    kind: ClassVar[str] = "money_applied"

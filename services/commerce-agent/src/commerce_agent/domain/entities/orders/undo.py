@@ -1,0 +1,88 @@
+"""The ways in which an undo takes an order back. They are outside the `OrderStatus` transitions."""
+
+from dataclasses import fields, replace
+from datetime import datetime, timedelta
+from typing import Final
+
+from commerce_agent.domain.entities.orders.settlement import Settlement
+from commerce_agent.domain.entities.orders.write_off import WriteOffKind
+from commerce_agent.domain.events.order_events import OrderCancelled, OrderRestored
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.orders.standing import Standing
+
+_COPIED: Final = tuple(field.name for field in fields(Standing) if field.name != "has_tracking")
+
+
+class Undo(Settlement):
+    """The part of `Order` that goes back. The caller lets the stock follow.
+
+    ``hold`` is the new time to pay of an order that can expire again.
+    """
+
+    @property
+    def standing(self) -> Standing:
+        copied = {name: getattr(self, name) for name in _COPIED}
+        return Standing(has_tracking=bool(self.tracking), **copied)
+
+    def go_back(
+        self, before: Standing, after: Standing, *, hold: timedelta, actor: str, at: datetime
+    ) -> None:
+        """Take back what one step has changed, and keep what other steps have changed since."""
+        self._begin_undo(self.status)
+        for name in _COPIED:
+            if getattr(self, name) == getattr(after, name):
+                setattr(self, name, getattr(before, name))
+        if after.has_tracking and not before.has_tracking:
+            self.tracking = ""
+
+        if self.status.is_paid:
+            self.status = self._paid_status
+        else:
+            self._wait_again(hold, at)
+        self._record_restored(actor, at)
+
+    def owe_again(self, *, waived: int = 0, hold: timedelta, actor: str, at: datetime) -> None:
+        """Wait for payment again, after money was taken off or without this much of a waiver."""
+        self._begin_undo(OrderStatus.CONFIRMED)
+        self._take_back(WriteOffKind.WAIVED, waived, at, actor)
+        self.close_payment_question(at=at)
+        self._wait_again(hold, at)
+        self._record_restored(actor, at)
+
+    def reinstate(
+        self, before: Standing, *, refund_count: int, hold: timedelta, actor: str, at: datetime
+    ) -> None:
+        """Undo a cancellation. The order is unpaid until the caller gives it its money back."""
+        self._begin_undo(OrderStatus.CONFIRMED)
+        self.called_off = None
+        self.refunds = replace(self.refunds, done=self.refunds.done[:refund_count])
+        for name in _COPIED:
+            setattr(self, name, getattr(before, name))
+        self._wait_again(hold, at)
+        self._record_restored(actor, at)
+
+    def void(self, *, actor: str, at: datetime) -> None:
+        """Cancel a sale that never happened, wherever its goods are. It has no money left."""
+        was_cancelled = self.status is OrderStatus.CANCELLED
+        self._begin_undo(OrderStatus.CANCELLED)
+        self._take_back(WriteOffKind.WAIVED, self.written_off_as(WriteOffKind.WAIVED), at, actor)
+        self.is_voided = True
+        self.fulfilment_status = FulfilmentStatus.UNFULFILLED
+        self.collected_at = None
+        self.replaces = None  # the original has no replacement any more
+        if not was_cancelled:
+            self._record(OrderCancelled(**self._event_fields(at), actor=actor, reason=""))
+
+    def _begin_undo(self, status: OrderStatus) -> None:
+        self._move_to(status)
+        self.undo_count += 1
+
+    def _wait_again(self, hold: timedelta, at: datetime) -> None:
+        """Wait as after a reversed payment, but keep a recorded sale's agreed day."""
+        agreed_day = self.due_at
+        self._await_payment(hold=hold, at=at)
+        if not self.kind.rules.expires:
+            self.due_at = self.due_at or agreed_day
+
+    def _record_restored(self, actor: str, at: datetime) -> None:
+        self._record(OrderRestored(**self._event_fields(at), number=self.number or "", actor=actor))

@@ -1,0 +1,56 @@
+"""Tables for the activity of staff and programs."""
+
+from sqlalchemy import Column, Index, PrimaryKeyConstraint, Table, Text, Uuid
+from sqlalchemy.dialects.postgresql import JSONB
+
+from shared.persistence.metadata import (
+    belongs_to,
+    lookup_index,
+    metadata,
+    tenant_id,
+    timestamp_column,
+)
+
+activities = Table(
+    "activities",
+    metadata,
+    tenant_id(),
+    Column("id", Uuid, nullable=False),
+    Column("actor", Text, nullable=False),
+    Column("actor_id", Uuid),
+    timestamp_column("created_at", now=True),
+    PrimaryKeyConstraint("tenant_id", "id"),
+    belongs_to("tenants", ondelete="CASCADE"),
+    Index("ix_activities_created", "tenant_id", "created_at", "id"),
+)
+"""The append-only record of the requests that took a step or undid one."""
+
+activity_steps = Table(
+    "activity_steps",
+    metadata,
+    tenant_id(),
+    Column("id", Uuid, nullable=False),
+    Column("activity_id", Uuid),
+    Column("kind", Text, nullable=False),
+    Column("data", JSONB, nullable=False),
+    Column("undone_by", Uuid),
+    timestamp_column("created_at", now=True),
+    PrimaryKeyConstraint("tenant_id", "id"),
+    belongs_to("tenants", ondelete="CASCADE"),
+    belongs_to("activities", "activity_id", name="fk_activity_steps_activity"),
+    belongs_to("activities", "undone_by", name="fk_activity_steps_undone_by"),
+    lookup_index("ix_activity_steps_activity", "activity_id"),
+    lookup_index("ix_activity_steps_undone_by", "undone_by"),
+)
+"""Only ``undone_by`` of a step ever changes."""
+
+activity_subjects = Table(
+    "activity_subjects",
+    metadata,
+    tenant_id(),
+    Column("subject_id", Uuid, nullable=False),
+    Column("step_id", Uuid, nullable=False),
+    PrimaryKeyConstraint("subject_id", "step_id", "tenant_id"),
+    belongs_to("tenants", ondelete="CASCADE"),
+)
+"""Each step's `Step.subject_ids`. Under row-level security, an array would use no index."""

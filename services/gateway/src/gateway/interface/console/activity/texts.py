@@ -1,0 +1,56 @@
+"""The words of the activity list."""
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from typing import Final
+
+from commerce_agent.application.services.activity.undoing import Remainder
+from commerce_agent.domain.entities.activity import cards, orders, payments
+from commerce_agent.domain.entities.activity.step import Step, StoredStep
+from gateway.interface.formatting.values import money
+from gateway.interface.i18n.translations import N_, _
+
+STEP_NAMES: Final[Mapping[type[Step], str]] = {
+    # Cards
+    cards.CardRecorded: "",
+    cards.CardDismissed: N_("Card dismissed"),
+    cards.CardMatched: N_("Card closed as already recorded"),
+    cards.CardReplaced: "",
+    # Orders
+    orders.SaleEntered: N_("Sale entered"),
+    orders.OldDebtEntered: N_("Old debt entered"),
+    orders.SaleCorrected: N_("Order corrected"),
+    orders.SaleCancelled: N_("Order cancelled"),
+    orders.PackingStarted: N_("Preparation started"),
+    orders.GoodsShipped: N_("Shipped or ready for pick-up"),
+    orders.GoodsHandedOver: N_("Goods handed over"),
+    orders.GoodsKept: N_("Goods still in the shop"),
+    orders.PaydaySet: N_("Day to pay set"),
+    orders.RestWaived: N_("Rest waived"),
+    orders.ProofsDecided: N_("Payment proof checked"),
+    # Customers' money
+    payments.MoneyRecorded: N_("Payment recorded"),
+    payments.MoneyCorrected: N_("Payment corrected"),
+    payments.MoneyApplied: N_("Paid from the customer's balance"),
+}
+"""A step without a name always stands beside one that says more."""
+
+REMAINDERS: Final[Mapping[Remainder, str]] = {
+    Remainder.MESSAGE_SENT: N_("The customer has had a message about it, which stays sent."),
+    Remainder.PROVIDER_PAYMENT: N_(
+        "The provider's payment is not undone. Refund it, or use it for another order."
+    ),
+    Remainder.MONEY_KEPT: N_("Money that was not for this sale alone stays the customer's."),
+}
+
+
+def describe(steps: Sequence[StoredStep]) -> list[str]:
+    """Name steps with their sums. Equal ones share a line, such as "Goods handed over (3)"."""
+    named = (stored.step for stored in steps if STEP_NAMES[type(stored.step)])
+    lines = Counter(map(_describe, named))
+    return [line if count == 1 else f"{line} ({count})" for line, count in lines.items()]
+
+
+def _describe(step: Step) -> str:
+    name = _(STEP_NAMES[type(step)])
+    return f"{name}: {money(step.amount)}" if step.amount else name
