@@ -1,0 +1,105 @@
+"""A card opens again when its decision is undone, and can then be decided as before."""
+
+from datetime import timedelta
+
+import pytest
+
+from shared.kernel.clock import utc_now
+
+
+async def open_cards(shop):
+    cards = await shop.stored("proposals", "kind, id, status")
+    return {kind: card for kind, card, status in cards if status == "open"}
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("way", ["confirmation", "order page"])
+async def test_a_voided_sale_takes_its_payment_with_it_and_both_cards_open(erring, way):
+    order = await erring.order(is_handed_over=True)
+    payment = await erring.payment(order)
+    before = await erring.state()
+    undo = await erring.did(f"/proposals/{order}/accept", payment=payment)
+    recorded = await erring.state()
+
+    response = await erring.post(undo if way == "confirmation" else f"/activity/orders/{order}/void")
+
+    assert "hx-redirect" not in response.headers
+    assert await erring.state() == before
+    cards = await open_cards(erring)
+    await erring.did(f"/proposals/{cards['order']}/accept", payment=cards["payment"])
+    again = await erring.state()
+    assert [again[part] for part in ("stock", "money", "net_profit")] == [
+        recorded[part] for part in ("stock", "money", "net_profit")
+    ]
+    assert (await erring.stored("domain_events", "name")).count("proposal.created") == 2
+
+
+async def test_a_payment_alone_is_taken_back_and_its_card_opens(erring):
+    order = await erring.order()
+    payment = await erring.payment(order)
+    await erring.did(f"/proposals/{order}/accept", payment=payment)
+    [receipt] = await erring.stored("payments", "id")
+
+    await erring.says(f"/activity/payments/{receipt}/undo")
+
+    assert await erring.books() == [(200_000, 0)]
+    assert await open_cards(erring) == {"payment": payment}
+    assert "Partly undone by" in await erring.page("/console/activity")
+
+
+@pytest.mark.parametrize("amount", [None, 50_000])
+async def test_a_dismissed_card_is_listed_and_opens_with_its_payment(erring, amount):
+    order = await erring.order()
+    payment = await erring.payment(order, amount)
+    undo = await erring.did(f"/proposals/{order}/dismiss")
+    assert "Card dismissed" in await erring.page("/console/activity")
+
+    assert await erring.says(undo) == "Undone."
+
+    assert await open_cards(erring) == {"order": order, "payment": payment}
+    await erring.did(f"/proposals/{order}/accept", payment=payment)
+    assert await erring.books() == [(200_000, amount or 200_000)]
+
+
+async def test_a_card_that_was_taken_for_the_same_sale_opens(erring):
+    similar = await erring.by_hand(1)
+    order = await erring.order()
+    undo = await erring.did(f"/proposals/{order}/dismiss?same_as={similar['id']}")
+
+    await erring.says(undo)
+
+    assert await open_cards(erring) == {"order": order}
+
+
+async def test_undoing_a_change_puts_the_original_back_with_its_deposit(erring):
+    original = await erring.order()
+    await erring.did(f"/proposals/{original}/accept")
+    await erring.receives(original, 50_000)
+    change = await erring.order(quantity=3, replaces=original, agreed_at=utc_now())
+    before = await erring.state()
+    undo = await erring.did(f"/proposals/{change}/accept")
+
+    assert await erring.says(undo) == "Undone."
+
+    assert await erring.state() == before
+    await erring.did(f"/proposals/{(await open_cards(erring))['order']}/accept")
+    assert (await erring.books())[-1] == (300_000, 50_000)
+
+
+async def test_one_sale_of_an_evenings_hand_over_is_voided_and_the_others_are_undone(erring):
+    sales = []
+    for days in (2, 3, 4):
+        sales.append(await erring.order(quantity=days, agreed_at=utc_now() - timedelta(days=days)))
+        await erring.did(f"/proposals/{sales[-1]}/accept", distinct_from=sales[:-1])
+    await erring.receives(sales[1], 300_000)
+    before = await erring.state()
+    undo = await erring.did("/proposals/hand-overs", listed=sales, ticked=sales)
+    assert "Goods handed over (3)" in await erring.page("/console/activity")
+
+    assert await erring.says(undo) == "Undone."
+    assert await erring.state() == before
+
+    undo = await erring.did("/proposals/hand-overs", listed=sales, ticked=sales)
+    await erring.says(f"/activity/orders/{sales[0]}/void")
+    assert await erring.says(undo) == "Undone."
+    assert await erring.stored("orders", "status") == ["cancelled", "paid", "confirmed"]
