@@ -10,7 +10,7 @@ from tests.support.commerce.own_number.cards import Sale
 from tests.support.gateway.corrections import audit_books, rupiah
 from tests.support.gateway.work import WorkShop
 
-_FIGURES = ("net_cash", "gross_profit", "net_profit")
+_FIGURES = ("gross_profit", "net_profit")
 _BOOKS = {
     "orders": "SELECT number, status, fulfilment_status, total, paid, outstanding, collect_later,"
     " tracking, proof_at IS NULL, note FROM orders WHERE tenant_id = $1 AND NOT is_voided",
@@ -55,7 +55,7 @@ class ErringShop(Sale):
         db = self.work.db
         found = {name: await db.fetch(query, self.work.shop.id) for name, query in _BOOKS.items()}
         state = {name: sorted(map(tuple, table), key=repr) for name, table in found.items()}
-        total = (await self.work.must("GET", "/reports/sales"))["total"]
+        total = (await self.work.must("GET", "/reports/gross-profit"))["total"]
         return state | {name: total[name] for name in _FIGURES}
 
 

@@ -21,7 +21,9 @@ async def test_a_voided_sale_takes_its_payment_with_it_and_both_cards_open(errin
     undo = await erring.did(f"/proposals/{order}/accept", payment=payment)
     recorded = await erring.state()
 
-    response = await erring.post(undo if way == "confirmation" else f"/activity/orders/{order}/void")
+    response = await erring.post(
+        undo if way == "confirmation" else f"/activity/orders/{order}/void"
+    )
 
     assert "hx-redirect" not in response.headers
     assert await erring.state() == before

@@ -175,10 +175,6 @@ class Stock(Protocol):
         """Restock units that were sold but never shipped."""
         ...
 
-    async def reserve_sold(self, order: Order) -> None:
-        """Undo `consume`. The units never become available, so they keep their cost."""
-        ...
-
     async def already_counted(self, order: Order) -> Mapping[str, Exact]:
         """Return the steps that `give_counted` would give the order, by the SKU that has them."""
         ...

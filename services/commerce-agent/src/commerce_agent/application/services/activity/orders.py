@@ -204,9 +204,10 @@ async def _hold(uow: UnitOfWork, order: Order) -> timedelta:
 async def _follow(uow: UnitOfWork, before: Order, order: Order) -> None:
     """Move the stock as the order has moved, and start the timer of one that is unpaid."""
     if order.holds_stock and before.has_sold_stock:
-        await uow.stock.reserve_sold(order)
+        await uow.stock.put_back(order)
+        await uow.stock.reserve_again(order)
     elif not (before.holds_stock or before.has_sold_stock):
-        await uow.stock.reserve(order, had=before)
+        await uow.stock.reserve_again(order)
         if order.has_sold_stock:
             await uow.stock.consume(order)
     if not order.status.is_paid:

@@ -8,7 +8,7 @@ from commerce_agent.application.services.payments.corrections import (
     correct_receipt,
     reverse_receipt,
 )
-from commerce_agent.application.services.payments.escalations import keep_unapplied
+from commerce_agent.application.services.payments.escalations import leave_unapplied
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.orders import OldDebtEntered, ProofsDecided, RestWaived
 from commerce_agent.domain.entities.activity.payments import (
@@ -109,7 +109,7 @@ async def take_off_applied(uow: UnitOfWork, step: MoneyApplied, undoing: Undoing
     receipt.unapply(order.id, amount, actor=undoing.actor, at=await uow.now())
     order.withdraw(amount)
     await owe_again(uow, order, undoing)
-    await keep_unapplied(uow, await uow.orders.get(receipt.order_id), receipt)
+    await leave_unapplied(uow, await uow.orders.get(receipt.order_id), receipt)
 
 
 async def _require_reversible(uow: UnitOfWork, receipt: Payment, undoing: Undoing) -> None:

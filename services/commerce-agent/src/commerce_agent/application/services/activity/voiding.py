@@ -1,7 +1,5 @@
 """Voiding a sale that was entered by mistake. The caller holds its lock."""
 
-from dataclasses import replace
-
 from commerce_agent.application.services.activity.cards import detach_payments, reopen_cards_of
 from commerce_agent.application.services.activity.orders import require_no_returns
 from commerce_agent.application.services.activity.payments import entries_of, reverse_entered
@@ -12,10 +10,10 @@ from commerce_agent.application.services.payments.applications import (
     release_receipts,
 )
 from commerce_agent.application.services.payments.escalations import (
-    escalate_unapplied,
-    keep_unapplied,
+    leave_unapplied,
     resolve_overdue,
 )
+from commerce_agent.application.services.stock import restock_voided
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.orders import (
     OldDebtEntered,
@@ -50,17 +48,17 @@ async def void_sale(uow: UnitOfWork, order: Order, undoing: Undoing) -> None:
 
     payment_cards = await _reverse_own_receipts(uow, order, undoing)
     await _release_other_money(uow, order, undoing)
-    before = replace(order)
+    original_id = order.replaces
     at = await uow.now()
+    await restock_voided(uow, order)
     order.void(actor=undoing.actor, at=at)
-    await _restock(uow, before)
     await close_outdated_links(uow, order, at=at)
     await resolve_overdue(uow, order, at=at)
     await uow.flush()
 
-    if before.replaces is not None:
-        await undoing.take_back(await uow.activity.standing(before.replaces, SaleCancelled))
-    if not await reopen_cards_of(uow, order.id, undoing) and before.replaces is None:
+    if original_id is not None:
+        await undoing.take_back(await uow.activity.standing(original_id, SaleCancelled))
+    if not await reopen_cards_of(uow, order.id, undoing) and original_id is None:
         await detach_payments(uow, order.id, payment_cards)
         undoing.retype = order.id if entered is SaleEntered else None
 
@@ -111,20 +109,9 @@ async def _release_other_money(uow: UnitOfWork, order: Order, undoing: Undoing) 
     if not await paying_receipts(uow, order):
         return
     for receipt in await release_receipts(uow, order, actor=undoing.actor, at=await uow.now()):
-        owner = await uow.orders.get(receipt.order_id)
-        if receipt.is_recorded:
-            await keep_unapplied(uow, owner, receipt)
-        else:
-            await escalate_unapplied(uow, owner, receipt)
+        await leave_unapplied(uow, await uow.orders.get(receipt.order_id), receipt)
         if order.replaces is None:  # or else the original takes it again
             is_own = receipt.is_recorded
             undoing.remainders.add(Remainder.MONEY_KEPT if is_own else Remainder.PROVIDER_PAYMENT)
     await uow.activity.mark_undone(await uow.activity.standing(order.id, MoneyApplied))
     await uow.flush()  # the reports count what a cancelled order still has as a kept deposit
-
-
-async def _restock(uow: UnitOfWork, sold: Order) -> None:
-    if sold.holds_stock:
-        await uow.stock.release(sold)
-    elif sold.has_sold_stock:
-        await uow.stock.put_back(sold)

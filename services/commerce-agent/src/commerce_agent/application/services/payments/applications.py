@@ -210,5 +210,6 @@ async def reopen_order(uow: UnitOfWork, order: Order, uncollected: int, *, at: d
     if order.fulfilment_status.is_dispatched:
         renew_credits(order, await uow.returns.of_order(order.id), at=at)
     if was_paid and order.holds_stock:
-        await uow.stock.reserve_sold(order)
+        await uow.stock.put_back(order)
+        await uow.stock.reserve_again(order)
     await uow.tx.enqueue(expiry_task(order))

@@ -13,6 +13,7 @@ from commerce_agent.application.services.payments.applications import (
 )
 from commerce_agent.application.services.payments.escalations import resolve_unapplied
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.payments import MoneyApplied
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
@@ -72,6 +73,7 @@ async def _pay(uow: UnitOfWork, order: Order, *, actor: str) -> None:
     for payment in await uow.payments.held_for(order.customer_id):
         if part := min(payment.balance.unapplied, order.outstanding.amount - applied):
             payment.apply(order.id, part, actor=actor, at=at)
+            await uow.activity.note(MoneyApplied.of(payment, order.id, part))
             await resolve_unapplied(uow, payment, at=at)
             applied += part
     if applied:

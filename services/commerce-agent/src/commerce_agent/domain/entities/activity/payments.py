@@ -61,3 +61,8 @@ class MoneyApplied(PaymentStep):
     """Money that the shop held for a customer paid the one order of ``order_ids``."""
 
     kind: ClassVar[str] = "money_applied"
+
+    @classmethod
+    def of(cls, receipt: Payment, order_id: OrderId, amount: int) -> Self:
+        applied = Money(amount, receipt.balance.currency)
+        return cls(payment_id=receipt.id, order_ids=(order_id,), amount=applied)

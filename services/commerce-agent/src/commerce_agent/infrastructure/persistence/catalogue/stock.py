@@ -271,12 +271,6 @@ class SqlStock(TenantStore):
                 await self._take_back(order, moved, wanted, moved.own_cost)
                 await self._withdraw_counted(order, variant_id, wanted)
 
-    async def reserve_sold(self, order: Order) -> None:
-        for (_, variant_id), wanted in await self._to_move(order):
-            if await self._update(_CONSUME, order, variant_id, -wanted):
-                await self._record(order, variant_id, MovementKind.RETURNED, on_hand=wanted)
-                await self._record(order, variant_id, MovementKind.RESERVED, reserved=wanted)
-
     async def already_counted(self, order: Order) -> Tally[str]:
         counted: Tally[str] = Tally()
         if not order.may_have_left:

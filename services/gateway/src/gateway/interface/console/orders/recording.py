@@ -287,6 +287,7 @@ async def record_receipt(
         record = partial(view.manual_payments.record_many, view.tenant_id)
 
     options = _receipt_options(view, form, entry, paid_at)
+    options["is_for_debts"] = pays_in_turn
     if uses_held:
         options["uses_held_of"] = orders[0].customer_id
     try:
