@@ -112,7 +112,8 @@ async def reinstate(uow: UnitOfWork, step: SaleCancelled, undoing: Undoing) -> N
         at=at,
     )
     await retake_voucher_use(uow, order, honour=True)
-    await _follow(uow, before, order)
+    was_lost = len(before.refunds.done) > step.refund_count  # so its goods never came back
+    await _follow(uow, order if was_lost else before, order)
     await uow.flush()
     await _give_money_back(uow, order, step, undoing)
     if before.status is OrderStatus.REFUNDED:  # it cost nothing, and counted as paid

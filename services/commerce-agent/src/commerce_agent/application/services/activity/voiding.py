@@ -40,6 +40,8 @@ async def void_sale(uow: UnitOfWork, order: Order, undoing: Undoing) -> None:
     """
     if order.is_voided:
         return
+    if order.refunds.done:  # a lost parcel's goods count as refunded
+        await undoing.take_back(await uow.activity.standing(order.id, SaleCancelled))
     await _require_voidable(uow, order, undoing)
     undoing.voiding.add(order.id)
     entered = SaleEntered if order.kind.rules.counts_as_sale else OldDebtEntered
@@ -86,7 +88,7 @@ async def _require_voidable(uow: UnitOfWork, order: Order, undoing: Undoing) -> 
             message = Detail("The courier's money for this parcel is booked. Undo that first.")
             raise await undoing.later_step(receipt.id, message=message)
     if order.refunds.done or order.status is OrderStatus.REFUNDED:
-        raise await undoing.later_step(order.id, SaleCancelled)
+        raise await undoing.later_step(order.id)
 
 
 async def _reverse_own_receipts(uow: UnitOfWork, order: Order, undoing: Undoing) -> list[Proposal]:
