@@ -259,6 +259,6 @@ BLOCKERS: Final = (
             _has(returns.c.lines, _DECIMALS) | _has(returns.c.terms, _DECIMALS)),
     Blocker("0190", "Proposals that are not in whole steps", "fail to read them",
             _has(proposals.c.content, _DECIMALS)),
-    Blocker("0198", "Orders on which a step was undone", "miscount them in the reports",
+    Blocker("0199", "Orders on which a step was undone", "miscount them in the reports",
             orders.c.undo_count > 0),
 )  # fmt: skip

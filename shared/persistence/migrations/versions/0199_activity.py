@@ -2,8 +2,8 @@
 
 from alembic import op
 
-revision = "0198"
-down_revision = "0197"
+revision = "0199"
+down_revision = "0198"
 
 _TENANT = "tenant_id = nullif(current_setting('app.tenant', true), '')::uuid"
 _STATEMENTS = """
