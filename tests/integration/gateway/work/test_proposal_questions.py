@@ -200,7 +200,7 @@ async def test_an_instalments_card_names_what_else_she_owes(sale):
 
     page = await sale.page()
 
-    assert "Rp40.000 will still be due." in page
+    assert "Rp40.000 less than" in page
     assert "Other unpaid orders of this customer: Rp110.000" in page
 
 
@@ -225,7 +225,7 @@ async def test_an_old_debt_needs_the_right_to_record_payments(sale, work):
 async def test_an_instalment_for_two_tabs_pays_the_oldest_first(sale, named):
     tabs = [await sale.tab(60_000), await sale.tab(80_000, hours_ago=24)]
     payment = await sale.payment(None if named is None else tabs[named], 100_000)
-    assert "Rp40.000 will still be due" in await sale.page()
+    assert "Use the rest for the other debts" in await sale.page()
 
     assert await press(sale, payment, "Record: Cash") == "done"
     assert await sale.books() == [(60_000, 60_000), (80_000, 40_000)]
@@ -335,14 +335,6 @@ async def test_her_answer_on_a_payment_records_its_order_too(sale, fields, label
 
     assert await press(sale, payment, label) == "done"
     assert await sale.books() == [(190_000, 190_000)]
-
-
-async def test_she_can_keep_the_change(sale):
-    payment = await sale.payment(await sale.tab(48_000), 50_000)
-    assert "You keep Rp2.000" in await sale.page()
-
-    assert await sale.tap(payment, use="orders_and_rounding") == "done"
-    assert await sale.books() == [(50_000, 50_000)]
 
 
 async def test_a_programs_sum_pays_its_order_and_an_old_debt(sale):

@@ -289,7 +289,7 @@ async def test_a_transfer_that_was_rounded_up_takes_one_tap(sale, work):
 
 async def test_too_much_money_is_edited_in_the_usual_dialog(sale):
     payment = await sale.payment((await sale.by_hand())["id"], 250_000)
-    assert "Rp50.000 too much stays" in await sale.page()
+    assert "Rp50.000 more than" in await sale.page()
     assert 'value="250.000"' in await sale.page(f"{PAGE}/{payment}/payment")
 
     taps = [await sale.tap(payment, "payment", method="qris", amount="200000") for _ in range(2)]

@@ -35,7 +35,7 @@ PAYMENT = ProposedPayment(
 SALE = ProposedOrder(lines=(ProposedLine(name="Kopi", quantity=2),), delivery=HOME, agreed_at=AT)
 
 
-def plans(amount, named=None, debts=(), **said):
+def plan_of(amount, named=None, debts=(), **said):
     return plan_payment(replace(PAYMENT, **said), rp(amount), named, debts)
 
 
@@ -75,16 +75,16 @@ def test_the_amount_that_was_said_is_booked_or_else_what_is_due():
 def test_money_pays_the_named_order_or_the_debts_that_add_up_to_it_or_the_oldest():
     debts = older, newer = [tab(20_000), tab(30_000)]
 
-    assert plans(20_000, newer, debts)[0].orders == [newer]
-    assert plans(30_000, None, debts)[0].orders == [newer]
+    assert plan_of(20_000, newer, debts).orders == [newer]
+    assert plan_of(30_000, None, debts).orders == [newer]
 
-    instalment = plans(25_000, None, debts)[0]
+    instalment = plan_of(25_000, None, debts)
     assert (instalment.orders, instalment.rest) == ([older, newer], rp(25_000))
 
 
 @pytest.mark.parametrize(("surplus", "may_be_rounding"), [(10_000, True), (10_001, False)])
 def test_a_surplus_stays_the_customers_and_only_a_small_one_may_be_kept(surplus, may_be_rounding):
-    first, *others = plans(40_000 + surplus, placed(40_000))
+    first, *others = released_plans(PAYMENT, rp(40_000 + surplus), placed(40_000), ())
 
     assert (first.use, first.surplus) == (PaymentUse.ORDERS, rp(surplus))
     assert any(plan.rounding == rp(surplus) for plan in others) is may_be_rounding
@@ -95,7 +95,7 @@ def test_only_a_programs_plans_enter_an_old_debt_and_only_once():
     entered = an_old_debt(170_000)
 
     proposed = replace(PAYMENT, **said)
-    [kept] = plans(100_000, **said)
+    kept = plan_of(100_000, **said)
     assert (kept.old_debt, kept.surplus) == (None, rp(100_000))
 
     first = released_plans(proposed, rp(100_000), None, [tab(100_000)])[0]
@@ -109,7 +109,7 @@ def test_only_a_programs_plans_enter_an_old_debt_and_only_once():
 def test_a_day_for_the_rest_moves_only_the_named_debt_and_never_forward(days, is_postponed):
     debts = _, named = [tab(20_000), tab(30_000)]
 
-    [plan] = plans(10_000, named, debts, pay_by=AT + timedelta(days=days))
+    plan = plan_of(10_000, named, debts, pay_by=AT + timedelta(days=days))
 
     assert list(plan.postponed) == ([named] if is_postponed else [])
 

@@ -42,7 +42,7 @@ from commerce_agent.domain.entities.payments.proof import ProofStatus
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.services.payments.differences import (
     Answer,
-    DifferenceChanged,
+    AnswerNotOffered,
     find_difference,
 )
 from commerce_agent.domain.services.payments.near_amounts import (
@@ -178,7 +178,7 @@ def _apply_answer(
     amount: Money,
     options: ReceiptOptions,
 ) -> tuple[Money, ReceiptOptions]:
-    """Return the amount and the options that book an answer. Raises `DifferenceChanged`.
+    """Return the amount and the options that book an answer. Raises `AnswerNotOffered`.
 
     `Answer.DEBTS` is not booked here: the caller adds the other debts to the orders.
     """
@@ -187,7 +187,7 @@ def _apply_answer(
     came = Money(_with_fee(amount, options), amount.currency)
     difference = find_difference(orders, came, method)
     if difference is None or answer not in difference.answers:
-        raise DifferenceChanged
+        raise AnswerNotOffered
 
     options = options.copy()
     match answer:

@@ -8,6 +8,7 @@ from commerce_agent.application.services.conversations.recorded_proposals import
     InBooks,
 )
 from commerce_agent.application.services.proposals.payments import (
+    answer_plan,
     choose_plan,
 )
 from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
@@ -21,6 +22,7 @@ from commerce_agent.domain.entities.proposals.proposal import (
     ProposalTotalChanged,
 )
 from commerce_agent.domain.services.proposals.payment_plans import PaymentUse
+from commerce_agent.domain.services.proposals.plan_answers import CardAnswer
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from shared.kernel.money import Money
@@ -46,6 +48,8 @@ class Acceptance:
     terms: OtherTerms | None = None
     use: PaymentUse | None = None
     """``None`` for a payment's first plan."""
+    answer: CardAnswer | None = None
+    """``None`` leaves a rest due, and keeps a surplus for the customer."""
     amount: Money | None = None
     """A payment's amount, if staff correct the proposed one."""
     questions: bool = True
@@ -63,15 +67,14 @@ class Acceptance:
 
 
 def as_chosen(review: ProposalReview, acceptance: Acceptance) -> ProposalReview:
-    """Apply the terms, the amount and the use that staff chose. Raises `ProposalTotalChanged`."""
+    """Apply what staff chose. Raises `ProposalTotalChanged`, `AnswerNotOffered`."""
     content = review.proposal.content
     if isinstance(content, ProposedPayment):
         if acceptance.terms is OtherTerms.CLAIMED:
             content = replace(content, pay_by=content.claimed_pay_by or content.pay_by)
-        method = acceptance.method_of(content)
-        return choose_plan(
-            review, replace(content, method=method), acceptance.amount, acceptance.use
-        )
+        content = replace(content, method=acceptance.method_of(content))
+        planned = choose_plan(review, content, acceptance.amount, acceptance.use)
+        return answer_plan(planned, content, acceptance.answer)
     if acceptance.terms is None:
         return review
     if acceptance.terms not in review.on_terms:

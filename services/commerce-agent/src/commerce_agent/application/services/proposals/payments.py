@@ -41,6 +41,7 @@ from commerce_agent.domain.services.proposals.payment_plans import (
     plan_payment,
     with_payday,
 )
+from commerce_agent.domain.services.proposals.plan_answers import CardAnswer, with_answer
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from shared.kernel.errors import DomainError
@@ -104,6 +105,16 @@ def choose_plan(
     return replace(planned, plans=plans)
 
 
+def answer_plan(
+    review: ProposalReview, proposed: ProposedPayment, chosen: CardAnswer | None
+) -> ProposalReview:
+    """Apply staff's answer about the plan's difference. Raises `AnswerNotOffered`."""
+    if chosen is None or not review.plans:
+        return review
+    plan = with_answer(review.plans[0], review.money_difference(proposed), chosen)
+    return replace(review, plans=[plan])
+
+
 async def lock_dues(uow: UnitOfWork, books: InBooks) -> None:
     """Lock all that a payment could pay, so that no other money of its customer is booked."""
     await lock_orders(uow, _dues(books))
@@ -162,6 +173,7 @@ async def book_plan(
     if plan.rounding is not None:
         round_order(orders[order_ids[-1]], plan.rounding.amount)
     options = options | ReceiptOptions(
+        answer=plan.answer,
         accept_near=plan.surplus is None,
         allow_partial=True,
         allow_overpayment=plan.surplus is not None,
@@ -198,7 +210,7 @@ def _planned(review: ProposalReview, proposed: ProposedPayment) -> ProposalRevie
     if review.target is None:
         plans = released_plans(proposed, amount, books.order, books.debts)
     elif review.target.old_debt is None:
-        plans = plan_payment(proposed, amount, books.order, books.debts)
+        plans = [plan_payment(proposed, amount, books.order, books.debts)]
     elif left_for_old_debt(amount, books.named_dues).amount:
         plan = plan_old_debt(amount, books.named_dues, review.target.old_debt)
         plans = [with_payday(plan, proposed.pay_by, books.order, books.debts)]

@@ -14,14 +14,16 @@ from commerce_agent.application.services.proposals.orders import (
 )
 from commerce_agent.application.services.proposals.targets import PaymentTarget
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.proposals.content import ProposedOrder
+from commerce_agent.domain.entities.proposals.content import ProposedOrder, ProposedPayment
 from commerce_agent.domain.entities.proposals.proposal import (
     Proposal,
     ProposalOutdated,
     ProposalRecorded,
 )
 from commerce_agent.domain.services.payments.debts import outstanding_of
+from commerce_agent.domain.services.payments.differences import MoneyDifference
 from commerce_agent.domain.services.proposals.payment_plans import PaymentPlan, PaymentUse
+from commerce_agent.domain.services.proposals.plan_answers import difference_of
 from commerce_agent.domain.value_objects.ids import CustomerId
 from shared.kernel.errors import DomainError, Invalid
 from shared.kernel.money import Money
@@ -91,6 +93,13 @@ class ProposalReview:
         plan = self.plans[0]
         is_all = plan.use is PaymentUse.ORDERS and plan.surplus is None
         return is_all and [order.id for order in plan.orders] == [self.order.id]
+
+    def money_difference(self, proposed: ProposedPayment) -> MoneyDifference | None:
+        """Return what staff are asked about a payment's first plan."""
+        if not self.plans or self.total is None:
+            return None
+        books = self.books
+        return difference_of(self.plans[0], proposed, self.total, books.order, books.debts)
 
     @property
     def other_debts(self) -> Money | None:

@@ -16,9 +16,9 @@ from shared.kernel.errors import Conflict
 from shared.kernel.money import Money
 
 
-class DifferenceChanged(Conflict):
-    code = "difference_changed"
-    message = "What is due has changed. Nothing was recorded. Look at it again."
+class AnswerNotOffered(Conflict):
+    code = "answer_not_offered"
+    message = "This answer does not fit what is due now, or the way to pay. Nothing was recorded."
 
 
 class Answer(StrEnum):
@@ -130,7 +130,7 @@ def find_difference(
     ``in_turn``, unless it leaves no more than a rounding due.
     """
     paid = reached_by(came.amount, orders) if in_turn else orders
-    if is_near(paid, came.amount, method):
+    if is_near(paid, came.amount, method or ManualMethod.CASH):  # only cash may get change
         return None
 
     difference = MoneyDifference(

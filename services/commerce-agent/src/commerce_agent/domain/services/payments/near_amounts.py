@@ -113,14 +113,12 @@ def settles_in_full(orders: Iterable[Order], amount: int, method: ManualMethod |
     return _is_accepted(amount, near_sum(map(near_outstanding, orders)), method)
 
 
-def is_near(orders: Iterable[Order], amount: int, method: ManualMethod | None) -> bool:
+def is_near(orders: Iterable[Order], amount: int, method: ManualMethod) -> bool:
     """Check whether an amount is near the orders' totals or next payments."""
     return _near_parts([(order, None) for order in orders], amount, method) is not None
 
 
-def _near_parts(
-    claims: Sequence[Claim], amount: int, method: ManualMethod | None
-) -> list[int] | None:
+def _near_parts(claims: Sequence[Claim], amount: int, method: ManualMethod) -> list[int] | None:
     """Divide an amount that is near the orders' totals or next payments; else return ``None``.
 
     A sum that is named for an order stays.

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
+from typing import Final
 
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.proposals.content import ProposedPayment
@@ -13,6 +14,9 @@ from commerce_agent.domain.services.proposals.payment_plans import (
 )
 from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
 from shared.kernel.money import Money
+
+_MAX_ROUNDING_DIVISOR: Final = 4
+"""The `released_plans` keep up to a quarter of an order's total as its rounding."""
 
 
 def left_for_old_debt(amount: Money, orders: Sequence[Order]) -> Money:
@@ -44,11 +48,14 @@ def released_plans(
     said = proposed.old_debt_total or amount
     entered = [debt for debt in debts if _is_old_debt(debt) and said in _sums_of(debt)]
     others = entered if (named or entered) and proposed.is_outside_books else debts
-    plans = plan_payment(replace(proposed, pay_by=None), amount, named, others)
-    first = plans[0]
-    if not (first.orders or named):
-        plans = []
+    first = plan_payment(replace(proposed, pay_by=None), amount, named, others)
+    plans = [first] if first.orders or named else []
     if first.orders and first.surplus:
+        last = first.orders[-1]
+        is_small = first.surplus.amount * _MAX_ROUNDING_DIVISOR <= last.total.amount
+        if is_small and not last.is_sent_cod:
+            use = PaymentUse.ORDERS_AND_ROUNDING
+            plans.append(PaymentPlan(use=use, orders=first.orders, rounding=first.surplus))
         plans.append(_as_old_debt(proposed, amount, first.orders))
     if not (named and first.orders):
         plans.append(_as_old_debt(proposed, amount, ()))

@@ -4,18 +4,15 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from enum import StrEnum
-from typing import Final
 
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.proposals.content import ProposedPayment
 from commerce_agent.domain.services.payments.amount_search import find_fits
 from commerce_agent.domain.services.payments.debts import by_age, outstanding_of, reached_by
+from commerce_agent.domain.services.payments.differences import Answer
 from commerce_agent.domain.services.payments.near_amounts import near_outstanding, settles_in_full
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from shared.kernel.money import Money
-
-_MAX_ROUNDING_DIVISOR: Final = 4
-"""More than a quarter of an order's total is not offered as its rounding."""
 
 
 class PaymentUse(StrEnum):
@@ -41,7 +38,10 @@ class PaymentPlan:
     """The amount that stays the customer's, to refund or to use later."""
     old_debt: Money | None = None
     rounding: Money | None = None
-    """The amount that is added to the last order's total."""
+    """The amount that one of the `released_plans` adds to the last order's total."""
+    answer: Answer | None = None
+    """Staff's answer about the difference from what the orders have due."""
+    lowers_bill: bool = False
     pay_by: datetime | None = None
     """The new day to pay of the ``postponed`` orders, and of the old debt's rest."""
     postponed: Sequence[Order] = ()
@@ -60,14 +60,10 @@ def amount_to_book(
 
 def plan_payment(
     proposed: ProposedPayment, amount: Money, named: Order | None, debts: Sequence[Order]
-) -> list[PaymentPlan]:
-    """Return the ways to book an amount, the likeliest first. ``debts`` are oldest first."""
+) -> PaymentPlan:
+    """Return how an amount is booked unless staff answer otherwise. ``debts`` are oldest first."""
     orders = orders_to_pay(amount.amount, named, debts, proposed.method)
-    if orders:
-        plans = _plans_for(orders, amount, proposed.method)
-    else:
-        plans = [PaymentPlan(use=PaymentUse.ORDERS, surplus=amount)]
-    return [with_payday(plan, proposed.pay_by, named, debts) for plan in plans]
+    return with_payday(_plan_for(orders, amount, proposed.method), proposed.pay_by, named, debts)
 
 
 def with_payday(
@@ -108,19 +104,13 @@ def orders_to_pay(
     return reached_by(amount, queue)
 
 
-def _plans_for(
-    orders: Sequence[Order], amount: Money, method: ManualMethod | None
-) -> list[PaymentPlan]:
-    if settles_in_full(orders, amount.amount, method):
-        return [PaymentPlan(use=PaymentUse.ORDERS, orders=orders)]
+def _plan_for(orders: Sequence[Order], amount: Money, method: ManualMethod | None) -> PaymentPlan:
+    """Pay these orders in turn. A rest stays due, and a surplus stays the customer's."""
+    if orders and settles_in_full(orders, amount.amount, method):
+        return PaymentPlan(use=PaymentUse.ORDERS, orders=orders)
 
-    missing = outstanding_of(orders).amount - amount.amount
+    missing = sum(order.outstanding.amount for order in orders) - amount.amount
     difference = Money(abs(missing), amount.currency)
     if missing > 0:
-        return [PaymentPlan(use=PaymentUse.ORDERS, orders=orders, rest=difference)]
-    plans = [PaymentPlan(use=PaymentUse.ORDERS, orders=orders, surplus=difference)]
-    last = orders[-1]
-    if difference.amount * _MAX_ROUNDING_DIVISOR <= last.total.amount and not last.is_sent_cod:
-        use = PaymentUse.ORDERS_AND_ROUNDING
-        plans.append(PaymentPlan(use=use, orders=orders, rounding=difference))
-    return plans
+        return PaymentPlan(use=PaymentUse.ORDERS, orders=orders, rest=difference)
+    return PaymentPlan(use=PaymentUse.ORDERS, orders=orders, surplus=difference)

@@ -28,7 +28,7 @@ def require_may_accept(caller: Caller, review: ProposalReview, method: ManualMet
         content.on_credit or content.is_handed_over
     )
     plan = review.plans[0] if review.plans else None
-    changes_debts = plan is not None and (plan.old_debt or plan.pay_by)
+    changes_debts = plan is not None and (plan.old_debt or plan.pay_by or plan.lowers_bill)
     if gives_credit or changes_debts or (method is not None and not method.is_taken_at_counter):
         caller.require(Scope.PAYMENTS_RECORD)
     if plan is not None and not review.pays_only_its_order:

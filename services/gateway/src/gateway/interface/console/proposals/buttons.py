@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 
 from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
 from commerce_agent.domain.entities.proposals.content import ProposedOrder, ProposedPayment
+from commerce_agent.domain.services.payments.rounding import is_rounding
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from gateway.application.services.conversations.proposal_rights import (
     require_may_accept,
@@ -136,11 +137,14 @@ def _first_payment(
 def _with_payment(
     button: AcceptButton, payment: ProposalReview, method: ManualMethod | None, account: str = ""
 ) -> AcceptButton | None:
-    """Add a payment to an order's button; ``None`` if the button's total cannot take it."""
+    """Add a payment to an order's button; ``None`` if its own card has to ask about it."""
     proposed = payment.proposal.content
     assert isinstance(proposed, ProposedPayment)
     total = button.review.total
     if total is None or not 0 < (proposed.amount or total).amount <= total.amount:
+        return None
+    rest = total.amount - (proposed.amount or total).amount
+    if rest and is_rounding(rest, total.amount, total.currency):
         return None
     return replace(button, method=method, account=account, payment=payment)
 

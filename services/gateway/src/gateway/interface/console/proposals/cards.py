@@ -18,6 +18,7 @@ from commerce_agent.domain.entities.proposals.proposal import (
     ProposalDecided,
     ProposalWaits,
 )
+from commerce_agent.domain.services.payments.differences import MoneyDifference
 from commerce_agent.domain.services.proposals.old_debts import left_for_old_debt
 from commerce_agent.domain.value_objects.ids import ProposalId
 from commerce_agent.domain.value_objects.payments import ManualMethod
@@ -56,6 +57,16 @@ class ProposalCard:
     bank_lines: Sequence[BankLine]
     """The lines that fit a payment, if the member may see the bank's lines."""
     manages_orders: bool
+    may_lower_bill: bool
+
+    @property
+    def difference(self) -> MoneyDifference | None:
+        """The difference of a payment that the member can record, with the answers for them."""
+        content = self.review.proposal.content
+        if not (isinstance(content, ProposedPayment) and self.buttons):
+            return None
+        found = self.review.money_difference(content)
+        return found and replace(found, may_lower_bill=self.may_lower_bill)
 
     @property
     def may_choose(self) -> bool:
@@ -150,6 +161,7 @@ async def load_cards(view: View, conversation_id: ConversationId) -> list[Propos
             also_held=await held_money(view, review.customer_id) if review.plans else None,
             may_decide=may_decide(view.caller, review),
             bank_lines=lines[:_MAX_BANK_LINES],
+            may_lower_bill=view.caller.may(Scope.PAYMENTS_RECORD),
             manages_orders=view.caller.has_right(Right.MANAGE_ORDERS),
         )
         cards.append(card)
@@ -159,7 +171,11 @@ async def load_cards(view: View, conversation_id: ConversationId) -> list[Propos
 
 
 async def load_chosen_card(
-    view: View, proposal_id: ProposalId, target: PaymentTarget, amount: Money | None
+    view: View,
+    proposal_id: ProposalId,
+    target: PaymentTarget,
+    amount: Money | None,
+    method: ManualMethod | None,
 ) -> ProposalCard:
     """Load a payment's card for what staff say it is. Raises as `with_target` does."""
     proposal = await view.proposals.get(view.tenant_id, proposal_id)
@@ -172,7 +188,7 @@ async def load_chosen_card(
     review = await view.proposals.reviews.with_target(card.review, target, amount)
     if amount is not None:  # staff who correct the amount may correct the method too
         assert isinstance(proposal.content, ProposedPayment)
-        unsure = replace(proposal.content, method=None)
-        review = replace(review, proposal=replace(review.proposal, content=unsure))
+        corrected = replace(proposal.content, method=method)
+        review = replace(review, proposal=replace(review.proposal, content=corrected))
     buttons = accept_buttons(view.caller, review, [review], await account_names(view))
     return replace(card, review=review, buttons=buttons, also_held=None)

@@ -21,7 +21,8 @@ from commerce_agent.domain.entities.proposals.proposal import (
     ProposalTotalChanged,
     ProposalWaits,
 )
-from commerce_agent.domain.services.proposals.payment_plans import PaymentUse
+from commerce_agent.domain.services.payments.differences import Answer, AnswerNotOffered
+from commerce_agent.domain.services.proposals.plan_answers import CardAnswer
 from commerce_agent.domain.value_objects.ids import ProposalId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.tenants.role import Right
@@ -50,7 +51,7 @@ from gateway.interface.console.orders.shortages import (
     not_saved_text,
     stock_errors,
 )
-from gateway.interface.console.proposals.cards import load_cards
+from gateway.interface.console.proposals.cards import load_cards, load_chosen_card
 from gateway.interface.console.proposals.hand_overs import load_hand_overs
 from gateway.interface.console.proposals.personal_chats import MAX_PERSONAL_CHATS
 from gateway.interface.console.proposals.targets import TargetFields, card_dialog
@@ -73,12 +74,14 @@ _CHATS_PER_PAGE: Final = 10
 class AcceptForm(ShortageFields, TargetFields):
     total: int | None = None
     terms: OtherTerms | None = None
-    use: PaymentUse | None = None
+    answer: Answer | None = None
+    due: int | None = None
+    """What the card showed as due beside its answers."""
+    reason: str = Field(default="", max_length=limits.REASON)
     uses_held: bool = False
     payment: ProposalId | None = None
     """The payment to record after the order."""
     distinct_from: list[UUID] = []
-    method: ManualMethod | None = None
     paid_into: str = Field(default="", max_length=limits.NAME)
     notify: bool = False
 
@@ -160,10 +163,10 @@ async def accept_proposal(
     target = form.target(currency)
     if amount and form.total is None and view.caller.has_right(Right.MANAGE_ORDERS):
         # No card has shown what the shop's books hold of a typed amount.
-        review = await proposals.review(view.tenant_id, proposal_id)
-        books = (await proposals.reviews.with_target(review, target, amount)).books
+        card = await load_chosen_card(view, proposal_id, target, amount, form.method)
+        books = card.review.books
         is_unseen = any(each.id not in form.distinct_from for each in books.similar)
-        if is_unseen or (books.candidates and not target.old_debt):
+        if is_unseen or card.difference or (books.candidates and not target.old_debt):
             return await card_dialog(view, proposal_id, form, customers)
     acceptance = Acceptance(
         actor=view.caller.name,
@@ -172,7 +175,7 @@ async def accept_proposal(
         expected_total=None if amount else form.total,
         closes_proofs=view.caller.has_right(Right.CHECK_PROOFS),
         terms=form.terms,
-        use=form.use,
+        answer=CardAnswer(form.answer, form.due, form.reason) if form.answer else None,
         amount=amount,
         target=target,
         distinct_from=form.distinct_from,
@@ -185,7 +188,7 @@ async def accept_proposal(
     try:
         with stock_errors():
             proposal = await proposals.accept(view.tenant_id, proposal_id, acceptance)
-    except (ProposalTotalChanged, PossibleDuplicate) as error:
+    except (ProposalTotalChanged, PossibleDuplicate, AnswerNotOffered) as error:
         return done(error_message(error))  # unlike a refusal, this draws the changed card
     except StockError:
         return done(not_saved_text())

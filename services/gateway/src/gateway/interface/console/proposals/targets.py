@@ -12,6 +12,7 @@ from commerce_agent.application.queries.order_queries import OrderFilter, OrderO
 from commerce_agent.application.services.proposals.targets import PaymentTarget
 from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId, OrderId, ProposalId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.tenants.role import Right
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
@@ -32,6 +33,7 @@ class TargetFields(FormModel):
     """What staff say of a payment, instead of what its chat shows."""
 
     amount: str = Field(default="", max_length=limits.AMOUNT)
+    method: ManualMethod | None = None
     customer: CustomerId | None = None
     order: list[OrderId] = Field(default=[], max_length=limits.PAID_ORDERS)
     is_old_debt: bool = False
@@ -101,7 +103,7 @@ async def card_dialog(
     _require_may_choose(view)
     currency = view.shop.currency
     card = await load_chosen_card(
-        view, proposal_id, fields.target(currency), fields.money(currency)
+        view, proposal_id, fields.target(currency), fields.money(currency), fields.method
     )
     payer_id = card.review.payer_id
     payer = None if payer_id == WALK_IN else await customers.get(view.tenant_id, payer_id)
