@@ -220,18 +220,18 @@ async def test_a_card_and_a_proof_are_answered_on_a_phone(gateway_db, sale, owne
 
         await page.goto(f"{url}{PAGE}")
         await page.get_by_label("Bebaskan sisanya").check()
-        await page.get_by_label("Alasan").fill("Langganan")
+        await sale.order()  # its card makes the list refresh
+        await expect(page.locator(".proposal")).to_have_count(2)
+        await expect(page.get_by_label("Bebaskan sisanya")).to_be_checked()
         assert await page_problems(page) == []
-        await page.screenshot(path="/tmp/diff_card.png", full_page=True)
         await page.get_by_role("button", name="Catat: Tunai").click()
-        await expect(page.locator(".proposal")).to_have_count(0)
+        await expect(page.locator(".proposal")).to_have_count(1)
 
         await page.goto(f"{url}/console/orders/{order}")
         await page.locator('[hx-get$="/approve-proof"]:visible').first.click()
         await page.locator("#modal [name=amount]").fill("99.500")
         await page.locator("#modal [type=submit]").click()
         await expect(page.get_by_label("Bulatkan tagihan ke bawah")).to_be_checked()
-        await page.screenshot(path="/tmp/diff_proof.png")
         await page.locator("#modal [type=submit]").click()
         await expect(page.locator("main")).to_contain_text("Pembulatan")
         await context.close()

@@ -225,7 +225,8 @@ async def test_an_old_debt_needs_the_right_to_record_payments(sale, work):
 async def test_an_instalment_for_two_tabs_pays_the_oldest_first(sale, named):
     tabs = [await sale.tab(60_000), await sale.tab(80_000, hours_ago=24)]
     payment = await sale.payment(None if named is None else tabs[named], 100_000)
-    assert "Use the rest for the other debts" in await sale.page()
+    outcome = "Rp40.000 will still be due" if named is None else "Use the rest for the other debts"
+    assert outcome in await sale.page()
 
     assert await press(sale, payment, "Record: Cash") == "done"
     assert await sale.books() == [(60_000, 60_000), (80_000, 40_000)]

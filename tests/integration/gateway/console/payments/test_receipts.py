@@ -77,7 +77,7 @@ async def test_another_amount_is_booked_as_answered(
     order = await orders_api.confirmed()
     url = f"/console/orders/{order['id']}"
 
-    await record(f"{url}/record-payment", amount, answer, reason="Kode unik")
+    await record(f"{url}/record-payment", amount, answer)
 
     assert await balance(orders_api, order) == ("paid", paid, 0)
     assert shown in await text_of(http, url, owner)
@@ -89,7 +89,7 @@ async def test_an_answer_does_not_count_for_a_changed_amount(http, orders_api, o
     form = {"method": "cash"}
     asked = await http.post(url, data=form | {"amount": "142.000"}, headers=owner)
 
-    form |= hidden_fields(asked.text) | {"amount": "14.200", "answer": "waive", "reason": "x"}
+    form |= hidden_fields(asked.text) | {"amount": "14.200", "answer": "waive"}
 
     assert "Rp128.800 less" in (await http.post(url, data=form, headers=owner)).text
     assert await balance(orders_api, order) == ("confirmed", 0, 143_000)

@@ -75,7 +75,6 @@ class PaymentBooking:
                     paid_at=min(proposed.paid_at, await uow.now()),  # a phone's clock can be ahead
                     paid_into=acceptance.paid_into,
                     notify=acceptance.notify,
-                    waiver_reason=acceptance.answer.reason if acceptance.answer else "",
                 )
                 receipt = await book_plan(
                     uow, review, old_debt_id, method, acceptance.actor, options, self.rng

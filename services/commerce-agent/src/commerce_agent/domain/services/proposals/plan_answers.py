@@ -17,11 +17,10 @@ from shared.kernel.money import Money
 
 @dataclass(frozen=True, slots=True)
 class CardAnswer:
-    """An answer, with what the card showed as due in minor units, and a waiver's reason."""
+    """An answer, with what the card showed as due, in minor units."""
 
     answer: Answer
     due: int | None
-    reason: str = ""
 
 
 def difference_of(

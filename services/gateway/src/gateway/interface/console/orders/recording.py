@@ -92,7 +92,6 @@ class Answers(FormModel):
     answer: list[FormAnswer] = []
     asked: str = ""
     """What the answers were given for. They do not count once the member changes that."""
-    reason: str = Field(default="", max_length=limits.REASON)
 
 
 class RecordForm(ReceiptFields, Answers):
@@ -389,7 +388,6 @@ def _receipt_options(
         paid_into=form.account,
         fee=None if entry.is_unapplied else entry.fee,
         answer=entry.answer,
-        waiver_reason=form.reason,
         accept_near=True,
         allow_partial=entry.is_part,
         as_unapplied=entry.is_unapplied,

@@ -77,7 +77,6 @@ class AcceptForm(ShortageFields, TargetFields):
     answer: Answer | None = None
     due: int | None = None
     """What the card showed as due beside its answers."""
-    reason: str = Field(default="", max_length=limits.REASON)
     uses_held: bool = False
     payment: ProposalId | None = None
     """The payment to record after the order."""
@@ -175,7 +174,7 @@ async def accept_proposal(
         expected_total=None if amount else form.total,
         closes_proofs=view.caller.has_right(Right.CHECK_PROOFS),
         terms=form.terms,
-        answer=CardAnswer(form.answer, form.due, form.reason) if form.answer else None,
+        answer=CardAnswer(form.answer, form.due) if form.answer else None,
         amount=amount,
         target=target,
         distinct_from=form.distinct_from,
