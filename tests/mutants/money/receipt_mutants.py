@@ -13,6 +13,7 @@ NEAR = (
     "tests/integration/commerce_agent/orders/test_near_amounts.py"
     "::test_each_change_of_a_near_amount_counts_on_its_own_day"
 )
+ANSWERS = "tests/integration/gateway/work/test_differences.py"
 
 RECEIPTS = (
     Mutant(
@@ -26,6 +27,24 @@ RECEIPTS = (
             "::test_many_orders_lack_all_codes_but_are_rounded_up_once",
         ),
         says="assert (whole.low, whole.high) == (105_000, 107_000)",
+    ),
+    Mutant(
+        name="change-is-booked",
+        breaks="the change that a customer got back is booked as the shop's cash",
+        file=f"{SERVICES}/payments/booking.py",
+        old="max(amount.amount - difference.surplus, 0)",
+        new="amount.amount",
+        tests=(f"{ANSWERS}::test_a_card_takes_no_change_from_a_transfer",),
+        says="== [(48_000, 0)]",
+    ),
+    Mutant(
+        name="outdated-card-waives",
+        breaks="a card waives a larger rest than it showed",
+        file=f"{AGENT}/domain/services/proposals/plan_answers.py",
+        old="chosen.due != difference.due.amount",
+        new="False",
+        tests=(f"{ANSWERS}::test_an_outdated_card_waives_nothing",),
+        says='assert "does not fit" in',
     ),
     Mutant(
         name="rounding-outlives-its-money",
