@@ -98,6 +98,8 @@ class RecordForm(ReceiptFields, Answers):
     amount: str = Field(max_length=limits.AMOUNT)
     fee: str = Field(default="", max_length=limits.AMOUNT)
     note: str = Field(default="", max_length=limits.PAYMENT_NOTE)
+    allow_overpayment: bool = False
+    """No page sends it. It stays because 0.2.0 made this class public."""
     as_unapplied: bool = False
     line: UUID | None = None
     """The bank line that is being recorded, for the form of a courier's payout."""
@@ -388,7 +390,8 @@ def _receipt_options(
         paid_into=form.account,
         fee=None if entry.is_unapplied else entry.fee,
         answer=entry.answer,
-        accept_near=True,
+        accept_near=not form.allow_overpayment,
+        allow_overpayment=form.allow_overpayment,
         allow_partial=entry.is_part,
         as_unapplied=entry.is_unapplied,
         honour_voucher="honour" in entry.answers,
