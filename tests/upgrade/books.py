@@ -1,6 +1,6 @@
 """Read a shop's amounts over REST, in the same way from a release and after its upgrade."""
 
-from datetime import date
+from datetime import date, datetime, timedelta
 from zoneinfo import ZoneInfo
 
 SHOP_ZONE = ZoneInfo("Asia/Jakarta")
@@ -16,12 +16,23 @@ _LINE_FIELDS = ("sku", "quantity", "unit_price", "amount")
 _DEBT_FIELDS = ("amount_due", "collect_later", "fulfilment_status", "is_opening_balance")
 _VARIANT_FIELDS = ("price", "stock", "on_hand", "unit", "pack")
 _PROPOSAL_FIELDS = ("id", "kind", "quoted_ids", "text", "order_id", "method", "review")
+_CARD_FIELDS = ("id", "kind", "status", "basis", "order_id", "method", "old_debt_total")
+_STALL_LISTS = {
+    "stock": ("/stock", ("sku", "cost", "on_hand", "exact_on_hand", "reserved", "exact_reserved")),
+    "debts": ("/debts", ("customer_id", "total", "unapplied")),
+    "unapplied": ("/v1/crm/payments?unapplied=true", ("id", "unapplied")),
+    "tickets": ("/v1/crm/tickets", ("id", "status", "links")),
+    "returns": ("/returns", ("id", "status", "amounts")),
+    "bank_lines": ("/bank-lines", ("text", "amount", "is_private", "is_explained", "links")),
+    "open_cards": ("/proposals?questions=true", _CARD_FIELDS),
+    "dismissed_cards": ("/proposals?questions=true&status=dismissed", _CARD_FIELDS),
+}
 
 
 async def read_order(read, order_id):
     """Return an order's statuses and amounts. ``read`` gets the JSON at a path of the shop."""
     order = await read(f"/orders/{order_id}")
-    lines = [{name: line[name] for name in _LINE_FIELDS} for line in order["lines"]]
+    lines = [_fields(line | line.get("exact", {}), _LINE_FIELDS) for line in order["lines"]]
     return _plain({name: order[name] for name in _ORDER_FIELDS} | {"lines": lines})
 
 
@@ -52,6 +63,20 @@ async def read_grocery(read, order_ids):
         "variants": {each["sku"]: _fields(each, _VARIANT_FIELDS) for each in variants},
         "proposals": [_fields(each, _PROPOSAL_FIELDS) for each in proposals],
     }
+
+
+async def read_stall(read, order_ids):
+    """Return the named orders and the shop's books. It needs 0.7.0."""
+    today = datetime.now(SHOP_ZONE).date()
+    days = f"from={today - timedelta(days=2)}&to={today + timedelta(days=1)}"
+    books = {
+        "orders": {name: await read_order(read, each) for name, each in order_ids.items()},
+        "balances": await read_balances(read),
+        "profit": _plain((await read(f"/reports/gross-profit?{days}"))["total"]),
+    }
+    for name, (path, fields) in _STALL_LISTS.items():
+        books[name] = [_fields(each, fields) for each in (await read(path))["data"]]
+    return books
 
 
 def _fields(body, names):

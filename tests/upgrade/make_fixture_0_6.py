@@ -88,8 +88,11 @@ def sale_of_oil(bottles: int, **terms: Any) -> dict[str, Any]:
 
 
 class Grocery(Shop):
-    def __init__(self, beside: Shop, llm: FakeLlm) -> None:
-        super().__init__(beside.up, beside.http, beside.waha, GROCERY)
+    question: tuple[str, ...] = ("bu, ada minyak?",)
+    """The chat for which a reply is proposed."""
+
+    def __init__(self, beside: Shop, llm: FakeLlm, slug: str = GROCERY) -> None:
+        super().__init__(beside.up, beside.http, beside.waha, slug)
         self.llm = llm
         self.items: dict[str, dict[str, str]] = {}
         self.orders: dict[str, str] = {}
@@ -181,7 +184,7 @@ async def leave_proposals(shop: Grocery) -> None:
     await shop.record_order("whole", made["order"])
     shop.proposals["whole"] = made["payment"]
 
-    made = await shop.proposes("reply", "bu, ada minyak?", reply=PROPOSED_REPLY)
+    made = await shop.proposes("reply", *shop.question, reply=PROPOSED_REPLY)
     shop.proposals["reply"] = made["reply"]
 
 

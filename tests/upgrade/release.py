@@ -6,7 +6,8 @@ Release 0.2 has a third shop, on the Cloud API. Release 0.3 has a fourth, with d
 corrections, returns and a waiting courier booking. Release 0.4 adds expenses, returns of COD
 orders, chats that wait for an answer, and a backup in a bucket. Release 0.5 adds bank lines, a
 courier's partial payout, a waiting deal, and a turn with pending tool calls. Release 0.6 adds a
-fifth shop, whose owner answers on her phone, with debts and open proposals.
+fifth shop, whose owner answers on her phone, with debts and open proposals. Release 0.7 adds a
+sixth, which weighs its goods, and has customers' money, questions and a statement.
 """
 
 import asyncio
@@ -78,7 +79,16 @@ RELEASE_0_3 = Release("0.3.0", commit="7f0af138", schema="0109")
 RELEASE_0_4 = Release("0.4.0", commit="abef6fd1", schema="0133")
 RELEASE_0_5 = Release("0.5.0", commit="9fb715cf", schema="0154")
 RELEASE_0_6 = Release("0.6.0", commit="b5473b54", schema="0181")
-RELEASES = (RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, RELEASE_0_6)
+RELEASE_0_7 = Release("0.7.0", commit="48c974a9", schema="0194")
+RELEASES = (
+    RELEASE_0_1,
+    RELEASE_0_2,
+    RELEASE_0_3,
+    RELEASE_0_4,
+    RELEASE_0_5,
+    RELEASE_0_6,
+    RELEASE_0_7,
+)
 
 # The tests of backups use the oldest release.
 FACTS = RELEASE_0_1.facts

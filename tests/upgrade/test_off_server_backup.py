@@ -46,6 +46,7 @@ from tests.upgrade.release import (
     RELEASE_0_4,
     RELEASE_0_5,
     RELEASE_0_6,
+    RELEASE_0_7,
     install,
     load,
     open_servers,
@@ -536,7 +537,9 @@ async def test_up_uploads_before_a_migration_and_daily_and_comes_back():
         assert (folder / "new" / picture).read_bytes() == FILES[picture]
 
 
-@pytest.mark.parametrize("release", [RELEASE_0_4, RELEASE_0_5, RELEASE_0_6], ids=lambda r: r.name)
+@pytest.mark.parametrize(
+    "release", [RELEASE_0_4, RELEASE_0_5, RELEASE_0_6, RELEASE_0_7], ids=lambda r: r.name
+)
 async def test_a_backup_that_a_release_uploaded_is_restored(release, bucket, folder):
     uploaded = release.folder / "bucket"
     for path in uploaded.rglob("*.age"):

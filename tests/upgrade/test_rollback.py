@@ -26,11 +26,13 @@ from tests.upgrade.make_fixture import ORDER
 from tests.upgrade.make_fixture_0_2 import ADDRESS, rupiah
 from tests.upgrade.make_fixture_0_4 import UNSENT_RECAP
 from tests.upgrade.make_fixture_0_6 import GROCERY, GROCERY_CHATS, read_chat, sale_of_oil
+from tests.upgrade.make_fixture_0_7 import STALL
 from tests.upgrade.release import (
     RELEASE_0_3,
     RELEASE_0_4,
     RELEASE_0_5,
     RELEASE_0_6,
+    RELEASE_0_7,
     Running,
     say_or_propose_nothing,
 )
@@ -64,10 +66,12 @@ class Trading:
         self.coffee = Running(up, http, servers.release, "kopi-senja")
         self.tea = Running(up, http, servers.release, "teh-sore")
         self.dresses = Running(up, http, servers.release, "dress-laras")
-        self.grocery = None
-        if GROCERY in servers.release.shops:
-            self.grocery = Running(up, http, servers.release, GROCERY)
-        for shop in filter(None, (self.coffee, self.tea, self.dresses, self.grocery)):
+        self.grocery, stall = (
+            Running(up, http, servers.release, slug) if slug in servers.release.shops else None
+            for slug in (GROCERY, STALL)
+        )
+        self.with_orders = list(filter(None, (self.coffee, self.dresses, self.grocery, stall)))
+        for shop in (self.tea, *self.with_orders):
             shop.owner_url = owner_url
 
     async def says(self, chat, text):
@@ -90,12 +94,14 @@ class Trading:
         shop = self.grocery
         chat = GROCERY_CHATS["reply"]
         texts = ("minyak 1 ya bu", "> ada, ambil saja", "> 18rb sudah saya terima")
-        order = sale_of_oil(1, messages=[2, 3])
-        payment = {"messages": [4], "order": "new1", "method": "cash", "amount": 18_000}
+        chat_id = await shop.value(f"SELECT id FROM conversations WHERE address = '{chat}'")
+        last = len(await shop.get(f"/conversations/{chat_id}/messages"))
+        order = sale_of_oil(1, messages=[last + 1, last + 2])
+        payment = {"messages": [last + 3], "order": "new1", "method": "cash", "amount": 18_000}
         await shop.settled()
         place = (shop.owner_url, shop.receives, shop.hooks, self.servers.llm, chat)
         await read_chat(*place, *texts, orders=[order], payments=[payment])
-        return await shop.value(f"SELECT id FROM conversations WHERE address = '{chat}'")
+        return chat_id
 
     async def accept_proposals(self, chat_id):
         """Accept a chat's order and then its payment, and return the order's id."""
@@ -143,7 +149,7 @@ class Trading:
     async def orders(self):
         return {
             each["id"]: await read_order(shop.read, each["id"])
-            for shop in filter(None, (self.coffee, self.dresses, self.grocery))
+            for shop in self.with_orders
             for each in await shop.get("/orders")
             if each["number"]
         }
@@ -192,7 +198,8 @@ async def trading(data_dir, servers, postgres, version, code):
 @pytest.mark.parametrize(
     "release",
     [
-        RELEASE_0_6,
+        RELEASE_0_7,
+        pytest.param(RELEASE_0_6, marks=pytest.mark.whole),
         pytest.param(RELEASE_0_5, marks=pytest.mark.whole),
         pytest.param(RELEASE_0_4, marks=pytest.mark.whole),
         pytest.param(RELEASE_0_3, marks=pytest.mark.whole),
@@ -238,7 +245,7 @@ async def test_a_release_trades_on_todays_schema_and_today_goes_on(
         async with trading(data_dir, servers, postgres, release.version, old_code) as old:
             read = await old.orders()
             assert (read.keys(), read) == (written.keys(), as_recorded(written, read))
-            for shop in filter(None, (old.coffee, old.dresses, old.grocery)):
+            for shop in old.with_orders:
                 await old.read_all_lists(shop)
                 await old.open_console(shop)
             if release is not RELEASE_0_3:

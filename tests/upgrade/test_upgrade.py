@@ -21,12 +21,20 @@ from tests.support.fakes.receiver import verified
 from tests.support.fakes.waha_webhooks import Webhook
 from tests.support.servers.up import ai_platform
 from tests.support.waiting import until
-from tests.upgrade.books import as_recorded, read_balances, read_day, read_grocery, read_order
+from tests.upgrade.books import (
+    as_recorded,
+    read_balances,
+    read_day,
+    read_grocery,
+    read_order,
+    read_stall,
+)
 from tests.upgrade.kept_rows import changed_rows
 from tests.upgrade.make_fixture import PICTURE
 from tests.upgrade.make_fixture_0_4 import FOR_STAFF, OPEN_CHATS
 from tests.upgrade.make_fixture_0_5 import DEAL_CHAT, LEFT_OVER, PENDING_CALLS_CHAT, bank_line
 from tests.upgrade.make_fixture_0_6 import GROCERY, GROCERY_CHATS, PROPOSED_REPLY
+from tests.upgrade.make_fixture_0_7 import STALL
 from tests.upgrade.release import (
     CHATS,
     RELEASE_0_1,
@@ -35,6 +43,7 @@ from tests.upgrade.release import (
     RELEASE_0_4,
     RELEASE_0_5,
     RELEASE_0_6,
+    RELEASE_0_7,
     RELEASES,
     Running,
     Servers,
@@ -411,15 +420,7 @@ class TestRelease06(WithBankLines):
         assert as_recorded(grocery.books, recorded) == recorded
 
     async def test_the_console_shows_the_open_work(self, grocery):
-        login = {"email": f"owner@{GROCERY}.example", "password": self.release.facts["password"]}
-        await grocery.http.post("/console/login", data=login)
-        orders = [f"orders/{each}" for each in grocery.facts["order_ids"].values()]
-        chats = [f"inbox/{each['id']}" for each in await grocery.get("/conversations")]
-
-        for path in ("", "proposals", "orders", "payments", *orders, *chats):
-            page = await grocery.http.get(f"/console/{path}", follow_redirects=True)
-            assert (page.status_code, "login" in page.url.path) == (200, False), path
-        grocery.http.cookies.clear()
+        await check_that_the_console_opens(grocery, self.release)
 
     async def test_the_proposed_order_takes_steps_and_a_pack_from_the_stock(self, grocery):
         order_id = grocery.facts["proposal_ids"]["order"]
@@ -476,6 +477,106 @@ class TestRelease06(WithBankLines):
         ]
         assert await grocery.value("SELECT count(*) FROM messages WHERE body ~ 'pinjam'") == 0
         assert upgraded.servers.waha.texts(chat) == []
+
+
+@pytest_asyncio.fixture(scope="class", loop_scope="session")
+async def stall(upgraded):
+    """The egg stall, with its ``books`` from before any test changed them."""
+    shop = upgraded.of(STALL)
+    shop.books = await read_stall(shop.read, shop.facts["order_ids"])
+    return shop
+
+
+class TestRelease07(TestRelease06):
+    release = RELEASE_0_7
+
+    async def test_weights_money_cards_and_bank_lines_are_as_they_were(self, stall):
+        recorded = stall.facts["books"]
+        counts = [len(recorded[name]) for name in ("open_cards", "dismissed_cards", "bank_lines")]
+        assert counts == [6, 2, 4]
+        assert as_recorded(stall.books, recorded) == recorded
+
+    async def test_the_console_shows_the_stalls_work(self, stall):
+        customers = [f"customers/{each['id']}" for each in await stall.get("/customers")]
+        await check_that_the_console_opens(stall, self.release, *customers)
+
+    async def test_the_proposed_weight_is_recorded_to_the_gram(self, stall):
+        order_id = stall.facts["proposal_ids"]["weighed"]
+
+        await stall.call("POST", f"/proposals/{order_id}/accept", {"expected_total": 33_736})
+
+        [line] = (await read_order(stall.read, order_id))["lines"]
+        assert (line["quantity"], line["amount"]) == (24.76, 33_736)
+
+    @pytest.mark.parametrize(
+        ("name", "total", "due", "unapplied"),
+        [
+            ("claimed", 72_000, 0, []),
+            ("too_much", 54_000, 0, [6_000]),
+            ("old_debt", 240_000, 0, []),
+            ("part_of_old_debt", 170_000, 70_000, []),
+            ("no_order", 65_000, 0, []),
+        ],
+    )
+    async def test_an_open_payment_books_what_it_would_have(
+        self, stall, name, total, due, unapplied
+    ):
+        path = f"/proposals/{stall.facts['proposal_ids'][name]}/accept"
+
+        card = (await stall.call("POST", path, {"questions": True})).json()
+
+        chat = await stall.read(f"/conversations/{card['conversation_id']}")
+        query = f"customer_id={chat['customer_id']}"
+        [order] = await stall.get(f"/orders?{query}&include_opening_balances=true")
+        assert (order["total"]["amount"], order["amount_due"]["amount"]) == (total, due)
+        money = await stall.get(f"/v1/crm/payments?{query}&unapplied=true")
+        assert [each["unapplied"]["amount"] for each in money] == unapplied
+
+    async def test_a_transfer_of_an_earlier_total_pays_a_part_of_its_order(self, stall):
+        order_id = stall.facts["order_ids"]["earlier_total"]
+        lines = [bank_line("earlier_total", 136_250)]
+        [line] = (await stall.call("POST", "/bank-lines", {"lines": lines})).json()["lines"]
+
+        choice = {"orders": [{"order_id": order_id}], "allow_partial": True}
+        await stall.call("POST", f"/bank-lines/{line['id']}/apply", choice)
+
+        order = await read_order(stall.read, order_id)
+        assert (order["amount_paid"], order["amount_due"]) == (136_250, 150_148 - 136_250)
+
+    @pytest.mark.parametrize("name", ["paid_twice", "overpaid"])
+    async def test_a_customers_money_can_be_refunded(self, stall, name):
+        order_id = stall.facts["order_ids"][name]
+        path = f"/v1/crm/payments?order_id={order_id}&unapplied=true"
+        [payment] = await stall.get(path)
+
+        refund = {"amount": payment["unapplied"], "by_hand": True}
+        await stall.call("POST", f"/v1/crm/payments/{payment['id']}/refund", refund)
+
+        assert await stall.get(path) == []
+        assert await read_order(stall.read, order_id) == stall.books["orders"][name]
+
+    async def test_the_rest_of_a_partly_returned_weight_can_come_back(self, stall):
+        order_id = stall.facts["order_ids"]["returned"]
+        [line] = (await stall.read(f"/orders/{order_id}"))["lines"]
+        rest = {"line_id": line["id"], "quantity": 20, "reason": "other"}
+
+        body = {"order_id": order_id, "items": [rest], "method": "cash"}
+        done = (await stall.call("POST", "/returns/counter", body)).json()
+
+        assert done["amounts"]["credit"] == 27_250
+        assert (await read_order(stall.read, order_id))["amount_paid"] == 0
+
+
+async def check_that_the_console_opens(shop, release, *further_pages):
+    login = {"email": f"owner@{shop.slug}.example", "password": release.facts["password"]}
+    await shop.http.post("/console/login", data=login)
+    orders = [f"orders/{each}" for each in shop.facts["order_ids"].values()]
+    chats = [f"inbox/{each['id']}" for each in await shop.get("/conversations")]
+
+    for path in ("", "proposals", "orders", "payments", *orders, *chats, *further_pages):
+        page = await shop.http.get(f"/console/{path}", follow_redirects=True)
+        assert (page.status_code, "login" in page.url.path) == (200, False), path
+    shop.http.cookies.clear()
 
 
 async def explained_tools(upgraded):
