@@ -13,6 +13,7 @@ import tempfile
 import time
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import AsyncExitStack
+from dataclasses import dataclass, field
 from datetime import timedelta
 from pathlib import Path
 from typing import Any
@@ -24,7 +25,8 @@ from ai_platform.embedded.data_dir import DataDir
 from commerce_agent.infrastructure.persistence.tables import IS_UNREVIEWED_SQL
 from shared.messaging.port import Queue
 from shared.persistence.connect import connect
-from tests.compat.frozen import program, program_0_6
+from tests.compat.frozen import program, program_0_6, program_0_7
+from tests.compat.schemas import schemas_of
 from tests.support.bank.fake_moota import FakeMoota
 from tests.support.fakes.fake_biteship import KEY, PICK_UP_FROM, FakeBiteship
 from tests.support.fakes.fake_llm import CallTools, FakeLlm, Fault, LlmRequest, Say, Step
@@ -40,7 +42,10 @@ from tests.support.servers.up import NO_DELAYS, Up, ai_platform
 from tests.support.waiting import until
 from tests.upgrade.release import server_folder
 
-PARTS = program.PARTS | program_0_6.PARTS
+_PROGRAMS = {"9fb715cf": program, "b5473b54": program_0_6, "48c974a9": program_0_7}
+"""The programs, by the release that each was written against."""
+_RELEASE_OF = {part: commit for commit, each in _PROGRAMS.items() for part in each.PARTS}
+PARTS = {part: _PROGRAMS[commit].PARTS[part] for part, commit in _RELEASE_OF.items()}
 _PHONE = CUSTOMER.removesuffix("@c.us")
 _ENVIRONMENT = QUICK | LONG_LEASES | NO_DELAYS | {"OUTBOUND_ALLOW_HOSTS": "127.0.0.1"}
 _IS_DELIVERED = """
@@ -78,6 +83,14 @@ _CLOCK_SHIFTS = (timedelta(minutes=20), timedelta(hours=3), timedelta(days=20))
 _OUTAGE = (Status(503),) * 1_000
 
 
+@dataclass
+class Run:
+    results: dict[str, Any] = field(default_factory=dict)
+    """What the parts saw, by ``part: name``."""
+    violations: set[tuple[str, str]] = field(default_factory=set)
+    """Each release whose schema refused a response to its own program, with the fault."""
+
+
 class Schedule:
     """Lets a few parts start at once, and moves the clock when each has ended or waits for that."""
 
@@ -110,14 +123,16 @@ class Shop:
     until = staticmethod(until)
 
     def __init__(
-        self, up: Up, slug: str, schedule: Schedule, moota: FakeMoota, xendit: FakeXenditPayments
+        self, up: Up, part: str, schedule: Schedule, moota: FakeMoota, xendit: FakeXenditPayments
     ) -> None:
         """The installation has one Moota and one Xendit, so only one part may use each."""
         self._moota = moota
         self._xendit = xendit
         self._up = up
         self._schedule = schedule
-        self._slug = slug
+        self._slug = f"toko-{part}".replace("_", "-")
+        self._schemas = schemas_of(_RELEASE_OF[part])
+        self.violations: set[str] = set()
 
     async def open(self, stack: AsyncExitStack) -> None:
         client = httpx2.AsyncClient(base_url=self._up.base_url, timeout=60, trust_env=False)
@@ -170,7 +185,10 @@ class Shop:
     async def send(self, method, path, body=None, *, key=None, content=None) -> httpx2.Response:
         url = path if path.startswith("/v1") else f"/v1/crm/tenants/{self._slug}{path}"
         headers = {"Idempotency-Key": key or uuid4().hex}
-        return await self._http.request(method, url, json=body, content=content, headers=headers)
+        sent = {"json": body, "content": content, "headers": headers}
+        response = await self._http.request(method, url, **sent)
+        self.violations |= self._schemas.violations(response)
+        return response
 
     async def call(self, method, path, body=None, **options):
         response = await self.send(method, path, body, **options)
@@ -413,19 +431,19 @@ class Shop:
         return event
 
 
-async def _run_part(up: Up, part: str, schedule: Schedule, *providers: Any) -> dict[str, Any]:
+async def _run_part(up: Up, part: str, schedule: Schedule, *providers: Any) -> Run:
     await schedule.slots.acquire()
     async with AsyncExitStack() as stack:
-        shop = Shop(up, f"toko-{part}".replace("_", "-"), schedule, *providers)
+        shop = Shop(up, part, schedule, *providers)
         await shop.open(stack)
         seen = {f"{part}: {name}": value async for name, value in PARTS[part](shop)}
         seen |= {f"{part}: {name}": None for name in shop.missing_cases}
         await schedule.wait_for(_CLOCK_SHIFTS[-1])
-    return seen
+    return Run(seen, {(_RELEASE_OF[part], fault) for fault in shop.violations})
 
 
-async def run_program(parts: Collection[str], settings: Mapping[str, str]) -> dict[str, Any]:
-    """Return what the parts see on a new installation, by ``part: name``."""
+async def run_program(parts: Collection[str], settings: Mapping[str, str]) -> Run:
+    """Run the parts on a new installation."""
     async with FakeBiteship() as couriers, FakeMoota() as moota, FakeXenditPayments() as xendit:
         env = {**_ENVIRONMENT, "BITESHIP_SERVER_URL": couriers.url, **settings}
         env |= {"MOOTA_SERVER_URL": moota.url, "XENDIT_SERVER_URL": xendit.url}
@@ -437,10 +455,14 @@ async def run_program(parts: Collection[str], settings: Mapping[str, str]) -> di
                     group.create_task(_run_part(up, part, schedule, moota, xendit))
                     for part in parts
                 ]
-    return {case: value for run in runs for case, value in run.result().items()}
+    whole = Run()
+    for run in runs:
+        whole.results |= run.result().results
+        whole.violations |= run.result().violations
+    return whole
 
 
 if __name__ == "__main__":
-    results = asyncio.run(run_program(sys.argv[2:] or PARTS, {}))
+    results = asyncio.run(run_program(sys.argv[2:] or PARTS, {})).results
     lines = ",\n".join(f"{json.dumps(case)}: {json.dumps(seen)}" for case, seen in results.items())
     Path(sys.argv[1]).write_text(f"{{\n{lines}\n}}\n")

@@ -28,6 +28,7 @@ from gateway.main import create_api
 from shared.config.settings import PlatformSettings
 from shared.kernel.errors import DomainError
 from shared.kernel.events import DomainEvent
+from tests.compat.schemas import response_schemas
 
 PAGE = Path(__file__).parents[2] / "docs" / "public-interface.md"
 RELEASES = sorted(Path(__file__).with_name("releases").iterdir())
@@ -223,9 +224,13 @@ CONTRACTS = {"routes": routes, "commands": commands, "variables": variables, "ev
 def record(folder):
     folder.mkdir(parents=True)
     for name, describe in {"python": python_names, **CONTRACTS}.items():
-        entries = sorted(describe().items())
-        lines = ",\n".join(f"{json.dumps(key)}: {json.dumps(value)}" for key, value in entries)
-        (folder / f"{name}.json").write_text(f"{{\n{lines}\n}}\n")
+        write(folder / f"{name}.json", describe())
+    write(folder / "responses.json", response_schemas(create_api().openapi()))
+
+
+def write(path, entries):
+    lines = [f"{json.dumps(key)}: {json.dumps(entries[key])}" for key in sorted(entries)]
+    path.write_text("{\n" + ",\n".join(lines) + "\n}\n")
 
 
 if __name__ == "__main__":
