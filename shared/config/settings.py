@@ -253,7 +253,7 @@ class HttpSettings(Group):
     cash_book_lists_expenses: bool = True
     """False lists only payments in the API's cash book, as 0.3.0 did, unless kinds are chosen."""
     api_shows_nested_fields: bool = True
-    """False leaves ``exact_amount`` out of money and ``order_steps`` out of units, as in 0.6.0."""
+    """False leaves out the response fields that the schemas of 0.5.0 and 0.6.0 forbid."""
     import_detects_sale_prices: bool = True
     """False leaves sale prices unread in REST and CLI imports, as 0.4.0 did, unless mapped."""
     media_dir: Annotated[Path | None, BeforeValidator(_blank_is_unset)] = None

@@ -83,6 +83,32 @@ async def test_a_setting_leaves_out_the_fields_that_the_schema_of_0_6_forbids(st
     assert (await variant_of(store, farm, "TELUR"))["price"] == EGGS_PRICE
 
 
+async def test_that_setting_also_covers_packs_and_quantity_prices(store):
+    steps = [{"min_quantity": 25, "exact_min_quantity": 24.5, "price": 1_300}]
+    loose = {"sku": "GULA", "name": "Curah", "price": 1_400, "unit": KILO, "quantity_prices": steps}
+    pack = {"sku": "GULA", "count": 5, "exact_count": 4.5}
+    bag = {"sku": "GULA-225", "name": "Kantong", "price": 7_000, "pack": pack}
+    url = f"{store.api.base}/products"
+
+    async with running(settings_for(store.db, api_shows_nested_fields=False)) as older:
+        body = {"name": "Gula", "variants": [loose, bag]}
+        made = await older.post(url, json=body, headers=store.api.key)
+
+    assert (made.status_code, "exact_" in made.text) == (201, False), made.text
+    assert (await variant_of(store, made.json(), "GULA-225"))["pack"] == pack
+
+
+async def test_that_setting_leaves_out_a_newer_shop_setting_until_it_is_set(store):
+    url = f"{store.api.base}/deposit-settings"
+
+    async with running(settings_for(store.db, api_shows_nested_fields=False)) as older:
+        unset = await older.get(url, headers=store.api.key)
+        chosen = await older.put(url, json={"approval_above": 50_000}, headers=store.api.key)
+
+    assert "approval_above" not in unset.json()
+    assert chosen.json()["approval_above"] == 50_000
+
+
 async def test_a_new_amount_wins_over_an_exact_one_that_is_sent_back(store, farm):
     await store.set_variant("TELUR", price=EGGS_PRICE | {"amount": 1400})
 

@@ -1,6 +1,7 @@
-"""Whether responses have the fields that 0.7.0 added inside money and units.
+"""Whether responses have the fields that were added to objects which once forbade them.
 
-The schema of 0.6.0 forbids further fields there, so a client that was generated from it can fail.
+Up to 0.7.0, the schemas of money, units and some settings allowed no further fields, so a client
+that was generated from an older one can fail.
 """
 
 from collections.abc import Iterator
@@ -24,3 +25,8 @@ def nested_fields(*, shown: bool) -> Iterator[None]:
 def is_left_out(value: object) -> bool:
     """The ``exclude_if`` of such a field."""
     return value is None or not _ARE_SHOWN.get()
+
+
+def is_left_out_unless_set(value: object) -> bool:
+    """The ``exclude_if`` of such a setting, which is null until a shop or its program sets it."""
+    return value is None and not _ARE_SHOWN.get()

@@ -68,12 +68,15 @@ ExactInput = Annotated[
 ]
 
 
-def exact_of(name: str) -> Any:
-    """Declare a response's `ExactOutput` for its `Rounded` field of this name."""
+def exact_of(name: str, *, is_nested: bool = False) -> Any:
+    """Declare a response's `ExactOutput` for its `Rounded` field of this name.
+
+    ``is_nested`` marks one of the `nested_fields`.
+    """
     return Field(
         default=None,
         validation_alias=AliasChoices(f"exact_{name}", name),
-        exclude_if=lambda value: value is None,
+        exclude_if=is_left_out if is_nested else lambda value: value is None,
         description=f"`{name}` with its decimals. Absent if it is whole.",
     )
 
@@ -225,7 +228,7 @@ class PackResponse(ResponseBody):
 
     sku: str
     count: Annotated[Rounded, at_least(1)] = Field(description="In steps of that variant's unit.")
-    exact_count: ExactOutput = exact_of("count")
+    exact_count: ExactOutput = exact_of("count", is_nested=True)
 
 
 ShownPack = Annotated[

@@ -27,6 +27,7 @@ from gateway.interface.controllers.crm.orders.responses import OrderRoute
 from gateway.interface.errors import errors
 from gateway.interface.http.files import file_body
 from gateway.interface.http.fresh_caller import FRESH_CALLER
+from gateway.interface.nested_fields import is_left_out_unless_set
 from gateway.interface.schemas.common import RequestBody
 from gateway.interface.schemas.money import MinorUnitsInput, MoneyInput
 from gateway.interface.schemas.orders import OrderResponse
@@ -86,6 +87,7 @@ class PaymentMethodsBody(RequestBody):
     )
     wider_matching: bool | None = Field(
         default=None,
+        exclude_if=is_left_out_unless_set,
         description="An exact coded transfer also pays its order despite the payer's remark, within"
         " a day after expiry, and if a reading at most 20 minutes before the order lacked it. A"
         " QRIS settlement that equals its receipts is booked. Unchanged if left out. It is `null`,"
