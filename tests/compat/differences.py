@@ -27,8 +27,104 @@ class Difference:
 
 _YES_IGNORED = "A customer's yes placed no order."
 _STUCK_WITH_STAFF = "A chat stayed with staff, unanswered, after its model worked again."
+_ONE_ITEM = "A line with decimals appeared as one item, so ordering it again sold a single step."
+_WHOLE_TEST = "A test had decimals in a field of integers, and could not be sent back."
+_KILO = {"name": "kg", "steps": 20}
+_WITHOUT_NESTED_FIELDS = {"API_SHOWS_NESTED_FIELDS": "false"}
+
+VIOLATIONS = {
+    (
+        "9fb715cf",
+        "PUT /v1/crm/tenants/{tenant_id}/payment-methods: body:"
+        " Additional properties are not allowed ('wider_matching' was unexpected)",
+    ),
+}
+"""What a release's schema refuses, unless ``API_SHOWS_NESTED_FIELDS`` is false.
+
+Later releases' programs read these fields, so they stay by default.
+"""
+
+_EGGS = {"name": "Telur", "unit": _KILO, "unit_price": 1_363}
+_COUNTED_IN_STEPS = {
+    "whole_steps: 2 kg after that import": {"quantity": 40, "unit": _KILO},
+    "whole_steps: ordering them again costs the same": True,
+    "whole_steps: ten more steps multiply the total by": 1.25,
+    "decimals: 2 kg": _EGGS | {"quantity": 40, "amount": 54_500},
+    "decimals: 2 kg are ordered again": [54_500],
+    "decimals: 2 kg get ten more steps": [68_125],
+    "decimals: 1.238 kg": _EGGS | {"quantity": 25, "amount": 33_736},
+    "decimals: 1.238 kg are ordered again": [34_063],
+    "questions: a weighed line": {
+        "label": "Telur",
+        "quantity": 25,
+        "unit": _KILO,
+        "unit_price": 1_400,
+    },
+}
 
 DIFFERENCES = (
+    *(
+        Difference(release="0.7.0", case=case, now=now, corrects=_ONE_ITEM)
+        for case, now in _COUNTED_IN_STEPS.items()
+    ),
+    Difference(
+        release="0.7.0",
+        case="decimals: a correction repeats their quantity",
+        now=_EGGS | {"quantity": 25, "unit_price": [1_363, 1_362.5], "amount": 34_063},
+        corrects="A quantity of 1, or of the rounded steps, was guessed to mean the whole line.",
+    ),
+    Difference(
+        release="0.7.0", case="weighed_chats: the test's quantities", now=[3], corrects=_WHOLE_TEST
+    ),
+    Difference(
+        release="0.7.0", case="weighed_chats: the test is sent back", now=201, corrects=_WHOLE_TEST
+    ),
+    Difference(
+        release="0.7.0",
+        case="thumbs_up: a payment that the owner answers with it",
+        now=["accepted", ["paid", 72_000, 72_000, 0]],
+        corrects="A program that booked such a payment on 0.6.0 left its order unpaid.",
+    ),
+    Difference(
+        release="0.7.0",
+        case="questions: an overpayment",
+        now=[
+            {
+                "basis": "staff",
+                "old_debt_total": None,
+                "total": 50_000,
+                "uses": ["orders", "orders_and_old_debt"],
+            },
+            "accepted",
+            [[False, 36_000, 0]],
+            {"unapplied": [14_000], "tickets": []},
+        ],
+        corrects="Money that was kept for a customer left a ticket on which nobody had to act.",
+    ),
+    Difference(
+        release="0.6.0",
+        case="whole_steps: stock after a dearer delivery",
+        now={"cost": [1_212, 1_212.35], "on_hand": 3_000, "reserved": 0, "available": 3_000},
+        restored_by=_WITHOUT_NESTED_FIELDS,
+    ),
+    Difference(
+        release="0.6.0",
+        case="whole_steps: its variant",
+        now={"price": 13_999, "unit": {"name": "kg", "steps": 1, "order_steps": 20}, "stock": 50},
+        restored_by=_WITHOUT_NESTED_FIELDS,
+    ),
+    Difference(
+        release="0.6.0",
+        case="whole_steps: an imported price that a step does not divide",
+        now={"created": 0, "updated": 1, "failed": 0},
+        released_in="0.7.0",
+    ),
+    Difference(
+        release="0.6.0",
+        case="later_goods: after an unpaid order",
+        now={"orders": [["cancelled", 1], ["confirmed", 2]], "cancellations": 1},
+        released_in="0.7.0",
+    ),
     *(
         Difference(
             release=release,

@@ -26,7 +26,7 @@ from commerce_agent.infrastructure.persistence.tables import IS_UNREVIEWED_SQL
 from shared.messaging.port import Queue
 from shared.persistence.connect import connect
 from tests.compat.frozen import program, program_0_6, program_0_7
-from tests.compat.schemas import schemas_of
+from tests.compat.schemas import ResponseSchemas, schemas_of
 from tests.support.bank.fake_moota import FakeMoota
 from tests.support.fakes.fake_biteship import KEY, PICK_UP_FROM, FakeBiteship
 from tests.support.fakes.fake_llm import CallTools, FakeLlm, Fault, LlmRequest, Say, Step
@@ -123,15 +123,21 @@ class Shop:
     until = staticmethod(until)
 
     def __init__(
-        self, up: Up, part: str, schedule: Schedule, moota: FakeMoota, xendit: FakeXenditPayments
+        self,
+        up: Up,
+        slug: str,
+        schemas: ResponseSchemas,
+        schedule: Schedule,
+        moota: FakeMoota,
+        xendit: FakeXenditPayments,
     ) -> None:
         """The installation has one Moota and one Xendit, so only one part may use each."""
         self._moota = moota
         self._xendit = xendit
         self._up = up
         self._schedule = schedule
-        self._slug = f"toko-{part}".replace("_", "-")
-        self._schemas = schemas_of(_RELEASE_OF[part])
+        self._slug = slug
+        self._schemas = schemas
         self.violations: set[str] = set()
 
     async def open(self, stack: AsyncExitStack) -> None:
@@ -431,19 +437,20 @@ class Shop:
         return event
 
 
-async def _run_part(up: Up, part: str, schedule: Schedule, *providers: Any) -> Run:
+async def _run_part(up: Up, part: str, commit: str, schedule: Schedule, *providers: Any) -> Run:
     await schedule.slots.acquire()
     async with AsyncExitStack() as stack:
-        shop = Shop(up, part, schedule, *providers)
+        shop = Shop(up, f"toko-{part}".replace("_", "-"), schemas_of(commit), schedule, *providers)
         await shop.open(stack)
         seen = {f"{part}: {name}": value async for name, value in PARTS[part](shop)}
         seen |= {f"{part}: {name}": None for name in shop.missing_cases}
         await schedule.wait_for(_CLOCK_SHIFTS[-1])
-    return Run(seen, {(_RELEASE_OF[part], fault) for fault in shop.violations})
+    return Run(seen, {(commit, fault) for fault in shop.violations})
 
 
-async def run_program(parts: Collection[str], settings: Mapping[str, str]) -> Run:
-    """Run the parts on a new installation."""
+async def run_program(parts: Collection[str], settings: Mapping[str, str], **commits: str) -> Run:
+    """Run the parts on a new installation. ``commits`` gives a part another release's schemas."""
+    commits = _RELEASE_OF | commits
     async with FakeBiteship() as couriers, FakeMoota() as moota, FakeXenditPayments() as xendit:
         env = {**_ENVIRONMENT, "BITESHIP_SERVER_URL": couriers.url, **settings}
         env |= {"MOOTA_SERVER_URL": moota.url, "XENDIT_SERVER_URL": xendit.url}
@@ -452,7 +459,7 @@ async def run_program(parts: Collection[str], settings: Mapping[str, str]) -> Ru
             schedule = Schedule(up, len(parts))
             async with asyncio.TaskGroup() as group:
                 runs = [
-                    group.create_task(_run_part(up, part, schedule, moota, xendit))
+                    group.create_task(_run_part(up, part, commits[part], schedule, moota, xendit))
                     for part in parts
                 ]
     whole = Run()

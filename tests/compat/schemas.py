@@ -16,7 +16,7 @@ def response_schemas(document):
     found = {
         f"{method.upper()} {path}": {
             status: {
-                media_type: _without_annotations(media.get("schema", {}))
+                media_type.partition(";")[0]: _without_annotations(media.get("schema", {}))
                 for media_type, media in response.get("content", {}).items()
             }
             for status, response in operation["responses"].items()
@@ -96,7 +96,7 @@ def _describe(error):
     """Name a field and its fault. For a field that may be null, that of its other type."""
     if error.schema_path[-1] == "anyOf":
         return [text for inner in error.kind.context[0] for text in _describe(inner)]
-    field = ".".join(part for part in error.instance_path if isinstance(part, str))
+    field = ".".join(part for part in error.instance_path if isinstance(part, str)) or "body"
     if error.schema_path[-1] == "enum":
         return [f"{field} has the new value {error.instance!r}"]
     return [f"{field}: {error.message}"]

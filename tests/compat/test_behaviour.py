@@ -12,7 +12,7 @@ import pytest_asyncio
 from ai_platform.scenarios.environment import open_environment
 from ai_platform.scenarios.run import run_scenario
 from ai_platform.scenarios.scenario import read_folder
-from tests.compat.differences import DIFFERENCES, Difference
+from tests.compat.differences import DIFFERENCES, VIOLATIONS, Difference
 from tests.compat.run_program import PARTS, run_program
 from tests.support.servers.up import ai_platform
 
@@ -96,20 +96,23 @@ def test_the_upgrade_notes_name_each_restoring_setting():
 async def test_the_programs_see_only_the_listed_differences():
     today = await run_program(PARTS, {})
 
-    problems = [each for name, results in RESULTS.items() for each in compare(name, results, today)]
+    problems = [each for name in RESULTS for each in compare(name, RESULTS[name], today.results)]
+    problems += [f"refused by its schema: {each}" for each in today.violations - VIOLATIONS]
+    problems += [f"stale violation: {each}" for each in VIOLATIONS - today.violations]
     assert not problems, "\n".join(problems)
 
 
 @pytest.mark.slow
-async def test_the_listed_settings_restore_the_programs_results():
+async def test_the_listed_settings_restore_the_programs_results_and_schemas():
     restorable = [each for each in DIFFERENCES if each.restored_by and each.case not in SCENARIOS]
     settings = {name: value for each in restorable for name, value in each.restored_by.items()}
     parts = {each.case.partition(":")[0] for each in restorable}
 
-    restored = await run_program(parts, settings)
+    restored = await run_program(parts | {"transfer"}, settings, whole_steps="b5473b54")
 
     recorded = {each.case: RESULTS[each.release][each.case] for each in restorable}
-    assert {case: restored[case] for case in recorded} == recorded
+    assert {case: restored.results[case] for case in recorded} == recorded
+    assert restored.violations == set()
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
