@@ -5,12 +5,15 @@ from uuid import uuid4
 
 import pytest
 import pytest_asyncio
+from playwright.async_api import expect
 
 from commerce_agent.domain.value_objects.ids import WALK_IN
 from shared.kernel.clock import utc_now
 from tests.support import rows
 from tests.support.commerce.own_number.cards import PAGE, Sale
 from tests.support.commerce.own_number.cards import sale as sale
+from tests.support.console import page_problems
+from tests.support.counter import phone_of
 from tests.support.gateway.app import a_key
 from tests.support.gateway.console import console_member
 from tests.support.gateway.console import owner as owner
@@ -117,6 +120,26 @@ async def test_a_walk_ins_transfer_is_asked_about_but_not_cash(sale, phone, meth
 
     assert (button(await card_of(phone, payment), SAME) is not None) is asks
     assert await sale.tap(payment) == ("possible_duplicate" if asks else "done")
+
+
+@pytest.mark.parametrize(("method", "warns"), [("bank_transfer", True), ("cash", False)])
+async def test_a_walk_ins_sale_after_her_card_warns_until_the_kept_money_is_reversed(
+    sale, work, method, warns
+):
+    await sale.tap(await sale.payment(None, 200_000, "bank_transfer"))
+    [kept] = await sale.stored("payments", "id")
+
+    for _ in range(2):
+        await sell_at_counter(sale, method)
+
+    async def warnings():
+        tickets = await sale.stored("tickets", "status, source_key")
+        return [status for status, key in tickets if key.endswith("counted_twice")]
+
+    assert len(await warnings()) == warns
+    assert ("recorded twice?" in await sale.page("/console/tickets")) is warns
+    await work.must("POST", f"/payments/{kept}/reverse", {"reason": "Counted twice"})
+    assert await warnings() == ["resolved"] * warns
 
 
 @pytest.mark.parametrize("is_line_first", [True, False])
@@ -331,3 +354,28 @@ async def test_a_program_enters_an_old_debt_by_its_target(sale, work):
     target = {"old_debt": {"amount": 170_000, "currency": "IDR"}}
     await work.must("POST", f"/proposals/{payment}/accept", {"target": target})
     assert await sale.books() == [(170_000, 100_000)]
+
+
+@pytest.mark.browser
+async def test_she_finds_the_customer_on_a_phone(sale, mother, owner, gateway_db):
+    await mother.tab(120_000)
+    payment = await sale.payment(None, 120_000, is_outside_books=True)
+    async with phone_of(gateway_db, owner, locale="en") as page:
+        await page.goto(PAGE)
+        await page.screenshot(path="/tmp/payer1.png", full_page=True)
+        await page.get_by_role("button", name=OLD_DEBT).click()
+        await page.screenshot(path="/tmp/payer4.png")
+        await page.locator("#modal").get_by_role("button", name="Close").click()
+        await page.get_by_role("button", name=ANOTHER).click()
+        dialog = page.locator("#modal")
+        await dialog.get_by_role("searchbox").fill("lastri")
+        await expect(dialog.locator('[hx-get*="customer="]')).to_be_visible()
+        await page.screenshot(path="/tmp/payer2.png")
+        await dialog.locator('[hx-get*="customer="]').click()
+        await expect(dialog).to_contain_text("Payment for Bu Lastri")
+        assert await page_problems(page) == []
+        await page.screenshot(path="/tmp/payer3.png")
+
+        await dialog.get_by_role("button", name="Record: Cash").click()
+        await expect(page.locator(f"#proposal-{payment}")).to_have_count(0)
+    assert await sale.books() == [(120_000, 120_000)]

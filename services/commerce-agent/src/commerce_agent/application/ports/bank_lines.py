@@ -124,6 +124,10 @@ class BankMatchStore(Protocol):
         """Return all customers' money, in any account or with a provider, linked or not."""
         ...
 
+    async def receipts_without_order(self, amount: int, *, start: datetime) -> list[Payment]:
+        """Read the receipts of an amount that came for no order and are still unused."""
+        ...
+
     async def lock_receipts(self, entries: Sequence[RecordedEntry]) -> list[RecordedEntry]:
         """Keep receipts from being reversed until the commit, and leave out those that are."""
         ...

@@ -21,6 +21,11 @@ TEXTS: Final[Mapping[str, tuple[str, str]]] = {
         "Order %(number)s: money that pays for no order",
         "This money is still the customer's. Refund it, or use it for one of their orders.",
     ),
+    "counted_twice": (
+        "Is the money of %(number)s recorded twice?",
+        "It pays no order, and the same amount was then recorded for order %(detail)s. If that is"
+        " the same money, undo this payment. If not, resolve this ticket.",
+    ),
     "paid_twice": (
         "Order %(number)s: paid twice",
         "The order was already paid. Refund the second payment.",

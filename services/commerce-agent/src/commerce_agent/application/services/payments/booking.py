@@ -13,6 +13,7 @@ from commerce_agent.application.services.payments.applications import (
 )
 from commerce_agent.application.services.payments.cod.credits import replace_credits
 from commerce_agent.application.services.payments.cod.left_over import require_held
+from commerce_agent.application.services.payments.counted_twice import warn_of_kept_money
 from commerce_agent.application.services.payments.escalations import (
     escalate_to_staff,
     escalate_unapplied,
@@ -168,6 +169,8 @@ async def book_receipts(
         await bank_links.link_receipts(uow, line, payments)
     if is_in_console():
         await settle_covered(uow, orders, actor=actor)
+    if not ("bank_line" in options or "courier_account_id" in options):  # a line has asked
+        await warn_of_kept_money(uow, orders[0], payments[0])
     return payments
 
 

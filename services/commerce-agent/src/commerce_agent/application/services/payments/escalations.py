@@ -40,6 +40,7 @@ _UNAPPLIED: Final = frozenset(
         PaymentIssue.UNAPPLIED,
         PaymentIssue.WRONG_CURRENCY,
         PaymentIssue.PAID_TWICE,
+        PaymentIssue.COUNTED_TWICE,
         PaymentIssue.PAID_AFTER_CANCELLATION,
         PaymentIssue.PAID_AFTER_EXPIRY,
         PaymentIssue.VOUCHER_USED_UP,

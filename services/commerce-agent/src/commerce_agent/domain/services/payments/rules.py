@@ -163,6 +163,8 @@ class PaymentIssue(StrEnum):
     """Staff recorded money that pays no order, or took it off one."""
     WRONG_CURRENCY = "wrong_currency"
     PAID_TWICE = "paid_twice"
+    COUNTED_TWICE = "counted_twice"
+    """Money without an order equals a later receipt of another customer."""
     PAID_AFTER_CANCELLATION = "paid_after_cancellation"
     """Also for an order that expired and was then replaced by a changed one."""
     PAID_THOUGH_CALLED_OFF = "paid_though_called_off"

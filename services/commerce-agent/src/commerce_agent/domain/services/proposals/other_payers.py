@@ -38,12 +38,11 @@ def own_claim(proposed: ProposedPayment, named: Order | None, debts: Sequence[Or
 
     orders = orders_to_pay(amount.amount, named, debts, proposed.method)
     is_settled = bool(orders) and settles_in_full(orders, amount.amount, proposed.method)
-    has_surplus = not is_settled and left_for_old_debt(amount, orders).amount > 0
+    surplus = 0 if is_settled else left_for_old_debt(amount, orders).amount
     if named in orders:
         # A surplus of less than the bill is change or a slip, and no sign of another payer.
-        is_mostly_hers = left_for_old_debt(amount, orders).amount * 2 < amount.amount
-        return OwnClaim.FULL if is_mostly_hers else OwnClaim.NONE
-    if has_surplus or proposed.is_outside_books:
+        return OwnClaim.FULL if surplus * 2 < amount.amount else OwnClaim.NONE
+    if surplus or proposed.is_outside_books:
         return OwnClaim.NONE
     return OwnClaim.FULL if is_settled else OwnClaim.INSTALMENT
 
@@ -69,8 +68,8 @@ def shop_matches(
         if candidate.is_recorded:
             own = [receipt for key, receipt in by_id.items() if key in candidate.entry_ids]
             is_free = len(own) == len(candidate.entry_ids)
-            is_same_way = method is None or all(_way_fits(each, method) for each in own)
-            if candidate.is_likely and is_free and (is_same_way or is_supported):
+            has_same_way = method is None or all(is_same_way(each.method, method) for each in own)
+            if candidate.is_likely and is_free and (has_same_way or is_supported):
                 numbers = [entry.label for entry in candidate.entries]
                 same.append(SameReceipts(own, numbers=numbers, payer=candidate.payer))
         elif _may_be_paid(candidate, method):
@@ -78,9 +77,9 @@ def shop_matches(
     return same[:_MAX_SHOWN], unpaid[:_MAX_SHOWN]
 
 
-def _way_fits(receipt: Payment, method: ManualMethod) -> bool:
+def is_same_way(first: str, second: str) -> bool:
     """Compare only cash with the rest: a chat calls a QRIS or link payment a transfer too."""
-    return (receipt.method == ManualMethod.CASH) == (method is ManualMethod.CASH)
+    return (first == ManualMethod.CASH) == (second == ManualMethod.CASH)
 
 
 def _may_be_paid(candidate: Candidate, method: ManualMethod | None) -> bool:

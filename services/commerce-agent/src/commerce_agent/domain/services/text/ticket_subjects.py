@@ -11,6 +11,7 @@ INDONESIAN: Final = {
     "wrong_currency": "Pesanan %(number)s: dibayar dengan mata uang lain",
     "surplus": "Pesanan %(number)s: kembalikan kelebihan bayar",
     "unapplied": "Pesanan %(number)s: ada dana yang belum terpakai",
+    "counted_twice": "Apakah uang %(number)s tercatat dua kali?",
     "paid_twice": "Pesanan %(number)s: dibayar dua kali",
     "paid_after_cancellation": "Pesanan %(number)s: dibayar setelah dibatalkan",
     "paid_though_called_off": "Pesanan %(number)s: terbayar sebelum sempat dibatalkan",

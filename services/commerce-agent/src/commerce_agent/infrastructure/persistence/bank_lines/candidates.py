@@ -237,6 +237,24 @@ class SqlBankMatchStore(TenantStore):
     async def receipts(self, *, start: datetime, end: datetime) -> list[RecordedEntry]:
         return await self._entries(_ALL_RECEIPTS, start=start, end=end)
 
+    async def receipts_without_order(self, amount: int, *, start: datetime) -> list[Payment]:
+        is_on_money_holder = exists().where(
+            orders.c.tenant_id == self._tenant_id,
+            orders.c.id == payments.c.order_id,
+            orders.c.is_opening_balance,
+            orders.c.subtotal == 0,
+            ~orders.c.is_test,
+        )
+        query = select(payments).where(
+            payments.c.tenant_id == self._tenant_id,
+            payments.c.account_id.is_(None),
+            payments.c.captured == amount,
+            payments.c.unapplied == amount,
+            payments.c.created_at >= start,
+            is_on_money_holder,
+        )
+        return [*map(to_payment, (await self._connection.execute(query)).mappings())]
+
     async def lock_receipts(self, entries: Sequence[RecordedEntry]) -> list[RecordedEntry]:
         ids = [key for entry in entries if entry.kind is LinkKind.RECEIPT for key in entry.ids]
         if not ids:
