@@ -20,11 +20,12 @@ from tests.support.gateway.console import owner as owner
 from tests.support.gateway.corrections import audit_books
 from tests.support.gateway.orders import OrdersApi
 from tests.support.gateway.payments import ACCOUNT
+from tests.support.gateway.work import lines_of
 from tests.support.money.owner.phone import Phone, label_of
 
 SAME = "Yes, the same"
 OLD_DEBT = "For a debt from before your books"
-ANOTHER = "For another customer or order"
+ANOTHER = "For someone else"
 
 
 @pytest_asyncio.fixture(autouse=True, loop_scope="session")
@@ -127,7 +128,7 @@ async def test_a_walk_ins_sale_after_her_card_warns_until_the_kept_money_is_reve
     sale, work, method, warns
 ):
     await sale.tap(await sale.payment(None, 200_000, "bank_transfer"))
-    [kept] = await sale.stored("payments", "id")
+    [holder] = await sale.stored("orders", "id")
 
     for _ in range(2):
         await sell_at_counter(sale, method)
@@ -137,8 +138,10 @@ async def test_a_walk_ins_sale_after_her_card_warns_until_the_kept_money_is_reve
         return [status for status, key in tickets if key.endswith("counted_twice")]
 
     assert len(await warnings()) == warns
-    assert ("recorded twice?" in await sale.page("/console/tickets")) is warns
-    await work.must("POST", f"/payments/{kept}/reverse", {"reason": "Counted twice"})
+    assert ("recorded twice?" in await sale.page(f"/console/orders/{holder}")) is warns
+    work_on_home = lines_of(await sale.page("/console/home"))
+    assert any("icket" in line for line in work_on_home) is warns, work_on_home
+    await work.must("POST", f"/orders/{holder}/reverse-payment", {"reason": "Counted twice"})
     assert await warnings() == ["resolved"] * warns
 
 
@@ -362,19 +365,13 @@ async def test_she_finds_the_customer_on_a_phone(sale, mother, owner, gateway_db
     payment = await sale.payment(None, 120_000, is_outside_books=True)
     async with phone_of(gateway_db, owner, locale="en") as page:
         await page.goto(PAGE)
-        await page.screenshot(path="/tmp/payer1.png", full_page=True)
-        await page.get_by_role("button", name=OLD_DEBT).click()
-        await page.screenshot(path="/tmp/payer4.png")
-        await page.locator("#modal").get_by_role("button", name="Close").click()
         await page.get_by_role("button", name=ANOTHER).click()
         dialog = page.locator("#modal")
         await dialog.get_by_role("searchbox").fill("lastri")
         await expect(dialog.locator('[hx-get*="customer="]')).to_be_visible()
-        await page.screenshot(path="/tmp/payer2.png")
         await dialog.locator('[hx-get*="customer="]').click()
         await expect(dialog).to_contain_text("Payment for Bu Lastri")
         assert await page_problems(page) == []
-        await page.screenshot(path="/tmp/payer3.png")
 
         await dialog.get_by_role("button", name="Record: Cash").click()
         await expect(page.locator(f"#proposal-{payment}")).to_have_count(0)

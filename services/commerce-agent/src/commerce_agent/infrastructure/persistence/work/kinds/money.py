@@ -24,6 +24,7 @@ from sqlalchemy.dialects.postgresql import distinct_on
 from commerce_agent.application.services.payments.escalations import OPENED_BY
 from commerce_agent.domain.entities.payments.proof import ProofStatus
 from commerce_agent.domain.entities.proposals.content import ProposalKind
+from commerce_agent.domain.services.payments.rules import PaymentIssue
 from commerce_agent.domain.value_objects.alert import AlertKind
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.tenants.role import Right
@@ -273,7 +274,9 @@ REFUNDS: Final = WorkKind(
     list_url="/console/payments?tab=open",
     working_time=first_reply(TicketPriority.HIGH),
     right=Right.REFUND,
-    covers_tickets=(tickets.c.opened_by == OPENED_BY) & tickets.c.payment_id.in_(_UNSETTLED_IDS),
+    covers_tickets=(tickets.c.opened_by == OPENED_BY)
+    & tickets.c.payment_id.in_(_UNSETTLED_IDS)
+    & ~tickets.c.source_key.endswith(PaymentIssue.COUNTED_TWICE.value),
 )
 
 DEBTS: Final = WorkKind(
