@@ -138,7 +138,8 @@ async def test_a_walk_ins_sale_after_her_card_warns_until_the_kept_money_is_reve
         return [status for status, key in tickets if key.endswith("counted_twice")]
 
     assert len(await warnings()) == warns
-    assert ("recorded twice?" in await sale.page(f"/console/orders/{holder}")) is warns
+    for ticket in await sale.stored("tickets", "id"):
+        assert "undo this payment" in await sale.page(f"/console/tickets/{ticket}")
     work_on_home = lines_of(await sale.page("/console/home"))
     assert any("icket" in line for line in work_on_home) is warns, work_on_home
     await work.must("POST", f"/orders/{holder}/reverse-payment", {"reason": "Counted twice"})
