@@ -1,8 +1,11 @@
 """An overpayment that the owner books from a card waits for the next purchase, not for a refund."""
 
+from importlib import import_module
+
 import pytest
 import pytest_asyncio
 
+from commerce_agent.domain.value_objects.ticket_status import TicketStatus
 from tests.support.commerce.own_number.cards import sale as sale
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.work import lines_of
@@ -91,3 +94,24 @@ async def test_money_is_not_kept_while_a_refund_is_due(sale, held, gateway_db, a
     async with sale.work.uow(tenant) as uow:
         payment = await uow.payments.get(held)
         assert payment.is_kept == (line == KEPT)
+
+
+@pytest.mark.parametrize(("cause", "line"), [("kept unapplied", KEPT), ("surplus", TO_RETURN)])
+async def test_the_migration_finds_the_money_that_a_resolved_ticket_kept(sale, cause, line):
+    await sale.work.overpayment()
+    await sale.work.db.execute(
+        "UPDATE tickets SET source_key = 'payment ' || payment_id || ' ' || $2"
+        " WHERE tenant_id = $1",
+        *(sale.work.shop.id, cause),
+    )
+    [ticket] = await sale.stored("tickets", "id")
+    async with sale.work.uow(sale.work.shop.id) as uow:
+        sla = (await uow.tenants.get(sale.work.shop.id)).sla
+        found = await uow.tickets.get(ticket)
+        found.move(TicketStatus.RESOLVED, actor="payments", sla=sla, at=await uow.now())
+        await uow.commit()
+
+    migration = import_module("shared.persistence.migrations.versions.0196_kept_money")
+    await sale.work.db.execute(migration._FROM_TICKETS)
+
+    assert await money_on_home(sale) == {line}
