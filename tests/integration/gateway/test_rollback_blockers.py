@@ -389,7 +389,7 @@ async def test_trade_in_parts_of_a_step_blocks(store, blockers):
     await store.correct(order, store.line("TELUR") | {"exact_quantity": 24.76})
     await store.pay(await store.order(order))
     await store.must("POST", f"/orders/{order['id']}/ship", {})
-    await store.step(await store.came_back(order), "refund", by_hand=True)
+    await store.step(await store.came_back(order, quantity=25), "refund", by_hand=True)
     chat = await rows.a_conversation(
         store.db, store.shop.id, store.shop.channel_id, order["customer_id"]
     )

@@ -36,8 +36,8 @@ class RefundingShop(CorrectingShop):
         order = await self.sent()
         return order, await self.record(order, 96_640, FEE)
 
-    async def came_back(self, order, wanted=None):
-        item = {"line_id": order["lines"][0]["id"], "reason": "too_small"}
+    async def came_back(self, order, wanted=None, quantity=1):
+        item = {"line_id": order["lines"][0]["id"], "reason": "too_small", "quantity": quantity}
         item["wanted_variant_id"] = wanted and self.item(wanted)["variant_id"]
         found = await self.must("POST", "/returns", {"order_id": order["id"], "items": [item]})
         await self.step(found, "approve")

@@ -6,7 +6,7 @@ from typing import Annotated, Literal
 from uuid import UUID
 
 from fastapi import APIRouter, Depends
-from pydantic import Field, StringConstraints, field_validator
+from pydantic import AliasChoices, Field, StringConstraints, field_validator
 
 from commerce_agent.application.services.ai_tests.ai_test_service import AiTestService
 from commerce_agent.domain.entities.ai_test import AiTest, AiTestRun, Ending, Verdict
@@ -50,10 +50,11 @@ class AiTestCreate(RequestBody):
     handed_over: bool | None = None
 
     def expected(self) -> Ending:
-        lines = self.lines and {
-            sku: json_number(exact_beside(self.exact_lines.get(sku), steps, least=1))
-            for sku, steps in self.lines.items()
+        steps = {
+            sku: json_number(exact_beside(self.exact_lines.get(sku), whole, least=1))
+            for sku, whole in (self.lines or {}).items()
         }
+        lines = None if self.lines is None else steps
         but = ("messages", "conversation_id", "expectation", "exact_lines")
         return self.build(Ending, but=but, words=self.expectation or "", lines=lines)
 
@@ -66,7 +67,7 @@ class EndingResponse(ResponseBody):
     lines: dict[str, int] | None = Field(default=None, description="Steps by SKU, rounded.")
     exact_lines: dict[str, float] = Field(
         default={},
-        validation_alias="lines",
+        validation_alias=AliasChoices("exact_lines", "lines"),
         exclude_if=not_,
         description="The `lines` that have decimals.",
     )
