@@ -85,7 +85,7 @@ async def test_a_recorded_receipt_is_offered_first_corrected_once_and_restored(c
     taps = await asyncio.gather(coded.submit(button), coded.submit(button))
 
     assert await coded.holds("bank") == 112_000
-    assert sorted(tap.status_code for tap in taps) == [200, 409]
+    assert sorted(tap.status_code for tap in taps) == [204, 409]
     assert await coded.state(approved) == ("paid", 112_000, 0)
     assert await coded.state(other) == ("confirmed", 0, total(other))
     await coded.does(line, "undo")

@@ -51,7 +51,7 @@ async def test_a_double_tap_books_one_expense_on_the_tapped_one_of_equal_lines(b
     taps = [bank.submit(f"/lines/{lines[1]}/expense", category="fees") for _ in range(2)]
     responses = await asyncio.gather(*taps)
 
-    assert sorted(response.status_code for response in responses) == [200, 409]
+    assert sorted(response.status_code for response in responses) == [204, 409]
     assert [await bank.is_explained(line) for line in lines] == [False, True, False]
     assert await bank.holds("bank") == -17_000
     await bank.does(lines[1], "undo")

@@ -68,10 +68,10 @@ async def test_the_rest_is_marked_as_far_as_it_was_seen_and_still_fits_nothing(b
     await bank.does(booked, "expense", category="fees")
     await bank.placed(("GAMIS-M", 2))
 
-    undo = (await bank.submit("/private", line=list(seen))).json()
+    undo = (await bank.submit("/private", line=list(seen))).headers["x-undo"]
     assert await listed(bank, "?is_private=true") == {spent, gift}
 
-    await bank.api.http.post(undo["action"], data=undo["values"], headers=bank.owner)
+    await bank.api.http.post(undo, headers=bank.owner)
     assert await listed(bank, "?is_private=true") == set()
     assert "line" in field_errors(await bank.submit("/private"))
 
@@ -91,8 +91,9 @@ async def test_a_credit_returns_for_a_new_order_but_not_for_a_rejected_one(bank)
     assert await offered(bank) == set()
 
     await bank.does(line, f"accept?candidate={order['id']}")
-    await bank.does(line, "undo")
     assert await listed(bank, "?is_private=true") == set()
+    await bank.does(line, "undo")
+    assert await listed(bank, "/returned") == {line}
 
 
 async def test_a_credit_does_not_return_for_the_receipt_of_a_rejected_order(bank):

@@ -206,7 +206,7 @@ async def test_the_console_enters_shows_downloads_and_reverses_an_expense(store,
     [row] = csv.DictReader(sheet.splitlines())
     assert {"-9000", "Pengeluaran", "Ongkir", "<b>ojek</b>"} <= set(row.values())
     assert "Rp9.000" in await text_of(http, f"/console/expenses/{expense_id}", cashier)
-    assert (await post(f"/{expense_id}/reverse")).status_code == 204
+    assert (await post(f"/{expense_id}/undo")).status_code == 204
     assert await totals(store) == (0, 0, 0)
 
 

@@ -29,5 +29,5 @@ async def test_an_expense_is_entered_and_reversed_on_the_cash_book(gateway_db, o
         assert await page_problems(page) == []
 
         await page.get_by_role("link", name="Packaging").click()
-        await dialog.get_by_role("button", name="Reverse the expense").click()
+        await dialog.get_by_role("button", name="Undo").click()
         await expect(page.locator("#cash-entries")).to_contain_text("Reversed")

@@ -378,5 +378,5 @@ async def test_the_console_sets_a_balance_moves_money_and_reverses_it(books, htt
     assert f"{base}/entries/{move_id}" in listed
     assert "Rp7.000" not in listed
     assert "Rp200.000" in await text_of(http, f"{base}/entries/{move_id}", owner)
-    assert (await post(f"/entries/{move_id}/reverse")).status_code == 204
+    assert (await post(f"/entries/{move_id}/undo")).status_code == 204
     assert await books.balances() == {"cash": 500_000, "<b>Jago 777888": 6_000}

@@ -337,9 +337,9 @@ async def test_the_form_asks_about_a_shortfall_and_reverses(http, store, owner, 
     page = await text_of(http, f"/console/orders/{orders[0]['id']}", owner)
     [details] = re.findall(r'hx-get="([^"]+/of-payment/[^"]+)"', page)
     assert orders[1]["number"] in await text_of(http, details, owner)
-    [undo] = re.findall(r'hx-post="([^"]+/reverse)"', await opened_dialogs(http, FORM, owner))
-    assert (await http.post(undo, data={"reason": "salah"}, headers=owner)).is_success
-    assert await balances(store) == {"JNE": 224_000}
+    [undo] = re.findall(r'hx-post="([^"]+/undo)"', await opened_dialogs(http, FORM, owner))
+    assert (await http.post(undo, headers=owner)).is_success
+    assert await balances(store) == {"JNE": 112_000}  # the other parcel is on the road again
     assert "Dibatalkan" in await text_of(http, FORM, owner | INDONESIAN)
 
 
@@ -401,7 +401,7 @@ async def test_a_lines_shortfall_is_asked_about_and_that_line_is_booked(http, st
     assert await statuses(store, *orders) == [PAID] * 3
     assert (await http.post(FORM, data=form, headers=owner)).status_code == 409
     assert await balances(store) == {BCA: 325_920}
-    assert (await http.post(booked.json()["action"], data={}, headers=owner)).is_success
+    assert (await http.post(booked.headers["x-undo"], headers=owner)).is_success
     assert await balances(store) == {"JNE": 336_000}
 
 

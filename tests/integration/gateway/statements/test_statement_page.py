@@ -176,6 +176,10 @@ async def test_the_words_of_a_type_column_are_asked_on_a_phone(page, api, text, 
     await expect(page.get_by_text("The import has finished.")).to_be_visible()
     assert await amounts(api) == [-52_500, -7_500, 90_000]
 
+    await page.get_by_role("button", name="Undo").click()
+    await expect(page.get_by_role("button", name="Check the file")).to_be_visible()
+    assert await amounts(api) == []
+
 
 async def test_a_file_without_a_number_is_noticed_in_another_account(http, api, owner):
     await http.post(

@@ -21,6 +21,11 @@ class ActivityLog(Protocol):
         """False if `note` would write nothing, so that a caller can skip preparing a step."""
         ...
 
+    @property
+    def is_undoing(self) -> bool:
+        """True after `begin_undo`."""
+        ...
+
     async def note(self, step: Step) -> None:
         """Add a step to the request's activity. An undo takes the last one back first."""
         ...

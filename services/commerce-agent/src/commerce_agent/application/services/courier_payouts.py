@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import partial
+from typing import Final
 
 from commerce_agent.application.services.money_accounts.entries import (
     check_fee,
@@ -16,12 +17,15 @@ from commerce_agent.application.services.money_accounts.entries import (
     reverse_entries,
 )
 from commerce_agent.application.services.money_accounts.expenses import check_amount
+from commerce_agent.application.services.orders.steps import noting
 from commerce_agent.application.services.orders.transitions import deliver_order
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.booking import ReceiptOptions, book_receipts
 from commerce_agent.application.services.payments.corrections import reverse_receipt
 from commerce_agent.application.services.payments.receipts import BadReceipt, find_account
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.activity.accounts import PayoutRecorded
+from commerce_agent.domain.entities.activity.orders import GoodsHandedOver
 from commerce_agent.domain.entities.money_account import AccountKind, BadMoneyAccount, MoneyAccount
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.payments.courier_payout import (
@@ -46,6 +50,9 @@ from shared.kernel import limits
 from shared.kernel.errors import Detail
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
+
+NO_REASON: Final = "-"
+"""The reversal of a payout needs a reason, and Undo has none."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -174,6 +181,7 @@ async def book_payout(
         created_at=move.arrived.created_at,
     )
     await uow.courier_payouts.add(payout)
+    await uow.activity.note(PayoutRecorded.of(payout))
     return payout
 
 
@@ -195,6 +203,7 @@ async def reverse_payout(
         await _reverse_part(uow, await uow.payments.get(payment_id), reason=reason, actor=actor)
     for move_id in filter(None, (payout.id, payout.shipping_move_id)):
         await reverse_entries(uow, move_id, actor=actor, reason=reason)
+    await uow.activity.note_undone(PayoutRecorded.of(payout))
     await uow.courier_payouts.mark_reversed(payout_id, actor=actor, at=await uow.now())
     return await uow.courier_payouts.get(payout_id)
 
@@ -237,7 +246,9 @@ async def _lock_named(uow: UnitOfWork, names: Sequence[str]) -> list[CodParcel]:
     at = await uow.now()
     for parcel in find_parcels(await store.parcels(), names):
         if parcel.collected_at is None:
-            await deliver_order(uow, await uow.orders.get(parcel.order_id), at=at)
+            order = await uow.orders.get(parcel.order_id)
+            async with noting(uow, order, GoodsHandedOver):
+                await deliver_order(uow, order, at=at)
     await uow.flush()
     return find_parcels(await store.parcels(), names)
 

@@ -70,6 +70,15 @@ class LineLink:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class LineMarks:
+    """What staff have said of a line beside its links. The fields are those of `BankLine`."""
+
+    is_held: bool = False
+    private_at: datetime | None = None
+    rejected_ids: tuple[UUID, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class LineReport:
     """What one reading said of a line. The fields after the first are those of `BankLine`."""
 
@@ -179,6 +188,13 @@ class BankLine(Aggregate):
         return [link.entry_id for link in self.links]
 
     @property
+    def marks(self) -> LineMarks:
+        rejected_ids = tuple(sorted(self.rejected_ids))
+        return LineMarks(
+            is_held=self.is_held, private_at=self.private_at, rejected_ids=rejected_ids
+        )
+
+    @property
     def is_open_to_matcher(self) -> bool:
         return not (self.is_explained or self.is_held or self.is_private)
 
@@ -264,6 +280,11 @@ class BankLine(Aggregate):
     def unmark_private(self) -> None:
         self.private_at = None
         self.rejected_ids = frozenset()
+
+    def restore_marks(self, marks: LineMarks) -> None:
+        self.is_held = marks.is_held
+        self.private_at = marks.private_at
+        self.rejected_ids = frozenset(marks.rejected_ids)
 
     def disregard_remark(self) -> None:
         """Take the line for a customer's transfer, whose remark only resembled a bank's mark."""

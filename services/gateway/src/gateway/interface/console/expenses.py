@@ -7,15 +7,18 @@ from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.queries.packing_queries import PackingQueries
+from commerce_agent.application.services.activity.service import UndoService
 from commerce_agent.application.services.expenses import ExpenseService
 from commerce_agent.application.services.money_accounts.service import MoneyAccountService
 from commerce_agent.application.services.reports.figures import Amount
+from commerce_agent.domain.entities.activity.accounts import ExpenseRecorded
 from commerce_agent.domain.entities.expense import BadExpense, ExpenseCategory
 from commerce_agent.domain.value_objects.ids import MoneyAccountId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
-from gateway.interface.console.forms import FieldError, FormModel, done, parse_money
+from gateway.interface.console.activity.routes import undo_entry
+from gateway.interface.console.forms import FieldError, done, parse_money
 from gateway.interface.console.orders.recording import DatedForm
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
@@ -40,10 +43,6 @@ class ExpenseForm(DatedForm):
     money_account_id: MoneyAccountId | None = None
     note: str = Field(default="", max_length=limits.PAYMENT_NOTE)
     order: str = Field(default="", max_length=limits.NAME)
-
-
-class ReversalForm(FormModel):
-    reason: str = Field(default="", max_length=limits.REASON)
 
 
 @router.get("/new")
@@ -99,13 +98,12 @@ async def expense_dialog(
     return view.fragment("console/payments/expense.html", expense=expense, amount=amount)
 
 
-@router.post("/{expense_id:uuid}/reverse")
-async def reverse_expense(
+@router.post("/{expense_id:uuid}/undo")
+async def undo_expense(
     view: CurrentView,
     expense_id: UUID,
-    form: Annotated[ReversalForm, Form()],
     expenses: Service[ExpenseService],
+    service: Service[UndoService],
 ) -> Response:
-    await get_reversible(view.caller, expenses, view.tenant_id, expense_id)
-    await expenses.reverse(view.tenant_id, expense_id, actor=view.caller.name, reason=form.reason)
-    return done(_("The expense is reversed."))
+    expense = await get_reversible(view.caller, expenses, view.tenant_id, expense_id)
+    return await undo_entry(view, service, ExpenseRecorded.of(expense))

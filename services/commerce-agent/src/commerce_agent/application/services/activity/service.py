@@ -5,15 +5,18 @@ from collections.abc import Collection
 from dataclasses import dataclass, field
 from uuid import UUID
 
+from commerce_agent.application.services.activity.bank import release_line
 from commerce_agent.application.services.activity.payments import take_back_receipt
 from commerce_agent.application.services.activity.table import REVERSALS
 from commerce_agent.application.services.activity.undoing import Remainder, Undoing
 from commerce_agent.application.services.activity.voiding import void_sale
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.activity.bank import LineExplained
 from commerce_agent.domain.entities.activity.step import (
     ActivityNotFound,
     CannotUndo,
+    Step,
     Undoer,
     UndoNotAllowed,
 )
@@ -78,6 +81,28 @@ class UndoService:
         async with self.uow(tenant_id) as uow:
             undoing = await self._begin(uow, [payment_id], by)
             await take_back_receipt(uow, payment_id, undoing)
+            return await _commit(undoing, by)
+
+    async def take_back_entry(self, tenant_id: TenantId, step: Step, by: Undoer) -> Undone:
+        """Undo the activity that took a step of this kind on this record, whoever booked it.
+
+        What the platform or an earlier release booked has no activity, and is reversed by itself.
+        """
+        subject_id = step.subject_ids[0]
+        async with self.uow(tenant_id) as uow:
+            noted = await uow.activity.standing(subject_id, type(step))
+            tap = noted[-1].done if noted else None
+            if not by.may_undo(tap, at=await uow.now()):
+                raise UndoNotAllowed
+            is_line = isinstance(step, LineExplained)
+            linked = (await uow.bank_lines.get(subject_id)).entry_ids if is_line else []
+        if tap is not None:
+            return await self.undo(tenant_id, tap.id, by)
+
+        async with self.uow(tenant_id) as uow:  # apart, because orders are locked before a line
+            undoing = await self._begin(uow, [*step.subject_ids, *linked], by)
+            reverse = release_line if is_line else REVERSALS[type(step)].undo
+            await reverse(uow, step, undoing)
             return await _commit(undoing, by)
 
     async def _begin(self, uow: UnitOfWork, subject_ids: Collection[UUID], by: Undoer) -> Undoing:

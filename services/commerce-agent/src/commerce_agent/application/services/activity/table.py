@@ -3,12 +3,23 @@
 from collections.abc import Mapping
 from typing import Final
 
-from commerce_agent.application.services.activity import cards, orders, payments, voiding
+from commerce_agent.application.services.activity import (
+    accounts,
+    bank,
+    cards,
+    orders,
+    payments,
+    voiding,
+)
 from commerce_agent.application.services.activity.undoing import Reversal
+from commerce_agent.domain.entities.activity import accounts as account_steps
+from commerce_agent.domain.entities.activity import bank as bank_steps
 from commerce_agent.domain.entities.activity import cards as card_steps
 from commerce_agent.domain.entities.activity import orders as order_steps
 from commerce_agent.domain.entities.activity import payments as payment_steps
 from commerce_agent.domain.entities.activity.step import Step
+
+_OPENING: Final = Reversal(accounts.restore_opening, (account_steps.OpeningBalanceSet,))
 
 REVERSALS: Final[Mapping[type[Step], Reversal]] = {
     # Cards
@@ -16,6 +27,20 @@ REVERSALS: Final[Mapping[type[Step], Reversal]] = {
     card_steps.CardDismissed: Reversal(cards.reopen_closed),
     card_steps.CardMatched: Reversal(cards.reopen_closed),
     card_steps.CardReplaced: Reversal(cards.restore_replaced),
+    # Bank lines
+    bank_steps.StatementImported: Reversal(bank.take_back_import),
+    bank_steps.LinesAdded: Reversal(bank.take_back_import),
+    bank_steps.LineExplained: Reversal(bank.restore_line, (bank_steps.LineStep,)),
+    bank_steps.LineMarkedPrivate: Reversal(bank.restore_line, (bank_steps.LineStep,)),
+    bank_steps.LineDismissed: Reversal(bank.restore_line, (bank_steps.LineStep,)),
+    # The shop's own money
+    account_steps.ExpenseRecorded: Reversal(accounts.take_back_expense),
+    account_steps.MoveRecorded: Reversal(accounts.take_back_entry),
+    account_steps.IncomeRecorded: Reversal(accounts.take_back_entry),
+    account_steps.PayoutRecorded: Reversal(accounts.take_back_payout),
+    account_steps.PayoutReplaced: Reversal(accounts.restore_payout),
+    account_steps.OpeningBalanceSet: _OPENING,
+    account_steps.OpeningBalanceTaken: _OPENING,
     # Orders
     order_steps.SaleEntered: Reversal(voiding.void_entered),
     order_steps.OldDebtEntered: Reversal(voiding.void_entered),

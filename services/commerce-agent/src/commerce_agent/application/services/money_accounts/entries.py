@@ -12,12 +12,14 @@ from commerce_agent.application.services.bank_lines.links.entries import (
 )
 from commerce_agent.application.services.money_accounts.expenses import check_amount
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.accounts import EntryStep
 from commerce_agent.domain.entities.expense import Expense, ExpenseCategory, ExpenseSource
 from commerce_agent.domain.entities.money_account import (
     AccountEntry,
     AccountEntryKind,
     AccountEntryNotFound,
     AccountEntryNotReversible,
+    AccountKind,
     BadAccountEntry,
     MoneyAccount,
 )
@@ -80,6 +82,8 @@ async def move_money(
     await link_entry(uow, sent)
     await link_entry(uow, arrived)
     expense = await _book_fee(uow, source, sent, fee) if fee else None
+    if not await is_payout(uow, source.id, to_account_id):
+        await uow.activity.note(EntryStep.of(sent))
     return Move(sent=sent, arrived=arrived, fee=expense)
 
 
@@ -102,6 +106,7 @@ async def book_income(
     income = replace(entry, id=entry.source_id)
     await uow.money_accounts.book(income)
     await link_entry(uow, income)
+    await uow.activity.note(EntryStep.of(income))
     return income
 
 
@@ -133,6 +138,17 @@ async def reverse_entries(
         if fee.amount > 0:
             await uow.expenses.add(fee.reversal(note=reason, actor=actor, at=now))
             await release_entry(uow, fee.id)
+    first = entries[0]
+    if not await is_payout(uow, first.account_id, first.other_account_id):
+        await uow.activity.note_undone(EntryStep.of(first))
+
+
+async def is_payout(
+    uow: UnitOfWork, account_id: MoneyAccountId, to_account_id: MoneyAccountId | None
+) -> bool:
+    """Check for a move from a courier, which is booked and undone only as a part of its payout."""
+    account = await uow.money_accounts.get(account_id)
+    return to_account_id is not None and account.kind is AccountKind.COURIER
 
 
 def check_fee(fee: int, error: type[Invalid]) -> None:

@@ -5,6 +5,7 @@ from uuid import UUID
 
 from commerce_agent.application.services.bank_lines.links.entries import link_expense, release_entry
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.accounts import ExpenseRecorded
 from commerce_agent.domain.entities.expense import (
     BadExpense,
     Expense,
@@ -68,6 +69,7 @@ async def book_expense(
     )
     await uow.expenses.add(expense)
     await link_expense(uow, expense)
+    await uow.activity.note(ExpenseRecorded.of(expense))
     return expense
 
 
@@ -86,6 +88,7 @@ async def reverse_expense(
     if (added := await uow.expenses.add(reversal)) is None:
         raise ExpenseNotReversible
     await release_entry(uow, wrong.id)
+    await uow.activity.note_undone(ExpenseRecorded.of(wrong))
     return added
 
 

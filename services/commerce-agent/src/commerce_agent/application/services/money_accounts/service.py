@@ -11,10 +11,12 @@ from commerce_agent.application.services.money_accounts.entries import (
     Move,
     book_income,
     get_entries,
+    is_payout,
     move_money,
     reverse_entries,
 )
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.activity.accounts import OpeningBalanceSet
 from commerce_agent.domain.entities.money_account import (
     AccountEntry,
     AccountEntryKind,
@@ -89,6 +91,7 @@ class MoneyAccountService:
         amount: Money,
         *,
         day: date | None = None,
+        kind: type[OpeningBalanceSet] = OpeningBalanceSet,
     ) -> None:
         """Say what an account held at the start of ``day`` or, without one, what it holds now.
 
@@ -114,6 +117,14 @@ class MoneyAccountService:
             account = await uow.money_accounts.lock(account_id)
             opened = replace(account, opening_balance=opening, opening_day=day or today)
             await uow.money_accounts.save(opened)
+            if opened != account:
+                step = kind(
+                    account_id=account.id,
+                    balance_before=account.opening_balance,
+                    day_before=account.opening_day,
+                    amount=amount,
+                )
+                await uow.activity.note(step)
             await uow.commit()
 
     async def move(
@@ -190,7 +201,7 @@ class MoneyAccountService:
         if first.kind is not kind:
             raise AccountEntryNotFound
         async with self.uow(tenant_id) as uow:
-            if kind is AccountEntryKind.MOVE and await _is_courier(uow, first.account_id):
+            if await is_payout(uow, first.account_id, first.other_account_id):
                 raise AccountEntryNotReversible("This is a courier's payout. Reverse the payout.")
             await reverse_entries(uow, source_id, actor=actor, reason=reason)
             await uow.commit()

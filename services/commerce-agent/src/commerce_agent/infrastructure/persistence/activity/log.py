@@ -78,6 +78,10 @@ class SqlActivityLog(TenantStore):
     def is_noting(self) -> bool:
         return self._actor.request_id is not None and not self._is_undoing
 
+    @property
+    def is_undoing(self) -> bool:
+        return self._is_undoing
+
     async def note(self, step: Step) -> None:
         if self.is_noting:
             await self._insert(step, activity_id=await self._own_activity())

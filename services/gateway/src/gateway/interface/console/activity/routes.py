@@ -12,7 +12,7 @@ from commerce_agent.application.queries.activity_queries import (
     ActivityRow,
 )
 from commerce_agent.application.services.activity.service import Undone, UndoService
-from commerce_agent.domain.entities.activity.step import LaterStep
+from commerce_agent.domain.entities.activity.step import LaterStep, Step
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
@@ -75,6 +75,12 @@ async def take_back_payment(
 ) -> Response:
     attempt = service.take_back_payment(view.tenant_id, payment_id, view.caller.undoer)
     return await _confirm(view, attempt, _("The payment is taken out of your books."))
+
+
+async def undo_entry(view: View, service: UndoService, step: Step) -> Response:
+    """Answer the Undo button of an expense, a move, an income, a payout or a bank line."""
+    attempt = service.take_back_entry(view.tenant_id, step, view.caller.undoer)
+    return await _confirm(view, attempt, _("Undone."))
 
 
 def _list_values(view: View, rows: Sequence[ActivityRow]) -> dict[str, Any]:

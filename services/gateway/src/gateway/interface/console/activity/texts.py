@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from typing import Final
 
 from commerce_agent.application.services.activity.undoing import Remainder
-from commerce_agent.domain.entities.activity import cards, orders, payments
+from commerce_agent.domain.entities.activity import accounts, bank, cards, orders, payments
 from commerce_agent.domain.entities.activity.step import Step, StoredStep
 from gateway.interface.formatting.values import money
 from gateway.interface.i18n.translations import N_, _
@@ -16,6 +16,20 @@ STEP_NAMES: Final[Mapping[type[Step], str]] = {
     cards.CardDismissed: N_("Card dismissed"),
     cards.CardMatched: N_("Card closed as already recorded"),
     cards.CardReplaced: "",
+    # Bank lines
+    bank.StatementImported: N_("Statement imported"),
+    bank.LinesAdded: N_("Bank lines added"),
+    bank.LineExplained: N_("Bank line linked"),
+    bank.LineMarkedPrivate: N_("Bank line marked as not the shop's"),
+    bank.LineDismissed: N_("Bank line left without an order"),
+    # The shop's own money
+    accounts.ExpenseRecorded: N_("Expense recorded"),
+    accounts.MoveRecorded: N_("Money moved"),
+    accounts.IncomeRecorded: N_("Other income recorded"),
+    accounts.PayoutRecorded: N_("Courier's payout recorded"),
+    accounts.PayoutReplaced: "",
+    accounts.OpeningBalanceSet: N_("Account's balance set"),
+    accounts.OpeningBalanceTaken: N_("Opening balance taken from the bank"),
     # Orders
     orders.SaleEntered: N_("Sale entered"),
     orders.OldDebtEntered: N_("Old debt entered"),

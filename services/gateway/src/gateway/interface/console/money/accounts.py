@@ -9,9 +9,11 @@ from uuid import UUID
 from fastapi import Form, Response
 from pydantic import Field
 
+from commerce_agent.application.services.activity.service import UndoService
 from commerce_agent.application.services.money_accounts.service import MoneyAccountService
 from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.application.services.reports.figures import Amount
+from commerce_agent.domain.entities.activity.accounts import EntryStep
 from commerce_agent.domain.entities.money_account import (
     AccountKind,
     BadAccountEntry,
@@ -22,6 +24,7 @@ from commerce_agent.domain.value_objects.ids import MoneyAccountId
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.activity.routes import undo_entry
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
 from gateway.interface.console.orders.recording import DatedForm
 from gateway.interface.console.routing import console_router
@@ -64,10 +67,6 @@ class MoveForm(DatedForm):
     amount: str = Field(max_length=limits.AMOUNT)
     fee: str = Field(default="", max_length=limits.AMOUNT)
     note: str = Field(default="", max_length=limits.PAYMENT_NOTE)
-
-
-class EntryReversalForm(FormModel):
-    reason: str = Field(default="", max_length=limits.REASON)
 
 
 @router.get("/new")
@@ -141,19 +140,13 @@ async def entry_dialog(view: CurrentView, source_id: UUID, accounts: Accounts) -
     return view.fragment("console/money/account_entry.html", entry=entry, amount=amount)
 
 
-@router.post("/entries/{source_id:uuid}/reverse")
-async def reverse_entry(
-    view: CurrentView,
-    source_id: UUID,
-    form: Annotated[EntryReversalForm, Form()],
-    accounts: Accounts,
+@router.post("/entries/{source_id:uuid}/undo")
+async def undo_move_or_income(
+    view: CurrentView, source_id: UUID, accounts: Accounts, service: Service[UndoService]
 ) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
     entry = await accounts.first_entry(view.tenant_id, source_id)
-    await accounts.reverse(
-        view.tenant_id, entry.kind, source_id, actor=view.caller.name, reason=form.reason
-    )
-    return done(_("The entry is reversed."))
+    return await undo_entry(view, service, EntryStep.of(entry))
 
 
 @router.get("/{account_id:uuid}")

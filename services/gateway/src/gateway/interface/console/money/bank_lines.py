@@ -11,13 +11,15 @@ from pydantic import Field
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.queries.bank_comparisons import BankComparisonQueries
 from commerce_agent.application.queries.order_queries import OrderFilter, OrderOverviews
+from commerce_agent.application.services.activity.service import UndoService
 from commerce_agent.application.services.bank_lines.matching.bookings import BankLineBookings
 from commerce_agent.application.services.bank_lines.matching.comparisons import (
     BankComparisonService,
 )
 from commerce_agent.application.services.bank_lines.matching.service import BankLineService
 from commerce_agent.application.services.money_accounts.service import MoneyAccountService
-from commerce_agent.domain.entities.bank_line import BadLink, BankLine, LineOrigin, LinkKind
+from commerce_agent.domain.entities.activity.bank import LineExplained
+from commerce_agent.domain.entities.bank_line import BadLink, BankLine, LineOrigin
 from commerce_agent.domain.entities.expense import ExpenseCategory
 from commerce_agent.domain.entities.money_account import AccountKind
 from commerce_agent.domain.entities.payments.courier_payout import FeeUnclear
@@ -31,11 +33,11 @@ from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.activity.routes import undo_entry
 from gateway.interface.console.forms import (
     FieldError,
     FormModel,
     Search,
-    Undo,
     done,
     errors_on,
     parse_money,
@@ -104,11 +106,6 @@ class LinkForm(FormModel):
     entry: list[UUID] = Field(default=[], max_length=limits.PAID_ORDERS)
 
 
-class UndoForm(FormModel):
-    reason: str = Field(default="", max_length=limits.REASON)
-    notify: bool = False
-
-
 @router.get("/candidates")
 async def candidates_dialog(
     view: CurrentView,
@@ -148,10 +145,10 @@ async def accept_candidate(
         return await orders_dialog(view, line, lines, overviews, [*map(OrderId, candidate)])
 
     if any(link.is_booked for link in explained.links):
-        return done(_("The payment is recorded."), undo=_undo(line))
+        return done(_("The payment is recorded."))
     if any(link.corrected_from for link in explained.links):
-        return done(_("The payment now has the bank's amount."), undo=_undo(line))
-    return done(_("The line is linked."), undo=_undo(line))
+        return done(_("The payment now has the bank's amount."))
+    return done(_("The line is linked."))
 
 
 @router.post("/payout-fee")
@@ -233,9 +230,7 @@ async def pay_orders(
         await lines.pay_orders(view.tenant_id, line.id, claims, **more)
 
     receipt = _receipt_of(line, **form.model_dump(exclude={"order", "in_turn"}))
-    return await record_receipt(
-        view, receipt, orders, record=record, undo=_undo(line), pays_in_turn=form.in_turn
-    )
+    return await record_receipt(view, receipt, orders, record=record, pays_in_turn=form.in_turn)
 
 
 def _receipt_of(line: BankLine, **answers: Any) -> RecordForm:
@@ -255,7 +250,7 @@ async def book_expense(
     await bookings.book_expense(
         view.tenant_id, line.id, form.category, note=form.note, actor=view.caller.name
     )
-    return done(_("The expense is recorded."), undo=_undo(line))
+    return done(_("The expense is recorded."))
 
 
 @router.get("/income")
@@ -268,7 +263,7 @@ async def book_income(
     view: CurrentView, line: Line, form: Annotated[NoteForm, Form()], bookings: Bookings
 ) -> Response:
     await bookings.book_income(view.tenant_id, line.id, note=form.note, actor=view.caller.name)
-    return done(_("The income is recorded."), undo=_undo(line))
+    return done(_("The income is recorded."))
 
 
 @router.get("/move")
@@ -298,7 +293,7 @@ async def book_move(
     await bookings.book_move(
         view.tenant_id, line.id, form.account, fee=fee.amount, actor=view.caller.name
     )
-    return done(_("The move is recorded."), undo=_undo(line))
+    return done(_("The move is recorded."))
 
 
 @router.get("/link")
@@ -322,32 +317,12 @@ async def link_entries(
         await lines.link(
             view.tenant_id, line.id, form.entry, actor=view.caller.name, accept_near=True
         )
-    return done(_("The line is linked."), undo=_undo(line))
-
-
-@router.get("/undo")
-async def undo_dialog(view: CurrentView, line: Line) -> Response:
-    booked = {link.kind for link in line.links if link.is_booked}
-    return view.fragment(
-        "console/money/bank/undo.html",
-        line=line,
-        is_booked=bool(booked),
-        paid_orders=LinkKind.RECEIPT in booked,
-    )
+    return done(_("The line is linked."))
 
 
 @router.post("/undo")
-async def undo_line(
-    view: CurrentView, line: Line, form: Annotated[UndoForm, Form()], lines: Lines
-) -> Response:
-    await lines.undo(
-        view.tenant_id,
-        line.id,
-        actor=view.caller.name,
-        reason=form.reason,
-        notify=None if form.notify else False,  # the box starts ticked, also for a silent order
-    )
-    return done(_("Undone. The line is not in the books."))
+async def undo_line(view: CurrentView, line: Line, service: Service[UndoService]) -> Response:
+    return await undo_entry(view, service, LineExplained.of(line))
 
 
 @router.post("/dismiss")
@@ -366,8 +341,3 @@ async def remove_line(view: CurrentView, line: Line, bookings: Bookings) -> Resp
 async def _candidates(lines: BankLineService, line: BankLine) -> list[Candidate]:
     found = await lines.candidates(line.tenant_id, [line])
     return found[line.id]
-
-
-def _undo(line: BankLine) -> Undo:
-    """A customer who was thanked is told that her order waits again."""
-    return Undo(f"/console/payments/bank/lines/{line.id}/undo", {"notify": "true"})

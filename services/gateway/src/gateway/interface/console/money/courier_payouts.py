@@ -12,9 +12,11 @@ from pydantic import Field
 
 from commerce_agent.application.queries.courier_payouts import CourierPayoutQueries
 from commerce_agent.application.queries.receivables import ReceivableQueries
+from commerce_agent.application.services.activity.service import UndoService
 from commerce_agent.application.services.bank_lines.matching.bookings import BankLineBookings
 from commerce_agent.application.services.courier_payouts import CourierPayoutService, NewPayout
 from commerce_agent.application.services.money_accounts.service import MoneyAccountService
+from commerce_agent.domain.entities.activity.accounts import PayoutRecorded
 from commerce_agent.domain.entities.money_account import MoneyAccount, MoneyAccountNotFound
 from commerce_agent.domain.entities.payments.courier_payout import (
     BadPayout,
@@ -26,14 +28,13 @@ from commerce_agent.domain.entities.payments.courier_payout import (
 )
 from commerce_agent.domain.services.payments.courier_payouts import is_likely_fee
 from commerce_agent.domain.value_objects.ids import CourierPayoutId, MoneyAccountId, PaymentId
-from commerce_agent.domain.value_objects.text import BadText
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.activity.routes import undo_entry
 from gateway.interface.console.forms import (
     FieldError,
     FormModel,
     Question,
-    Undo,
     done,
     errors_on,
     parse_money,
@@ -78,10 +79,6 @@ class PayoutForm(DatedForm):
         return [*self.order, *re.findall(r"[^\s,;|]*[0-9][^\s,;|]*", self.parcels)]
 
 
-class PayoutReversalForm(FormModel):
-    reason: str = Field(max_length=limits.REASON)
-
-
 class PayoutDaysForm(FormModel):
     days: int = Field(ge=1, le=limits.PAYOUT_DAYS)
 
@@ -113,11 +110,9 @@ async def record_payout(
     bookings: Service[BankLineBookings],
 ) -> Response:
     record: Recorder = partial(payouts.record, view.tenant_id, actor=view.caller.name)
-    undo = None
     if form.line is not None:
         view.require(Scope.BANK_READ)
         record = partial(bookings.book_payout, view.tenant_id, form.line, actor=view.caller.name)
-        undo = Undo(f"/console/payments/bank/lines/{form.line}/undo", {})
 
     new = _read_payout(view, form)
     try:
@@ -130,7 +125,7 @@ async def record_payout(
     if payout.left_over.amount:
         left = _("%(amount)s counts towards the next payout.", amount=money(payout.left_over))
         message = f"{message} {left}"
-    return done(message, undo=undo)
+    return done(message)
 
 
 @router.get("/{payout_id:uuid}")
@@ -156,16 +151,15 @@ async def payout_of_payment_dialog(
     return await _details(view, found.data[0], accounts)
 
 
-@router.post("/{payout_id:uuid}/reverse")
-async def reverse_payout(
+@router.post("/{payout_id:uuid}/undo")
+async def undo_payout(
     view: CurrentView,
     payout_id: CourierPayoutId,
-    form: Annotated[PayoutReversalForm, Form()],
-    payouts: Payouts,
+    payouts: Service[CourierPayoutQueries],
+    service: Service[UndoService],
 ) -> Response:
-    with errors_on("reason", BadText):
-        await payouts.reverse(view.tenant_id, payout_id, reason=form.reason, actor=view.caller.name)
-    return done(_("The payout is reversed."))
+    payout = await payouts.get(view.tenant_id, payout_id)
+    return await undo_entry(view, service, PayoutRecorded.of(payout))
 
 
 @router.get("/couriers/{account_id:uuid}")

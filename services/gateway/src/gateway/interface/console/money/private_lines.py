@@ -1,6 +1,5 @@
 """Marking lines of the bank page as not the shop's, and taking that back."""
 
-from collections.abc import Sequence
 from typing import Annotated
 from uuid import UUID
 
@@ -8,11 +7,10 @@ from fastapi import Form, Response
 from pydantic import Field, field_validator
 
 from commerce_agent.application.services.bank_lines.matching.private_lines import PrivateLineService
-from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.value_objects.ids import MoneyAccountId
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.forms import FieldError, FormModel, Undo, done
+from gateway.interface.console.forms import FieldError, FormModel, done
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
@@ -36,8 +34,8 @@ class LinesForm(FormModel):
 @router.post("/lines/{line_id:uuid}/private")
 async def mark_private_line(view: CurrentView, line_id: UUID, private: PrivateLines) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
-    line = await private.mark(view.tenant_id, line_id)
-    return done(_("Marked as not the shop's."), undo=_undo([line]))
+    await private.mark(view.tenant_id, line_id)
+    return done(_("Marked as not the shop's."))
 
 
 @router.get("/private")
@@ -64,7 +62,7 @@ async def mark_private_lines(
         count=len(marked),
         total=len(form.line),
     )
-    return done(message, undo=_undo(marked) if marked else None)
+    return done(message)
 
 
 @router.post("/private/undo")
@@ -74,7 +72,3 @@ async def unmark_private_lines(
     view.require(Scope.PAYMENTS_RECORD)
     await private.unmark(view.tenant_id, form.line)
     return done(_("The mark is removed."))
-
-
-def _undo(lines: Sequence[BankLine]) -> Undo:
-    return Undo(f"{router.prefix}/private/undo", {"line": ",".join(str(line.id) for line in lines)})

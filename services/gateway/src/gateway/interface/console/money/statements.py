@@ -35,6 +35,7 @@ from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
+from shared.kernel.audit_actor import current_actor
 
 router = console_router("/console/payments/bank/statement", Scope.BANK_READ)
 
@@ -129,7 +130,10 @@ async def upload_statement(
 
     is_known_bank = imported.report.layout != "generic" and not mapping
     columns = [] if is_known_bank else import_texts.reported_columns(imported.report)
-    return step(columns, imported=imported)
+    response = step(columns, imported=imported, activity_id=current_actor().request_id)
+    if imported.applied:  # inside the form, Undo would send the file once more
+        response.headers["hx-retarget"] = "#statement"
+    return response
 
 
 def _step(view: View, digest: str, columns: Sequence[FileColumn], **values: object) -> Response:

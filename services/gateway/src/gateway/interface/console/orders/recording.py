@@ -37,7 +37,7 @@ from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
-from gateway.interface.console.forms import FieldError, FormModel, Undo, done, parse_money
+from gateway.interface.console.forms import FieldError, FormModel, done, parse_money
 from gateway.interface.console.orders.balances import after_held
 from gateway.interface.console.orders.pages import receipts_of
 from gateway.interface.console.orders.payout_dialog import PayoutDialog, PayoutPrefill
@@ -269,7 +269,6 @@ async def record_receipt(
     orders: Sequence[Order],
     *,
     record: Recorder | None = None,
-    undo: Undo | None = None,
     paid_at: datetime | None = None,
     pays_in_turn: bool = False,
     go_to: str | None = None,
@@ -299,7 +298,7 @@ async def record_receipt(
         obstacle = None
     else:
         if obstacle is None:
-            return done(_recorded_message(entry), undo=undo, go_to=go_to)
+            return done(_recorded_message(entry), go_to=go_to)
 
     if form.asked == entry.subject and not entry.answers:
         raise FieldError("answer", _("Choose one."))

@@ -12,6 +12,7 @@ from uuid import UUID
 from commerce_agent.application.services.bank_lines.links.linking import lock_certain_line
 from commerce_agent.application.tasks import qris_settlement_task
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.bank import LineExplained
 from commerce_agent.domain.entities.bank_line import BankLine, LineLink, LinkKind
 from commerce_agent.domain.entities.expense import Expense
 from commerce_agent.domain.entities.money_account import AccountEntry, AccountKind, MoneyAccount
@@ -96,7 +97,27 @@ async def explain_with_booked(
     for link in links:
         if found := await uow.bank_lines.find_by_entry(link.entry_id):
             found.unlink()
+    await explain(uow, line, links, actor=actor)
+
+
+async def explain(
+    uow: UnitOfWork, line: BankLine, links: Sequence[LineLink], *, actor: str
+) -> None:
+    """Explain a line, as the last step of the decision. Raises `BankLineExplained`."""
+    await uow.activity.note(LineExplained.of(line))
     line.explain(links, actor=actor, at=await uow.now())
+
+
+async def release(uow: UnitOfWork, line: BankLine) -> None:
+    """Take a line's explanation back, and leave the line to staff.
+
+    The undo of an entry that was only linked leaves the line as if that had never been recorded.
+    """
+    await uow.activity.mark_undone(await uow.activity.standing(line.id, LineExplained))
+    if uow.activity.is_undoing and not any(link.is_booked for link in line.links):
+        line.unlink()
+    else:
+        line.release()
 
 
 async def account_name_of(uow: UnitOfWork, line: BankLine) -> str:
@@ -145,7 +166,7 @@ async def release_entry(uow: UnitOfWork, entry_id: UUID) -> None:
     """Make the line of a reversed entry unexplained again."""
     await uow.flush()  # a reading that is linking a receipt now has to finish first
     if line := await uow.bank_lines.find_by_entry(entry_id):
-        line.release()
+        await release(uow, line)
 
 
 async def follow_correction(
@@ -160,7 +181,7 @@ async def follow_correction(
         if is_same_account and is_same_amount:
             line.follow_correction(wrong.id, right.id)
             return
-        line.release()
+        await release(uow, line)
     other = await lock_line_of_receipt(
         uow,
         await uow.bank_matches.read_orders({right.order_id, *right.order_ids}),

@@ -3,13 +3,13 @@
 import random
 from collections.abc import Collection
 from dataclasses import dataclass, replace
-from typing import Final
 from uuid import UUID
 
 from commerce_agent.application.services.bank_lines.links.candidates import find_candidates
 from commerce_agent.application.services.bank_lines.links.entries import explain_with_booked
 from commerce_agent.application.services.bank_lines.matching.acceptance import NoSuchCandidate
 from commerce_agent.application.services.courier_payouts import (
+    NO_REASON,
     NewPayout,
     book_payout,
     reverse_payout,
@@ -24,6 +24,7 @@ from commerce_agent.application.services.money_accounts.expenses import (
     reverse_expense,
 )
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.activity.accounts import PayoutReplaced
 from commerce_agent.domain.entities.bank_line import BadLink, BankLine, LineLink, LinkKind
 from commerce_agent.domain.entities.expense import ExpenseCategory
 from commerce_agent.domain.entities.money_account import AccountKind
@@ -32,9 +33,6 @@ from commerce_agent.domain.value_objects.ids import MoneyAccountId
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
-
-_NO_REASON: Final = "-"
-"""The reversal of a payout needs a reason, and Undo has none."""
 
 
 class CannotRemoveLine(Conflict):
@@ -162,7 +160,8 @@ class BankLineBookings:
             parcels = [parcel.order_id for payout in wrong for parcel in payout.parcels]
             await uow.courier_payouts.lock_parcels(parcels)
             for payout in wrong:
-                await reverse_payout(uow, payout.id, reason=_NO_REASON, actor=actor)
+                await reverse_payout(uow, payout.id, reason=NO_REASON, actor=actor)
+                await uow.activity.note(PayoutReplaced(payout_id=payout.id))
             await uow.flush()
 
             new = NewPayout(
@@ -183,6 +182,9 @@ class BankLineBookings:
             if not line.is_by_hand:
                 raise CannotRemoveLine
             line.require_unexplained()
+            for subject_id in (line.id, *(report.import_id for report in line.reports)):
+                if subject_id is not None:
+                    await uow.activity.mark_undone(await uow.activity.standing(subject_id))
             await uow.bank_lines.remove([line])
             await uow.commit()
 
@@ -204,7 +206,7 @@ async def reverse_booked(uow: UnitOfWork, link: LineLink, *, actor: str, reason:
     if link.kind is LinkKind.EXPENSE:
         await reverse_expense(uow, link.entry_id, actor=actor, reason=reason)
     elif payout := await uow.courier_payouts.find_by_entry(link.entry_id):
-        await reverse_payout(uow, payout.id, actor=actor, reason=reason or _NO_REASON)
+        await reverse_payout(uow, payout.id, actor=actor, reason=reason or NO_REASON)
     else:
         entry = await uow.money_accounts.get_entry(link.entry_id)
         await reverse_entries(uow, entry.source_id, actor=actor, reason=reason)

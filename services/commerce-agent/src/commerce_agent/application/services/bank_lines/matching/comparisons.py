@@ -8,6 +8,7 @@ from commerce_agent.application.ports.cash_book import Balances
 from commerce_agent.application.queries.bank_comparisons import BankComparisonQueries
 from commerce_agent.application.services.bank_lines.matching.service import BankLineService
 from commerce_agent.application.services.money_accounts.service import MoneyAccountService
+from commerce_agent.domain.entities.activity.accounts import OpeningBalanceTaken
 from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.entities.money_account import AccountKind
 from commerce_agent.domain.services.bank_lines.actions import LineAction, first_action
@@ -40,7 +41,11 @@ class BankComparisonService:
         if comparison.proposed_opening_balance is not None:
             opening = Money(comparison.proposed_opening_balance, comparison.currency)
             await self.accounts.set_opening_balance(
-                tenant_id, account_id, opening, day=comparison.days.first_day
+                tenant_id,
+                account_id,
+                opening,
+                day=comparison.days.first_day,
+                kind=OpeningBalanceTaken,
             )
 
     async def suggest_moves(

@@ -6,6 +6,7 @@ from contextlib import suppress
 from typing import NamedTuple
 from uuid import UUID
 
+from commerce_agent.application.services.bank_lines.links.entries import explain
 from commerce_agent.application.services.bank_lines.links.linking import link_lines
 from commerce_agent.application.services.bank_lines.links.open_credits import leave_to_staff
 from commerce_agent.application.services.payments.applications import lock_orders
@@ -151,7 +152,7 @@ async def book_line(
     transfer = ManualMethod.BANK_TRANSFER
     receipts = await book_receipts(uow, claims, transfer, line.money, actor, options, rng)
     links = [LineLink(kind=LinkKind.RECEIPT, entry_id=each.id, is_booked=True) for each in receipts]
-    line.explain(links, actor=actor, at=receipts[0].created_at)
+    await explain(uow, line, links, actor=actor)
     return receipts
 
 

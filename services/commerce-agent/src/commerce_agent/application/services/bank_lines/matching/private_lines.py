@@ -17,8 +17,9 @@ from commerce_agent.application.services.bank_lines.matching.comparisons import 
     BankComparisonService,
     find_offers,
 )
-from commerce_agent.application.services.bank_lines.matching.service import BankLineService
+from commerce_agent.application.services.bank_lines.matching.service import BankLineService, unmark
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
+from commerce_agent.domain.entities.activity.bank import LineMarkedPrivate
 from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.services.bank_lines.actions import LineAction, has_returned
 from commerce_agent.domain.value_objects.ids import MoneyAccountId
@@ -48,7 +49,10 @@ class PrivateLineService:
             line = await uow.bank_lines.get(line_id)
             found = await find_candidates(uow, [line])
             rejected = (key for candidate in found[line_id] for key in candidate.subject_ids)
+            step = LineMarkedPrivate.of(line)
             line.mark_private(rejected, at=await uow.now())
+            if line.marks != step.before:
+                await uow.activity.note(step)
             await uow.commit()
         return line
 
@@ -67,6 +71,8 @@ class PrivateLineService:
             unexplained = [line for line in lines if not line.is_explained]
             now = await uow.now()
             for line in unexplained:
+                if not line.is_private:  # without their amounts, the list gives them one row
+                    await uow.activity.note(LineMarkedPrivate.of(line, has_amount=False))
                 line.mark_private(at=now)
             await uow.commit()
         return unexplained
@@ -75,7 +81,7 @@ class PrivateLineService:
         async with self.uow(tenant_id) as uow:
             lines = await uow.bank_lines.get_many(line_ids)
             for line in lines:
-                line.unmark_private()
+                await unmark(uow, line)
             await uow.commit()
         return lines
 

@@ -9,6 +9,7 @@ from uuid import UUID
 from commerce_agent.application.services.bank_lines.links.linking import link_lines
 from commerce_agent.application.services.bank_lines.links.open_credits import leave_to_staff
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.bank import ImportStep, LinesAdded, StatementImported
 from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.entities.money_account import AccountKind, MoneyAccount
 from commerce_agent.domain.services.bank_lines.counting import find_known
@@ -50,10 +51,8 @@ class StoredReading:
     """The stored line for each of the reading's."""
     added: list[BankLine]
     linked: int
-    import_id: UUID | None = None
+    step: ImportStep | None = None
     """``None`` for a feed, and for a reading that only repeats what its source has said."""
-    coverage: Coverage | None = None
-    """What this reading alone proves."""
 
 
 async def account_of(uow: UnitOfWork, reading: BankReading) -> MoneyAccount:
@@ -126,14 +125,17 @@ async def store_reading(
     added = [line for line in incoming if line.id not in known]
     await leave_to_staff(uow, [line for line in added if not line.awaits_match])
     await uow.flush()
-    is_news = any(line.is_from(import_id) for line in lines) if import_id else False
-    return StoredReading(
-        lines=lines,
-        added=added,
-        linked=linked,
-        import_id=import_id if is_news else None,
-        coverage=Coverage(read_at=now, complete_until=complete_until),
-    )
+
+    step = None
+    if import_id and any(line.is_from(import_id) for line in lines):
+        kind = StatementImported if reading.source is LineSource.FILE else LinesAdded
+        step = kind(
+            import_id=import_id,
+            account_id=account.id,
+            coverage=Coverage(read_at=now, complete_until=complete_until),
+            amount=lines[0].money if len(lines) == 1 else None,
+        )
+    return StoredReading(lines=lines, added=added, linked=linked, step=step)
 
 
 async def _disregard_remarks(

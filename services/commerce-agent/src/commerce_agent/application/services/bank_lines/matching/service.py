@@ -2,7 +2,7 @@
 
 import random
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import Final, Unpack
 from uuid import UUID
@@ -12,6 +12,7 @@ from commerce_agent.application.services.bank_lines.links.candidates import (
     find_lines_for,
     without_other_names,
 )
+from commerce_agent.application.services.bank_lines.links.entries import explain
 from commerce_agent.application.services.bank_lines.links.open_credits import search_again
 from commerce_agent.application.services.bank_lines.matching.acceptance import (
     accept_candidate,
@@ -42,6 +43,11 @@ from commerce_agent.application.services.payments.corrections import (
 )
 from commerce_agent.application.tasks import bank_match_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.activity.bank import (
+    LineDismissed,
+    LineExplained,
+    LineMarkedPrivate,
+)
 from commerce_agent.domain.entities.bank_line import (
     BadLink,
     BankLine,
@@ -55,6 +61,7 @@ from commerce_agent.domain.value_objects.bank_readings import BankReading
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits
+from shared.kernel.audit_actor import acting_as, current_actor
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 from shared.messaging.port import Claim
@@ -104,9 +111,12 @@ class BankLineService:
             lines = [line for index in sorted(stored) for line in stored[index].lines]
             waiting = [line for line in dict.fromkeys(lines) if line.awaits_match]
             added = [line for reading in stored.values() for line in reading.added]
+            steps = [reading.step for reading in stored.values() if reading.step]
             if dry_run:
                 matches = await preview_matches(uow, waiting)
             else:
+                for step in steps:
+                    await uow.activity.note(step)
                 # The task also finds an order that was placed during this transaction.
                 if waiting or any(line.is_open_credit for line in added):
                     await uow.tx.enqueue(bank_match_task())
@@ -116,8 +126,10 @@ class BankLineService:
             async with self.uow(tenant_id) as uow:  # apart, because orders are locked before lines
                 paid = await preview_payments(uow, matches)
         else:
-            settled = await self._automatic.settle_now(tenant_id, waiting)
-            paid = await self._automatic.match_now(tenant_id, waiting)
+            # These bookings are no steps of the request: its undo finds them by their lines.
+            with acting_as(replace(current_actor(), request_id=None)):
+                settled = await self._automatic.settle_now(tenant_id, waiting)
+                paid = await self._automatic.match_now(tenant_id, waiting)
             booked = settled | paid
             lines = [booked.get(line.id, line) for line in lines]
         return ReadingResult(
@@ -250,7 +262,7 @@ class BankLineService:
             is_complete = links and {link.entry_id for link in links} >= set(entry_ids)
             if not is_complete or abs(sum(entry.amount for entry in entries) - line.amount) >= 1:
                 raise BadLink
-            line.explain(links, actor=actor, at=await uow.now())
+            await explain(uow, line, links, actor=actor)
             await uow.commit()
         return line
 
@@ -289,9 +301,18 @@ class BankLineService:
         """Leave a credit as money without an order, so that it is no longer open work."""
         async with self.uow(tenant_id) as uow:
             line = await uow.bank_lines.get(line_id)
+            if not line.is_held:
+                await uow.activity.note(LineDismissed.of(line))
             line.dismiss()
             await uow.commit()
         return line
+
+
+async def unmark(uow: UnitOfWork, line: BankLine) -> None:
+    """Remove a line's private mark, and record that as an undo."""
+    if line.is_private:
+        await uow.activity.note_undone(LineMarkedPrivate.of(line))
+    line.unmark_private()
 
 
 async def _release_line(
@@ -300,7 +321,7 @@ async def _release_line(
     """Unlink a line that is still as it was seen, and reverse the receipts booked from it."""
     line = await uow.bank_lines.get(seen.id)
     if line.is_private:
-        line.unmark_private()
+        await unmark(uow, line)
         return line
     if not line.is_explained:
         raise NothingToUndo
@@ -312,6 +333,7 @@ async def _release_line(
         if not can_reverse(receipt):
             raise NothingToReverse("Some of this money was refunded. Reverse that first.")
         await reverse_receipt(uow, receipt, reason=reason, actor=actor, notify=notify)
+    await uow.activity.note_undone(LineExplained.of(line))
     line.release()
     return line
 

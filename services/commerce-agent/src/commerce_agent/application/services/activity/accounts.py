@@ -1,0 +1,65 @@
+"""Undoing expenses, moves, other income, couriers' payouts and opening balances."""
+
+from dataclasses import replace
+
+from commerce_agent.application.services.activity.undoing import Undoing
+from commerce_agent.application.services.courier_payouts import (
+    NO_REASON,
+    NewPayout,
+    book_payout,
+    reverse_payout,
+)
+from commerce_agent.application.services.money_accounts.entries import is_payout, reverse_entries
+from commerce_agent.application.services.money_accounts.expenses import reverse_expense
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.accounts import (
+    EntryStep,
+    ExpenseRecorded,
+    OpeningBalanceSet,
+    PayoutRecorded,
+    PayoutReplaced,
+)
+from commerce_agent.domain.entities.activity.step import CannotUndo
+from commerce_agent.domain.value_objects.payments import PaymentStatus
+from shared.kernel.errors import Detail
+
+
+async def take_back_expense(uow: UnitOfWork, step: ExpenseRecorded, undoing: Undoing) -> None:
+    await reverse_expense(uow, step.expense_id, actor=undoing.actor)
+
+
+async def take_back_entry(uow: UnitOfWork, step: EntryStep, undoing: Undoing) -> None:
+    if await is_payout(uow, step.account_id, step.other_account_id):
+        raise CannotUndo("This is a courier's payout. Reverse the payout.")
+    await reverse_entries(uow, step.source_id, actor=undoing.actor)
+
+
+async def take_back_payout(uow: UnitOfWork, step: PayoutRecorded, undoing: Undoing) -> None:
+    for payment_id in step.payment_ids:
+        receipt = await uow.payments.get(payment_id)
+        if receipt.status not in (PaymentStatus.PAID, PaymentStatus.REVERSED):
+            message = Detail("Some of this payment has been refunded. Undo the refund first.")
+            raise await undoing.later_step(payment_id, message=message)
+    await reverse_payout(uow, step.payout_id, reason=NO_REASON, actor=undoing.actor)
+
+
+async def restore_payout(uow: UnitOfWork, step: PayoutReplaced, undoing: Undoing) -> None:
+    """Book a replaced payout again as it was, under a new id."""
+    replaced = await uow.courier_payouts.get(step.payout_id)
+    again = NewPayout(
+        amount=replaced.amount,
+        fee=replaced.fee.amount,
+        fee_includes_shipping=replaced.kept_shipping.amount > 0,
+        courier_id=replaced.courier_account_id,
+        parcels=[str(parcel.order_id) for parcel in replaced.parcels],
+        account_id=replaced.account_id,
+        paid_at=replaced.paid_at,
+        note=replaced.note,
+    )
+    await book_payout(uow, again, actor=undoing.actor, rng=undoing.rng)
+
+
+async def restore_opening(uow: UnitOfWork, step: OpeningBalanceSet, undoing: Undoing) -> None:
+    account = await uow.money_accounts.lock(step.account_id)
+    earlier = replace(account, opening_balance=step.balance_before, opening_day=step.day_before)
+    await uow.money_accounts.save(earlier)
