@@ -169,7 +169,7 @@ class CardOwner:
         row = (await self.phone.open(link.attrs["href"])).css_first(".bank-lines > li")
         other = self.ledger.lines[_reference(row)].payment
         is_hers = other is not None and other.kind == payment.kind
-        return None if is_hers else row.css_first('[hx-get$="/undo"]')
+        return None if is_hers else row.css_first('[hx-post$="/undo"]')
 
     async def _save(self, dialog, **entered):
         response = await self.phone.submit(dialog, **entered)
