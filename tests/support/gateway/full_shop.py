@@ -307,6 +307,15 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         "INSERT INTO cost_changes (tenant_id, variant_id, id, source) VALUES ($1, $2, $2, 'set')",
         *(shop.id, ids["variant"]),
     )
+    ids["activity"] = str(new_id())
+    await gateway_db.execute(
+        "WITH activity AS (INSERT INTO activities VALUES ($1, $2, 'rahasia')),"
+        " subject AS (INSERT INTO activity_subjects VALUES ($1, $3, $2)),"
+        " version AS (INSERT INTO order_versions VALUES ($1, $2, $3, '{}', '[]'))"
+        " INSERT INTO activity_steps VALUES ($1, $2, $2, 'answered_unpaid',"
+        " jsonb_build_object('order_id', CAST($3 AS uuid)))",
+        *(shop.id, ids["activity"], ids["order"]),
+    )
     ids["broadcast"] = str(new_id())
     await gateway_db.execute(
         "INSERT INTO broadcasts (tenant_id, id, channel_id, name, text, created_by)"

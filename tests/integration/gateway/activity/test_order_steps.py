@@ -1,7 +1,12 @@
 """Each step of an order or a payment is undone, and leaves the books as they were."""
 
+from datetime import timedelta
+from uuid import uuid4
+
 import pytest
 
+from shared.kernel.clock import utc_now
+from tests.support.gateway.work import lines_of
 from tests.support.gateway.corrections import rupiah
 
 WAIVE = ("waive", {"reason": "langganan"})
@@ -169,7 +174,7 @@ async def test_held_money_that_paid_the_wrong_order_is_held_again(erring):
     [payment] = await erring.stored("payments", "id")
     before = await erring.state()
 
-    undo = await erring.did(f"/payments/{payment}/apply", order=second["id"], amount="100000")
+    undo = await erring.did(f"/payments/{payment}/apply", order=second["id"], unapplied=150_000)
 
     assert await erring.says(undo) == "Undone."
     assert await erring.state() == before
@@ -178,11 +183,30 @@ async def test_held_money_that_paid_the_wrong_order_is_held_again(erring):
 @pytest.mark.parametrize("amount", [None, 0, 50_000, 900_000])
 async def test_an_old_debt_and_its_correction_are_undone(erring, amount):
     before = await erring.state()
-    undo = await erring.did(f"/customers/{erring.customer}/opening-balance", amount="120000")
+    form = {"order_id": uuid4(), "amount": "120000", "due_at": utc_now().date() + timedelta(days=9)}
+    undo = await erring.did(f"/customers/{erring.customer}/opening-balance", **form)
     if amount is not None:
         before = await erring.state()
-        [debt] = await erring.stored("orders", "id")
-        undo = await erring.did(f"/orders/{debt}/opening-balance", amount=amount)
+        [(debt, version)] = await erring.stored("orders", "id, version")
+        undo = await erring.did(f"/orders/{debt}/opening-balance", amount=amount, version=version)
 
     assert await erring.says(undo) == "Undone."
     assert await erring.state() == before
+
+
+@pytest.mark.parametrize("question", ["payment_question", "change_request", "proof_on_no_order"])
+async def test_an_answered_question_waits_on_home_again(erring, question):
+    await getattr(erring.work, question)()
+    waiting = lines_of(await erring.page("/console/home"))
+    if question == "proof_on_no_order":
+        [proof] = await erring.stored("unmatched_proofs", "id")
+        undo = await erring.called(f"/unmatched-proofs/{proof}/dismiss")
+    else:
+        [order] = await erring.stored("orders", "id")
+        decision = {"change_request": "correction"}.get(question, question)
+        undo = await erring.did(f"/orders/{order}/decisions/{decision}/decline", reason="habis")
+    assert lines_of(await erring.page("/console/home")) != waiting
+
+    assert await erring.says(undo) == "Undone."
+
+    assert lines_of(await erring.page("/console/home")) == waiting

@@ -227,6 +227,3 @@ async def test_the_console_refunds_once_before_the_payout(store, http, owner):
     assert "No money moves by itself" in await text_of(
         http, f"/console/returns/{found['id']}/refund", owner
     )
-    await store.record(order, TOTAL)
-    dialog = await text_of(http, f"{page}/reverse-payment", owner)
-    assert "The courier will owe you this money again" in dialog

@@ -24,8 +24,6 @@ async def test_an_order_goes_from_cash_to_delivered_and_refunded_once(
 
     for action, data in (
         ("record-payment", cash),
-        ("reverse-payment", {"reason": "salah pesanan"}),
-        ("record-payment", cash),
         ("prepare", {}),
         ("ship", {"tracking": "<b>JNE 1</b>"}),
         ("deliver", {}),
@@ -36,7 +34,7 @@ async def test_an_order_goes_from_cash_to_delivered_and_refunded_once(
         assert response.status_code == 204, response.text
 
     page = await text_of(http, url, owner)
-    for expected in ("Completed", "Jl. Melati 5", "&lt;b&gt;JNE 1", "salah pesanan", "Recorded by"):
+    for expected in ("Completed", "Jl. Melati 5", "&lt;b&gt;JNE 1", "Recorded by"):
         assert expected in page
     assert "Paid in full" in await text_of(http, f"{url}/receipt", agent)
     slip = await text_of(http, f"{url}/packing-slip", agent)

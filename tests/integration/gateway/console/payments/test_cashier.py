@@ -51,7 +51,7 @@ async def test_a_cashier_takes_cash_but_no_transfer(http, orders_api, gateway_db
     assert (await ask(f"{url}/record-payment", cash)).json()["recorded_by"] == "Kasir"
     assert (await ask(f"{url}/reverse-payment", {"reason": "x"})).status_code == 403
     assert (await orders_api.ask("PUT", "/payment-methods", {}, rest)).status_code == 403
-    assert "Recorded by mistake" not in await text_of(http, page, agent)
+    assert "Undo this payment" not in await text_of(http, page, agent)
 
 
 async def test_a_cashier_takes_qris_at_the_counter(http, orders_api, gateway_db, shop, agent):

@@ -149,10 +149,8 @@ async def test_a_remittance_pays_parcels_and_is_corrected_and_reversed(
     page = await text_of(http, url, owner)
     assert ("Corrected" in page, "Mandiri" in page) == (True, False)
 
-    [reverse] = re.findall(r'hx-get="([^"]+/reverse-payment[^"]*)"', page)
-    dialog = await text_of(http, reverse, owner | INDONESIAN)
-    assert (dialog.count("menjadi Rp78.000"), "bisa dicatat lagi" in dialog) == (2, True)
-    await http.post(reverse, data=hidden_fields(dialog) | {"reason": "Salah"}, headers=owner)
+    [undo] = re.findall(r"/console/activity/payments/[\w-]+/undo", page)
+    await http.post(undo, headers=owner)
     assert [await balance(orders_api, each) for each in orders] == [("confirmed", 0, 78_000)] * 2
 
 

@@ -232,6 +232,13 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook, Undo):
             OrderCorrectionDeclined(**self._event_fields(at), number=self.number or "", actor=actor)
         )
 
+    def reopen_request(self) -> bool:
+        """Undo `decline_request`, unless another request has come. Returns whether it did."""
+        if self.requested is None or self.requested.status is not RequestStatus.DECLINED:
+            return False
+        self.requested = replace(self.requested, status=RequestStatus.WAITING, reason="")
+        return True
+
     def drop_request(self) -> None:
         """Forget a request that is withdrawn, or whose order has ended."""
         self.requested = None

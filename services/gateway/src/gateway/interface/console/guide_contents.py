@@ -29,6 +29,7 @@ TOPICS: Final = {
     "retur": "returns settings/returns",
     "broadcast": "broadcasts vouchers settings/whatsapp-templates",
     "biaya": "reports/more settings/rates",
+    "salah-tekan": "activity",
     "masalah": "account health restore settings/audit-log",
 }
 """The addresses below ``/console`` that each page explains."""

@@ -1,9 +1,11 @@
 """The home page: what needs a person now, what customers owe, and today's figures."""
 
+from datetime import datetime, time, timedelta
 from typing import Any, Final
 
 from fastapi import Response
 
+from commerce_agent.application.queries.activity_queries import ActivityFilter
 from commerce_agent.application.queries.conversation_queries import MAX_COUNT
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.orders.pages import owed_in_total
@@ -65,7 +67,11 @@ async def _today(view: View) -> dict[str, Any]:
     reports = await view.reports.open(
         view.tenant_id, today, today, limit=5, refresh_seconds=_REFRESH_SECONDS
     )
+    yesterday = datetime.combine(today - timedelta(days=1), time.min, view.zone)
+    wanted = ActivityFilter(since=yesterday, only_undos=True)
+    undos = await view.activity_queries.list(view.tenant_id, view.caller.undoer, wanted)
     return {
+        "undos_by_others": sum(row.tap.actor_id != view.caller.key_id for row in undos.data),
         "is_complete": reports.is_complete,
         "sales": (await reports.sales()).total,
         "yesterday": (await reports.previous.sales()).total,

@@ -120,13 +120,6 @@ async def reinstate(uow: UnitOfWork, step: SaleCancelled, undoing: Undoing) -> N
         await complete_sale(uow, order, at=at, by_credit=True)
 
 
-async def reopen_proofs(uow: UnitOfWork, step: ProofsDecided, undoing: Undoing) -> None:
-    """Let the proofs wait for staff again."""
-    order = await uow.orders.get(step.order_id)
-    if not order.is_voided and await uow.payment_proofs.reopen(order.id, step.proof_ids):
-        order.receive_proof(at=await uow.now())
-
-
 async def require_no_returns(uow: UnitOfWork, order: Order, undoing: Undoing) -> None:
     """Raise `LaterStep` for a return that is open, or whose goods have arrived."""
     for order_return in await uow.returns.of_order(order.id):
@@ -140,7 +133,7 @@ async def _get_standing(uow: UnitOfWork, order_id: OrderId, undoing: Undoing) ->
     """Return an order that has not ended. Raises `LaterStep`."""
     order = await uow.orders.get(order_id)
     if order.has_expired:
-        raise CannotUndo("This order has expired since.")
+        raise CannotUndo("This order has ended since.")
     if not order.can_reopen or (order.called_off and not order.status.is_paid):
         raise await undoing.later_step(order.id)
     return order

@@ -9,6 +9,7 @@ from commerce_agent.application.services.activity import (
     cards,
     orders,
     payments,
+    questions,
     voiding,
 )
 from commerce_agent.application.services.activity.undoing import Reversal
@@ -52,7 +53,11 @@ REVERSALS: Final[Mapping[type[Step], Reversal]] = {
     order_steps.GoodsKept: Reversal(orders.restore_standing),
     order_steps.PaydaySet: Reversal(orders.restore_standing, (order_steps.PaydaySet,)),
     order_steps.RestWaived: Reversal(orders.take_back_waiver),
-    order_steps.ProofsDecided: Reversal(orders.reopen_proofs),
+    # Questions
+    order_steps.ProofsDecided: Reversal(questions.reopen_proofs),
+    order_steps.ProofIgnored: Reversal(questions.reopen_ignored_proof),
+    order_steps.RequestDeclined: Reversal(questions.reopen_declined),
+    order_steps.AnsweredUnpaid: Reversal(questions.ask_whether_paid),
     # Customers' money
     payment_steps.MoneyRecorded: Reversal(payments.take_back_recorded),
     payment_steps.MoneyCorrected: Reversal(payments.restore_details),

@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Final
 
+from commerce_agent.domain.entities.activity.orders import AnsweredUnpaid
 from commerce_agent.application.tasks import expiry_task, notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
@@ -114,6 +115,7 @@ class PaymentQuestionService:
                 return
             at = await uow.now()
             order.close_payment_question(at=at)
+            await uow.activity.note(AnsweredUnpaid(order_id=order.id))
             if order.holds_stock and order.expires_at is not None:
                 last_message_at = conversation.last_message_at if conversation else None
                 has_chatted = last_message_at is not None and last_message_at > asked_at

@@ -4,6 +4,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Final
 
+from commerce_agent.domain.entities.activity.orders import RequestDeclined
 from commerce_agent.application.ports.turns.shop_agent import Effect, journal_step_for
 from commerce_agent.application.services.orders.items import corrected_lines
 from commerce_agent.application.services.orders.order_service import CUSTOMER
@@ -105,6 +106,7 @@ class CorrectionRequests:
             expect_version(order.version, expected_version)
             reason = line(reason, field="reason", longest=limits.ORDER_REASON)
             order.decline_request(reason, actor=actor, at=at)
+            await uow.activity.note(RequestDeclined(order_id=order.id))
             await resolve_request_ticket(uow, order, actor=actor, at=at)
             if notify:
                 task = notification_task(NotificationKind.CORRECTION_DECLINED, order.id)
@@ -139,6 +141,14 @@ async def resolve_request_ticket(
     if ticket is not None and ticket.status.is_unsolved:
         tenant = await uow.tenants.get(order.tenant_id)
         ticket.move(TicketStatus.RESOLVED, actor=actor, sla=tenant.sla, at=at)
+
+
+async def reopen_request(uow: UnitOfWork, order: Order, *, actor: str) -> None:
+    """Let a declined request wait for staff again, with its ticket."""
+    if order.reopen_request() and (ticket := await uow.tickets.find_by_source(_ticket_key(order))):
+        tenant = await uow.tenants.get(order.tenant_id)
+        if ticket.status is TicketStatus.RESOLVED:
+            ticket.move(TicketStatus.OPEN, actor=actor, sla=tenant.sla, at=await uow.now())
 
 
 def _ticket_key(order: Order) -> str:

@@ -263,14 +263,14 @@ async def escalate_unfiled_proof(
 
 
 async def escalate_unmatched_proof(uow: UnitOfWork, proof: UnmatchedProof) -> None:
-    """Open the ticket of a proof that is on no order."""
+    """Open or reopen the ticket of a proof that is on no order."""
     draft = TicketDraft.of_system(
         SystemText("proof_unmatched", {}),
         priority=TicketPriority.HIGH,
         links=TicketLinks(customer_id=proof.customer_id),
         source_key=_proof_key(proof),
     )
-    await open_ticket(uow, draft, opened_by=OPENED_BY)
+    await _reopen(uow, await open_ticket(uow, draft, opened_by=OPENED_BY))
 
 
 async def resolve_unmatched_proof(uow: UnitOfWork, proof: UnmatchedProof) -> None:

@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Final
 
+from commerce_agent.domain.entities.activity.orders import ProofIgnored
 from commerce_agent.application.services.bank_lines.links.entries import confirmed_receipts
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.escalations import (
@@ -151,6 +152,7 @@ async def assign_proof(
 async def dismiss_unmatched(uow: UnitOfWork, proof: UnmatchedProof, *, actor: str) -> None:
     """Close an unmatched proof. It is kept, so that a second use of its file is flagged."""
     await uow.unmatched_proofs.dismiss(proof.id, actor=actor, at=await uow.now())
+    await uow.activity.note(ProofIgnored(proof_id=proof.id))
     await resolve_unmatched_proof(uow, proof)
 
 

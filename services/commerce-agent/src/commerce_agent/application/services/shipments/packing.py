@@ -6,6 +6,8 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Final, TypeAlias
 
+from commerce_agent.application.services.orders.steps import noting
+from commerce_agent.domain.entities.activity.orders import GoodsShipped, PackingStarted
 from commerce_agent.application.queries.order_queries import OrderOverview, OrderOverviews
 from commerce_agent.application.queries.packing_queries import (
     PACKING_GROUPS,
@@ -145,7 +147,8 @@ async def _prepare(uow: UnitOfWork, order: Order) -> None:
         await require_no_hold(uow, order)
     _require_packable(order)
     if not _has_reached(order, FulfilmentStatus.PROCESSING):
-        order.prepare(at=await uow.now())
+        async with noting(uow, order, PackingStarted):
+            order.prepare(at=await uow.now())
 
 
 async def ship_once(uow: UnitOfWork, order: Order) -> None:
@@ -162,7 +165,8 @@ async def ship_once(uow: UnitOfWork, order: Order) -> None:
     if shipment is not None and _is_unsettled(shipment, order):
         raise CourierNotBooked(shipment_id=str(shipment.id))
     at = await uow.now()
-    await ship_order(uow, order, at=at)
+    async with noting(uow, order, GoodsShipped):
+        await ship_order(uow, order, at=at)
     await process_rest(uow, order, at=at)
 
 

@@ -59,6 +59,27 @@ class ProofsDecided(OrderStep):
 
 
 @dataclass(frozen=True, kw_only=True)
+class ProofIgnored(Step):
+    """A proof that was on no order was closed."""
+
+    kind: ClassVar[str] = "proof_ignored"
+
+    proof_id: MessageId
+
+
+@dataclass(frozen=True, kw_only=True)
+class RequestDeclined(OrderStep):
+    kind: ClassVar[str] = "request_declined"
+
+
+@dataclass(frozen=True, kw_only=True)
+class AnsweredUnpaid(OrderStep):
+    """Staff answered "Was it paid?" with "Not yet"."""
+
+    kind: ClassVar[str] = "answered_unpaid"
+
+
+@dataclass(frozen=True, kw_only=True)
 class StandingChanged(OrderStep):
     """A step that moves an order's goods or its day to pay, and no money."""
 

@@ -41,7 +41,11 @@ STEP_NAMES: Final[Mapping[type[Step], str]] = {
     orders.GoodsKept: N_("Goods still in the shop"),
     orders.PaydaySet: N_("Day to pay set"),
     orders.RestWaived: N_("Rest waived"),
+    # Questions
     orders.ProofsDecided: N_("Payment proof checked"),
+    orders.ProofIgnored: N_("Payment proof ignored"),
+    orders.RequestDeclined: N_("Request declined"),
+    orders.AnsweredUnpaid: N_("Answered: not paid yet"),
     # Customers' money
     payments.MoneyRecorded: N_("Payment recorded"),
     payments.MoneyCorrected: N_("Payment corrected"),

@@ -7,6 +7,7 @@ from typing import Annotated, Any, Final
 from fastapi import Form
 from starlette.responses import Response
 
+from gateway.interface.console.activity.retyping import retype_sale
 from commerce_agent.application.queries.customer_queries import CustomerRow
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.application.services.orders.shortages import Shortage
@@ -176,6 +177,7 @@ async def new_order_page(
         edited=edited,
         replaced=opening.replaced,
         unavailable=opening.unavailable,
+        voided=repeated if repeated and repeated.is_voided else None,
         sold=last_sale,
         sold_tender=await tender_of(view, last_sale, tendered) if last_sale else None,
         credit=credit,
@@ -244,7 +246,9 @@ async def _opening(
 
     items: list[OrderItem] = []
     unavailable: list[OrderLine] = []
-    if repeated:
+    if repeated and repeated.is_voided:
+        items = await retype_sale(view, form, repeated)
+    elif repeated:
         form.scheduled_for = None
         items, unavailable = await repeat_lines(view, repeated)
     elif source:

@@ -1,4 +1,4 @@
-"""Console actions on recorded money: apply it, correct it, reverse it, or waive the rest."""
+"""Console actions on recorded money: apply it, correct it, or waive the rest."""
 
 from typing import Annotated, Final
 
@@ -51,12 +51,6 @@ class WaiveForm(FormModel):
     reason: str = Field(max_length=limits.REASON)
 
 
-class ReverseForm(FormModel):
-    reason: str = Field(max_length=limits.REASON)
-    payment: PaymentId | None = None
-    notify: bool = False
-
-
 class CorrectForm(ReceiptFields):
     amount: str = Field(default="", max_length=limits.AMOUNT)
     reason: str = Field(default="", max_length=limits.REASON)
@@ -87,43 +81,6 @@ async def waive(
             view.tenant_id, order_id, reason=form.reason, actor=view.caller.name
         )
     return done(_("The rest is waived."))
-
-
-@router.get("/orders/{order_id:uuid}/reverse-payment")
-async def reverse_dialog(
-    view: CurrentView, order_id: OrderId, payment: PaymentId | None = None
-) -> Response:
-    order = await view.order_queries.get(view.tenant_id, order_id)
-    receipts = filter(can_reverse, await receipts_of(view, order_id))
-    if (found := next((each for each in receipts if payment in (None, each.id)), None)) is None:
-        raise NothingToReverse
-    orders = await _orders_of(view, found)
-    remittance = trace_remittance(found, orders)
-    remitted = any(orders[key].collected_at for key in found.remitted or ())
-    owing = [key for key in found.applied if remittance.of_customer[key] or not remitted]
-    return view.fragment(
-        "console/orders/dialogs/reverse_payment.html",
-        order=order,
-        payment=found,
-        paid_orders=[orders[key] for key in owing],
-        remitted=remitted,
-    )
-
-
-@router.post("/orders/{order_id:uuid}/reverse-payment")
-async def reverse_payment(
-    view: CurrentView, order_id: OrderId, form: Annotated[ReverseForm, Form()]
-) -> Response:
-    with errors_on("reason", BadText):
-        await view.manual_payments.reverse(
-            view.tenant_id,
-            order_id,
-            reason=form.reason,
-            actor=view.caller.name,
-            payment_id=form.payment,
-            notify=form.notify,
-        )
-    return done(_("The payment is reversed."))
 
 
 @router.get("/payments/{payment_id:uuid}/correct")
