@@ -6,8 +6,8 @@ from uuid import uuid4
 import pytest
 
 from shared.kernel.clock import utc_now
-from tests.support.gateway.work import lines_of
 from tests.support.gateway.corrections import rupiah
+from tests.support.gateway.work import lines_of
 
 WAIVE = ("waive", {"reason": "langganan"})
 SHIP = ("ship", {"tracking": "JNE 0123456789"})

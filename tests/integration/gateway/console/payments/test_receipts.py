@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from tests.support.gateway.console import INDONESIAN, field_errors, opened_dialogs, text_of
+from tests.support.gateway.console import field_errors, opened_dialogs, text_of
 from tests.support.gateway.orders import orders_api as orders_api
 from tests.support.gateway.payments import ACCOUNT
 

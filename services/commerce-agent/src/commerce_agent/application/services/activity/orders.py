@@ -18,7 +18,6 @@ from commerce_agent.application.services.vouchers import retake_voucher_use
 from commerce_agent.application.tasks import expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.orders import (
-    ProofsDecided,
     RestWaived,
     SaleCancelled,
     SaleCorrected,

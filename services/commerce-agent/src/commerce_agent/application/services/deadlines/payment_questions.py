@@ -9,9 +9,9 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Final
 
-from commerce_agent.domain.entities.activity.orders import AnsweredUnpaid
 from commerce_agent.application.tasks import expiry_task, notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.activity.orders import AnsweredUnpaid
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.decisions import Hold
 from commerce_agent.domain.services.ai_modes import chat_mode

@@ -10,7 +10,6 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Final
 
-from commerce_agent.domain.entities.activity.orders import ProofIgnored
 from commerce_agent.application.services.bank_lines.links.entries import confirmed_receipts
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.escalations import (
@@ -21,6 +20,7 @@ from commerce_agent.application.services.payments.escalations import (
 )
 from commerce_agent.application.tasks import expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.orders import ProofIgnored
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.payments.proof import (

@@ -6,8 +6,6 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Final, TypeAlias
 
-from commerce_agent.application.services.orders.steps import noting
-from commerce_agent.domain.entities.activity.orders import GoodsShipped, PackingStarted
 from commerce_agent.application.queries.order_queries import OrderOverview, OrderOverviews
 from commerce_agent.application.queries.packing_queries import (
     PACKING_GROUPS,
@@ -16,9 +14,11 @@ from commerce_agent.application.queries.packing_queries import (
     PackingQueries,
 )
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE, Page
+from commerce_agent.application.services.orders.steps import noting
 from commerce_agent.application.services.orders.transitions import ship_order
 from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.activity.orders import GoodsShipped, PackingStarted
 from commerce_agent.domain.entities.order import Order, OrderNotFound
 from commerce_agent.domain.entities.orders.errors import IllegalOrderTransition, RestUnpaid
 from commerce_agent.domain.entities.shipment import UNCONFIRMED_STATUSES, Shipment

@@ -7,7 +7,6 @@ from typing import Annotated, Any, Final
 from fastapi import Form
 from starlette.responses import Response
 
-from gateway.interface.console.activity.retyping import retype_sale
 from commerce_agent.application.queries.customer_queries import CustomerRow
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.application.services.orders.shortages import Shortage
@@ -39,6 +38,7 @@ from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
 from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
 from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from gateway.domain.entities.api_key import Right, Scope
+from gateway.interface.console.activity.retyping import retype_sale
 from gateway.interface.console.delivery.warnings import time_errors, warning_texts, with_warnings
 from gateway.interface.console.forms import (
     FieldError,

@@ -13,9 +13,7 @@ from commerce_agent.application.queries.order_queries import (
     OrderQueries,
 )
 from commerce_agent.application.services.payments.corrections import (
-    NothingToReverse,
     NotNear,
-    can_reverse,
 )
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.receipts import BadReceipt
@@ -24,7 +22,6 @@ from commerce_agent.domain.entities.payment import BadApplication, Payment
 from commerce_agent.domain.entities.voucher import VoucherRefused
 from commerce_agent.domain.services.payments.near_amounts import near_receipt
 from commerce_agent.domain.services.payments.receipt_shares import AmountTooHigh, AmountTooLow
-from commerce_agent.domain.services.payments.remittances import trace_remittance
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.text import BadText
@@ -33,7 +30,6 @@ from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
 from gateway.interface.console.orders.actions import order_dialog
-from gateway.interface.console.orders.pages import receipts_of
 from gateway.interface.console.orders.recording import ReceiptFields, account_names
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
