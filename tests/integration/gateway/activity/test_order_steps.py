@@ -200,11 +200,12 @@ async def test_an_answered_question_waits_on_home_again(erring, question):
     waiting = lines_of(await erring.page("/console/home"))
     if question == "proof_on_no_order":
         [proof] = await erring.stored("unmatched_proofs", "id")
-        undo = await erring.called(f"/unmatched-proofs/{proof}/dismiss")
+        undo = await erring.did(f"/payments/proofs/{proof}/dismiss")
     else:
-        [order] = await erring.stored("orders", "id")
+        [(order, version)] = await erring.stored("orders", "id, version")
         decision = {"change_request": "correction"}.get(question, question)
-        undo = await erring.did(f"/orders/{order}/decisions/{decision}/decline", reason="habis")
+        path = f"/orders/{order}/decisions/{decision}/decline"
+        undo = await erring.did(path, reason="habis", version=version)
     assert lines_of(await erring.page("/console/home")) != waiting
 
     assert await erring.says(undo) == "Undone."

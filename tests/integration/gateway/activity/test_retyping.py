@@ -1,10 +1,9 @@
 """A voided sale that was typed comes back as the form that made it."""
 
-from uuid import uuid4
-
 import pytest
 from playwright.async_api import expect
 
+from shared.kernel.ids import new_id
 from tests.support.browser import open_browser
 from tests.support.console import PHONE, page_problems
 from tests.support.gateway.served import served
@@ -19,7 +18,7 @@ SALES = {
 @pytest.mark.parametrize("kind", SALES)
 async def test_two_taps_void_a_sale_and_one_more_enters_it_again(erring, gateway_db, kind):
     item = erring.work._items["GAMIS-M"]
-    form = {"order_id": uuid4(), "product": item["product_id"], "variant": item["variant_id"]}
+    form = {"order_id": new_id(), "product": item["product_id"], "variant": item["variant_id"]}
     form |= {"quantity": "2", "customer": erring.customer} | SALES[kind]
     await erring.post("/orders/new", **form)
     columns = "total, paid, fulfilment_status, collect_later, note"

@@ -21,13 +21,13 @@ EVENTS: Final = frozenset(
         " corrected correction_declined correction_requested deal_decided deal_proposed"
         " credit_granted part_paid proof_received proof_rejected refunded reopened rest_overdue"
         " rest_requested repriced resumed returned reversed shipped started tracking_set"
-        " written_off approval_decided approval_requested payment_questioned",
+        " restored written_off approval_decided approval_requested payment_questioned",
         "payment": "applied disputed ended received recorded refund_reversed refunded reversed"
         " started",
         "payment_account": "added updated",
         "whatsapp_template": "status_changed",
         "product": "created deleted restored retired updated",
-        "proposal": "answered asked closed created",
+        "proposal": "answered asked closed created reopened",
         "return": "moved",
         "send": "cancelled failed sent unknown",
         "shipment": "changed",
