@@ -195,6 +195,8 @@ class Shop:
         await self.add("order_lines", note=word, **item, **line)
         custom = {"variant_id": None, "custom_id": new_id(), "name": word, "position": 1}
         await self.add("order_lines", **item | line | custom)
+        copy = {"content": {"note": word}, "lines": [{"note": word}]}
+        await self.new("order_versions", order_id=order, **copy)
         # A test order, because real money that is unapplied prevents the erasure.
         await self.db.execute(
             "UPDATE orders SET status = 'cancelled', is_test = true WHERE id = $1", order
