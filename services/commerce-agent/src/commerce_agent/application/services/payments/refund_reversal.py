@@ -10,10 +10,10 @@ from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.services.bank_lines.links.entries import release_entry
 from commerce_agent.application.services.payments.applications import (
     book_applied,
+    end_payment_requests,
     lock_orders,
     repay_advance,
 )
-from commerce_agent.application.services.payments.booking import end_payment_requests
 from commerce_agent.application.services.payments.escalations import (
     leave_unapplied,
     resolve_unapplied,
