@@ -105,3 +105,17 @@ async def test_one_sale_of_an_evenings_hand_over_is_voided_and_the_others_are_un
     await erring.says(f"/activity/orders/{sales[0]}/void")
     assert await erring.says(undo) == "Undone."
     assert await erring.stored("orders", "status") == ["cancelled", "paid", "confirmed"]
+
+
+@pytest.mark.parametrize("choice", ["kept", "old debt", "another customer"])
+async def test_each_choice_for_money_without_an_order_is_undone(erring, choice):
+    other = (await erring.work.must("POST", "/customers", {"name": "Bu Lastri"}))["id"]
+    payment = await erring.payment(None, 120_000)
+    forms = {"old debt": {"old_debt": "170.000"}, "another customer": {"customer": other}}
+    undo = await erring.did(f"/proposals/{payment}/accept", **forms.get(choice, {}))
+
+    assert await erring.says(undo) == "Undone."
+
+    assert (await erring.state())["money"] == []
+    assert await open_cards(erring) == {"payment": payment}
+    assert "confirmed" not in await erring.stored("orders", "status")
