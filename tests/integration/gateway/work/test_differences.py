@@ -11,6 +11,7 @@ from tests.support.browser import open_browser
 from tests.support.commerce.own_number.cards import PAGE, rp
 from tests.support.commerce.own_number.cards import sale as sale
 from tests.support.console import PHONE, page_problems
+from tests.support.gateway.activity import ErringShop
 from tests.support.gateway.console import console_member
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.corrections import audit_books
@@ -113,6 +114,34 @@ async def test_a_surplus_pays_her_other_debts_by_default(sale, where):
     await submit(sale, url, form | as_answered(page))
 
     assert await sale.books() == [(48_000, 48_000), (30_000, 12_000)]
+
+
+@pytest.mark.parametrize("where", ["proof", "card", "line"])
+async def test_a_rest_that_held_money_covers_is_not_given_up(sale, where):
+    page, url, form = await ask(sale, "form", await sale.tab(20_000), 20_500, "cash")
+    await submit(sale, url, form | as_answered(page, "keep"))
+    order = (await sale.by_hand(1))["id"]
+
+    page, url, form = await ask(sale, where, order, 99_500)
+    assert answers_in(page) == []
+    await submit(sale, url, form | as_answered(page))
+
+    assert await sale.books() == [(20_000, 20_000), (100_000, 100_000)]
+
+
+@pytest.mark.parametrize(
+    ("came", "answer"),
+    [(96_000, "rounding"), (104_000, "rounding"), (60_000, "waive"), (120_000, "change")],
+)
+async def test_an_answer_on_a_card_is_undone(sale, came, answer):
+    erring = ErringShop(sale.http, sale.work, sale.owner, sale.chat, sale.customer)
+    order = await erring.tab(100_000)
+    page, url, _ = await ask(erring, "card", order, came, "cash")
+    before = await erring.state()
+
+    await erring.post(await erring.did(url.removeprefix("/console"), **as_answered(page, answer)))
+
+    assert await erring.state() == before
 
 
 async def test_a_reversal_takes_a_rounding_back(sale):

@@ -38,7 +38,7 @@ from commerce_agent.domain.value_objects.payments import ManualMethod
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, parse_money
-from gateway.interface.console.orders.balances import after_held
+from gateway.interface.console.orders.balances import after_held, is_covered
 from gateway.interface.console.orders.pages import receipts_of
 from gateway.interface.console.orders.payout_dialog import PayoutDialog, PayoutPrefill
 from gateway.interface.console.pricing.fields import parse_positive
@@ -279,7 +279,7 @@ async def record_receipt(
     The caller of a given ``record`` has checked the account. ``paid_at`` is the time of the money
     unless the member has chosen another day. With ``uses_held``, the orders are `after_held`.
     """
-    entry = await _read_entry(view, form, orders, pays_in_turn=pays_in_turn)
+    entry = await _read_entry(view, form, orders, pays_in_turn=pays_in_turn, uses_held=uses_held)
     if entry.fee.amount or "honour" in entry.answers:
         view.require(Scope.PAYMENTS_RECORD)
     if record is None:
@@ -331,7 +331,12 @@ async def other_debts(view: View, orders: Sequence[Order]) -> list[Order]:
 
 
 async def _read_entry(
-    view: View, form: RecordForm, orders: Sequence[Order], *, pays_in_turn: bool
+    view: View,
+    form: RecordForm,
+    orders: Sequence[Order],
+    *,
+    pays_in_turn: bool,
+    uses_held: bool = False,
 ) -> _Entry:
     first = orders[0]
     amount = parse_positive("amount", form.amount, first.currency)
@@ -354,6 +359,8 @@ async def _read_entry(
         other_debts=debts,
         may_lower_bill=view.caller.may(Scope.PAYMENTS_RECORD),
     )
+    if difference and not uses_held and await is_covered(view, difference):
+        difference = None
     return _Entry(
         method=form.method,
         amount=Money(amount, first.currency),

@@ -26,7 +26,7 @@ from commerce_agent.domain.value_objects.tenants.role import Right
 from commerce_agent.infrastructure.persistence.proposals.queries import QuotedMessage, UnreadFile
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.delivery.warnings import warning_texts
-from gateway.interface.console.orders.balances import held_money, usable_credit
+from gateway.interface.console.orders.balances import held_money, is_covered, usable_credit
 from gateway.interface.console.orders.recording import account_names
 from gateway.interface.console.proposals.buttons import AcceptButton, accept_buttons, may_decide
 from gateway.interface.console.view import View
@@ -57,16 +57,8 @@ class ProposalCard:
     bank_lines: Sequence[BankLine]
     """The lines that fit a payment, if the member may see the bank's lines."""
     manages_orders: bool
-    may_lower_bill: bool
-
-    @property
-    def difference(self) -> MoneyDifference | None:
-        """The difference of a payment that the member can record, with the answers for them."""
-        content = self.review.proposal.content
-        if not (isinstance(content, ProposedPayment) and self.buttons):
-            return None
-        found = self.review.money_difference(content)
-        return found and replace(found, may_lower_bill=self.may_lower_bill)
+    difference: MoneyDifference | None
+    """What a payment's card asks, with the answers that the member may give."""
 
     @property
     def may_choose(self) -> bool:
@@ -161,7 +153,7 @@ async def load_cards(view: View, conversation_id: ConversationId) -> list[Propos
             also_held=await held_money(view, review.customer_id) if review.plans else None,
             may_decide=may_decide(view.caller, review),
             bank_lines=lines[:_MAX_BANK_LINES],
-            may_lower_bill=view.caller.may(Scope.PAYMENTS_RECORD),
+            difference=await _difference(view, review) if buttons else None,
             manages_orders=view.caller.has_right(Right.MANAGE_ORDERS),
         )
         cards.append(card)
@@ -191,4 +183,13 @@ async def load_chosen_card(
         corrected = replace(proposal.content, method=method)
         review = replace(review, proposal=replace(review.proposal, content=corrected))
     buttons = accept_buttons(view.caller, review, [review], await account_names(view))
-    return replace(card, review=review, buttons=buttons, also_held=None)
+    difference = await _difference(view, review) if buttons else None
+    return replace(card, review=review, buttons=buttons, also_held=None, difference=difference)
+
+
+async def _difference(view: View, review: ProposalReview) -> MoneyDifference | None:
+    content = review.proposal.content
+    found = review.money_difference(content) if isinstance(content, ProposedPayment) else None
+    if found is None or await is_covered(view, found):
+        return None
+    return replace(found, may_lower_bill=view.caller.may(Scope.PAYMENTS_RECORD))
