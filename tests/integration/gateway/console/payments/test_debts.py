@@ -354,6 +354,8 @@ async def test_two_old_debts_and_one_payment_on_a_phone(shirts, owner, gateway_d
         await enter("Add an old debt", "22000")
         await expect(balance).to_contain_text("Rp207.000")
         await enter("Record payment", "200000")
+        await expect(dialog.get_by_label("The customer pays it later")).to_be_checked()
+        await dialog.locator("[type=submit]").last.click()
         await expect(balance).to_contain_text("Rp7.000")
 
         await page.get_by_role("link", name="Old debt").first.click()
