@@ -72,6 +72,9 @@ async def reverse_entered(
 
     await reverse_receipt(uow, receipt, reason="", actor=undoing.actor, notify=False)
     await undoing.include([entry.id for entry in entries], PaymentStep)
+    order = await uow.orders.get(receipt.order_id)
+    if order.is_money_holder:  # it was made for this money alone
+        order.void(actor=undoing.actor, at=await uow.now())
     await uow.flush()
     return [card for entry in entries for card in await reopen_cards_of(uow, entry.id, undoing)]
 
