@@ -55,6 +55,12 @@ class Shop(ReturnsApi):
         item = {"sku": "M", "quantity": quantity, "cost": cost and idr(cost)}
         await self.must("POST", "/stock/receipts", {"id": str(new_id()), "items": [item]})
 
+    async def last_activity(self):
+        return (await self.must("GET", "/activity?limit=1"))["data"][0]["id"]
+
+    async def undo(self, activity_id):
+        return await self.must("POST", f"/activity/{activity_id}/undo")
+
     async def level(self):
         levels = (await self.must("GET", "/stock"))["data"]
         return next(each for each in levels if each["sku"] == "M")
@@ -71,6 +77,8 @@ class Shop(ReturnsApi):
 @pytest_asyncio.fixture(loop_scope="session")
 async def shirts(http, shop, gateway_db):
     api = Shop(http, shop, await a_key(gateway_db, shop))
+    api.db = gateway_db
+    api.shop = shop
     await api.ships_for(0)
     size = {"price": idr(100_000), "cost": idr(60_000), "stock": 20}
     variants = [size | {"sku": n, "name": n, "attributes": {"Ukuran": n}} for n in "ML"]

@@ -148,17 +148,17 @@ async def test_the_console_records_the_way_and_reverses_with_the_right(store, ht
     assert (await http.post(f"{url}/refund", data=form, headers=owner)).is_success
     assert (await store.cash())[-1] == ("refund", -100_000, "bank_transfer", BCA)
     [refund] = (await store.payment(payment))["recorded_refunds"]
-    reverse = f"{url}/refunds/{refund['id']}/reverse"
+    path = f"/payments/{payment['id']}/refunds/{refund['id']}"
+    reverse = f"/console/activity{path}/undo"
     page = f"/console/orders/{order['id']}"
     assert reverse in (await http.get(page, headers=owner)).text
-    assert "Rp100.000" in await text_of(http, reverse, owner)
     reason = {"reason": "salah"}
     _, staff = await a_member(store.db, store.shop, "agent")
 
-    assert (await http.post(reverse, data=reason, headers=agent)).status_code == 403
-    by_rest = await http.post(reverse.replace("console", "v1/crm"), json=reason, headers=staff)
+    assert (await http.post(reverse, headers=agent)).status_code == 403
+    by_rest = await http.post(f"/v1/crm{path}/reverse", json=reason, headers=staff)
     is_problem(by_rest, 403, "right_missing")
-    assert (await http.post(reverse, data=reason, headers=owner)).is_success
+    assert (await http.post(reverse, headers=owner)).is_success
 
-    assert "Refund of Rp100.000 reversed: salah" in await text_of(http, page, owner)
+    assert "Refund of Rp100.000 reversed" in await text_of(http, page, owner)
     assert await store.state(order) == ("paid", 96_640, 0)

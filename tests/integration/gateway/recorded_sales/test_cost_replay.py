@@ -17,7 +17,7 @@ async def shelf(stall):
     await stall.set_variant("GAMIS-M", cost=rupiah(60_000))
     for table in ("cost_changes", "stock_movements", "products"):
         await stall.db.execute(
-            f"UPDATE {table} SET created_at = created_at - interval '2 days' WHERE tenant_id = $1",  # noqa: S608
+            f"UPDATE {table} SET created_at = created_at - interval '2 days' WHERE tenant_id = $1",
             stall.shop.id,
         )
     return stall

@@ -53,7 +53,7 @@ async def test_a_dress_is_made_changed_and_repriced(gateway_db, orders_api, owne
         await shows("#toast", "Variants changed: 1")
         assert (await dress())[1]["Hitam / S"] == (18_500, 5)
         await page.get_by_role("button", name="Undo").click()
-        await shows("#toast", "The price change was undone")
+        await shows("#toast", "Undone.")
         await expect(price).to_be_visible()
 
         for name in ("Sold elsewhere", "Navy / M +1", "Take off the stock"):

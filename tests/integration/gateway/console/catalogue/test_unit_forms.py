@@ -108,9 +108,9 @@ async def test_any_price_cost_and_stock_of_a_kilo_is_kept(forms):
     odd = {"price": "15.010", "each-0": "13.999", "cost": "12.345", "stock": "1,33"}
     rice = await forms.add(RICE | odd | {"from-0": "0,33", "low_stock_at": "0,01"})
     price_list = await forms.reseller_price(rice, "13.333")
-    undo = (await forms.post(f"{dialog(rice)}/price", {"price": "15.011"})).json()
+    undo = (await forms.post(f"{dialog(rice)}/price", {"price": "15.011"})).headers["x-undo"]
     assert "Rp15.011/kg" in await forms.text("/console/settings/audit-log")
-    await forms.save(undo["action"], undo["values"])
+    await forms.save(undo, {})
 
     page = await forms.text(f"/console/products/{rice.id}")
     for text in ("Rp15.010/kg", "0.33 kg or more: Rp13.999/kg", "1.33 kg"):
@@ -147,7 +147,7 @@ async def test_a_grid_and_its_copy_keep_the_unit(forms):
     assert 'placeholder="12.5"' in page.text
 
     more = {"values-0": "Putih, Merah, Hitam", "price": "16rb", "stock": "1/4"}
-    undo = (await forms.post(f"{url}/grid/upload", axes | more)).json()
+    undo = (await forms.post(f"{url}/grid/upload", axes | more)).headers["x-undo"]
     await forms.save(f"{url}/duplicate", {"name": "Ketan"})
 
     for name, stock in (("Beras", 5), ("Ketan", 0)):
@@ -155,7 +155,7 @@ async def test_a_grid_and_its_copy_keep_the_unit(forms):
         found = [(variant.unit, variant.price.amount, variant.stock) for variant in variants]
         assert found == [(Unit("kg", 20), 800, stock)] * 3
 
-    await forms.save(undo["action"], undo["values"])
+    await forms.save(undo, {})
     assert (await forms.product("Beras")).variants[0].price.amount == 750
 
 

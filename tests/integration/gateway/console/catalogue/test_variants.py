@@ -82,14 +82,14 @@ async def test_a_renamed_axis_puts_nothing_back_on_sale(http, orders_api, owner)
 async def test_a_tiny_cost_gets_a_question(http, orders_api, owner):
     coffee = orders_api.product["id"]
     variant = orders_api.product["variants"][0]["id"]
-    receipt = {"receipt_id": str(new_id()), f"units-{variant}": "5"}
+    receipt = {"receipt_id": str(new_id()), f"units-{variant}": "5", "cost": "25"}
     for url, form in (
         (NEW, DRESS),
         (f"/console/products/{coffee}/variants/{variant}", {"name": "250g", "active": "true"}),
         (f"/console/products/stock/{coffee}/receive", receipt),
     ):
-        question, _ = await agree(http, url, form | {"cost": "20"}, owner)
-        assert "only Rp20." in question
+        question, _ = await agree(http, url, {"cost": "20"} | form, owner)
+        assert f"only Rp{form.get('cost', 20)}." in question
 
 
 async def test_a_grid_takes_in_the_variants_that_exist(http, orders_api, owner):
@@ -138,8 +138,7 @@ async def test_an_undo_keeps_a_price_that_was_changed_again(http, orders_api, ow
     assert await column(orders_api, coffee, "price") == {"250g": rupiah(60_000)}
     later = {"variants": [{"sku": "AR-250", "price": rupiah(70_000)}]}
     await orders_api.must("POST", "/products/bulk-update", later)
-    undo = saved.json()
-    await http.post(undo["action"], data=undo["values"], headers=owner)
+    await http.post(saved.headers["x-undo"], headers=owner)
 
     assert await column(orders_api, coffee, "price") == {"250g": rupiah(70_000)}
     assert (await column(orders_api, dress, "price"))["Navy / M"] == rupiah(185_000)

@@ -102,7 +102,8 @@ class OutOfStock(Conflict):
 class StockUsed(Conflict):
     """An undo would take the stock below zero.
 
-    ``data`` holds ``sku``, ``missing``, ``product_id``, and the last ``order_id`` that took some.
+    ``data`` holds ``sku`` and ``product_id``, and of what last took some, the ``movement_id``,
+    ``order_id`` and ``order_number``.
     """
 
     code = "stock_used"
@@ -149,6 +150,25 @@ class Stock(Protocol):
 
     async def void(self, order: Order, *, left_at: datetime | None) -> None:
         """Undo all movements of an order and its returns. Use `restock_voided`."""
+        ...
+
+    async def undo(self, movement_id: UUID) -> None:
+        """Undo a delivery, a count or a sale elsewhere, with its effects on all later costs.
+
+        The stock stays as it is if it has been counted since. Raises `StockUsed`.
+        """
+        ...
+
+    async def undo_loss(self, count_id: UUID) -> None:
+        """Undo `record_losses` for one count."""
+        ...
+
+    async def undo_cost(self, variant_id: VariantId, change_id: UUID) -> None:
+        """Give the stock and its sales the costs that they would have without one that was set."""
+        ...
+
+    async def undo_return_step(self, order_return: Return) -> None:
+        """Undo what the step that gave a return its status has moved. Raises `StockUsed`."""
         ...
 
     async def require_available(self, order: Order) -> None:
@@ -202,10 +222,11 @@ class Stock(Protocol):
         """Add the received units that were not written off."""
         ...
 
-    async def record_losses(self, movement_ids: Collection[UUID]) -> None:
+    async def record_losses(self, movement_ids: Collection[UUID]) -> Mapping[UUID, VariantId]:
         """Record what these counts took off as lost, and what they added as found, once each.
 
         Lost units have today's cost. Movements that are no count are ignored.
+        Returns the variant of each count that has changed.
         """
         ...
 

@@ -61,6 +61,7 @@ class StockMovement:
     """The units that it could still record so."""
     explains: UUID | None = None
     """The count that had taken off the units of this movement's order."""
+    is_undo: bool = False
     unit: Unit = NO_UNIT
 
 

@@ -7,6 +7,7 @@ from typing import Literal
 
 from commerce_agent.application.services.variants import (
     VariantChange,
+    commit_edits,
     end_of_today,
     reject_ended_sales,
 )
@@ -280,7 +281,7 @@ class ProductService:
                 product.set_sold_out(variant_id, until, at=self.now())
             set_aside = {variant.id: variant.reserved}  # ``on_hand`` includes them
             uow.products.explain_stock(StockCause(reason=stock_reason, set_aside=set_aside))
-            await uow.commit()
+            await commit_edits(uow)
         return product
 
     async def set_price(
@@ -315,7 +316,7 @@ class ProductService:
             for variant in chosen:
                 variant.require_tracked()
                 product.set_stock(variant.id, variant.reserved + units, at=self.now())
-            await uow.commit()
+            await commit_edits(uow)
         return product
 
 

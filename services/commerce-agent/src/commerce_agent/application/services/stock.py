@@ -6,8 +6,9 @@ from datetime import datetime
 from uuid import UUID
 
 from commerce_agent.application.ports.catalogue import OutOfStock
-from commerce_agent.application.services.variants import end_of_today
+from commerce_agent.application.services.variants import commit_edits, end_of_today
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.activity.stock import LossRecorded
 from commerce_agent.domain.entities.catalogue.errors import VariantNotFound
 from commerce_agent.domain.entities.catalogue.variant import Variant, validate_price, validate_stock
 from commerce_agent.domain.entities.order import Order
@@ -171,12 +172,14 @@ class StockService:
                 change.variant.id: change.cost for change in changes if change.cost is not None
             }
             uow.products.explain_stock(StockCause(kind, note, receipt_id, costs))
-            await uow.commit()
+            await commit_edits(uow)
 
     async def record_losses(self, tenant_id: TenantId, movement_ids: Collection[UUID]) -> None:
         """Make earlier counts a stocktake, as `Stock.record_losses` does. It counts today."""
         async with self.uow(tenant_id) as uow:
-            await uow.stock.record_losses(movement_ids)
+            recorded = await uow.stock.record_losses(movement_ids)
+            for count_id, variant_id in reversed(list(recorded.items())):
+                await uow.activity.note(LossRecorded(variant_id=variant_id, count_id=count_id))
             await uow.commit()
 
     async def set_sold_out_today(
@@ -199,7 +202,7 @@ class StockService:
             until = await end_of_today(uow) if is_sold_out else None
             for variant in chosen:
                 product.set_sold_out(variant.id, until, at=self.now())
-            await uow.commit()
+            await commit_edits(uow)
 
     async def counts_stock(self, tenant_id: TenantId) -> bool | None:
         """Return the shop's answer, or ``None`` to ask. A shop that has counted is not asked."""
@@ -233,7 +236,7 @@ class StockService:
                     for variant in product.variants:
                         if variant.stock_mode is old and not variant.pack:
                             product.change_variant(variant.id, stock_mode=new, at=self.now())
-                await uow.commit()
+                await commit_edits(uow)
         return len(ids)
 
     async def rules(self, tenant_id: TenantId) -> SellingRules:

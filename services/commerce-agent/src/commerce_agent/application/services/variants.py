@@ -53,8 +53,6 @@ class VariantChange:
     cost: Price | EllipsisType | None = ...
     sale: SalePrice | EllipsisType | None = ...
     pack: Pack | EllipsisType | None = ...
-    if_price: Price | None = None
-    """Skip the change unless the variant still has this price."""
 
     def apply_to(self, product: Product, variant: Variant, *, at: datetime) -> None:
         """Raises `BadProduct`, `BadText`, `CurrencyMismatch`, `StockBelowReserved`."""
@@ -110,10 +108,10 @@ class VariantService:
         changes: Sequence[VariantChange],
         stock_reason: CountReason = CountReason.CORRECTION,
     ) -> tuple[Variant, ...]:
-        """Change variants of any products. Return those that were not skipped, as they are now.
+        """Change variants of any products. Return them as they are now.
 
         Raises:
-            VariantNotFound: the shop has no such SKU. With ``if_price`` it is skipped instead.
+            VariantNotFound: the shop has no such SKU.
             BadProduct, BadText, CurrencyMismatch, StockBelowReserved, StockNotTracked
         """
         skus = [change.sku for change in changes]
@@ -124,7 +122,7 @@ class VariantService:
             await reject_ended_sales(uow, (each.sale for each in changes))
             products = await uow.products.find_listed(skus=skus, names=(), lock=True)
             changed = await _apply(uow, changes, products, self.now(), stock_reason)
-            await uow.commit()
+            await commit_edits(uow)
         return changed
 
     async def save_grid(
@@ -161,7 +159,7 @@ class VariantService:
             product.set_images(dict.fromkeys((*product.images, *edit.new_images)), at=at)
             product.set_axes(edit.axes, at=at)
             product.sort_variants()
-            await uow.commit()
+            await commit_edits(uow)
         return product
 
     async def duplicate(
@@ -195,6 +193,14 @@ class VariantService:
         return copy
 
 
+async def commit_edits(uow: UnitOfWork) -> None:
+    """Commit changes to variants, with the steps that undo their stock, costs and prices."""
+    await uow.flush()
+    for step in uow.products.pull_steps():
+        await uow.activity.note(step)
+    await uow.commit()
+
+
 async def reject_ended_sales(
     uow: UnitOfWork, sales: Iterable[SalePrice | EllipsisType | None]
 ) -> None:
@@ -225,8 +231,6 @@ async def _apply(
     set_aside = {}
     for change in changes:
         found = by_sku.get(change.sku)
-        if change.if_price and (found is None or found[1].price != change.if_price):
-            continue
         if found is None:
             raise VariantNotFound(Detail("no variant has the SKU %(sku)s", sku=change.sku))
         product, variant = found

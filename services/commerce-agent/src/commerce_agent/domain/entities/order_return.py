@@ -291,11 +291,37 @@ class Return(Aggregate):
 
     def reopen(self, *, actor: str, at: datetime) -> None:
         """Wait for a refund or a replacement again, because its refund or credit was undone."""
-        self.status = ReturnStatus.RECEIVED
-        self.ended_at = None
+        self.replacement_id = None
         if self.terms and self.amounts:
             self.amounts = replace(self.terms.amounts, deducted=self.amounts.deducted)
-        self.announce(actor=actor, at=at)
+        self._set_status(ReturnStatus.RECEIVED, actor, at)
+
+    def undo_approval(
+        self, wanted: Mapping[LineId, WantedItem | None], *, actor: str, at: datetime
+    ) -> None:
+        """Wait for a decision again, with what the request had ``wanted``."""
+        self.lines = tuple(
+            line
+            if wanted.get(line.line_id, line.wanted) == line.wanted
+            else replace(line, wanted=wanted[line.line_id], priced_by="")
+            for line in self.lines
+        )
+        self.amounts = None
+        self.terms = None
+        self.answer = ""
+        self._set_status(ReturnStatus.REQUESTED, actor, at)
+
+    def undo_arrival(self, *, actor: str, at: datetime) -> None:
+        self.received_at = None
+        self.lines = tuple(replace(line, restocked=0) for line in self.lines)
+        self._set_status(ReturnStatus.APPROVED, actor, at)
+
+    def resume(self, *, actor: str, at: datetime) -> None:
+        """Go on from where it was refused, cancelled or closed."""
+        decided = ReturnStatus.APPROVED if self.amounts else ReturnStatus.REQUESTED
+        self.answer = ""
+        self.close_reason = ""
+        self._set_status(ReturnStatus.RECEIVED if self.received_at else decided, actor, at)
 
     def require_next(self, target: ReturnStatus) -> None:
         """Raise `IllegalReturnTransition` unless the return can move to this status."""
@@ -313,6 +339,9 @@ class Return(Aggregate):
 
     def _become(self, target: ReturnStatus, actor: str, at: datetime) -> None:
         self.require_next(target)
+        self._set_status(target, actor, at)
+
+    def _set_status(self, target: ReturnStatus, actor: str, at: datetime) -> None:
         self.status = target
         self.ended_at = None if target.is_open else at
         self.announce(actor=actor, at=at)

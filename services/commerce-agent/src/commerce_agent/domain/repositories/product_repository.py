@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import Protocol
 
+from commerce_agent.domain.entities.activity.step import Step
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.value_objects.catalogue.prices import PricesAt
 from commerce_agent.domain.value_objects.catalogue.stock import StockCause, StockMode
@@ -66,6 +67,10 @@ class ProductRepository(Protocol):
 
         Their stock movements and customers' requests for them are deleted too.
         """
+        ...
+
+    def pull_steps(self) -> list[Step]:
+        """Return and forget what an undo needs of the edits that were flushed."""
         ...
 
     def explain_stock(self, cause: StockCause) -> None:

@@ -95,6 +95,7 @@ _WARNINGS: Final = {
     "price_read_as_thousands": N_("Prices such as 18.000 were read as eighteen thousand."),
     "low_price": N_("Some prices are unusually low. Check them."),
     "zero_price": N_("Some prices are 0, so customers can order these for nothing."),
+    "unlikely_cost": N_("Some cost prices are far from the old cost or the price. Check them."),
     "large_price_change": N_(
         "Some prices fall to less than half, or more than double. Check them."
     ),

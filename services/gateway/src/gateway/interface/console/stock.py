@@ -10,13 +10,18 @@ from commerce_agent.application.queries.product_queries import ProductQueries, P
 from commerce_agent.application.queries.stock_queries import StockQueries
 from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.stock import ReceivedGoods, StockService
+from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.value_objects.catalogue.units import Unit
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.catalogue.counts import counting_warning
 from gateway.interface.console.catalogue.fields import count_in, first_filled, money_in
-from gateway.interface.console.catalogue.price_changes import cost_warnings, require_agreement
+from gateway.interface.console.catalogue.price_changes import (
+    cost_warnings,
+    require_agreement,
+    shortened,
+)
 from gateway.interface.console.forms import FormModel, done, parse_count, parse_steps
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
@@ -166,6 +171,7 @@ async def receive_goods(
     product_id: ProductId,
     form: Annotated[ReceiptForm, Form()],
     product_queries: Service[ProductQueries],
+    products: Service[ProductService],
     stock: Service[StockService],
 ) -> Response:
     view.require(Scope.STOCK_WRITE)
@@ -174,9 +180,8 @@ async def receive_goods(
     if any(item.cost is not None for item in goods):
         view.require(Scope.PRODUCTS_WRITE)
 
-    units = {variant.sku: variant.unit for variant in product.variants}
-    warnings = {text for item in goods for text in cost_warnings(item.cost, units[item.sku])}
-    await require_agreement(view, sorted(warnings))
+    stored = await products.get(view.tenant_id, product_id)
+    await require_agreement(view, _cost_warnings(stored, goods))
     await stock.receive(view.tenant_id, form.receipt_id, goods, form.note)
     return done(_("Added to the stock: %(count)s", count=_total(product, goods)))
 
@@ -225,6 +230,16 @@ async def _typed_goods(
             cost = money_in(typed, field, view.shop.currency, variant.unit)
             goods.append(ReceivedGoods(variant.sku, steps, cost))
     return goods
+
+
+def _cost_warnings(product: Product, goods: list[ReceivedGoods]) -> list[str]:
+    costs = {item.sku: item.cost for item in goods}
+    sentences = []
+    for variant in product.variants:
+        name = variant.name or product.name
+        old = product.cost_of(variant)
+        sentences += cost_warnings(name, costs.get(variant.sku), old, variant.price, variant.unit)
+    return shortened(list(dict.fromkeys(sentences)))
 
 
 def _total(product: ProductRow, goods: list[ReceivedGoods]) -> str:

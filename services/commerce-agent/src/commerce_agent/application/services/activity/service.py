@@ -7,12 +7,15 @@ from uuid import UUID
 
 from commerce_agent.application.services.activity.bank import release_line
 from commerce_agent.application.services.activity.payments import take_back_receipt
+from commerce_agent.application.services.activity.returns import last_step_of
 from commerce_agent.application.services.activity.table import REVERSALS
 from commerce_agent.application.services.activity.undoing import Remainder, Undoing
 from commerce_agent.application.services.activity.voiding import void_sale
 from commerce_agent.application.services.payments.applications import lock_orders
+from commerce_agent.application.services.payments.refund_reversal import find_payout
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.activity.bank import LineExplained
+from commerce_agent.domain.entities.activity.returns import RefundPaid
 from commerce_agent.domain.entities.activity.step import (
     ActivityNotFound,
     CannotUndo,
@@ -20,7 +23,8 @@ from commerce_agent.domain.entities.activity.step import (
     Undoer,
     UndoNotAllowed,
 )
-from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
+from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.value_objects.ids import OrderId, PaymentId, RefundId, ReturnId
 from shared.kernel.ids import TenantId
 
 
@@ -104,6 +108,25 @@ class UndoService:
             reverse = release_line if is_line else REVERSALS[type(step)].undo
             await reverse(uow, step, undoing)
             return await _commit(undoing, by)
+
+    async def take_back_refund(
+        self, tenant_id: TenantId, payment_id: PaymentId, refund_id: RefundId, by: Undoer
+    ) -> Undone:
+        """Undo the tap that recorded a refund. Raises `PaymentNotFound`, `RefundNotFound`."""
+        async with self.uow(tenant_id) as uow:
+            payment = await uow.payments.get(payment_id)
+            find_payout(payment, refund_id)
+        return await self.take_back_entry(tenant_id, RefundPaid.of([payment], refund_id), by)
+
+    async def take_back_return_step(
+        self, tenant_id: TenantId, return_id: ReturnId, by: Undoer, *, expected_version: int
+    ) -> Undone:
+        """Undo the last tap on a return. Raises `ReturnNotFound`, `VersionConflict`."""
+        async with self.uow(tenant_id) as uow:
+            order_return = await uow.returns.get(return_id)
+            expect_version(order_return.version, expected_version)
+            step = await last_step_of(uow, order_return)
+        return await self.take_back_entry(tenant_id, step, by)
 
     async def _begin(self, uow: UnitOfWork, subject_ids: Collection[UUID], by: Undoer) -> Undoing:
         """Take the locks in the order of all other writers, although the steps run backwards."""

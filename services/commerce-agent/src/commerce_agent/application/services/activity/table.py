@@ -10,6 +10,8 @@ from commerce_agent.application.services.activity import (
     orders,
     payments,
     questions,
+    returns,
+    stock,
     voiding,
 )
 from commerce_agent.application.services.activity.undoing import Reversal
@@ -18,6 +20,8 @@ from commerce_agent.domain.entities.activity import bank as bank_steps
 from commerce_agent.domain.entities.activity import cards as card_steps
 from commerce_agent.domain.entities.activity import orders as order_steps
 from commerce_agent.domain.entities.activity import payments as payment_steps
+from commerce_agent.domain.entities.activity import returns as return_steps
+from commerce_agent.domain.entities.activity import stock as stock_steps
 from commerce_agent.domain.entities.activity.step import Step
 
 _OPENING: Final = Reversal(accounts.restore_opening, (account_steps.OpeningBalanceSet,))
@@ -58,6 +62,24 @@ REVERSALS: Final[Mapping[type[Step], Reversal]] = {
     order_steps.ProofIgnored: Reversal(questions.reopen_ignored_proof),
     order_steps.RequestDeclined: Reversal(questions.reopen_declined),
     order_steps.AnsweredUnpaid: Reversal(questions.ask_whether_paid),
+    # Stock
+    stock_steps.GoodsReceived: Reversal(stock.take_back_movement),
+    stock_steps.GoodsSoldElsewhere: Reversal(stock.take_back_movement),
+    stock_steps.StockCounted: Reversal(stock.take_back_movement),
+    stock_steps.LossRecorded: Reversal(stock.take_back_loss),
+    stock_steps.CostSet: Reversal(stock.take_back_cost),
+    stock_steps.PriceSet: Reversal(stock.restore_price),
+    stock_steps.SoldOutSet: Reversal(stock.restore_sold_out, (stock_steps.SoldOutSet,)),
+    stock_steps.StockModeSet: Reversal(stock.restore_stock_mode, (stock_steps.StockModeSet,)),
+    # Returns and refunds
+    return_steps.ReturnRequested: Reversal(returns.withdraw_request),
+    return_steps.ReturnApproved: Reversal(returns.take_back_approval),
+    return_steps.ReturnRefused: Reversal(returns.resume),
+    return_steps.ReturnCancelled: Reversal(returns.resume),
+    return_steps.ReturnReceived: Reversal(returns.take_back_arrival),
+    return_steps.ReturnRefunded: Reversal(returns.reopen_refunded),
+    return_steps.ReturnReplaced: Reversal(returns.take_back_replacement),
+    return_steps.RefundPaid: Reversal(returns.take_back_refund),
     # Customers' money
     payment_steps.MoneyRecorded: Reversal(payments.take_back_recorded),
     payment_steps.MoneyCorrected: Reversal(payments.restore_details),

@@ -18,6 +18,8 @@ class Remainder(StrEnum):
     PROVIDER_PAYMENT = "provider_payment"
     MONEY_KEPT = "money_kept"
     """Money that also pays for something else, or was not entered for this sale, stays hers."""
+    PRICE_CHANGED = "price_changed"
+    """A price that was changed again stays as it is."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -50,7 +50,11 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.catalogue.errors import StockBelowReserved
 from commerce_agent.domain.entities.catalogue.variant import Variant
 from commerce_agent.domain.entities.product import Product, ProductDraft
-from commerce_agent.domain.services.catalogue.price_warnings import PriceWarning, price_warning
+from commerce_agent.domain.services.catalogue.price_warnings import (
+    PriceWarning,
+    cost_warning,
+    price_warning,
+)
 from commerce_agent.domain.services.imports.changes import ProductChange, snapshot
 from commerce_agent.domain.services.imports.exported_stock import StaleCount, stale_count
 from commerce_agent.domain.services.imports.readiness import ReadinessCount
@@ -77,6 +81,7 @@ _WARNINGS: Final = {
     "zero_price": "the price is 0, so customers can order this for nothing",
     "low_price": "the price is very low: check that no digits are missing",
     "large_price_change": "the price is less than half of the old one, or more than double",
+    "unlikely_cost": "the cost is tiny, far from the old one, or more than double the price",
     "no_stock": "new products have no stock, so customers are told that they are sold out",
     "stock_not_tracked": "the file says that this stock is not counted, so it never sells out",
     "stock_not_imported": "a variant that is made to order has no count, so its stock was not read",
@@ -400,6 +405,7 @@ class CatalogueWriter:
             zero_price=warning is PriceWarning.ZERO,
             low_price=warning is PriceWarning.TINY,
             large_price_change=warning is PriceWarning.LARGE_CHANGE,
+            unlikely_cost=_has_unlikely_cost(old, new),
             no_stock=old is None and mode is StockMode.COUNTED and "on_hand" not in values,
             stock_not_tracked=was_tracked and mode is StockMode.MADE_TO_ORDER,
             stock_not_imported=has_stock and mode is StockMode.MADE_TO_ORDER,
@@ -433,3 +439,12 @@ def _state(product: Product) -> tuple[object, ...]:
     described = (product.name, product.category, product.description, product.images)
     terms = (product.axes, product.lead_days, product.min_quantity, product.option_groups)
     return (*described, *terms, product.active, product.variants)
+
+
+def _has_unlikely_cost(old: Variant | None, new: Variant) -> bool:
+    """Ignore a cost of 0, which marketplaces export for none."""
+    if new.cost is None or not new.cost.amount:
+        return False
+    whole = new.unit.whole_price
+    old_cost = whole(old.cost) if old and old.cost else None
+    return cost_warning(whole(new.cost), old_cost, whole(new.price)) is not None

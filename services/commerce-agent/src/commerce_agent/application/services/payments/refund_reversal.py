@@ -21,6 +21,7 @@ from commerce_agent.application.services.payments.escalations import (
 from commerce_agent.application.services.payments.refunds import orders_concerned
 from commerce_agent.application.services.payments.returns import reopen_return
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.returns import RefundPaid
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment, RefundInProgress
 from commerce_agent.domain.entities.payments.payout import (
@@ -89,10 +90,12 @@ async def reverse_refund(
                 await _undo_unpaid_refund(uow, order, amounts[order.id], at)
         if asked.return_id is not None:
             found = await uow.returns.get(asked.return_id)
-            await reopen_return(uow, orders[found.order_id], found, actor=actor, at=at)
+            if not found.status.is_open:
+                await reopen_return(uow, orders[found.order_id], found, actor=actor, at=at)
 
     await _settle_receipts(uow, payouts, repaid, actor, at)
     await release_entry(uow, refund_id)
+    await uow.activity.note_undone(RefundPaid.of(list(payouts), refund_id))
 
 
 async def _require_reversible(
@@ -219,11 +222,11 @@ async def _take_units(uow: UnitOfWork, order: Order, shares: Sequence[Share]) ->
     for each in shares:
         refunded[each.item] += each.units
         restocked[each.item] += each.restocked
+    await uow.stock.reserve_again(part(restocked))
     if order.holds_stock:  # it waits for payment again, so its units are only reserved
         await uow.stock.put_back(part(refunded - restocked))
-        await uow.stock.reserve(part(refunded), had=part(refunded))
+        await uow.stock.reserve_again(part(refunded - restocked))
     else:
-        await uow.stock.reserve(part(restocked), had=part(restocked))
         await uow.stock.consume(part(restocked))
 
 

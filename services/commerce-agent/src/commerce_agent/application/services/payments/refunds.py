@@ -20,6 +20,7 @@ from commerce_agent.application.services.payments.outcomes import refund
 from commerce_agent.application.services.payments.receipts import BadReceipt, find_account
 from commerce_agent.application.tasks import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.returns import RefundPaid
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import BadRefund, Payment, RefundInProgress
 from commerce_agent.domain.entities.payments.payout import Payout
@@ -317,6 +318,8 @@ async def _pay_out(
         if not payment.is_recorded:
             payment.schedule_check(at)
             await uow.tx.enqueue(check_task(payment.id, payment.check_at))
+    if own:
+        await uow.activity.note(RefundPaid.of(own, refund_id))
     await link_refund(uow, own, refund_id)
 
 

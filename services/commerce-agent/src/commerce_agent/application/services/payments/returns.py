@@ -7,6 +7,7 @@ from datetime import datetime
 from commerce_agent.application.services.pricing.returns import price_lines
 from commerce_agent.application.services.tickets.returns import sync_ticket
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.returns import ReturnRefunded
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return
 from commerce_agent.domain.services.orders.return_credits import before_credit, drop_credits
@@ -50,4 +51,5 @@ async def reopen_return(
         amounts, _ = await price_lines(uow, before_credit(order, found), found.lines, 0, actor)
         found.restore_price(amounts)
     await uow.stock.reserve_wanted(order, found)
+    await uow.activity.mark_undone(await uow.activity.standing(found.id, ReturnRefunded))
     await sync_ticket(uow, found, actor=actor)

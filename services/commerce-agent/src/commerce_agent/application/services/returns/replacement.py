@@ -17,12 +17,14 @@ from commerce_agent.application.services.payments.cod.advances import advance_mi
 from commerce_agent.application.services.payments.manual_payments import CannotApply
 from commerce_agent.application.tasks import expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.orders import SaleEntered
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return
 from commerce_agent.domain.entities.payment import RefundInProgress
 from commerce_agent.domain.services.orders.return_credits import book_credit, paid_part
 from commerce_agent.domain.services.payments.deadlines import hold_for
 from commerce_agent.domain.services.refund_shares import record_exchange
+from commerce_agent.domain.value_objects.ids import PaymentId
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 
 
@@ -35,13 +37,14 @@ async def place_replacement(
     actor: str,
     at: datetime,
     at_counter: bool = False,
-) -> None:
+) -> dict[PaymentId, int]:
     """Confirm the draft with the return's reserved stock and its credit.
 
     A surplus becomes unapplied money, with a ticket. What was still due for the returned units is
     dropped, and the replacement is due instead, on the original's terms. A customer at the counter
     takes a replacement at once, unless more must be paid first.
 
+    Returns the money that each receipt took from the original.
     Raises `RefundInProgress`, `CannotApply`, `OutOfStock`.
     """
     await _require_movable_money(uow, order)
@@ -62,6 +65,7 @@ async def place_replacement(
     await uow.flush()  # its stock movements refer to its row
     number = await allocate_number(uow, tenant, draft, at=at)
     draft.confirm(draft.recap, number=number, hold=hold_for(tenant, draft, at), at=at)
+    await uow.activity.note(SaleEntered(order_id=draft.id, amount=draft.total))
     await uow.stock.release_wanted(order, order_return)
     await uow.stock.reserve(draft)
     if keeps_credit:
@@ -81,6 +85,7 @@ async def place_replacement(
         await uow.tx.enqueue(expiry_task(draft))
     if draft.at_counter and (draft.status.is_paid or keeps_credit):
         await hand_over_goods(uow, draft)
+    return {receipt.id: part for receipt, part in parts}
 
 
 async def _require_movable_money(uow: UnitOfWork, order: Order) -> None:

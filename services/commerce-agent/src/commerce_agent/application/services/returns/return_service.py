@@ -2,8 +2,9 @@
 
 from collections.abc import AsyncIterator, Callable, Mapping, Sequence
 from contextlib import asynccontextmanager
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime
+from typing import Any
 
 from commerce_agent.application.ports.turns.shop_agent import Effect, journal_step_for
 from commerce_agent.application.services.payments.applications import lock_orders
@@ -29,6 +30,17 @@ from commerce_agent.application.services.returns.replacement import place_replac
 from commerce_agent.application.services.tickets.returns import open_return_ticket, sync_ticket
 from commerce_agent.application.tasks import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.activity.returns import (
+    OrderEffect,
+    ReturnApproved,
+    ReturnCancelled,
+    ReturnReceived,
+    ReturnRefunded,
+    ReturnRefused,
+    ReturnReplaced,
+    ReturnRequested,
+    ReturnStep,
+)
 from commerce_agent.domain.entities.order import Order, OrderNotFound
 from commerce_agent.domain.entities.order_return import (
     BadReturn,
@@ -77,6 +89,8 @@ class _Step:
     order_return: Return
     at: datetime
     replacement: Order | None = None
+    facts: dict[str, Any] = field(default_factory=dict)
+    """The fields that only its kind of `ReturnStep` has."""
 
     async def note_delivery(self) -> None:
         """Record a COD parcel's delivery, if this return shows that it has taken place."""
@@ -164,6 +178,7 @@ class ReturnService:
                 )
                 found.announce(actor=actor, at=at)
                 uow.returns.add(found)
+                await uow.activity.note(ReturnRequested(return_id=found.id, order_id=order_id))
             found.revise(lines)
             found.add_photos(photo_ids)
             await uow.commit(journal_step_for(effect, found))
@@ -269,7 +284,7 @@ class ReturnService:
             NotReturnable: the order has been refunded.
             BadReturn, BadText: nothing is changed.
         """
-        async with self._step(tenant_id, return_id, actor) as step:
+        async with self._step(ReturnApproved, tenant_id, return_id, actor) as step:
             uow = step.uow
             order = step.order
             found = step.order_return
@@ -277,6 +292,7 @@ class ReturnService:
             expect_version(found.version, expected_version)
             if order.status is OrderStatus.REFUNDED:
                 raise NotReturnable(left=0)
+            step.facts["wanted"] = {line.line_id: line.wanted for line in found.lines}
             found.revise(
                 await repriced_lines(
                     uow, order, found.lines, wanted or {}, unit_prices or {}, actor
@@ -294,7 +310,7 @@ class ReturnService:
         self, tenant_id: TenantId, return_id: ReturnId, *, actor: str, answer: str = ""
     ) -> Return:
         """Refuse a request. The customer is told ``answer``."""
-        async with self._step(tenant_id, return_id, actor) as step:
+        async with self._step(ReturnRefused, tenant_id, return_id, actor) as step:
             step.order_return.decide(ReturnStatus.REFUSED, answer=answer, actor=actor, at=step.at)
         return step.order_return
 
@@ -311,7 +327,7 @@ class ReturnService:
 
         With ``effect``, the customer withdraws it before the arrival, and is not notified.
         """
-        async with self._step(tenant_id, return_id, actor, effect) as step:
+        async with self._step(ReturnCancelled, tenant_id, return_id, actor, effect) as step:
             if effect and step.order_return.status is not ReturnStatus.REQUESTED:
                 step.order_return.require_next(ReturnStatus.RECEIVED)
             step.order_return.decide(ReturnStatus.CANCELLED, answer=answer, actor=actor, at=step.at)
@@ -322,7 +338,7 @@ class ReturnService:
         self, tenant_id: TenantId, return_id: ReturnId, *, actor: str, reason: str = ""
     ) -> Return:
         """End a received return without moving money. An unpaid order asks for its units again."""
-        async with self._step(tenant_id, return_id, actor) as step:
+        async with self._step(ReturnCancelled, tenant_id, return_id, actor) as step:
             step.order_return.close(reason, actor=actor, at=step.at)
             await step.uow.stock.release_wanted(step.order, step.order_return)
         return step.order_return
@@ -339,7 +355,7 @@ class ReturnService:
 
         Unless it is an exchange, an unpaid order asks for less from now on.
         """
-        async with self._step(tenant_id, return_id, actor) as step:
+        async with self._step(ReturnReceived, tenant_id, return_id, actor) as step:
             await step.note_delivery()
             step.order_return.receive(written_off or {}, actor=actor, at=step.at)
             await step.uow.stock.restock(step.order, step.order_return)
@@ -352,7 +368,7 @@ class ReturnService:
             BadReturn: no line wants a replacement, or the order has been refunded.
             RefundInProgress, CannotApply: the order's money cannot move yet.
         """
-        async with self._step(tenant_id, return_id, actor) as step:
+        async with self._step(ReturnReplaced, tenant_id, return_id, actor) as step:
             uow = step.uow
             order = step.order
             found = step.order_return
@@ -368,11 +384,12 @@ class ReturnService:
             )
             if draft is None:
                 raise BadReturn("This return asks for no replacement. Refund it.")
-            await place_replacement(
+            taken = await place_replacement(
                 uow, found, order, draft, actor=actor, at=step.at, at_counter=self.at_counter
             )
             found.complete(amounts, draft.id, actor=actor, at=step.at)
             step.replacement = draft
+            step.facts = {"replacement_id": draft.id, "receipts": taken}
         return found
 
     async def refund(
@@ -394,7 +411,7 @@ class ReturnService:
         Raises `RefundInProgress`, `SurplusFirst`, `BadReceipt`, and if money would be paid out,
         as ``check_payout`` does.
         """
-        async with self._step(tenant_id, return_id, actor) as step:
+        async with self._step(ReturnRefunded, tenant_id, return_id, actor) as step:
             uow = step.uow
             order = step.order
             found = step.order_return
@@ -429,6 +446,7 @@ class ReturnService:
     @asynccontextmanager
     async def _step(
         self,
+        kind: type[ReturnStep],
         tenant_id: TenantId,
         return_id: ReturnId,
         actor: str,
@@ -446,7 +464,18 @@ class ReturnService:
             returns = await uow.returns.of_order(order_id)
             before = replace(order)
             drop_credits(order, returns)
+            refund_count = len(order.refunds.done)
+            were_open = [other for other in returns if other.status.is_open]
             yield step
+            outcome = OrderEffect(
+                before=before.standing,
+                after=order.standing,
+                has_settled=before.runs_unpaid and not order.runs_unpaid,
+                refund_count=refund_count,
+                ended_return_ids=tuple(other.id for other in were_open if not other.status.is_open),
+            )
+            noted = kind(return_id=return_id, order_id=order_id, effect=outcome, **step.facts)
+            await uow.activity.note(noted)
             rebook_credits(order, returns, at=step.at)
             has_new_debt = await follow_debt(uow, order, before, at=step.at)
             await sync_ticket(uow, found, actor=actor)

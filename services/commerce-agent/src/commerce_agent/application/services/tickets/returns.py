@@ -13,6 +13,7 @@ from commerce_agent.domain.value_objects.ticket_texts import SystemText
 from shared.kernel.ids import ConversationId
 
 _TICKET_STATUS: Final = {
+    ReturnStatus.REQUESTED: TicketStatus.OPEN,
     ReturnStatus.APPROVED: TicketStatus.PENDING,
     ReturnStatus.RECEIVED: TicketStatus.IN_PROGRESS,
 }
@@ -36,6 +37,10 @@ async def sync_ticket(uow: UnitOfWork, order_return: Return, *, actor: str) -> N
     """Keep the ticket unsolved until the return ends, and pending while its parcel travels."""
     ticket = await uow.tickets.get(order_return.ticket_id)
     target = _TICKET_STATUS.get(order_return.status, TicketStatus.RESOLVED)
-    if ticket.status.can_become(target):
-        tenant = await uow.tenants.get(ticket.tenant_id)
-        ticket.move(target, actor=actor, sla=tenant.sla, at=await uow.now())
+    reopens = ticket.status is TicketStatus.RESOLVED and target is TicketStatus.PENDING
+    for status in (TicketStatus.OPEN, target) if reopens else (target,):
+        if ticket.status.can_become(status):
+            tenant = await uow.tenants.get(ticket.tenant_id)
+            ticket.move(status, actor=actor, sla=tenant.sla, at=await uow.now())
+            if status is not target:
+                await uow.flush()  # the database checks one move at a time

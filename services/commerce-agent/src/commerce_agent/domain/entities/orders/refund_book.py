@@ -48,6 +48,11 @@ class RefundBook(OrderState):
         self.refunds = self.refunds.without(undone, at=at)
         return undone
 
+    def undo_exchange(self, amount: int, *, at: datetime) -> None:
+        """List the last exchange that took this much money as reversed."""
+        exchanges = [e for e in self.refunds.done if e.is_exchange and e.amount == amount]
+        self.refunds = self.refunds.without(exchanges[-1:], at=at)
+
     def drop_credits_of(self, return_ids: Collection[ReturnId]) -> None:
         done = tuple(entry for entry in self.refunds.done if entry.return_id not in return_ids)
         self.refunds = replace(self.refunds, done=done)

@@ -15,6 +15,8 @@ class PriceWarning(StrEnum):
     TINY = "tiny"
     LARGE_CHANGE = "large_change"
     """To less than half of the old price, or to more than double."""
+    ABOVE_PRICE = "above_price"
+    """A cost of more than double the price, as when a delivery's total is typed for one unit."""
 
 
 def price_warning(price: Money, old: Money | None = None) -> PriceWarning | None:
@@ -32,6 +34,12 @@ def price_warning(price: Money, old: Money | None = None) -> PriceWarning | None
         return None
     lower, higher = sorted((price.amount, old.amount))
     return PriceWarning.LARGE_CHANGE if higher > lower * _LARGE_FACTOR else None
+
+
+def cost_warning(cost: Money, old: Money | None, price: Money) -> PriceWarning | None:
+    """Return why a person should check a new cost. The rule is that of a price."""
+    is_above_price = cost != old and cost.amount > price.amount * _LARGE_FACTOR > 0
+    return price_warning(cost, old) or (PriceWarning.ABOVE_PRICE if is_above_price else None)
 
 
 def _is_tiny(price: Money) -> bool:

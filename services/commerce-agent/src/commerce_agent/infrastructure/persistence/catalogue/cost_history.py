@@ -60,6 +60,14 @@ class CostHistory(TenantStore):
         self._late_sales[variant_id] = min(since, self._late_sales.get(variant_id, since))
         self._new_orders.add(order_id)
 
+    async def undo_cost(self, variant_id: VariantId, change_id: UUID) -> None:
+        query = select(cost_changes.c.created_at).filter_by(
+            tenant_id=self._tenant_id, variant_id=variant_id, id=change_id
+        )
+        if at := await self._connection.scalar(query):
+            self._undone_costs.add(change_id)
+            self.replay_later(variant_id, Place(at, change_id))
+
     async def flush(self) -> None:
         for variant_id, since in self._late_sales.items():
             if await self._cost_changes(variant_id, since):

@@ -9,6 +9,7 @@ from sqlalchemy import TextClause, func, select, text, union
 from sqlalchemy.exc import IntegrityError
 from sqlalchemy.ext.asyncio import AsyncConnection
 
+from commerce_agent.domain.entities.activity.step import Step
 from commerce_agent.domain.entities.catalogue.errors import (
     ProductNotFound,
     SkuTaken,
@@ -17,6 +18,7 @@ from commerce_agent.domain.entities.catalogue.errors import (
 from commerce_agent.domain.entities.catalogue.variant import Variant
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.events.product_events import ProductDeleted
+from commerce_agent.domain.services.catalogue.variant_steps import variant_steps
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.catalogue.prices import PricesAt
 from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, StockCause, StockMode
@@ -152,6 +154,7 @@ class SqlProductRepository(TenantStore):
         self._identity_map: IdentityMap[Product] = IdentityMap(_to_row)
         self._stock_cause = StockCause()
         self._deletions: list[DomainEvent] = []
+        self._steps: list[Step] = []
 
     async def get(self, product_id: ProductId) -> Product:
         product = await self.find(product_id)
@@ -264,6 +267,11 @@ class SqlProductRepository(TenantStore):
     def explain_stock(self, cause: StockCause) -> None:
         self._stock_cause = cause
 
+    def pull_steps(self) -> list[Step]:
+        steps = self._steps
+        self._steps = []
+        return steps
+
     async def flush(self) -> list[DomainEvent]:
         created = self._identity_map.new()
         await self._insert(created)
@@ -292,7 +300,9 @@ class SqlProductRepository(TenantStore):
                     counted.append((old, variant))
         await self._insert_variants(added)
         await self._write_variants(counted)
-        await self._record_stock([(product, before["variants"]) for product, _, before in changed])
+        saved = [(product, before["variants"]) for product, _, before in changed]
+        movement_ids, cost_ids = await self._record_stock(saved)
+        self._steps += variant_steps(counted, self._stock_cause, movement_ids, cost_ids)
         found = {new.id: new.on_hand - old.on_hand for old, new in counted}
         low = await low_stock_events(self._connection, self._tenant_id, found)
         deletions = self._deletions
@@ -350,8 +360,13 @@ class SqlProductRepository(TenantStore):
         await record_earlier_prices(self._connection, self._tenant_id, changed)
         await write_sales(self._connection, self._tenant_id, changed)
 
-    async def _record_stock(self, saved: Sequence[tuple[Product, Sequence[Variant]]]) -> None:
-        """Record the movements and costs of products, each given with its earlier variants."""
+    async def _record_stock(
+        self, saved: Sequence[tuple[Product, Sequence[Variant]]]
+    ) -> tuple[dict[VariantId, UUID], dict[VariantId, UUID]]:
+        """Record the movements and set costs of products, and return the ids of both.
+
+        Each product is given with its earlier variants.
+        """
         found: Tally[VariantId] = Tally()
         repacked: Tally[VariantId] = Tally()
         costs = {}
@@ -367,10 +382,11 @@ class SqlProductRepository(TenantStore):
 
         store = (self._connection, self._tenant_id)
         is_delivery = self._stock_cause.kind is MovementKind.RECEIVED
-        await record_cost_changes(*store, {} if is_delivery else costs, CostSource.SET)
-        await record_stock_adjustments(*store, found, self._stock_cause)
+        cost_ids = await record_cost_changes(*store, {} if is_delivery else costs, CostSource.SET)
+        movement_ids = await record_stock_adjustments(*store, found, self._stock_cause)
         await record_cost_changes(*store, costs if is_delivery else {}, CostSource.AVERAGE)
         await record_stock_adjustments(*store, repacked, StockCause(MovementKind.REPACKED))
+        return movement_ids, cost_ids
 
     async def _raise_stock_conflict(self, old: Variant, new: Variant) -> NoReturn:
         condition = (variants.c.tenant_id == self._tenant_id) & (variants.c.id == new.id)

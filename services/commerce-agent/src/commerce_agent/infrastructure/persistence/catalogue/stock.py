@@ -18,14 +18,17 @@ from sqlalchemy import Row, bindparam, case, exists, func, insert, select, updat
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.catalogue import OutOfStock
+from commerce_agent.domain.entities.activity.step import CannotUndo
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.order_return import Return
+from commerce_agent.domain.entities.order_return import Return, ReturnStatus
 from commerce_agent.domain.entities.orders.line import OrderLine
+from commerce_agent.domain.events.product_events import StockSet
 from commerce_agent.domain.services.catalogue.average_cost import (
     average_cost,
     average_with_packs,
     costs_when_taken_again,
 )
+from commerce_agent.domain.services.catalogue.cost_replay import Loss
 from commerce_agent.domain.services.catalogue.stock_use import (
     Goods,
     Line,
@@ -52,8 +55,16 @@ from commerce_agent.infrastructure.persistence.catalogue.movements import (
     record_stock_adjustments,
 )
 from commerce_agent.infrastructure.persistence.catalogue.shelves import read_shelves
-from commerce_agent.infrastructure.persistence.catalogue.stock_losses import record_losses
-from commerce_agent.infrastructure.persistence.catalogue.stock_undo import StockUndo
+from commerce_agent.infrastructure.persistence.catalogue.stock_losses import (
+    correct_loss,
+    read_losses,
+    record_losses,
+)
+from commerce_agent.infrastructure.persistence.catalogue.stock_undo import (
+    StockUndo,
+    Undone,
+    standing,
+)
 from commerce_agent.infrastructure.persistence.orders.costs import (
     STOCK_SKU,
     STOCK_STEPS,
@@ -66,9 +77,11 @@ from commerce_agent.infrastructure.persistence.orders.tables import (
     stock_movements,
 )
 from commerce_agent.infrastructure.persistence.tables import VARIANT, variants
+from shared.kernel.errors import Detail
 from shared.kernel.events import DomainEvent
 from shared.kernel.exact import Exact, Tally, exact
 from shared.kernel.ids import TenantId
+from shared.persistence.database import database_now
 
 AVAILABLE = VARIANT.on_hand - VARIANT.reserved
 
@@ -153,6 +166,7 @@ class SqlStock(TenantStore):
         # Netted, so that a changed order, which releases and reserves again, crosses no limit.
         self._added: Tally[VariantId] = Tally()
         self._counted = CountedSales(connection, tenant_id)
+        self._events: list[DomainEvent] = []
         self._undo = StockUndo(connection, tenant_id)
         self._costs = CostHistory(connection, tenant_id)
 
@@ -183,13 +197,54 @@ class SqlStock(TenantStore):
         own = (MOVEMENT.order_id == order.id) | (MOVEMENT.corrected_for == order.id)
         found = await self._undo.find(MOVEMENT.variant_id.in_(moved.correlate(None)), own)
         for variant_id, movements in found.items():
-            variant, added = await self._undo.reverse(movements, left_at=left_at)
-            self._added[variant_id] += added
-            first = min(Place(row.sold_at or row.created_at, row.id) for row in movements)
-            self._costs.replay_later(variant_id, first)
+            variant, added = await self._reverse(movements, left_at=left_at)
             if variant.pack_sku and added > 0:
                 base = await self._supply(_LOCK_SUPPLY, order, variant_id)
                 await self._repack(base, variant_id, -added, base.own_cost)
+
+    async def undo(self, movement_id: UUID) -> None:
+        for movements in (await self._undo.find(MOVEMENT.id == movement_id)).values():
+            variant, added = await self._reverse(movements)
+            if variant.pack_sku:
+                raise CannotUndo(Detail("%(sku)s has become a pack since.", sku=variant.sku))
+            self._events.append(
+                StockSet(
+                    tenant_id=self._tenant_id,
+                    occurred_at=await database_now(self._connection),
+                    product_id=variant.product_id,
+                    variant_id=variant.id,
+                    on_hand=variant.on_hand + added,
+                )
+            )
+
+    async def undo_loss(self, count_id: UUID) -> None:
+        store = (self._connection, self._tenant_id)
+        for variant_id, [count] in (await self._undo.find(MOVEMENT.id == count_id)).items():
+            if recorded := (await read_losses(*store, variant_id)).get(count_id):
+                change = Loss().minus(recorded.total)
+                await correct_loss(*store, variant_id, count_id, count.created_at, change)
+                self._costs.replay_later(variant_id, Place(count.created_at, count_id))
+
+    async def undo_cost(self, variant_id: VariantId, change_id: UUID) -> None:
+        await self._connection.execute(_LOCK, {"tenant": self._tenant_id, "variant": variant_id})
+        await self._costs.undo_cost(variant_id, change_id)
+
+    async def undo_return_step(self, order_return: Return) -> None:
+        found = await self._undo.find(
+            MOVEMENT.order_id == order_return.order_id, MOVEMENT.return_id == order_return.id
+        )
+        for movements in found.values():
+            if last := _moved_by_last_step(order_return, standing(movements)):
+                await self._reverse(last)
+
+    async def _reverse(
+        self, movements: Sequence[Row[Any]], *, left_at: datetime | None = None
+    ) -> Undone:
+        undone = await self._undo.reverse(movements, left_at=left_at)
+        self._added[undone.variant.id] += undone.added
+        first = min(Place(row.sold_at or row.created_at, row.id) for row in movements)
+        self._costs.replay_later(undone.variant.id, first)
+        return undone
 
     async def _reserve(
         self,
@@ -337,14 +392,16 @@ class SqlStock(TenantStore):
     async def shelves(self, product_ids: Collection[ProductId]) -> dict[VariantId, Shelf]:
         return await read_shelves(self._connection, self._tenant_id, product_ids)
 
-    async def record_losses(self, movement_ids: Collection[UUID]) -> None:
-        await record_losses(self._connection, self._tenant_id, movement_ids)
+    async def record_losses(self, movement_ids: Collection[UUID]) -> dict[UUID, VariantId]:
+        return await record_losses(self._connection, self._tenant_id, movement_ids)
 
     async def flush(self) -> list[DomainEvent]:
         await self._costs.flush()
         events = await low_stock_events(self._connection, self._tenant_id, self._added)
         self._added = +self._added
-        return events
+        recorded = self._events
+        self._events = []
+        return recorded + events
 
     async def _to_move(self, order: Order) -> _Moves:
         return [] if order.is_test else await self._moves(_lines(order))
@@ -524,9 +581,18 @@ class SqlStock(TenantStore):
 
 def _last_given_back(movements: Sequence[Row[Any]], units: Exact) -> Row[Any] | None:
     """Find an order's last movement that gave back this many units and was not undone."""
-    undone = {movement_id for row in movements for movement_id in row.undoes or ()}
-    standing = (row for row in reversed(movements) if not (row.undoes or row.id in undone))
-    return next((row for row in standing if row.on_hand - row.reserved == units), None)
+    rows = reversed(standing(movements))
+    return next((row for row in rows if row.on_hand - row.reserved == units), None)
+
+
+def _moved_by_last_step(order_return: Return, movements: Sequence[Row[Any]]) -> list[Row[Any]]:
+    """Choose among a return's movements of one variant."""
+    holds = [row for row in movements if row.reserved]
+    if order_return.status is ReturnStatus.APPROVED:
+        return holds
+    if order_return.status is ReturnStatus.RECEIVED:
+        return [row for row in movements if row.on_hand]
+    return [row for row in holds[-1:] if row.reserved < 0]
 
 
 def _sellable(supply: Row[Any], available: Exact) -> Exact:

@@ -104,17 +104,19 @@ async def correct_loss(
 
 async def record_losses(
     connection: AsyncConnection, tenant: TenantId, movement_ids: Collection[UUID]
-) -> list[UUID]:
+) -> dict[UUID, VariantId]:
     """Do as `Stock.record_losses`."""
     counts = (
-        select(MOVEMENT.id)
+        select(MOVEMENT.id, MOVEMENT.variant_id)
         .join_from(stock_movements, variants)
         .where(MOVEMENT.tenant_id == tenant, MOVEMENT.id.in_(movement_ids))
         .order_by(variants.c.sku, MOVEMENT.created_at, MOVEMENT.id)
         .with_for_update(of=variants, key_share=True)
     )
-    ids = (await connection.scalars(counts)).all()
-    return [count_id for count_id in ids if await _record_loss(connection, tenant, count_id)]
+    rows = (await connection.execute(counts)).all()
+    return {
+        row.id: row.variant_id for row in rows if await _record_loss(connection, tenant, row.id)
+    }
 
 
 async def revise_loss(

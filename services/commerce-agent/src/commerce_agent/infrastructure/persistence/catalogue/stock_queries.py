@@ -128,6 +128,7 @@ class SqlStockQueries(SqlQueries):
                 row,
                 kind=_kind(row),
                 order_id=row["for_order"],
+                is_undo=row["undoes"] is not None,
                 unit=to_unit(row),
                 cost=_cost(row) if with_costs else None,
             )

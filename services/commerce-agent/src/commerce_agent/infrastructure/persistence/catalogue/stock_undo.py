@@ -14,12 +14,16 @@ from sqlalchemy import ColumnElement, Row, select, tuple_, update
 
 from commerce_agent.application.ports.catalogue import StockUsed
 from commerce_agent.domain.value_objects.catalogue.stock import MovementKind
-from commerce_agent.domain.value_objects.ids import OrderId, VariantId
+from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.infrastructure.persistence.base.bulk import insert_many
 from commerce_agent.infrastructure.persistence.base.exact import stored
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.catalogue.movements import SETS_COUNT, movement_row
-from commerce_agent.infrastructure.persistence.orders.tables import MOVEMENT, stock_movements
+from commerce_agent.infrastructure.persistence.orders.tables import (
+    MOVEMENT,
+    orders,
+    stock_movements,
+)
 from commerce_agent.infrastructure.persistence.tables import VARIANT, variants
 from shared.kernel.exact import Exact, Tally
 
@@ -65,9 +69,8 @@ class StockUndo(TenantStore):
 
         on_hand = sum(counted.values()) - sum(row.on_hand for row in undone)
         reserved = -sum(row.reserved for row in undone)
-        short = variant.reserved + reserved - variant.on_hand - on_hand
-        if short > 0:
-            raise _stock_used(variant, short, [row for row in history if row.id not in ids])
+        if variant.on_hand + on_hand < variant.reserved + reserved:
+            raise await self._stock_used(variant, [row for row in history if row.id not in ids])
         undoes = [row.id for row in undone]
         await self._write(variant.id, rows, undoes, on_hand=on_hand, reserved=reserved)
         return Undone(variant, on_hand - reserved)
@@ -96,6 +99,18 @@ class StockUndo(TenantStore):
             tuple_(MOVEMENT.created_at, MOVEMENT.id) >= (first.created_at, first.id),
         )
         return variant.one(), history
+
+    async def _stock_used(self, variant: Row[Any], later: Sequence[Row[Any]]) -> StockUsed:
+        last = _last_use(later)
+        order_id = last.order_id if last else None
+        number = select(orders.c.number).filter_by(tenant_id=self._tenant_id, id=order_id)
+        return StockUsed(
+            sku=variant.sku,
+            product_id=variant.product_id,
+            movement_id=last.id if last else None,
+            order_id=order_id,
+            order_number=await self._connection.scalar(number),
+        )
 
     async def _read(self, *where: ColumnElement[bool]) -> Sequence[Row[Any]]:
         query = select(*MOVEMENT, SETS_COUNT.label("sets_count")).where(*where)
@@ -194,17 +209,16 @@ def _counted_since(
     return counted
 
 
-def _stock_used(variant: Row[Any], short: Exact, later: Sequence[Row[Any]]) -> StockUsed:
-    """Name the last movement that took units and whose order has not given them back."""
-    void = {movement_id for row in later for movement_id in row.undoes or ()}
-    net: Tally[OrderId | UUID] = Tally()
-    for row in later:
-        if not (row.undoes or row.id in void):
-            net[row.order_id or row.id] += row.on_hand - row.reserved
-    last = next((row for row in reversed(later) if net.get(row.order_id or row.id, 0) < 0), None)
-    return StockUsed(
-        sku=variant.sku,
-        missing=short,
-        product_id=variant.product_id,
-        order_id=last.order_id if last else None,
-    )
+def standing(movements: Sequence[Row[Any]]) -> list[Row[Any]]:
+    """Leave out the movements that undo others, and those that they undo."""
+    undone = {movement_id for row in movements for movement_id in row.undoes or ()}
+    return [row for row in movements if not (row.undoes or row.id in undone)]
+
+
+def _last_use(movements: Sequence[Row[Any]]) -> Row[Any] | None:
+    """Find the last movement that took units which have not been given back."""
+    rows = standing(movements)
+    net: Tally[UUID] = Tally()
+    for row in rows:
+        net[row.order_id or row.id] += row.on_hand - row.reserved
+    return next((row for row in reversed(rows) if net[row.order_id or row.id] < 0), None)

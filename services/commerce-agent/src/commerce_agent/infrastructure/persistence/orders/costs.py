@@ -134,11 +134,17 @@ async def correct_cost(
         stays_sold = OrderStatus(locked.scalar_one()).is_paid
         await connection.execute(_CLOSE_BILL, key | {"at": None, "stays_sold": stays_sold})
     else:
-        await connection.execute(_NOTE_CHANGE, key)
+        await note_report_change(connection, tenant_id, order_id)
 
     lines = update(order_lines).filter_by(tenant_id=tenant_id, order_id=order_id)
     value = None if cost is None else literal(cost, EXACT) * STOCK_STEPS
     await connection.execute(lines.where(sku == STOCK_SKU).values(stored(cost=value)))
+
+
+async def note_report_change(
+    connection: AsyncConnection, tenant_id: TenantId, order_id: OrderId
+) -> None:
+    await connection.execute(_NOTE_CHANGE, {"tenant": tenant_id, "order": order_id})
 
 
 async def close_bill(

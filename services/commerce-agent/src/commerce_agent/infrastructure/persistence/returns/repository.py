@@ -26,6 +26,7 @@ from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ReturnId
 from commerce_agent.infrastructure.persistence.base.identity_map import IdentityMap, Row
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
+from commerce_agent.infrastructure.persistence.orders.costs import note_report_change
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.returns.tables import returns
 from shared.kernel.events import DomainEvent
@@ -81,6 +82,8 @@ class SqlReturnRepository(TenantStore):
             await self._connection.execute(insert(returns).values(row))
         for each, changes, _ in self._identity_map.changed():
             await self._write_changes(returns, each, changes)
+            if "received_at" in changes and each.received_at is None:  # the trigger skips this
+                await note_report_change(self._connection, self._tenant_id, each.order_id)
         return self._identity_map.settle()
 
     async def _read(self, where: ColumnElement[bool]) -> list[Return]:

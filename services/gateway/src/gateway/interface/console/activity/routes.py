@@ -13,7 +13,7 @@ from commerce_agent.application.queries.activity_queries import (
 )
 from commerce_agent.application.services.activity.service import Undone, UndoService
 from commerce_agent.domain.entities.activity.step import LaterStep, Step
-from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
+from commerce_agent.domain.value_objects.ids import OrderId, PaymentId, RefundId, ReturnId
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.activity.texts import REMAINDERS, describe
@@ -80,6 +80,23 @@ async def take_back_payment(
 async def undo_entry(view: View, service: UndoService, step: Step) -> Response:
     """Answer the Undo button of an expense, a move, an income, a payout or a bank line."""
     attempt = service.take_back_entry(view.tenant_id, step, view.caller.undoer)
+    return await _confirm(view, attempt, _("Undone."))
+
+
+@router.post("/payments/{payment_id:uuid}/refunds/{refund_id:uuid}/undo")
+async def take_back_refund(
+    view: CurrentView, payment_id: PaymentId, refund_id: RefundId, service: Service[UndoService]
+) -> Response:
+    attempt = service.take_back_refund(view.tenant_id, payment_id, refund_id, view.caller.undoer)
+    return await _confirm(view, attempt, _("Undone."))
+
+
+@router.post("/returns/{return_id:uuid}/undo")
+async def take_back_return_step(
+    view: CurrentView, return_id: ReturnId, version: int, service: Service[UndoService]
+) -> Response:
+    by = view.caller.undoer
+    attempt = service.take_back_return_step(view.tenant_id, return_id, by, expected_version=version)
     return await _confirm(view, attempt, _("Undone."))
 
 

@@ -5,7 +5,15 @@ from collections.abc import Mapping, Sequence
 from typing import Final
 
 from commerce_agent.application.services.activity.undoing import Remainder
-from commerce_agent.domain.entities.activity import accounts, bank, cards, orders, payments
+from commerce_agent.domain.entities.activity import (
+    accounts,
+    bank,
+    cards,
+    orders,
+    payments,
+    returns,
+    stock,
+)
 from commerce_agent.domain.entities.activity.step import Step, StoredStep
 from gateway.interface.formatting.values import money
 from gateway.interface.i18n.translations import N_, _
@@ -46,6 +54,24 @@ STEP_NAMES: Final[Mapping[type[Step], str]] = {
     orders.ProofIgnored: N_("Payment proof ignored"),
     orders.RequestDeclined: N_("Request declined"),
     orders.AnsweredUnpaid: N_("Answered: not paid yet"),
+    # Stock
+    stock.GoodsReceived: N_("Goods received"),
+    stock.GoodsSoldElsewhere: N_("Sold elsewhere"),
+    stock.StockCounted: N_("Count set"),
+    stock.LossRecorded: N_("Lost or found goods recorded"),
+    stock.CostSet: N_("Cost price changed"),
+    stock.PriceSet: N_("Price changed"),
+    stock.SoldOutSet: N_("Marked as sold out or available"),
+    stock.StockModeSet: N_("Counting switched on or off"),
+    # Returns and refunds
+    returns.ReturnRequested: N_("Return requested"),
+    returns.ReturnApproved: N_("Return approved"),
+    returns.ReturnRefused: N_("Return refused"),
+    returns.ReturnCancelled: N_("Return cancelled or closed"),
+    returns.ReturnReceived: N_("Returned goods arrived"),
+    returns.ReturnRefunded: N_("Return completed"),
+    returns.ReturnReplaced: N_("Replacement placed"),
+    returns.RefundPaid: N_("Refund recorded"),
     # Customers' money
     payments.MoneyRecorded: N_("Payment recorded"),
     payments.MoneyCorrected: N_("Payment corrected"),
@@ -58,6 +84,7 @@ REMAINDERS: Final[Mapping[Remainder, str]] = {
     Remainder.PROVIDER_PAYMENT: N_(
         "The provider's payment is not undone. Refund it, or use it for another order."
     ),
+    Remainder.PRICE_CHANGED: N_("Prices that were changed again stay as they are."),
     Remainder.MONEY_KEPT: N_("Money that was not for this sale alone stays the customer's."),
 }
 

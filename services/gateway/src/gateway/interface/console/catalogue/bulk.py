@@ -29,7 +29,6 @@ from gateway.interface.console.catalogue.price_changes import (
     price_warnings,
     require_agreement,
     shortened,
-    undo_of,
 )
 from gateway.interface.console.forms import (
     FieldError,
@@ -198,7 +197,7 @@ async def save_bulk(
                 overwritten += seen.price_warnings(name, variant.price, price, unit)
                 overwritten += seen.count_warnings(name, shelf.units, count, unit)
             if price != variant.price:
-                prices.append(NewPrice(name, price, variant.price, variant.sku, unit))
+                prices.append(NewPrice(name, price, variant.price, unit))
             if stock_mode or price != variant.price or count not in (None, shelf.units):
                 new_price = None if price == variant.price else price
                 changes.append(
@@ -224,7 +223,7 @@ async def save_bulk(
     await variants.change_many(view.tenant_id, changes)
     message = _("Variants changed: %(count)s", count=len(changes))
     if prices:
-        return done(message, undo=undo_of(prices))
+        return done(message)
     return await counts_saved(view, stock_queries, still_on_sale, message)
 
 

@@ -33,7 +33,6 @@ from gateway.interface.console.catalogue.price_changes import (
     price_warnings,
     require_agreement,
     shortened,
-    undo_of,
 )
 from gateway.interface.console.forms import FieldError, done, parse_count
 from gateway.interface.console.routing import console_router
@@ -166,7 +165,7 @@ async def save_grid(
             changed.append(
                 _change(product, cell, cell.variant, price, stock, grid.is_on_sale(cell))
             )
-            prices.append(NewPrice(cell.name, price, cell.variant.price, cell.variant.sku, unit))
+            prices.append(NewPrice(cell.name, price, cell.variant.price, unit))
             shortfalls += shortfall_warnings(cell.name, shelves[cell.variant.id], stock, unit)
         elif grid.is_on_sale(cell):
             added.append(new_variant(cell, cell.model.copy(), price, stock or 0))
@@ -195,8 +194,7 @@ async def save_grid(
         removed=[each.id for each in removed],
     )
     await variants.save_grid(view.tenant_id, product_id, edit, expected_version=product.version)
-    undo = undo_of(each for each in prices if each.sku)
-    return done(_("Variants saved"), go_to=f"/console/products/{product_id}", undo=undo)
+    return done(_("Variants saved"), go_to=f"/console/products/{product_id}")
 
 
 @router.post("/{product_id}/photos/value")

@@ -1,26 +1,20 @@
-"""The question before a doubtful price is saved, and the undo after a price has changed."""
+"""The question before a doubtful price or cost is saved."""
 
 from collections.abc import Iterable, Sequence
-from typing import Annotated, Final, NamedTuple
+from typing import Final, NamedTuple
 
-from fastapi import Form, Response
-from pydantic import Field, Json, TypeAdapter
-
-from commerce_agent.application.services.variants import VariantChange, VariantService
-from commerce_agent.domain.services.catalogue.price_warnings import PriceWarning, price_warning
+from commerce_agent.domain.services.catalogue.price_warnings import (
+    PriceWarning,
+    cost_warning,
+    price_warning,
+)
 from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
-from gateway.crm.dependencies import Service
-from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.forms import FormModel, Question, Undo, done
-from gateway.interface.console.routing import console_router
-from gateway.interface.console.view import CurrentView, View
+from gateway.interface.console.forms import Question
+from gateway.interface.console.view import View
 from gateway.interface.formatting.values import quantity, unit_price
 from gateway.interface.i18n.translations import N_, _
-from shared.kernel.exact import Exact
 from shared.kernel.money import Price
-
-router = console_router("/console/products/undo-prices", Scope.PRODUCTS_WRITE)
 
 _LISTED: Final = 3
 _TEXTS: Final = {
@@ -28,8 +22,14 @@ _TEXTS: Final = {
     PriceWarning.TINY: N_("%(name)s would cost only %(price)s."),
     PriceWarning.LARGE_CHANGE: N_("%(name)s would go from %(old)s to %(price)s."),
 }
-_Moves = list[tuple[Annotated[str, Field(pattern=r"^[!-~]+$")], Exact, Exact]]
-"""The SKU, the old amount and the new amount."""
+_COST_TEXTS: Final = {
+    PriceWarning.ZERO: N_("The cost price would be only %(price)s."),
+    PriceWarning.TINY: N_("The cost price would be only %(price)s."),
+    PriceWarning.LARGE_CHANGE: N_("The cost price of %(name)s would be %(price)s. It was %(old)s."),
+    PriceWarning.ABOVE_PRICE: N_(
+        "The cost price of %(name)s would be %(price)s, but it sells for %(selling)s."
+    ),
+}
 
 
 class NewPrice(NamedTuple):
@@ -38,17 +38,12 @@ class NewPrice(NamedTuple):
     name: str
     price: Price
     old: Price | None = None
-    sku: str = ""
     unit: Unit = NO_UNIT
 
     @property
     def warning(self) -> PriceWarning | None:
         old = self.unit.whole_price(self.old) if self.old else None
         return price_warning(self.unit.whole_price(self.price), old)
-
-
-class UndoForm(FormModel):
-    moves: Json[_Moves]
 
 
 def quantity_prices_as_new(steps: Iterable[QuantityPrice], unit: Unit = NO_UNIT) -> list[NewPrice]:
@@ -65,10 +60,16 @@ def price_warnings(prices: Iterable[NewPrice]) -> list[str]:
     return shortened([_sentence(each, _TEXTS[kind]) for each, kind in doubtful])
 
 
-def cost_warnings(cost: Price | None, unit: Unit = NO_UNIT) -> list[str]:
-    if cost is None or price_warning(unit.whole_price(cost)) is not PriceWarning.TINY:
+def cost_warnings(
+    name: str, cost: Price | None, old: Price | None, price: Price, unit: Unit = NO_UNIT
+) -> list[str]:
+    """Return a sentence about a doubtful cost. All amounts are those of a step of ``unit``."""
+    whole = unit.whole_price
+    old_cost = None if old is None else whole(old)
+    if cost is None or not (warning := cost_warning(whole(cost), old_cost, whole(price))):
         return []
-    return [_("The cost price would be only %(price)s.", price=unit_price(cost, unit))]
+    values = {"name": name, "price": unit_price(cost, unit), "selling": unit_price(price, unit)}
+    return [_(_COST_TEXTS[warning], old=unit_price(old, unit) if old else "", **values)]
 
 
 def examples_of(prices: Sequence[NewPrice]) -> list[str]:
@@ -86,32 +87,6 @@ async def require_agreement(view: View, sentences: Sequence[str]) -> None:
     agreed = str((await view.request.form()).get("agreed", ""))
     if sentences and agreed.splitlines() != question.splitlines():
         raise Question(question)
-
-
-def undo_of(prices: Iterable[NewPrice]) -> Undo | None:
-    moves = [
-        (each.sku, each.old.amount, each.price.amount)
-        for each in prices
-        if each.old and each.old != each.price
-    ]
-    values = {"moves": TypeAdapter(_Moves).dump_json(moves).decode()}
-    return Undo(router.prefix, values) if moves else None
-
-
-@router.post("")
-async def undo_prices(
-    view: CurrentView, form: Annotated[UndoForm, Form()], variants: Service[VariantService]
-) -> Response:
-    """Put the old prices back, except where somebody has changed the price again."""
-    currency = view.shop.currency
-    changes = [
-        VariantChange(sku=sku, price=Price.of(old, currency), if_price=Price.of(new, currency))
-        for sku, old, new in form.moves
-    ]
-    restored = await variants.change_many(view.tenant_id, changes)
-    if kept := len(changes) - len(restored):
-        return done(_("Prices that were changed again and stay as they are: %(count)s", count=kept))
-    return done(_("The price change was undone"))
 
 
 def _sentence(change: NewPrice, text: str) -> str:

@@ -38,7 +38,6 @@ from gateway.interface.console.catalogue.price_changes import (
     price_warnings,
     quantity_prices_as_new,
     require_agreement,
-    undo_of,
 )
 from gateway.interface.console.catalogue.units import step_choices
 from gateway.interface.console.catalogue.variant_edit import VariantEdit, variants_like
@@ -311,6 +310,7 @@ async def add_variant(view: CurrentView, product_id: ProductId) -> Response:
     if not draft.name:
         raise FieldError("variant", _("Give each variant a name."))
     warnings = price_warnings([NewPrice(draft.name, draft.price, unit=draft.unit)])
+    warnings += cost_warnings(draft.name, draft.cost, None, draft.price, draft.unit)
     warnings += rounding_warnings(fields, draft.unit)
     await require_agreement(view, warnings)
     try:
@@ -375,14 +375,13 @@ async def set_price(
             f"{product.name} {variant.name}".strip(),
             amount,
             variant.price,
-            variant.sku,
             variant.unit,
         )
     ]
     await require_agreement(view, price_warnings(prices))
     with errors_on("price", BadProduct):
         await view.products.set_price(view.tenant_id, product_id, variant_id, amount)
-    return done(_("Price saved"), undo=undo_of(prices))
+    return done(_("Price saved"))
 
 
 @router.post("/{product_id}/variants/{variant_id}/stock")
@@ -443,7 +442,8 @@ def _draft_warnings(
     ]
     prices += quantity_prices_as_new(first.quantity_prices, first.unit)
     rounded = rounding_warnings(fields, first.unit)
-    return price_warnings(prices) + cost_warnings(first.cost, first.unit) + rounded
+    costs = cost_warnings(product_name, first.cost, None, first.price, first.unit)
+    return price_warnings(prices) + costs + rounded
 
 
 def _sku_error(error: SkuTaken) -> FieldError:

@@ -45,21 +45,20 @@ async def start_sale(
     fields = await view.request.form()
     if not text_in(fields, "price"):
         raise FieldError("price", _("Enter the discount or the sale price."))
-    prices = [
-        NewPrice(
+    prices = {
+        variant.sku: NewPrice(
             name,
             price_for_all(fields, form.mode, variant.price, variant.unit),
             variant.price,
-            variant.sku,
             variant.unit,
         )
         for name, variant in await _ticked(view, form, products)
         if variant.price.amount  # what is free cannot get cheaper
-    ]
-    await require_agreement(view, price_warnings(prices))
+    }
+    await require_agreement(view, price_warnings(prices.values()))
     changes = [
-        VariantChange(sku=each.sku, sale=SalePrice(price=each.price, last_day=form.last_day))
-        for each in prices
+        VariantChange(sku=sku, sale=SalePrice(price=new.price, last_day=form.last_day))
+        for sku, new in prices.items()
     ]
     await variants.change_many(view.tenant_id, changes)
     return done(_("Variants changed: %(count)s", count=len(changes)))

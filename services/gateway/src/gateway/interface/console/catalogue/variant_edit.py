@@ -61,7 +61,11 @@ class VariantEdit:
 
     def warnings(self) -> list[str]:
         tiers = quantity_prices_as_new(self.changed.get("quantity_prices", ()), self.unit)
-        warnings = price_warnings(tiers) + cost_warnings(self.changed.get("cost"), self.unit)
+        name = self.variant.name or self.product.name
+        costs = (self.changed.get("cost"), self.variant.cost)
+        warnings = price_warnings(tiers) + cost_warnings(
+            name, *costs, self.variant.price, self.unit
+        )
 
         old = self.variant.unit
         becomes_weighed = self.unit.is_divisible and not old.is_measured

@@ -12,25 +12,20 @@ from commerce_agent.application.queries.order_queries import OrderFilter
 from commerce_agent.application.queries.page import Page
 from commerce_agent.application.queries.ticket_queries import TicketFilter
 from commerce_agent.application.services.payments.escalations import OPENED_BY, issue_of
-from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
-from commerce_agent.application.services.payments.refund_reversal import find_payout
 from commerce_agent.domain.entities.payment import BadRefund, Payment
-from commerce_agent.domain.value_objects.ids import OrderId, PaymentId, RefundId, TicketId
+from commerce_agent.domain.value_objects.ids import OrderId, PaymentId, TicketId
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
 from commerce_agent.domain.value_objects.tenants.role import Right
-from commerce_agent.domain.value_objects.text import BadText
-from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
 from commerce_agent.infrastructure.persistence.work.kinds import (
     PAYMENT_QUESTIONS,
     PROOFS,
     REFUNDS,
     TRANSFERS,
 )
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.value_objects.features import Feature
 from gateway.interface.console.cash_book import account_values, cash_book_values
-from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
+from gateway.interface.console.forms import FieldError, FormModel, done, parse_money
 from gateway.interface.console.orders.pages import owed_in_total, without_hidden_chat
 from gateway.interface.console.orders.recording import account_names
 from gateway.interface.console.routing import console_router
@@ -63,10 +58,6 @@ class RefundWayForm(FormModel):
     @property
     def paid_from(self) -> str | None:
         return self.way if self.by_hand and self.way and not self.method else None
-
-
-class RefundReversalForm(FormModel):
-    reason: str = Field(max_length=limits.REASON)
 
 
 class RefundForm(RefundWayForm):
@@ -190,38 +181,6 @@ async def refund(
     if payment.refund_due is not None:
         return done(_("The payment provider is processing the refund."))
     return done(_("%(amount)s is refunded.", amount=money(amount)))
-
-
-@router.get("/{payment_id:uuid}/refunds/{refund_id:uuid}/reverse")
-async def reverse_refund_dialog(
-    view: CurrentView,
-    payment_id: PaymentId,
-    refund_id: RefundId,
-    payments: Service[SqlPaymentQueries],
-) -> Response:
-    _require_refund(view)
-    payment = await payments.get(view.tenant_id, payment_id)
-    return view.fragment(
-        "console/payments/reverse_refund.html",
-        payment=payment,
-        payout=find_payout(payment, refund_id),
-    )
-
-
-@router.post("/{payment_id:uuid}/refunds/{refund_id:uuid}/reverse")
-async def reverse_refund(
-    view: CurrentView,
-    payment_id: PaymentId,
-    refund_id: RefundId,
-    form: Annotated[RefundReversalForm, Form()],
-    payments: Service[ManualPaymentService],
-) -> Response:
-    _require_refund(view)
-    with errors_on("reason", BadText):
-        await payments.reverse_refund(
-            view.tenant_id, payment_id, refund_id, reason=form.reason, actor=view.caller.name
-        )
-    return done(_("The refund is reversed."))
 
 
 @router.post("/{payment_id:uuid}/check")

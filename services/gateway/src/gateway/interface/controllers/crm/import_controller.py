@@ -63,7 +63,8 @@ class ImportWarningResponse(ResponseBody):
       cell such as `S/M/L` was read as one value), `sku_generated`, `name_changed`,
       `description_shortened`.
     - Prices: `zero_price`, `low_price`, `large_price_change`, `price_read_as_thousands`,
-      `other_price_read` (another sales channel's price), `sale_end_assumed`, `sale_not_imported`.
+      `other_price_read` (another sales channel's price), `sale_end_assumed`, `sale_not_imported`,
+      `unlikely_cost`.
     - Stock: `no_stock`, `negative_stock`, `stock_not_tracked`, `stock_not_imported`, `stock_kept`,
       `stock_moved`, `undated_export`, `not_counted`, `count_not_imported`,
       `pack_stock_not_imported`.

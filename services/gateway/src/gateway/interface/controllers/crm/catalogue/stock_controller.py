@@ -93,6 +93,7 @@ class StockMovementResponse(ResponseBody):
     exact_on_hand_after: ExactOutput = exact_of("on_hand_after")
     exact_available_after: ExactOutput = exact_of("available_after")
     exact_lost: ExactOutput = exact_of("lost")
+    is_undo: bool = Field(default=False, description="It takes back earlier movements.")
 
 
 class ReceivedGoodsBody(QuantityBody):

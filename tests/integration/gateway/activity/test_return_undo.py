@@ -1,0 +1,207 @@
+"""Undoing the steps of a return, and a refund. A shirt costs Rp60.000 and sells for Rp100.000."""
+
+import re
+
+import pytest
+
+from shared.kernel.ids import new_id
+from tests.support.gateway.app import is_problem
+from tests.support.gateway.console import agent as agent
+from tests.support.gateway.console import owner as owner
+from tests.support.gateway.console import text_of
+from tests.support.gateway.corrections import audit_books
+from tests.support.gateway.returns import idr
+from tests.support.gateway.shirt_shop import shirts as shirts
+
+_BOOKS = (
+    "SELECT number, status, fulfilment_status, paid, outstanding FROM orders"
+    " WHERE tenant_id = $1 AND NOT is_voided",
+    "SELECT sku, on_hand, reserved, cost FROM variants WHERE tenant_id = $1",
+    "SELECT coalesce(sum(captured - refunded), 0), coalesce(sum(unapplied), 0) FROM payments"
+    " WHERE tenant_id = $1",
+    "SELECT r.status, r.lines::text, r.replacement_id, t.status = 'resolved' FROM returns r"
+    " JOIN tickets t ON t.id = ticket_id WHERE r.tenant_id = $1 AND r.status <> 'cancelled'",
+)
+
+
+@pytest.fixture(autouse=True)
+async def audited(shirts, gateway_db, shop):
+    yield
+    assert await audit_books(gateway_db, shop) == []
+
+
+async def books(shirts):
+    tables = [await shirts.db.fetch(query, shirts.shop.id) for query in _BOOKS]
+    rows = [sorted(map(tuple, table), key=repr) for table in tables]
+    return rows, await shirts.profits(), await shirts.total("sales", "revenue")
+
+
+async def sold(shirts, paid):
+    """Sell two shirts. ``paid`` is how much of Rp200.000 has come, or ``cod``."""
+    if paid == "cod":
+        return await shirts.sent_cod(M=2)
+    if paid == 200_000:
+        return await shirts.shipped(M=2)
+    order = await shirts.sent_on_credit(M=2)
+    if paid:
+        await shirts.pay(order, paid, allow_partial=True)
+    return order
+
+
+@pytest.mark.parametrize("paid", [200_000, 150_000, 100_000, 0, "cod"])
+@pytest.mark.parametrize(
+    ("quantity", "wanted", "steps"),
+    [
+        (1, None, "approve receive refund"),
+        (2, None, "approve receive refund"),
+        (1, "L", "approve receive replace"),
+        (2, "L", "approve receive replace"),
+        (1, "L", "approve receive refund"),
+        (1, "L", "approve receive close"),
+        (1, "L", "approve cancel"),
+        (1, None, "refuse"),
+    ],
+)
+async def test_each_step_goes_back_to_the_books_before_it(shirts, paid, quantity, wanted, steps):
+    order = await sold(shirts, paid)
+    await shirts.receive_goods(10, 90_000)
+    before = await books(shirts)
+    made = await shirts.request(order, "M", wanted, quantity=quantity)
+    history = [(await shirts.last_activity(), before)]
+    for name in steps.split():
+        before = await books(shirts)
+        await shirts.step(made, name)
+        history.append((await shirts.last_activity(), before))
+
+    if paid == "cod" and steps.endswith("replace"):  # the shop has advanced the courier's money
+        refused = await shirts.ask("POST", f"/activity/{history[-1][0]}/undo")
+        is_problem(refused, 409, "cannot_undo")
+        return
+    for activity_id, before in reversed(history):
+        await shirts.undo(activity_id)
+        assert await books(shirts) == before
+
+
+@pytest.mark.parametrize("price", [70_000, 130_000])
+async def test_an_exchange_with_a_difference_is_undone_and_made_again(shirts, price):
+    address = f"/products/{shirts.product['id']}/variants/{shirts.variant('L')}"
+    await shirts.must("PATCH", address, {"price": idr(price)})
+    made = await shirts.received(await shirts.shipped(M=2), "M", "L")
+    before = await books(shirts)
+    await shirts.step(made, "replace")
+    profits = await shirts.profits()
+
+    await shirts.undo(await shirts.last_activity())
+    assert await books(shirts) == before
+
+    await shirts.step(made, "replace")
+    assert await shirts.profits() == profits
+
+
+async def at_counter(http, shirts, member, order, **fields):
+    line = order["lines"][0]["id"]
+    form = {"key": new_id(), "order": order["id"], "line": line, "returned": line, "units": 2}
+    form |= {"by_hand": True} | fields
+    response = await http.post("/console/returns/counter", data=form, headers=member)
+    assert response.is_success, response.text
+    return response.headers["x-undo"]
+
+
+@pytest.mark.quick
+async def test_the_undo_of_a_counter_returns_refund_takes_its_goods_back_too(http, shirts, owner):
+    order = await shirts.shipped(M=3)
+    before = await books(shirts)
+    await at_counter(http, shirts, owner, order)
+
+    page = await text_of(http, f"/console/orders/{order['id']}", owner)
+    [undo] = re.findall(r'hx-post="([^"]+/refunds/[^"]+/undo)"', page)
+    assert (await http.post(undo, headers=owner)).is_success
+
+    assert await books(shirts) == before
+    assert "Return completed" in await text_of(http, "/console/activity", owner)
+
+
+async def test_a_cashier_undoes_her_own_exchange(http, shirts, agent):
+    order = await shirts.shipped(M=3)
+    before = await books(shirts)
+    undo = await at_counter(http, shirts, agent, order, wanted=shirts.variant("L"))
+    assert await shirts.stock("L") == (18, 0)
+
+    assert (await http.post(undo, headers=agent)).is_success
+
+    assert await books(shirts) == before
+
+
+async def test_a_return_of_an_earlier_release_goes_back_step_by_step(http, shirts, owner):
+    order = await shirts.shipped(M=3)
+    made = await shirts.request(order, "M")
+    before = await books(shirts)
+    for name in ("approve", "receive", "refund"):
+        await shirts.step(made, name)
+    await shirts.db.execute("DELETE FROM activity_subjects WHERE tenant_id = $1", shirts.shop.id)
+
+    for address in (f"/console/orders/{order['id']}", *[f"/console/returns/{made['id']}"] * 2):
+        page = await text_of(http, address, owner)
+        [undo] = re.findall(r'hx-post="([^"]+/(?:refunds|returns)/[^"]+/undo[^"]*)"', page)
+        assert (await http.post(undo, headers=owner)).is_success
+    is_problem(await http.post(undo, headers=owner), 409, "changed_meanwhile")
+
+    assert await books(shirts) == before
+
+
+async def test_sales_since_a_wrong_arrival_get_the_cost_that_they_would_have_had(shirts):
+    order = await shirts.shipped(M=20)
+    await shirts.receive_goods(5, 90_000)
+    await shirts.received(order, "M", quantity=5)
+    arrival = await shirts.last_activity()
+    await shirts.paid(M=2)
+
+    await shirts.undo(arrival)
+
+    assert (await shirts.stock("M"), await shirts.cost()) == ((3, 0), 90_000)
+    assert await shirts.total("gross-profit", "cost") == (20 * 60_000 + 2 * 90_000,)
+
+
+async def test_a_customer_who_paid_the_lowered_bill_owes_the_rest_again(shirts):
+    order = await shirts.sent_on_credit(M=2)
+    await shirts.received(order, "M")
+    arrival = await shirts.last_activity()
+    await shirts.pay(order, 100_000)
+
+    await shirts.undo(arrival)
+
+    assert (await shirts.must("GET", f"/orders/{order['id']}"))["amount_due"] == idr(100_000)
+    await shirts.pay(order, 100_000)
+    assert await shirts.profits() == (80_000, 80_000)
+
+
+async def test_a_later_step_is_named(shirts):
+    order = await shirts.shipped(M=20)
+    first = await shirts.request(order, "M", quantity=20)
+    await shirts.step(first, "refuse")
+    refusal = await shirts.last_activity()
+    second = await shirts.step(await shirts.request(order, "M"), "approve")
+    approval = await shirts.last_activity()
+    await shirts.step(second, "receive")
+    arrival = await shirts.last_activity()
+    await shirts.placed(M=1)
+    sale = await shirts.last_activity()
+
+    for activity_id, later in ((refusal, arrival), (approval, arrival), (arrival, sale)):
+        refused = await shirts.ask("POST", f"/activity/{activity_id}/undo")
+        is_problem(refused, 409, "later_step")
+        assert later in refused.text
+
+
+@pytest.mark.parametrize("units", [1, 0])
+async def test_a_refund_before_shipping_is_undone_after_a_delivery_and_a_sale(shirts, units):
+    order = await shirts.paid(M=10)
+    await shirts.refund(order, units)
+    refund = await shirts.last_activity()
+    await shirts.receive_goods(10, 80_000)
+    await shirts.paid(M=1)
+
+    await shirts.undo(refund)
+
+    assert (await shirts.stock("M"), await shirts.cost()) == ((19, 0), 70_000)
+    assert await shirts.profits() == (430_000, 430_000)
