@@ -105,8 +105,10 @@ class UndoService:
 
         async with self.uow(tenant_id) as uow:  # apart, because orders are locked before a line
             undoing = await self._begin(uow, [*step.subject_ids, *linked], by)
-            reverse = release_line if is_line else REVERSALS[type(step)].undo
-            await reverse(uow, step, undoing)
+            if isinstance(step, LineExplained):
+                await release_line(uow, step, undoing)
+            else:
+                await REVERSALS[type(step)].undo(uow, step, undoing)
             return await _commit(undoing, by)
 
     async def take_back_refund(
