@@ -6,12 +6,12 @@ A form stays on the page when it is refused, so nothing that was typed or attach
 import re
 from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import Annotated, Final, NamedTuple
+from typing import Annotated, Final
 from urllib.parse import quote
 
 from fastapi import Query
 from pydantic import BaseModel, ConfigDict
-from starlette.responses import JSONResponse, Response
+from starlette.responses import Response
 
 from commerce_agent.domain.entities.catalogue.variant import MAX_STOCK
 from commerce_agent.domain.services.imports.cells import read_money
@@ -38,13 +38,6 @@ class FormModel(BaseModel):
     """The fields of a form, for ``Annotated[…, Form()]``. An empty field counts as absent."""
 
     model_config = ConfigDict(str_strip_whitespace=True)
-
-
-class Undo(NamedTuple):
-    """The form that takes an action back."""
-
-    action: str
-    values: dict[str, str]
 
 
 class FieldError(Exception):
@@ -114,21 +107,16 @@ def parse_step_price(field: str, text: str, currency: str, unit: Unit) -> Price:
     return unit.step_price(parse_money(field, text, currency))
 
 
-def done(
-    message: str = "", *, go_to: str | None = None, reload: bool = False, undo: Undo | None = None
-) -> Response:
+def done(message: str = "", *, go_to: str | None = None, reload: bool = False) -> Response:
     """Confirm an action: show ``message``, close its dialog and refresh the page's regions.
 
     Args:
         go_to: open this page instead; the message shows there.
         reload: load the whole page again, for a change outside its regions.
-        undo: offer this beside the message.
     """
     headers = {"x-done": quote(message)}
     if go_to:
         headers["hx-redirect"] = go_to
     elif reload:
         headers["hx-refresh"] = "true"
-    if undo:
-        return JSONResponse(undo._asdict(), headers=headers)
     return Response(status_code=204, headers=headers)

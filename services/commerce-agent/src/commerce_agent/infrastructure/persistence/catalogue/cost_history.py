@@ -143,7 +143,7 @@ class CostHistory(TenantStore):
     async def _movements(self, variant_id: VariantId, since: Place) -> Sequence[Row[Any]]:
         query = select(*MOVEMENT, SETS_COUNT.label("sets_count"))
         query = query.where(*self._since(stock_movements, variant_id, since))
-        return (await self._connection.execute(query)).all()
+        return list(await self._connection.execute(query))
 
     async def _cost_changes(self, variant_id: VariantId, since: Place) -> Sequence[Row[Any]]:
         query = select(cost_changes).where(*self._since(cost_changes, variant_id, since))

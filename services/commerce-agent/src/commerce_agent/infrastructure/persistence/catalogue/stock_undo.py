@@ -115,7 +115,7 @@ class StockUndo(TenantStore):
     async def _read(self, *where: ColumnElement[bool]) -> Sequence[Row[Any]]:
         query = select(*MOVEMENT, SETS_COUNT.label("sets_count")).where(*where)
         query = query.order_by(MOVEMENT.created_at, MOVEMENT.id)
-        return (await self._connection.execute(query)).all()
+        return list(await self._connection.execute(query))
 
     def _reversals(self, undone: Sequence[Row[Any]]) -> Iterator[dict[str, Any]]:
         groups = defaultdict(list)

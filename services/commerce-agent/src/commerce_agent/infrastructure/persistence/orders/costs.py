@@ -110,7 +110,7 @@ async def read_costs(
     query = select(order_lines.c.order_id, cost).where(
         order_lines.c.tenant_id == tenant_id,
         order_lines.c.order_id == func.any(list(order_ids)),
-        sku == STOCK_SKU,
+        literal(sku) == STOCK_SKU,
     )
     rows = await connection.execute(query.group_by(order_lines.c.order_id))
     return {row.order_id: row.cost for row in rows}
@@ -138,7 +138,7 @@ async def correct_cost(
 
     lines = update(order_lines).filter_by(tenant_id=tenant_id, order_id=order_id)
     value = None if cost is None else literal(cost, EXACT) * STOCK_STEPS
-    await connection.execute(lines.where(sku == STOCK_SKU).values(stored(cost=value)))
+    await connection.execute(lines.where(literal(sku) == STOCK_SKU).values(stored(cost=value)))
 
 
 async def note_report_change(

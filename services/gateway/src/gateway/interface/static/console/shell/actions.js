@@ -54,9 +54,7 @@ async function exchange(ctx, key) {
   htmx.trigger(ctx.sourceElement, "htmx:after:request", { ctx });
   const isDone = response.headers.has("x-done");
   const message = isDone && decodeURIComponent(response.headers.get("x-done"));
-  const undo = response.headers.has("x-undo")
-    ? { action: response.headers.get("x-undo") }
-    : isDone && ctx.text.startsWith("{") && JSON.parse(ctx.text);
+  const undo = response.headers.has("x-undo") && { action: response.headers.get("x-undo") };
   const address = response.headers.get("hx-redirect");
   const reloads =
     response.headers.has("hx-refresh") || (isDone && document.querySelector("[data-reloads]"));
