@@ -1,7 +1,7 @@
 """The question about a difference, as a form, a proof, a card and a bank line ask and book it."""
 
 from urllib.parse import unquote
-from uuid import UUID
+from uuid import UUID, uuid4
 
 import pytest
 import pytest_asyncio
@@ -266,3 +266,28 @@ async def test_a_card_and_a_proof_are_answered_on_a_phone(gateway_db, sale, owne
         await context.close()
 
     assert await sale.books() == [(99_500, 99_500), (48_000, 40_000)]
+
+
+async def test_change_is_not_booked_with_money_that_is_kept(sale):
+    order = await sale.by_hand(1)
+    form = {"amount": 120_000, "method": "cash", "answer": "change", "as_unapplied": True}
+    url = f"/console/orders/{order['id']}/record-payment"
+    asked = await submit(sale, url, {"amount": 120_000, "method": "cash"})
+
+    await submit(sale, url, as_answered(asked) | form)
+
+    assert await ledger(sale) == [(100_000, 100_000)]
+
+
+async def test_a_walk_ins_surplus_gets_a_ticket_because_she_has_no_balance(sale):
+    item = sale.work._items["GAMIS-M"]
+    order = uuid4()
+    form = {"order_id": order, "product": item["product_id"], "variant": item["variant_id"]}
+    await submit(sale, "/console/orders/new", form | {"quantity": 1, "paid_now": "qris"})
+    await sale.work.must("POST", f"/orders/{order}/reverse-payment", {"reason": "salah"})
+    asked, url, form = await ask(sale, "form", order, 150_000)
+
+    await submit(sale, url, form | as_answered(asked) | {"answer": "keep"})
+
+    assert await ledger(sale) == [(0, 0), (150_000, 50_000)]
+    assert len(await sale.stored("tickets", "id")) == 1

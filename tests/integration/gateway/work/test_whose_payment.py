@@ -7,6 +7,7 @@ import pytest
 import pytest_asyncio
 from playwright.async_api import expect
 
+from shared.kernel.money import Money
 from commerce_agent.domain.value_objects.ids import WALK_IN
 from shared.kernel.clock import utc_now
 from tests.support import rows
@@ -67,10 +68,10 @@ async def money(sale):
     return await sale.stored("payments", "captured, unapplied")
 
 
-async def sell_at_counter(sale, method):
+async def sell_at_counter(sale, method, **fields):
     item = sale.work._items["GAMIS-M"]
     form = {"order_id": uuid4(), "product": item["product_id"], "variant": item["variant_id"]}
-    form |= {"quantity": "2", "paid_now": method}
+    form |= {"quantity": "2", "paid_now": method} | fields
     response = await sale.http.post("/console/orders/new", data=form, headers=sale.owner)
     assert "x-done" in response.headers, response.text
 
@@ -377,3 +378,30 @@ async def test_she_finds_the_customer_on_a_phone(sale, mother, owner, gateway_db
         await dialog.get_by_role("button", name="Record: Cash").click()
         await expect(page.locator(f"#proposal-{payment}")).to_have_count(0)
     assert await sale.books() == [(120_000, 120_000)]
+
+
+async def test_the_whole_old_debt_that_the_chat_names_is_filled_in(sale, phone):
+    whole = Money(170_000, "IDR")
+    payment = await sale.payment(None, 100_000, is_outside_books=True, old_debt_total=whole)
+
+    await follow(phone, payment, OLD_DEBT, "Record: Cash")
+
+    assert await sale.books() == [(170_000, 100_000)]
+
+
+async def test_several_orders_and_an_old_debt_are_refused_together(sale):
+    tabs = [await sale.tab(50_000), await sale.tab(60_000, hours_ago=20)]
+    payment = await sale.payment(None, 200_000)
+
+    assert await sale.tap(payment, order=tabs, old_debt="90.000") == "bad_receipt"
+    assert await money(sale) == []
+
+
+async def test_her_own_sale_that_is_paid_again_beside_her_kept_money_warns(sale):
+    await sale.tap(await sale.payment(None, 200_000))
+
+    await sell_at_counter(sale, "cash", customer=sale.customer)
+
+    assert [key.split()[-1] for key in await sale.stored("tickets", "source_key")] == [
+        "counted_twice"
+    ]

@@ -134,7 +134,8 @@ async def book_receipts(
     if expected is not None:
         receipts = await uow.payments.receipts_of(orders[0].id)
         expect_version(len(receipts), expected)
-    if (answer := options.get("answer")) and not options.get("as_unapplied"):
+    answer = options.get("answer")
+    if answer is Answer.CHANGE or (answer and not options.get("as_unapplied")):
         amount, options = _apply_answer(orders, answer, method, amount, options)
     if not (options.get("as_unapplied") or "courier_account_id" in options):
         await require_held(uow, claims, Money(_with_fee(amount, options), amount.currency))
@@ -425,7 +426,8 @@ async def _accept_proof(uow: UnitOfWork, order: Order, details: ReceiptDetails) 
 async def _leave_unapplied(
     uow: UnitOfWork, order: Order, payment: Payment, options: ReceiptOptions
 ) -> None:
-    if options.get("keep_unapplied") or await may_keep(uow, order, payment):
+    is_chosen = options.get("keep_unapplied") and not order.is_walk_in  # who has no balance
+    if is_chosen or await may_keep(uow, order, payment):
         payment.keep_unapplied()
         return
     balance = payment.balance

@@ -11,7 +11,7 @@ from commerce_agent.domain.services.proposals.other_payers import is_same_way
 
 
 async def warn_of_kept_money(uow: UnitOfWork, order: Order, receipt: Payment) -> None:
-    """Open one ticket on each other customer's money without an order that may be this receipt.
+    """Open one ticket on each payment without an order that may be this receipt.
 
     A walk-in's chat may report her transfer before staff enter the sale, so her card finds nothing.
     """
@@ -27,6 +27,6 @@ async def warn_of_kept_money(uow: UnitOfWork, order: Order, receipt: Payment) ->
             reported_at=receipt.paid_at or receipt.created_at,
             tenant=await uow.tenants.get(order.tenant_id),
         )
-        if may_be_same and holder.customer_id != order.customer_id:
+        if may_be_same:
             issue = PaymentIssue.COUNTED_TWICE
             await escalate_to_staff(uow, holder, kept, issue, detail=order.number or "")

@@ -178,7 +178,7 @@ async def book_plan(
         allow_partial=True,
         allow_overpayment=plan.surplus is not None,
         as_unapplied=is_unapplied,
-        # money for a cancelled order has to go back
+        # a program is told by a ticket of money for a cancelled order
         keep_unapplied=not is_for_cancelled,
         # staff were shown any equal transfer that the bank has confirmed
         expected_receipts=len(await uow.payments.receipts_of(order_ids[0])),

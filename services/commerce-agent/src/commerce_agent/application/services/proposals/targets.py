@@ -104,6 +104,8 @@ async def _of_target(
         raise BadReceipt("Test orders and real orders cannot share money.", field="orders")
 
     if len(orders) > 1:
+        if target.old_debt is not None:
+            raise BadReceipt("Choose at most one order beside an old debt.", field="orders")
         if any(order.customer_id != payer_id for order in orders):
             raise BadReceipt("Choose the orders of one customer.", field="orders")
         if not all(order.is_payable for order in orders):

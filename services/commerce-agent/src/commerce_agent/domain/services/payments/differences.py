@@ -103,7 +103,11 @@ class MoneyDifference:
         return is_rounding(self.surplus, self.due.amount, self.came.currency)
 
     def lowers_bill(self, answer: Answer) -> bool:
-        return self.surplus < 0 and answer is not Answer.PART
+        """Check whether an answer gives up money. Coins that a correction has added are none."""
+        was_asked = self.came.amount in self.orders[-1].earlier_dues
+        is_as_asked = was_asked and is_coins(self.surplus, self.came.currency)
+        keeps_bill = answer is Answer.PART or (answer is Answer.ROUNDING and is_as_asked)
+        return self.surplus < 0 and not keeps_bill
 
     @property
     def _may_be_fee(self) -> bool:

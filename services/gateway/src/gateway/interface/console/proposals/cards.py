@@ -80,10 +80,13 @@ class ProposalCard:
 
     @property
     def old_debt(self) -> Money | None:
-        """The part of a payment that no order of the chat takes, and so may pay an old debt."""
+        """The old debt that a payment may be for: as the chat says, or what no order takes."""
         total = self.review.total
         left = total and left_for_old_debt(total, self.review.books.named_dues)
-        return left if left and left.amount else None
+        content = self.review.proposal.content
+        if not (left and left.amount and isinstance(content, ProposedPayment)):
+            return None
+        return max(left, content.old_debt_total or left, key=lambda debt: debt.amount)
 
     @property
     def obstacle(self) -> str:
