@@ -53,6 +53,28 @@ async def test_ordinary_trade_is_safe(store, blockers):
     assert await blockers() == set()
 
 
+async def test_a_warning_of_money_counted_twice_blocks(store, blockers, gateway_db):
+    order = await store.placed()
+    body = {"method": "cash", "amount": rupiah(5_000), "as_unapplied": True}
+    await store.must("POST", f"/orders/{order['id']}/record-payment", body)
+    assert await blockers("0194") == set()
+    await gateway_db.execute(
+        """UPDATE tickets SET system_text = '{"code": "counted_twice", "values": {}}'
+           WHERE tenant_id = $1""",
+        store.shop.id,
+    )
+
+    assert await blockers("0194") == {"Tickets about money that may be counted twice"}
+
+
+async def test_an_undone_step_blocks(store, blockers):
+    await delivered(store)
+    [newest] = (await store.must("GET", "/activity?limit=1"))["data"]
+    await store.must("POST", f"/activity/{newest['id']}/undo", {})
+
+    assert await blockers("0194") == {"Orders on which a step was undone"}
+
+
 async def test_an_opening_balance_blocks_also_when_it_is_paid(store, blockers):
     body = {"amount": {"amount": 5_000, "currency": "IDR"}}
     customer = await store.must("POST", "/customers", {"name": "Budi"})

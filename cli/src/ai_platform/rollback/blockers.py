@@ -49,6 +49,7 @@ from commerce_agent.infrastructure.persistence.tables import (
     variants,
 )
 from commerce_agent.infrastructure.persistence.tenants.members import memberships
+from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from shared.channels.notices import NOTICE_CHECK_TASK
 from shared.health.restores import HAS_OPEN_REVIEW_SQL
 from shared.persistence.tables import (
@@ -68,7 +69,7 @@ SAFE_REVISIONS: Final = frozenset(
     0134 0135 0137 0139 0140 0141 0142 0143 0146 0148 0150 0151 0152 0153 0154
     0155 0156 0157 0159 0160 0161 0164 0168 0169 0171
     0173 0174 0176 0177 0178 0179 0181 0182 0183 0184
-    0185 0186 0187 0188 0189 0191 0192 0193 0194 0195 0196 0197 0198""".split()  # noqa: SIM905
+    0185 0186 0187 0188 0189 0191 0192 0193 0194 0195 0197 0198""".split()  # noqa: SIM905
 )
 """An older release ignores and keeps what these add."""
 
@@ -259,6 +260,9 @@ BLOCKERS: Final = (
             _has(returns.c.lines, _DECIMALS) | _has(returns.c.terms, _DECIMALS)),
     Blocker("0190", "Proposals that are not in whole steps", "fail to read them",
             _has(proposals.c.content, _DECIMALS)),
+    Blocker("0196", "Tickets about money that may be counted twice", "fail to show them",
+            _has(tickets.c.system_text, '$ ? (@.code == "counted_twice")'),
+            "Change their subjects, unless they are closed."),
     Blocker("0199", "Orders on which a step was undone", "miscount them in the reports",
             orders.c.undo_count > 0),
 )  # fmt: skip

@@ -1,6 +1,5 @@
 """The question about a difference, as a form, a proof, a card and a bank line ask and book it."""
 
-from urllib.parse import unquote
 from uuid import UUID, uuid4
 
 import pytest
@@ -15,43 +14,15 @@ from tests.support.gateway.activity import ErringShop
 from tests.support.gateway.console import console_member
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.corrections import audit_books
-from tests.support.gateway.payments import ACCOUNT
 from tests.support.gateway.served import served
 from tests.support.gateway.work import send_proof
-from tests.support.money.questions import answers_in, as_answered
+from tests.support.money.questions import answers_in, as_answered, ask, submit
 
 
 @pytest_asyncio.fixture(autouse=True, loop_scope="session")
 async def _audited(work):
     yield
     assert await audit_books(work.db, work.shop) == []
-
-
-async def ask(sale, where, order, amount, method="bank_transfer"):
-    """Return the page with the question, the address that books it, and the form so far."""
-    form = {"amount": amount, "method": method}
-    if where == "card":
-        card = await sale.payment(order, amount, method)
-        return await sale.page(), f"{PAGE}/{card}/accept", {}
-    if where == "line":
-        line = {"id": "1", "account_number": ACCOUNT["number"], "text": "TRSF"}
-        line |= {"booked_at": sale.paid_at.isoformat()}
-        line |= {"amount": {"amount": amount, "currency": "IDR"}}
-        await sale.work.must("POST", "/bank-lines", {"lines": [line]})
-        [line_id] = await sale.stored("bank_lines", "id")
-        url = f"/console/payments/bank/lines/{line_id}/orders"
-        return await sale.page(f"{url}?order={order}"), url, {}
-
-    url = f"/console/orders/{order}/record-payment"
-    if where == "proof":
-        await send_proof(sale.work.uow, sale.work.shop.id, UUID(sale.customer), claimed=True)
-        url = f"/console/orders/{order}/approve-proof"
-    return (await sale.http.post(url, data=form, headers=sale.owner)).text, url, form
-
-
-async def submit(sale, url, form, member=None):
-    response = await sale.http.post(url, data=form, headers=member or sale.owner)
-    return unquote(response.headers.get("x-done", response.text))
 
 
 async def ledger(sale):

@@ -10,6 +10,7 @@ from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.orders.progress import OrderFacts
+from commerce_agent.domain.services.payments.held_money import after_held
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentMethod
@@ -91,8 +92,14 @@ class OrderOverview:
     """The part of its debt that the customer's held money covers, in minor units."""
 
     @property
-    def is_covered(self) -> bool:
+    def is_met_by_held(self) -> bool:
         return 0 < self.order.outstanding.amount <= self.covered
+
+    @property
+    def to_pay(self) -> Order:
+        """The order `after_held`. If that leaves nothing due, further money pays it as it is."""
+        shares = {} if self.is_met_by_held else {self.order.id: self.covered}
+        return after_held(self.order, shares)
 
     @property
     def settled_payment(self) -> Payment | None:

@@ -33,7 +33,7 @@ class DebtorResponse(ResponseBody):
     overdue: MoneyAmount
     with_goods: MoneyAmount = Field(description=_WITH_GOODS)
     unapplied: MoneyAmount = Field(
-        description="Their money that pays no order. It is not deducted from `total`."
+        description="Their money that can pay an order. It is not deducted from `total`."
     )
     balance: MoneyAmount = Field(description="`total` less what is `covered`, as in the console.")
     debts: list[DebtResponse] = Field(description="In the order in which a payment settles them.")

@@ -14,10 +14,7 @@ from commerce_agent.application.ports.conversations.notice_store import (
 )
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
-from commerce_agent.application.services.deadlines.outages import (
-    may_miss_payment,
-    may_say_unpaid,
-)
+from commerce_agent.application.services.deadlines.outages import may_miss_payment, may_say_unpaid
 from commerce_agent.application.services.deadlines.payment_questions import (
     has_staff_written,
     wait_for_staff,
@@ -47,9 +44,7 @@ from commerce_agent.domain.services.customer_texts.order_notifications import (
     balance_note,
     render_notification,
 )
-from commerce_agent.domain.services.customer_texts.orders import (
-    line_text,
-)
+from commerce_agent.domain.services.customer_texts.orders import line_text
 from commerce_agent.domain.services.customer_texts.payments import (
     PaymentInstructions,
     is_being_confirmed,
@@ -57,6 +52,7 @@ from commerce_agent.domain.services.customer_texts.payments import (
 from commerce_agent.domain.services.customer_texts.system import language_of
 from commerce_agent.domain.services.payments import deadlines as payment_deadlines
 from commerce_agent.domain.services.payments.deposits import rest_request_time, start_of_day
+from commerce_agent.domain.services.payments.held_money import left_after_held
 from commerce_agent.domain.services.quiet_hours import after_quiet_hours
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.ids import OrderId, ReplyId
@@ -232,6 +228,13 @@ async def _find_true(
         return None
     if occasion is NotificationKind.EXPIRED and await _is_expiry_outdated(uow, order):
         return None
+
+    if occasion in (NotificationKind.REMINDER, NotificationKind.REST_DUE):
+        covered = await uow.payments.covered_debts(order.customer_id)
+        if not (left := left_after_held([order], covered)):
+            return None
+        if not any(payment.status.is_open for payment in payments):  # a link has its own amount
+            [order] = left
 
     return _Notification(
         occasion=_variant_for(order, occasion),

@@ -7,6 +7,7 @@ from commerce_agent.application.services.orders.transitions import ship_order
 from commerce_agent.application.services.payments.booking import AlreadyPaid
 from commerce_agent.application.services.payments.cod.credits import replace_credits
 from commerce_agent.application.services.payments.endings import take_back_order
+from commerce_agent.application.services.payments.held_money import use_held_money
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.activity.orders import GoodsHandedOver
@@ -23,10 +24,12 @@ class CashOrderService:
     uow: UnitOfWorkFactory
     payments: ManualPaymentService
 
-    async def hand_over(self, tenant_id: TenantId, order_id: OrderId, *, actor: str) -> Order:
+    async def hand_over(
+        self, tenant_id: TenantId, order_id: OrderId, *, actor: str, uses_held: bool = False
+    ) -> Order:
         """Record that the customer has the goods and ``actor`` has the cash, from any stage.
 
-        Only what is still due is booked.
+        Only what is still due is booked. With ``uses_held``, held money first pays what it covers.
 
         Raises:
             OrderNotFound, AlreadyPaid, CorrectionWaiting: nothing is changed.
@@ -39,17 +42,19 @@ class CashOrderService:
                 raise AlreadyPaid(status=order.status.value)
             await replace_credits(uow, order)
             require_cash_due(order)
+            if uses_held and order.id in await uow.payments.covered_debts(order.customer_id):
+                await use_held_money(uow, order.customer_id, actor=actor)
             # A delivery while it is unpaid would say that a courier has collected the whole bill.
             is_credited = order.refunds.amount_credited > 0
             pays_first = order.lacks_deposit or is_credited or not order.is_paid_at_hand_over
-            if pays_first:  # its goods leave only when it is paid
+            if pays_first and not order.status.is_paid:  # its goods leave only when it is paid
                 await self.payments.book(uow, order, method=ManualMethod.CASH, actor=actor)
             async with noting(uow, order, GoodsHandedOver):
                 if not order.fulfilment_status.is_dispatched:
                     await ship_order(uow, order, at=at)
                 if order.fulfilment_status is not FulfilmentStatus.DELIVERED:
                     order.deliver(at=at)
-            if not pays_first:
+            if not order.status.is_paid:
                 await self.payments.book_total(uow, order, actor=actor)
             await uow.commit()
         return order

@@ -26,7 +26,7 @@ from commerce_agent.application.services.payments.proof_filing import (
     report_unfiled,
 )
 from commerce_agent.application.services.payments.proof_placement import watch_proof
-from commerce_agent.application.services.payments.rest import is_covered, process_rest
+from commerce_agent.application.services.payments.rest import is_met_by_held, process_rest
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.tasks import RESTORE_REVIEW_DELAY, expiry_task, notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -171,6 +171,6 @@ async def _rest_waits_until(uow: UnitOfWork, order: Order, *, at: datetime) -> d
         return None
     ask_at = rest_request_time(await uow.tenants.get(order.tenant_id), order, at)
     is_due = ask_at is not None and ask_at <= at
-    if not is_due or await is_covered(uow, order):
+    if not is_due or await is_met_by_held(uow, order):
         return None
     return await wait_for_staff(uow, order, at=at)

@@ -19,7 +19,7 @@ from commerce_agent.application.services.payments.escalations import (
     escalate_unapplied,
     may_keep,
 )
-from commerce_agent.application.services.payments.held_money import settle_covered
+from commerce_agent.application.services.payments.held_money import settle_covered, use_held_before
 from commerce_agent.application.services.payments.payment_service import NothingToPay
 from commerce_agent.application.services.payments.proof_filing import (
     close_proofs,
@@ -46,6 +46,7 @@ from commerce_agent.domain.services.payments.differences import (
     AnswerNotOffered,
     find_difference,
 )
+from commerce_agent.domain.services.payments.held_money import HeldShares
 from commerce_agent.domain.services.payments.near_amounts import (
     accept_near,
     round_order,
@@ -99,8 +100,8 @@ class ReceiptOptions(TypedDict, total=False):
     """Book all of it as unapplied, whatever the placed order's status."""
     keep_unapplied: bool
     """Keep unapplied money for the customer, without a ticket, also outside the console."""
-    uses_held_of: CustomerId
-    """For `ManualPaymentService`, which first pays this customer's debts with her held money."""
+    held: HeldShares
+    """The held money that staff saw deducted from what is due. It is booked first."""
     honour_voucher: bool
     """Pay an expired order although its voucher has been used up since."""
     expected_receipts: int | None
@@ -134,6 +135,8 @@ async def book_receipts(
     if expected is not None:
         receipts = await uow.payments.receipts_of(orders[0].id)
         expect_version(len(receipts), expected)
+    if held := options.get("held"):
+        await use_held_before(uow, orders, held, actor=actor)
     answer = options.get("answer")
     if answer is Answer.CHANGE or (answer and not options.get("as_unapplied")):
         amount, options = _apply_answer(orders, answer, method, amount, options)

@@ -4,7 +4,7 @@ Her balance counts that money already, so it moves only as a part of staff's own
 function runs in the caller's transaction.
 """
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
 from commerce_agent.application.services.payments.applications import (
     book_applied,
@@ -15,8 +15,20 @@ from commerce_agent.application.services.payments.escalations import resolve_una
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.payments import MoneyApplied
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.services.optimistic_lock import VersionConflict
+from commerce_agent.domain.services.payments.held_money import HeldMoney, HeldShares
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
+
+
+async def read_held(uow: UnitOfWork, customer_ids: Collection[CustomerId]) -> HeldMoney:
+    """Read what these customers' held money covers. Several have no common credit."""
+    covered: dict[OrderId, int] = {}
+    held = 0
+    for customer_id in customer_ids:
+        if payments := await uow.payments.held_for(customer_id):
+            held += sum(payment.balance.unapplied for payment in payments)
+            covered |= await uow.payments.covered_debts(customer_id)
+    return HeldMoney(covered, held - sum(covered.values()) if len(customer_ids) == 1 else 0)
 
 
 async def use_held_money(
@@ -34,17 +46,22 @@ async def use_held_money(
 
 
 async def use_held_before(
-    uow: UnitOfWork,
-    customer_id: CustomerId,
-    order_ids: Sequence[OrderId],
-    *,
-    actor: str,
-    expected_receipts: int | None,
+    uow: UnitOfWork, orders: Sequence[Order], shares: HeldShares, *, actor: str
 ) -> None:
-    """Use the held money before a receipt for these orders. Raises `VersionConflict`."""
-    await _lock(uow, customer_id, order_ids)
-    expect_version(len(await uow.payments.receipts_of(order_ids[0])), expected_receipts)
-    await use_held_money(uow, customer_id, actor=actor)
+    """Book the shares beside a receipt for these orders, and their customers' other covered debts.
+
+    Raises `VersionConflict` if the money that staff saw is no longer held.
+    """
+    customer_ids = {order.customer_id for order in orders}
+    for customer_id in sorted(customer_ids):
+        await _lock(uow, customer_id, shares)
+    covered = (await read_held(uow, customer_ids)).covered
+    own = {order.id for order in orders}
+    others = {order_id: amount for order_id, amount in covered.items() if order_id not in own}
+    for order_id, amount in {**others, **shares}.items():
+        order = await uow.orders.get(order_id)
+        if not order.is_payable or await _pay(uow, order, actor=actor, limit=amount) != amount:
+            raise VersionConflict
 
 
 async def settle_covered(uow: UnitOfWork, orders: Sequence[Order], *, actor: str) -> None:
@@ -58,7 +75,7 @@ async def settle_covered(uow: UnitOfWork, orders: Sequence[Order], *, actor: str
             await use_held_money(uow, order.customer_id, actor=actor)
 
 
-async def _lock(uow: UnitOfWork, customer_id: CustomerId, others: Sequence[OrderId] = ()) -> bool:
+async def _lock(uow: UnitOfWork, customer_id: CustomerId, others: Collection[OrderId] = ()) -> bool:
     """Lock the orders of the held money and the debts that it covers. False if none is held."""
     sources = await uow.payments.orders_with_held(customer_id)
     covered = await uow.payments.covered_debts(customer_id) if sources else {}
@@ -66,12 +83,13 @@ async def _lock(uow: UnitOfWork, customer_id: CustomerId, others: Sequence[Order
     return bool(sources)
 
 
-async def _pay(uow: UnitOfWork, order: Order, *, actor: str) -> None:
-    """Apply held money to an order, the oldest first. A waiting proof is of other money."""
+async def _pay(uow: UnitOfWork, order: Order, *, actor: str, limit: int | None = None) -> int:
+    """Apply held money, the oldest first, and return how much. A proof is of other money."""
+    due = min(order.outstanding.amount, limit or order.outstanding.amount)
     at = await uow.now()
     applied = 0
     for payment in await uow.payments.held_for(order.customer_id):
-        if part := min(payment.balance.unapplied, order.outstanding.amount - applied):
+        if part := min(payment.balance.unapplied, due - applied):
             payment.apply(order.id, part, actor=actor, at=at)
             await uow.activity.note(MoneyApplied.of(payment, order.id, part))
             await resolve_unapplied(uow, payment, at=at)
@@ -80,3 +98,4 @@ async def _pay(uow: UnitOfWork, order: Order, *, actor: str) -> None:
         await book_applied(uow, order, applied, at=at, is_carried=True, keeps_proof=True)
         await end_payment_requests(uow, order, at)
         await uow.flush()
+    return applied

@@ -26,7 +26,7 @@ from commerce_agent.application.services.payments.corrections import (
 )
 from commerce_agent.application.services.payments.endings import end_if_settled
 from commerce_agent.application.services.payments.escalations import resolve_unapplied
-from commerce_agent.application.services.payments.held_money import use_held_before
+from commerce_agent.application.services.payments.held_money import read_held
 from commerce_agent.application.services.payments.refund_reversal import (
     orders_to_lock,
     reverse_refund,
@@ -44,6 +44,7 @@ from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.services.orders.guards import require_waivable
 from commerce_agent.domain.services.payments.debts import reached_by
+from commerce_agent.domain.services.payments.held_money import HeldMoney, left_after_held
 from commerce_agent.domain.services.payments.receipt_shares import require_within_due
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId, RefundId
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentStatus
@@ -107,15 +108,6 @@ class ManualPaymentService:
         Money belongs to a customer, so each gets a receipt of their own. Raises as `record`.
         """
         async with self.uow(tenant_id) as uow:
-            if "uses_held_of" in options and not options.get("as_unapplied"):
-                expected = options.pop("expected_receipts", None)
-                await use_held_before(
-                    uow,
-                    options["uses_held_of"],
-                    list(claims),
-                    actor=actor,
-                    expected_receipts=expected,
-                )
             orders = await lock_orders(uow, claims)
             wanted = [(orders[order_id], claim) for order_id, claim in claims.items()]
             parcels = [order.id for order in orders.values() if order.awaits_payout]
@@ -146,11 +138,18 @@ class ManualPaymentService:
         own = order.payment_method.manual_method if order.payment_method else None
         method = method or own or ManualMethod.BANK_TRANSFER
         amount = amount or (order.outstanding if order.outstanding.amount else order.total)
-        claims = [(debt, None) for debt in reached_by(amount.amount, [order, *other_debts])]
+        debts = {debt.id: debt for debt in (order, *other_debts)}
+        due = left_after_held(debts.values(), options.get("held", {}))
+        claims = [(debts[debt.id], None) for debt in reached_by(amount.amount, due)]
         if len(claims) > 1:
             options["allow_partial"] = True
         [payment] = await book_receipts(uow, claims, method, amount, actor, options, self.rng)
         return payment
+
+    async def held_for(self, orders: Sequence[Order]) -> HeldMoney:
+        """Read the money that the shop holds for the customers of these orders."""
+        async with self.uow(orders[0].tenant_id) as uow:
+            return await read_held(uow, {order.customer_id for order in orders})
 
     async def book_total(self, uow: UnitOfWork, order: Order, *, actor: str) -> Payment:
         """`book` all that is outstanding, by the order's own method."""

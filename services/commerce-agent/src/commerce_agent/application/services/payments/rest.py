@@ -35,7 +35,7 @@ async def process_rest(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
     steps = [each for each in (ask_at, overdue_at) if each is not None]
     if order.proof_at or await uow.unmatched_proofs.may_pay(order):  # the rest may have been paid
         steps = [at + _PROOF_RECHECK]
-    elif min(steps) <= at and await is_covered(uow, order):  # until her money is used or refunded
+    elif min(steps) <= at and await is_met_by_held(uow, order):  # until that is used or refunded
         steps = [payment_deadlines.next_daytime(tenant, at + _COVERED_RECHECK)]
     else:
         if ask_at is not None and ask_at <= at:
@@ -46,7 +46,7 @@ async def process_rest(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
         await uow.tx.enqueue(replace(expiry_task(order), available_at=min(later)))
 
 
-async def is_covered(uow: UnitOfWork, order: Order) -> bool:
+async def is_met_by_held(uow: UnitOfWork, order: Order) -> bool:
     """Check that the money which the shop holds for the customer covers all of this debt."""
     covered = await uow.payments.covered_debts(order.customer_id)
     return covered.get(order.id, 0) >= order.outstanding.amount > 0

@@ -58,6 +58,8 @@ class Acceptance:
     """As `look_up` takes it."""
     corrects_stock: bool = False
     """As in `NewOrder`."""
+    counts_held: bool = False
+    """As in `ProposalReview`."""
     uses_held: bool = False
     """As in `NewOrder`."""
 

@@ -27,6 +27,7 @@ from commerce_agent.domain.entities.proposals.proposal import (
     ProposalTotalChanged,
     ProposalWaits,
 )
+from commerce_agent.domain.services.payments.held_money import HeldShares, after_held
 from commerce_agent.domain.services.payments.near_amounts import round_order
 from commerce_agent.domain.services.payments.receipt_shares import AmountTooHigh
 from commerce_agent.domain.services.proposals.old_debts import (
@@ -174,6 +175,7 @@ async def book_plan(
         round_order(orders[order_ids[-1]], plan.rounding.amount)
     options = options | ReceiptOptions(
         answer=plan.answer,
+        held=review.held_shares,
         accept_near=plan.surplus is None,
         allow_partial=True,
         allow_overpayment=plan.surplus is not None,
@@ -204,19 +206,35 @@ async def close_quoted_proofs(uow: UnitOfWork, decided: Proposal, *, actor: str)
 
 def _planned(review: ProposalReview, proposed: ProposedPayment) -> ProposalReview:
     books = review.books
-    amount = amount_to_book(proposed, books.order, books.debts)
+    amount = amount_to_book(proposed, *review.dues_after(review.held.covered))
     if amount is None or not amount.amount:
         return replace(review, order=books.order, problem=AmountUnknown())
+    shares: HeldShares = {}
     if review.target is None:
         plans = released_plans(proposed, amount, books.order, books.debts)
     elif review.target.old_debt is None:
-        plans = [plan_payment(proposed, amount, books.order, books.debts)]
+        shares = _held_shares(review, proposed, amount)
+        plans = [plan_payment(proposed, amount, *review.dues_after(shares))]
     elif left_for_old_debt(amount, books.named_dues).amount:
         plan = plan_old_debt(amount, books.named_dues, review.target.old_debt)
         plans = [with_payday(plan, proposed.pay_by, books.order, books.debts)]
     else:
         raise BadReceipt("The order takes all of this money.", field="old_debt")
-    return replace(review, order=books.order, total=amount, plans=plans, problem=None)
+    return replace(
+        review, order=books.order, total=amount, plans=plans, held_shares=shares, problem=None
+    )
+
+
+def _held_shares(review: ProposalReview, proposed: ProposedPayment, amount: Money) -> HeldShares:
+    """Return the held money beside a payment for its named order, or else for all debts."""
+    books = review.books
+    held = review.held if books.named_dues else replace(review.held, credit=0)
+    orders = books.named_dues or books.debts
+    shares = held.shares_beside(amount.amount, proposed.method, orders) if orders else {}
+    if not shares:
+        return {}
+    own = {order.id for order in orders}
+    return held.covering(debt for debt in books.debts if debt.id not in own) | shares
 
 
 def _after(
@@ -233,7 +251,7 @@ def _after(
 
     paid = sum(part.total.amount for part in parts if part.total)
     carried = order.adjustments.carried if sale else 0
-    due = max(order.outstanding.amount - carried - paid, 0)
+    due = max(after_held(order, review.held.covered).outstanding.amount - carried - paid, 0)
     return replace(review, order=order, total=Money(due, order.currency), problem=problem)
 
 

@@ -22,6 +22,12 @@ from commerce_agent.domain.entities.proposals.proposal import (
 )
 from commerce_agent.domain.services.payments.debts import outstanding_of
 from commerce_agent.domain.services.payments.differences import MoneyDifference
+from commerce_agent.domain.services.payments.held_money import (
+    HeldMoney,
+    HeldShares,
+    after_held,
+    left_after_held,
+)
 from commerce_agent.domain.services.proposals.payment_plans import PaymentPlan, PaymentUse
 from commerce_agent.domain.services.proposals.plan_answers import difference_of
 from commerce_agent.domain.value_objects.ids import CustomerId
@@ -51,6 +57,12 @@ class ProposalReview:
     books: InBooks
     target: PaymentTarget | None = None
     """As `look_up` takes it. ``None`` gives a payment the `released_plans`."""
+    counts_held: bool = False
+    """Measure a payment against what ``held`` leaves due, as the console does and REST does not."""
+    held: HeldMoney = field(default_factory=HeldMoney)
+    """That of a payment's customer."""
+    held_shares: HeldShares = field(default_factory=dict)
+    """The part of it that ``plans`` have deducted."""
     order: Order | None = None
     """The order that would be placed or paid."""
     total: Money | None = None
@@ -94,18 +106,25 @@ class ProposalReview:
         is_all = plan.use is PaymentUse.ORDERS and plan.surplus is None
         return is_all and [order.id for order in plan.orders] == [self.order.id]
 
+    def dues_after(self, shares: HeldShares) -> tuple[Order | None, list[Order]]:
+        """Return a payment's named order and its customer's debts, after this held money."""
+        named = self.books.order and after_held(self.books.order, shares)
+        debts = left_after_held(self.books.debts, shares)
+        return named, [named if named and debt.id == named.id else debt for debt in debts]
+
     def money_difference(self, proposed: ProposedPayment) -> MoneyDifference | None:
         """Return what staff are asked about a payment's first plan."""
         if not self.plans or self.total is None:
             return None
-        books = self.books
-        return difference_of(self.plans[0], proposed, self.total, books.order, books.debts)
+        named, debts = self.dues_after(self.held_shares)
+        return difference_of(self.plans[0], proposed, self.total, named, debts)
 
     @property
     def other_debts(self) -> Money | None:
         """What the customer owes on the orders that a payment's first plan leaves untouched."""
         paid = {order.id for plan in self.plans[:1] for order in plan.orders}
         others = [order for order in self.books.debts if order.id not in paid]
+        others = left_after_held(others, self.held.covered)
         return outstanding_of(others) if paid and others else None
 
     @property

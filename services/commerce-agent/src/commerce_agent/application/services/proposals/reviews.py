@@ -11,6 +11,7 @@ from commerce_agent.application.services.conversations.recorded_proposals import
 from commerce_agent.application.services.orders.recorded_sales import EarlierPrices
 from commerce_agent.application.services.orders.shortages import counted_goods, require_not_sold_out
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
+from commerce_agent.application.services.payments.held_money import read_held
 from commerce_agent.application.services.payments.receipts import BadReceipt
 from commerce_agent.application.services.proposals.orders import (
     differences,
@@ -58,6 +59,7 @@ class ProposalReviews:
         corrects_stock: bool = False,
         questions: bool = True,
         shop_wide: bool = True,
+        counts_held: bool = False,
     ) -> list[ProposalReview]:
         """Review a chat's open proposals, in the order in which staff record them.
 
@@ -73,6 +75,7 @@ class ProposalReviews:
                 ProposalReview(
                     proposal=proposal,
                     corrects_stock=corrects_stock,
+                    counts_held=counts_held,
                     customer_id=conversation.customer_id,
                     reading_due_at=conversation.reading_due_at,
                     books=await look_up(uow, proposal, conversation.customer_id, target),
@@ -83,6 +86,7 @@ class ProposalReviews:
                 )
                 if questions or not proposal.needs_questions
             ]
+            unpriced = [await _with_held(uow, review) for review in unpriced]
         reviews: list[ProposalReview] = []
         for review in unpriced:
             match content := review.proposal.content:
@@ -104,7 +108,8 @@ class ProposalReviews:
             raise BadReceipt("Only a payment can be for another customer or debt.", field="orders")
         async with self.uow(proposal.tenant_id) as uow:
             books = await look_up(uow, proposal, review.customer_id, target, amount=amount)
-        return replan(replace(review, books=books, target=target), proposed, amount)
+            review = await _with_held(uow, replace(review, books=books, target=target))
+        return replan(review, proposed, amount)
 
     async def fitting_lines(self, review: ProposalReview) -> list[BankLine]:
         """Return the bank lines that may be a proposed payment's money, the likeliest first."""
@@ -207,6 +212,12 @@ class ProposalReviews:
         except (Invalid, NotFound, Conflict) as error:
             return replace(review, problem=error)
         return review
+
+
+async def _with_held(uow: UnitOfWork, review: ProposalReview) -> ProposalReview:
+    if not (review.counts_held and isinstance(review.proposal.content, ProposedPayment)):
+        return review
+    return replace(review, held=await read_held(uow, [review.payer_id]))
 
 
 async def _require_same_basket(uow: UnitOfWork, proposed: ProposedOrder) -> None:

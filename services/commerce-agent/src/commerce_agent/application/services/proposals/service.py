@@ -74,6 +74,7 @@ class ProposalService:
         corrects_stock: bool = False,
         questions: bool = True,
         shop_wide: bool = True,
+        counts_held: bool = False,
     ) -> ProposalReview:
         """Raises `ProposalNotFound`, `ProposalOutdated`, `ProposalDecided`, `ProposalAsks`."""
         proposal = await self.get(tenant_id, proposal_id)
@@ -86,6 +87,7 @@ class ProposalService:
             corrects_stock=corrects_stock,
             questions=questions,
             shop_wide=shop_wide,
+            counts_held=counts_held,
         )
         for review in reviews:
             if review.proposal.id == proposal_id:
@@ -110,6 +112,7 @@ class ProposalService:
             corrects_stock=acceptance.corrects_stock,
             questions=acceptance.questions,
             shop_wide=acceptance.target is not None,
+            counts_held=acceptance.counts_held,
         )
         if acceptance.target and (acceptance.target != NO_TARGET or acceptance.amount):
             review = await self.reviews.with_target(review, acceptance.target, acceptance.amount)

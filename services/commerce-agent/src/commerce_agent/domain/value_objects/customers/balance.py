@@ -24,7 +24,7 @@ class OwedOrder:
     has_goods: bool = False
 
     @property
-    def is_covered(self) -> bool:
+    def is_met_by_held(self) -> bool:
         return self.covered == self.due
 
     @property

@@ -15,14 +15,12 @@ from sqlalchemy import (
     cast,
     func,
     select,
-    text,
 )
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.queries.debts import Debt, Debtor, DebtSums
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.services.customer_texts.payments import unapplied_money
 from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from commerce_agent.infrastructure.persistence.base.paging import select_page
@@ -30,14 +28,14 @@ from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.orders.debt_rule import IS_DEBT, OLDEST_FIRST
 from commerce_agent.infrastructure.persistence.orders.held_money import (
     covers,
-    is_covered,
+    is_met_by_held,
     read_covered,
     select_held,
 )
 from commerce_agent.infrastructure.persistence.orders.receivables import is_overdue
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.payments.repository import to_payment
-from commerce_agent.infrastructure.persistence.payments.tables import UNSETTLED, payments
+from commerce_agent.infrastructure.persistence.payments.tables import payments
 from commerce_agent.infrastructure.persistence.tables import customers
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
@@ -94,7 +92,7 @@ class SqlDebtQueries(SqlQueries):
         if customer_id is not None:
             grouped = grouped.where(orders.c.customer_id == customer_id)
         if net:
-            grouped = grouped.where(~is_covered(tenant_id))
+            grouped = grouped.where(~is_met_by_held(tenant_id))
         if overdue_only:
             grouped = grouped.having(func.bool_or(is_overdue(tenant_id)))
         buyers = grouped.subquery()
@@ -134,7 +132,9 @@ async def _read_debtors(
     debts: dict[UUID, list[Debt]] = defaultdict(list)
     for buyer_id, debt in await _read_debts(connection, tenant_id, customer_ids):
         debts[buyer_id].append(debt)
-    unapplied = await _read_unapplied(connection, tenant_id, customer_ids - {WALK_IN})
+    held = Counter[CustomerId]()
+    for payment in await connection.execute(select_held(tenant_id, customer_ids)):
+        held[payment.customer_id] += payment.unapplied
     query = select(customers.c.id, customers.c.name, customers.c.phone).where(
         customers.c.tenant_id == tenant_id, customers.c.id.in_(customer_ids)
     )
@@ -150,7 +150,7 @@ async def _read_debtors(
                 customer_name=person.name,
                 customer_phone=person.phone,
                 debts=own,
-                unapplied=Money(unapplied[person.id, currency], currency),
+                unapplied=Money(held[person.id], currency),
             )
             debtors.append(debtor)
     return debtors
@@ -183,21 +183,3 @@ def _to_debt(row: RowMapping, covered: int) -> Debt:
     return from_row(
         Debt, row, amount=amount, covered=Money(min(covered, amount.amount), amount.currency)
     )
-
-
-async def _read_unapplied(
-    connection: AsyncConnection, tenant_id: TenantId, customer_ids: Collection[CustomerId]
-) -> Counter[tuple[CustomerId, str]]:
-    """Add up the customers' real money that pays no order, by customer and currency."""
-    payer = select(orders.c.customer_id).filter_by(tenant_id=tenant_id, id=payments.c.order_id)
-    query = select(payments, payer.label("payer")).where(
-        payments.c.tenant_id == tenant_id,
-        text(f"({UNSETTLED})"),
-        payments.c.is_production,
-        payer.scalar_subquery().in_(customer_ids),
-    )
-    unapplied: Counter[tuple[CustomerId, str]] = Counter()
-    for row in (await connection.execute(query)).mappings():
-        if money := unapplied_money(to_payment(row)):
-            unapplied[row["payer"], money.currency] += money.amount
-    return unapplied

@@ -72,7 +72,7 @@ def covers(
     )
 
 
-def is_covered(tenant_id: TenantId | ColumnElement[Any]) -> ColumnElement[bool]:
+def is_met_by_held(tenant_id: TenantId | ColumnElement[Any]) -> ColumnElement[bool]:
     """Match the debts that held money covers in full."""
     debts = covers(tenant_id).c
     return orders.c.id.in_(select(debts.id).where(debts.covered == debts.outstanding))

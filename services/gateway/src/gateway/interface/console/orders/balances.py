@@ -1,11 +1,6 @@
 """A customer's balance for the pages and forms that show it."""
 
-from dataclasses import replace
-
 from commerce_agent.application.queries.customer_queries import CustomerRow
-from commerce_agent.application.queries.order_queries import OrderOverview
-from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.services.payments.differences import MoneyDifference
 from commerce_agent.domain.value_objects.customers.balance import CustomerBalance
 from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId
 from gateway.crm.dependencies import get_balance_summaries
@@ -39,20 +34,3 @@ async def usable_credit(view: View, customer_id: CustomerId) -> Money | None:
     summaries = await get_balance_summaries(view.request)
     credit = (await summaries.balance(view.tenant_id, customer)).credit
     return credit if credit.amount else None
-
-
-async def is_covered(view: View, difference: MoneyDifference) -> bool:
-    """Check whether held money will pay a shortfall, which then needs no question."""
-    if difference.surplus > 0:
-        return False
-    order_ids = [order.id for order in difference.orders]
-    found = await view.order_overviews.get_many(view.tenant_id, order_ids)
-    held = sum(overview.covered for overview in found.values())
-    # An order becomes a debt, which held money covers, only with its first payment.
-    credit = await usable_credit(view, difference.orders[-1].customer_id)
-    return held + (credit.amount if credit else 0) >= difference.size.amount
-
-
-def after_held(overview: OrderOverview) -> Order:
-    """Return the order as it will be once the held money has paid its part. Nothing is stored."""
-    return replace(overview.order, paid=overview.order.paid + overview.covered)

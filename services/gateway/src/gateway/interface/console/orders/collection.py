@@ -116,7 +116,8 @@ async def dismiss_unmatched(
 @router.get("/approve-proof")
 async def approve_dialog(view: CurrentView, order_id: OrderId) -> Response:
     view.caller.require_may_collect(Right.CHECK_PROOFS)
-    order = await view.order_queries.get(view.tenant_id, order_id)
+    overview = await view.order_overviews.get(view.tenant_id, order_id)
+    order = overview.to_pay
     proofs = await view.payment_checks.of_order(view.tenant_id, order_id)
     waiting = [each for each in proofs if each.proof.status is ProofStatus.WAITING]
     row = waiting[-1] if waiting else None
@@ -131,6 +132,7 @@ async def approve_dialog(view: CurrentView, order_id: OrderId) -> Response:
     return view.fragment(
         "console/orders/dialogs/approve_proof.html",
         order=order,
+        overview=overview,
         accounts=await account_names(view),
         row=row,
         waiting=waiting,
@@ -147,7 +149,8 @@ async def approve(
 ) -> Response:
     view.caller.require_may_collect(Right.CHECK_PROOFS)
     form = form or ApproveForm()
-    order = await view.order_queries.get(view.tenant_id, order_id)
+    overview = await view.order_overviews.get(view.tenant_id, order_id)
+    order = overview.order
 
     async def record(
         claims: Mapping[OrderId, Money | None], *, method: ManualMethod, **more: Any
@@ -155,7 +158,7 @@ async def approve(
         debts = [key for key in claims if key != order_id]
         await view.payment_proofs.approve(view.tenant_id, order_id, other_debts=debts, **more)
 
-    asked = order.due_now if order.due_now.amount else order.total
+    asked = overview.to_pay.due_now if order.due_now.amount else order.total
     receipt = RecordForm(
         method=proof_method(order),
         amount=money_input(asked) if form.amount is None else form.amount,
@@ -203,13 +206,16 @@ async def reject(
 @router.get("/hand-over")
 async def hand_over_dialog(view: CurrentView, order_id: OrderId) -> Response:
     view.caller.require_may_collect(Right.TAKE_CASH)
-    return await order_dialog(view, "hand_over", order_id)
+    overview = await view.order_overviews.get(view.tenant_id, order_id)
+    return view.fragment("console/orders/dialogs/hand_over.html", overview=overview)
 
 
 @router.post("/hand-over")
 async def hand_over(view: CurrentView, order_id: OrderId) -> Response:
     view.caller.require_may_collect(Right.TAKE_CASH)
-    await view.cash_orders.hand_over(view.tenant_id, order_id, actor=view.caller.name)
+    await view.cash_orders.hand_over(
+        view.tenant_id, order_id, actor=view.caller.name, uses_held=True
+    )
     return done(_("The order is completed."))
 
 

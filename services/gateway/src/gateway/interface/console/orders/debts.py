@@ -17,13 +17,13 @@ from commerce_agent.domain.entities.order import Order, OrderNotFound
 from commerce_agent.domain.entities.orders.opening_balance import BadOpeningBalance
 from commerce_agent.domain.entities.orders.settlement import REST_TERM
 from commerce_agent.domain.services.payments.debts import outstanding_of
+from commerce_agent.domain.services.payments.held_money import left_after_held
 from commerce_agent.domain.value_objects.deposits import DUE_TIME
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
-from gateway.interface.console.orders.balances import after_held
 from gateway.interface.console.orders.pages import receipts_of
 from gateway.interface.console.orders.recording import RecordForm, account_names, record_receipt
 from gateway.interface.console.routing import console_router
@@ -127,7 +127,7 @@ async def payment_dialog(
 ) -> Response:
     _require_may_collect(view)
     customer = await customers.get(view.tenant_id, customer_id)
-    owed, held = await _after_held(view, debts, customer_id)
+    owed, held = await _after_held(view, await debts.of_customer(view.tenant_id, customer_id))
     return view.fragment(
         "console/customers/record_payment.html",
         customer=customer,
@@ -147,22 +147,20 @@ async def record_payment(
     debts: Service[DebtService],
 ) -> Response:
     _require_may_collect(view)
-    owed, held = await _after_held(view, debts, customer_id)
+    orders = await debts.of_customer(view.tenant_id, customer_id)
+    owed, _held = await _after_held(view, orders)
     if outstanding_of(owed).amount != form.owed:
         raise FieldError("", _("What this customer owes has changed. Close this and look again."))
-    return await record_receipt(view, form, owed, pays_in_turn=True, uses_held=held.amount > 0)
+    return await record_receipt(view, form, orders, pays_in_turn=True)
 
 
-async def _after_held(
-    view: View, debts: DebtService, customer_id: CustomerId
-) -> tuple[list[Order], Money]:
+async def _after_held(view: View, debts: list[Order]) -> tuple[list[Order], Money]:
     """Return the debts that the held money leaves, and what it covers. Raises `NothingToPay`."""
-    order_ids = [order.id for order in await debts.of_customer(view.tenant_id, customer_id)]
-    found = await view.order_overviews.get_many(view.tenant_id, order_ids)
-    left = [after_held(found[key]) for key in order_ids if not found[key].is_covered]
+    covered = (await view.manual_payments.held_for(debts)).covered
+    left = left_after_held(debts, covered)
     if not left:
         raise NothingToPay("This customer has no debt to pay.")
-    return left, Money(sum(overview.covered for overview in found.values()), left[0].currency)
+    return left, Money(sum(covered.values()), left[0].currency)
 
 
 def _require_may_collect(view: View) -> None:

@@ -5,7 +5,7 @@ from typing import Annotated, TypedDict
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.queries.order_queries import OrderOverviews, OrderQueries
+from commerce_agent.application.queries.order_queries import OrderOverviews
 from commerce_agent.application.services.deadlines.payment_questions import PaymentQuestionService
 from commerce_agent.application.services.orders.approvals import OrderApprovalService
 from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
@@ -70,7 +70,6 @@ async def decide(
     approvals: Service[OrderApprovalService],
     requests: Service[CorrectionRequests],
     questions: Service[PaymentQuestionService],
-    orders: Service[OrderQueries],
 ) -> Response:
     """Pass an answer to its use case."""
     caller = view.caller
@@ -98,26 +97,25 @@ async def decide(
                 await requests.decline(tenant_id, order_id, reason=form.reason, **seen)
             return done(_("The request is declined."))
         case Decision.PAYMENT_QUESTION, Answer.APPROVE:
-            return await _record_paid(view, order_id, form, orders)
+            return await _record_paid(view, order_id, form)
         case Decision.PAYMENT_QUESTION, Answer.DECLINE:
             await questions.answer_unpaid(tenant_id, order_id)
             return done(_("The order waits for payment as usual."))
     raise NotFound
 
 
-async def _record_paid(
-    view: View, order_id: OrderId, form: AnswerForm, orders: OrderQueries
-) -> Response:
+async def _record_paid(view: View, order_id: OrderId, form: AnswerForm) -> Response:
     """Record the amount that the question named."""
     if form.method is None:
         raise FieldError("method", _("Fill in this field."))
     receipts = await receipts_of(view, order_id)
-    order = await orders.get(view.tenant_id, order_id)
+    overview = await view.order_overviews.get(view.tenant_id, order_id)
+    order = overview.order
     expect_version(order.version, form.version)
     receipt = RecordForm(
         method=form.method,
         paid_into=form.paid_into,
-        amount=money_input(order.due_now),
+        amount=money_input(overview.to_pay.due_now),
         receipts=len(receipts),
     )
     return await record_receipt(view, receipt, [order])

@@ -196,7 +196,7 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
         is_payable=is_payable,
         offers_link=await view.payments.offers_link(order),
         is_overdue=is_rest_overdue(order, view.shop.timezone, utc_now())
-        and not overview.is_covered,
+        and not overview.is_met_by_held,
         is_past_deadline=order.is_overdue(facts.now),
         has_other_unpaid=len(unpaid) > 1,
         is_correctable=is_correctable(order),

@@ -29,6 +29,7 @@ from commerce_agent.domain.services.payments.differences import (
     MoneyDifference,
     find_difference,
 )
+from commerce_agent.domain.services.payments.held_money import HeldShares, left_after_held
 from commerce_agent.domain.services.payments.near_amounts import settles_in_full
 from commerce_agent.domain.services.payments.receipt_shares import AmountTooHigh, AmountTooLow
 from commerce_agent.domain.value_objects.bank_readings import UNKNOWN_TIME
@@ -38,7 +39,6 @@ from commerce_agent.domain.value_objects.payments import ManualMethod
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, parse_money
-from gateway.interface.console.orders.balances import after_held, is_covered
 from gateway.interface.console.orders.pages import receipts_of
 from gateway.interface.console.orders.payout_dialog import PayoutDialog, PayoutPrefill
 from gateway.interface.console.pricing.fields import parse_positive
@@ -119,7 +119,8 @@ class _Entry:
     amount: Money
     fee: Money
     orders: Sequence[Order]
-    """The orders that it pays."""
+    """The orders that it pays, after ``held``."""
+    held: HeldShares
     owed: Money
     """What is due on them, and on any debts that an instalment does not reach."""
     difference: MoneyDifference | None
@@ -185,15 +186,13 @@ async def render_record_dialog(
 ) -> Response:
     """Render the form for an order's payment, filled in from a proposed one if that is given."""
     replacement = await view.order_overviews.find_replacement(order)
-    held = Money(0, order.currency)
-    if proposal is None:
-        order, held = await _to_pay(view, order.id)
+    overview = await view.order_overviews.get(view.tenant_id, order.id)
     return view.fragment(
         "console/orders/dialogs/record_payment.html",
-        order=order,
+        order=overview.to_pay,
         is_stray=not order.is_payable or replacement is not None,
         replacement=replacement,
-        held=held,
+        overview=overview,
         receipts=len(await receipts_of(view, order.id)),
         proposal=proposal,
         accounts=await account_names(view),
@@ -205,16 +204,8 @@ async def record_payment(
     view: CurrentView, order_id: OrderId, form: Annotated[RecordForm, Form()]
 ) -> Response:
     view.caller.require_may_collect(Right.TAKE_CASH)
-    order, held = await _to_pay(view, order_id)
-    return await record_receipt(view, form, [order], uses_held=held.amount > 0)
-
-
-async def _to_pay(view: View, order_id: OrderId) -> tuple[Order, Money]:
-    """Return an order as the held money leaves it, and that money, unless it would pay all."""
-    overview = await view.order_overviews.get(view.tenant_id, order_id)
-    if overview.is_covered:
-        return overview.order, Money(0, overview.order.currency)
-    return after_held(overview), Money(overview.covered, overview.order.currency)
+    order = await view.order_queries.get(view.tenant_id, order_id)
+    return await record_receipt(view, form, [order])
 
 
 @router.get("/shared-payment")
@@ -272,14 +263,13 @@ async def record_receipt(
     paid_at: datetime | None = None,
     pays_in_turn: bool = False,
     go_to: str | None = None,
-    uses_held: bool = False,
 ) -> Response:
     """Book a receipt, or ask what to do with its money.
 
     The caller of a given ``record`` has checked the account. ``paid_at`` is the time of the money
-    unless the member has chosen another day. With ``uses_held``, the orders are `after_held`.
+    unless the member has chosen another day.
     """
-    entry = await _read_entry(view, form, orders, pays_in_turn=pays_in_turn, uses_held=uses_held)
+    entry = await _read_entry(view, form, orders, pays_in_turn=pays_in_turn)
     if entry.fee.amount or "honour" in entry.answers:
         view.require(Scope.PAYMENTS_RECORD)
     if record is None:
@@ -288,8 +278,6 @@ async def record_receipt(
 
     options = _receipt_options(view, form, entry, paid_at)
     options["is_for_debts"] = pays_in_turn
-    if uses_held:
-        options["uses_held_of"] = orders[0].customer_id
     try:
         obstacle = await _book(view, record, entry, options)
     except (AmountTooLow, AmountTooHigh) as error:
@@ -336,18 +324,24 @@ async def _read_entry(
     orders: Sequence[Order],
     *,
     pays_in_turn: bool,
-    uses_held: bool = False,
 ) -> _Entry:
     first = orders[0]
     amount = parse_positive("amount", form.amount, first.currency)
     fee = parse_money("fee", form.fee or "0", first.currency)
     came = Money(amount + fee.amount, first.currency)
+    held = await view.manual_payments.held_for(orders)
+    is_expected = pays_in_turn or form.method is ManualMethod.CASH
+    shares = held.shares_beside(came.amount, form.method, orders, is_expected=is_expected)
+    named = orders
+    orders = left_after_held(named, shares)
     due = outstanding_of(orders).amount
     subject = f"{form.method} {amount} {fee.amount} {due} {first.id} {len(orders)}"
     answers = set(form.answer if form.asked == subject else ())
 
-    debts = await other_debts(view, orders) if came.amount > due else []
+    others = await other_debts(view, named) if came.amount > due else []
+    debts = left_after_held(others, held.covered)
     if Answer.DEBTS in answers:
+        shares |= held.covering(others)
         orders = [*orders, *debts]
         debts = []
         pays_in_turn = True
@@ -359,8 +353,7 @@ async def _read_entry(
         other_debts=debts,
         may_lower_bill=view.caller.may(Scope.PAYMENTS_RECORD),
     )
-    if difference and not uses_held and await is_covered(view, difference):
-        difference = None
+    is_unapplied = form.as_unapplied or "unapplied" in answers
     return _Entry(
         method=form.method,
         amount=Money(amount, first.currency),
@@ -370,7 +363,8 @@ async def _read_entry(
         difference=difference,
         subject=subject,
         answers=answers,
-        is_unapplied=form.as_unapplied or "unapplied" in answers,
+        is_unapplied=is_unapplied,
+        held={} if is_unapplied else shares,
         pays_in_turn=pays_in_turn,
     )
 
@@ -396,6 +390,7 @@ def _receipt_options(
         paid_into=form.account,
         fee=None if entry.is_unapplied else entry.fee,
         answer=entry.answer,
+        held=entry.held,
         accept_near=not form.allow_overpayment,
         allow_overpayment=form.allow_overpayment,
         allow_partial=entry.is_part,

@@ -26,7 +26,7 @@ from commerce_agent.domain.value_objects.tenants.role import Right
 from commerce_agent.infrastructure.persistence.proposals.queries import QuotedMessage, UnreadFile
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.delivery.warnings import warning_texts
-from gateway.interface.console.orders.balances import held_money, is_covered, usable_credit
+from gateway.interface.console.orders.balances import held_money, usable_credit
 from gateway.interface.console.orders.recording import account_names
 from gateway.interface.console.proposals.buttons import AcceptButton, accept_buttons, may_decide
 from gateway.interface.console.view import View
@@ -122,7 +122,7 @@ async def load_cards(view: View, conversation_id: ConversationId) -> list[Propos
     if not listed.data:
         return []
     reviews = await view.proposals.reviews.of_chat(
-        view.tenant_id, conversation_id, corrects_stock=True
+        view.tenant_id, conversation_id, corrects_stock=True, counts_held=True
     )
     quotes = await view.proposal_queries.quotes(view.tenant_id, listed.data)
     unread_files = await view.proposal_queries.unread_files(
@@ -156,7 +156,7 @@ async def load_cards(view: View, conversation_id: ConversationId) -> list[Propos
             also_held=await held_money(view, review.customer_id) if review.plans else None,
             may_decide=may_decide(view.caller, review),
             bank_lines=lines[:_MAX_BANK_LINES],
-            difference=await _difference(view, review) if buttons else None,
+            difference=_difference(view, review) if buttons else None,
             manages_orders=view.caller.has_right(Right.MANAGE_ORDERS),
         )
         cards.append(card)
@@ -186,13 +186,11 @@ async def load_chosen_card(
         corrected = replace(proposal.content, method=method)
         review = replace(review, proposal=replace(review.proposal, content=corrected))
     buttons = accept_buttons(view.caller, review, [review], await account_names(view))
-    difference = await _difference(view, review) if buttons else None
+    difference = _difference(view, review) if buttons else None
     return replace(card, review=review, buttons=buttons, also_held=None, difference=difference)
 
 
-async def _difference(view: View, review: ProposalReview) -> MoneyDifference | None:
+def _difference(view: View, review: ProposalReview) -> MoneyDifference | None:
     content = review.proposal.content
     found = review.money_difference(content) if isinstance(content, ProposedPayment) else None
-    if found is None or await is_covered(view, found):
-        return None
-    return replace(found, may_lower_bill=view.caller.may(Scope.PAYMENTS_RECORD))
+    return found and replace(found, may_lower_bill=view.caller.may(Scope.PAYMENTS_RECORD))

@@ -182,6 +182,7 @@ async def accept_proposal(
         paid_into=form.paid_into or None if form.method is ManualMethod.BANK_TRANSFER else None,
         notify=form.notify,
         corrects_stock=corrects_stock,
+        counts_held=True,
         uses_held=form.uses_held,
     )
     try:

@@ -39,7 +39,7 @@ from commerce_agent.infrastructure.persistence.courier_payouts.parcels import (
 from commerce_agent.infrastructure.persistence.money_accounts.tables import money_accounts
 from commerce_agent.infrastructure.persistence.orders.conditions import SENT
 from commerce_agent.infrastructure.persistence.orders.debt_rule import IS_DEBT
-from commerce_agent.infrastructure.persistence.orders.held_money import IS_KEPT, is_covered
+from commerce_agent.infrastructure.persistence.orders.held_money import IS_KEPT, is_met_by_held
 from commerce_agent.infrastructure.persistence.orders.receivables import is_overdue
 from commerce_agent.infrastructure.persistence.orders.sale_kinds import EXPIRES
 from commerce_agent.infrastructure.persistence.orders.tables import HAS_PAYMENT_QUESTION, orders
@@ -285,7 +285,7 @@ DEBTS: Final = WorkKind(
         orders,
         IS_DEBT,
         is_overdue(TENANT),
-        ~is_covered(TENANT),
+        ~is_met_by_held(TENANT),
         opened_at=orders.c.due_at,
         due_at=orders.c.due_at,
         is_test=orders.c.is_test,
