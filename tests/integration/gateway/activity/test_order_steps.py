@@ -6,6 +6,7 @@ from uuid import uuid4
 import pytest
 
 from shared.kernel.clock import utc_now
+from tests.support.gateway.app import is_problem
 from tests.support.gateway.corrections import rupiah
 from tests.support.gateway.work import lines_of
 
@@ -211,3 +212,63 @@ async def test_an_answered_question_waits_on_home_again(erring, question):
     assert await erring.says(undo) == "Undone."
 
     assert lines_of(await erring.page("/console/home")) == waiting
+
+
+async def test_an_earlier_step_is_never_named_as_the_one_in_the_way(erring):
+    order = await erring.work.placed(("GAMIS-M", 2))
+    await take(erring, order, CREDIT)
+    undo = await take(erring, order, quantity(3))
+    shipping = await take(erring, order, SHIP)
+    await erring.work.db.execute(  # as if a courier had reported it
+        "UPDATE activity_steps SET undone_by = activity_id WHERE activity_id = $1",
+        shipping.split("/")[2],
+    )
+
+    refused = await erring.post(undo)
+
+    is_problem(refused, 409, "later_step")
+    assert refused.json()["data"]["activity_id"] is None
+
+
+async def test_one_order_of_a_list_is_taken_back_alone_with_its_tracking_number(erring):
+    wrong, right = [await erring.work.placed(("GAMIS-M", 1), method="cod") for _ in range(2)]
+    rows = [
+        {"number": each["number"], "tracking": f"JNE{n}234567890"}
+        for n, each in enumerate((wrong, right))
+    ]
+    undo = await erring.called("/shipments/tracking", rows=rows)
+    own = f"{undo}?about={wrong['id']}"
+    assert own in await erring.page(f"/console/activity?about={wrong['id']}")
+
+    assert await erring.says(own) == "Undone."
+
+    stored = await erring.stored("orders", "fulfilment_status, tracking")
+    assert sorted(stored) == [("shipped", "JNE1234567890"), ("unfulfilled", "")]
+
+
+async def test_postage_is_undone_by_itself_and_leaves_with_a_voided_sale(erring):
+    before = await erring.state()
+    orders = [await erring.work.placed(("GAMIS-M", 1), method="cod") for _ in range(2)]
+    for order in orders:
+        await take(erring, order, ("ship", {"postage": {"amount": rupiah(9_000)}}))
+    expense_id, _ = await erring.stored("expenses", "id")
+
+    assert await erring.says(f"/expenses/{expense_id}/undo") == "Undone."
+    assert await erring.stored("orders", "fulfilment_status") == ["shipped"] * 2
+
+    for order in orders:
+        await erring.says(f"/activity/orders/{order['id']}/void")
+    assert await erring.state() == before
+
+
+async def test_a_rest_that_was_waived_with_a_payment_goes_with_that_payment_only(erring):
+    order = await erring.work.placed(("GAMIS-M", 2))
+    undo_first = await erring.receives(order["id"], 50_000)
+    before = await erring.state()
+    undo_second = await erring.receives(order["id"], 100_000, difference="waive", allow_partial=False)
+
+    refused = await erring.post(undo_first)
+
+    assert refused.headers["hx-redirect"] + "/undo" == f"/console{undo_second}"
+    assert await erring.says(undo_second) == "Undone."
+    assert await erring.state() == before

@@ -205,3 +205,21 @@ async def test_a_refund_before_shipping_is_undone_after_a_delivery_and_a_sale(sh
 
     assert (await shirts.stock("M"), await shirts.cost()) == ((19, 0), 70_000)
     assert await shirts.profits() == (430_000, 430_000)
+
+
+@pytest.mark.parametrize(("units", "ending"), [(2, "waive"), (1, "return")])
+async def test_an_order_that_ended_together_with_its_return_stands_again(shirts, units, ending):
+    await shirts.ships_for(12_000)
+    order = await shirts.sent_on_credit(M=2)
+    made = await shirts.request(order, "M", None, quantity=units)
+    for name in ("approve", "receive"):
+        await shirts.step(made, name)
+    before = await books(shirts)
+    await shirts.do(order, ending, reason="batal")
+    ended = await books(shirts)
+
+    await shirts.undo(await shirts.last_activity())
+
+    assert await books(shirts) == before != ended
+    await shirts.do(order, ending, reason="batal")
+    assert await books(shirts) == ended

@@ -7,9 +7,9 @@ import pytest
 import pytest_asyncio
 from playwright.async_api import expect
 
-from shared.kernel.money import Money
 from commerce_agent.domain.value_objects.ids import WALK_IN
 from shared.kernel.clock import utc_now
+from shared.kernel.money import Money
 from tests.support import rows
 from tests.support.commerce.own_number.cards import PAGE, Sale
 from tests.support.commerce.own_number.cards import sale as sale

@@ -117,7 +117,8 @@ async def restock_voided(uow: UnitOfWork, order: Order) -> None:
     Call it once, instead of `Stock.release` or `Stock.put_back`, whatever the order's status is.
     Goods that a later count has seen on the shelf are not added a second time.
     """
-    left_at = await uow.returns.handed_over_at(order.id)
+    has_left = order.fulfilment_status.is_dispatched  # a hand-over may have been undone
+    left_at = await uow.returns.handed_over_at(order.id) if has_left else None
     await uow.stock.void(order, left_at=left_at)
 
 

@@ -78,6 +78,7 @@ _POWERFUL_SCOPES: Final = frozenset({Scope.ALL, Scope.MEMBERS_WRITE, Scope.PAYME
 _BOOKS_SCOPES: Final = (
     Scope.PAYMENTS_RECORD,
     Scope.ORDERS_WRITE,
+    Scope.PRODUCTS_WRITE,
     Scope.STOCK_WRITE,
     Scope.BANK_READ,
 )

@@ -1,5 +1,6 @@
 """Undoing the steps of an order that stays a sale. The caller holds its lock."""
 
+from collections.abc import Collection
 from dataclasses import replace
 from datetime import timedelta
 
@@ -14,6 +15,7 @@ from commerce_agent.application.services.payments.escalations import (
     resolve_overdue,
     resolve_unapplied,
 )
+from commerce_agent.application.services.tickets.returns import sync_ticket
 from commerce_agent.application.services.vouchers import retake_voucher_use
 from commerce_agent.application.tasks import expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork
@@ -28,9 +30,10 @@ from commerce_agent.domain.entities.activity.step import CannotUndo
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import ReturnStatus
 from commerce_agent.domain.entities.orders.write_off import WriteOffKind
+from commerce_agent.domain.services.orders.return_credits import rebook_credits
 from commerce_agent.domain.services.payments.deadlines import hold_for
 from commerce_agent.domain.services.payments.near_amounts import undo_rounding
-from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.ids import OrderId, ReturnId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.errors import Detail
 
@@ -94,8 +97,6 @@ async def restore_content(uow: UnitOfWork, step: SaleCorrected, undoing: Undoing
 async def reinstate(uow: UnitOfWork, step: SaleCancelled, undoing: Undoing) -> None:
     """Place a cancelled order again, with its stock and its money. Raises `OutOfStock`."""
     order = await uow.orders.get(step.order_id)
-    if step.ended_returns:
-        raise CannotUndo("This order ended together with its return. Enter the sale again.")
     if order.status.is_paid:
         return  # its money came before the provider had confirmed the cancellation
     if (current := await uow.proposals.current_order(order.id)) and current.id != order.id:
@@ -111,12 +112,24 @@ async def reinstate(uow: UnitOfWork, step: SaleCancelled, undoing: Undoing) -> N
         at=at,
     )
     await retake_voucher_use(uow, order, honour=True)
-    was_lost = len(before.refunds.done) > step.refund_count  # so its goods never came back
-    await _follow(uow, order if was_lost else before, order)
+    await reopen_returns(uow, order, step.ended_return_ids, undoing)
+    rebook_credits(order, await uow.returns.of_order(order.id), at=at)
+    was_lost = any(not credit.return_id for credit in before.refunds.done[step.refund_count :])
+    await _follow(uow, order if was_lost else before, order)  # lost goods never came back
     await uow.flush()
     await _give_money_back(uow, order, step, undoing)
     if before.status is OrderStatus.REFUNDED:  # it cost nothing, and counted as paid
         await complete_sale(uow, order, at=at, by_credit=True)
+
+
+async def reopen_returns(
+    uow: UnitOfWork, order: Order, return_ids: Collection[ReturnId], undoing: Undoing
+) -> None:
+    """Open the returns again that ended with their order's cancellation."""
+    for order_return in await uow.returns.of_order(order.id):
+        if order_return.id in return_ids and not order_return.status.is_open:
+            order_return.reopen(actor=undoing.actor, at=await uow.now())
+            await sync_ticket(uow, order_return, actor=undoing.actor)
 
 
 async def require_no_returns(uow: UnitOfWork, order: Order, undoing: Undoing) -> None:

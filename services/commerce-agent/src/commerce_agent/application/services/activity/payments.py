@@ -18,6 +18,7 @@ from commerce_agent.domain.entities.activity.payments import (
     PaymentStep,
 )
 from commerce_agent.domain.entities.activity.step import CannotUndo
+from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.value_objects.ids import PaymentId
@@ -68,7 +69,9 @@ async def reverse_entered(
     receipt = entries[-1]
     if receipt.status is PaymentStatus.REVERSED:
         return []
-    await _require_reversible(uow, receipt, undoing)
+    await _require_reversible(receipt, undoing)
+    await undoing.take_back(await uow.activity.standing(entries[0].id, RestWaived))
+    await _require_no_waiver(uow, receipt, undoing)
 
     await reverse_receipt(uow, receipt, reason="", actor=undoing.actor, notify=False)
     await undoing.include([entry.id for entry in entries], PaymentStep)
@@ -115,7 +118,7 @@ async def take_off_applied(uow: UnitOfWork, step: MoneyApplied, undoing: Undoing
     await leave_unapplied(uow, await uow.orders.get(receipt.order_id), receipt)
 
 
-async def _require_reversible(uow: UnitOfWork, receipt: Payment, undoing: Undoing) -> None:
+async def _require_reversible(receipt: Payment, undoing: Undoing) -> None:
     if not receipt.is_recorded:
         raise CannotUndo("A provider took this payment, so it can only be refunded.")
     if receipt.is_advance or receipt.courier_account_id is not None:
@@ -124,7 +127,11 @@ async def _require_reversible(uow: UnitOfWork, receipt: Payment, undoing: Undoin
     if receipt.status is not PaymentStatus.PAID:
         message = Detail("Some of this payment has been refunded. Undo the refund first.")
         raise await undoing.later_step(receipt.id, message=message)
-    # Reopening an order takes its waivers back, which only their own undo should do.
-    for order_id in await lock_orders(uow, receipt.applied):
-        if order_id not in undoing.voiding and await uow.activity.standing(order_id, RestWaived):
+
+
+async def _require_no_waiver(uow: UnitOfWork, receipt: Payment, undoing: Undoing) -> None:
+    """Reopening an order takes its waivers back, which only their own undo should do."""
+    for order_id, order in (await lock_orders(uow, receipt.applied)).items():
+        keeps_waiver = order.written_off_as(WriteOffKind.WAIVED) and order_id not in undoing.voiding
+        if keeps_waiver and await uow.activity.standing(order_id, RestWaived):
             raise await undoing.later_step(order_id, RestWaived)

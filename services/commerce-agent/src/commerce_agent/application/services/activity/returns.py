@@ -4,7 +4,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Final
 
-from commerce_agent.application.services.activity.orders import owe_again
+from commerce_agent.application.services.activity.orders import owe_again, reopen_returns
 from commerce_agent.application.services.activity.stock import naming_later_use
 from commerce_agent.application.services.activity.undoing import Undoing
 from commerce_agent.application.services.activity.voiding import void_sale
@@ -173,10 +173,7 @@ async def _restore_order(
         count = effect.refund_count
         order.reinstate(effect.before, refund_count=count, hold=hold, actor=actor, at=at)
         await retake_voucher_use(uow, order, honour=True)
-        for other in await uow.returns.of_order(order.id):
-            if other.id in effect.ended_return_ids and not other.status.is_open:
-                other.reopen(actor=actor, at=at)
-                await sync_ticket(uow, other, actor=actor)
+        await reopen_returns(uow, order, effect.ended_return_ids, undoing)
         return
 
     if effect.has_settled and order.status.is_paid:

@@ -1,7 +1,7 @@
 """Undoing an activity, voiding a sale and taking back a payment."""
 
 import random
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
 from uuid import UUID
 
@@ -14,12 +14,14 @@ from commerce_agent.application.services.activity.voiding import void_sale
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.refund_reversal import find_payout
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.activity.accounts import ExpenseRecorded
 from commerce_agent.domain.entities.activity.bank import LineExplained
 from commerce_agent.domain.entities.activity.returns import RefundPaid
 from commerce_agent.domain.entities.activity.step import (
     ActivityNotFound,
     CannotUndo,
     Step,
+    StoredStep,
     Undoer,
     UndoNotAllowed,
 )
@@ -48,10 +50,17 @@ class UndoService:
     uow: UnitOfWorkFactory
     rng: random.Random = field(default_factory=random.Random)
 
-    async def undo(self, tenant_id: TenantId, activity_id: UUID, by: Undoer) -> Undone:
-        """Take back an activity's standing steps. Raises `ActivityNotFound`."""
+    async def undo(
+        self, tenant_id: TenantId, activity_id: UUID, by: Undoer, *, about: UUID | None = None
+    ) -> Undone:
+        """Take back an activity's standing steps. Raises `ActivityNotFound`.
+
+        Of an activity that did the same to many records, ``about`` picks one.
+        """
         async with self.uow(tenant_id) as uow:
             steps = await uow.activity.steps_of(activity_id)
+            if about is not None:
+                steps = _steps_about(steps, about)
             tap = steps[0].done if steps else None
             if tap is None or not by.may_see(tap):
                 raise ActivityNotFound
@@ -101,7 +110,7 @@ class UndoService:
             is_line = isinstance(step, LineExplained)
             linked = (await uow.bank_lines.get(subject_id)).entry_ids if is_line else []
         if tap is not None:
-            return await self.undo(tenant_id, tap.id, by)
+            return await self.undo(tenant_id, tap.id, by, about=subject_id)
 
         async with self.uow(tenant_id) as uow:  # apart, because orders are locked before a line
             undoing = await self._begin(uow, [*step.subject_ids, *linked], by)
@@ -138,6 +147,15 @@ class UndoService:
             await uow.conversations.find(conversation_id)
         await lock_orders(uow, order_ids)
         return Undoing(uow=uow, table=REVERSALS, actor=by.name, rng=self.rng)
+
+
+def _steps_about(steps: Sequence[StoredStep], subject_id: UUID) -> Sequence[StoredStep]:
+    """Return one record's steps if they can be undone without the others, or else all."""
+    named = [stored for stored in steps if subject_id in stored.step.subject_ids]
+    kinds = {type(stored.step) for stored in named}
+    other_kinds = {type(stored.step) for stored in steps if stored not in named}
+    is_side_expense = kinds == {ExpenseRecorded} and LineExplained not in other_kinds
+    return named if not named or kinds & other_kinds or is_side_expense else steps
 
 
 async def _commit(undoing: Undoing, by: Undoer) -> Undone:

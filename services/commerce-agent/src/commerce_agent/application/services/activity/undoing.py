@@ -3,12 +3,14 @@
 import random
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
+from datetime import datetime
 from enum import StrEnum
 from typing import Any
 from uuid import UUID
 
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.step import LaterStep, Step, StoredStep
+from shared.kernel.errors import Detail
 
 
 class Remainder(StrEnum):
@@ -44,6 +46,8 @@ class Undoing:
     """The orders that it voids, whose other steps stand in nothing's way."""
     retype: UUID | None = None
     """A voided sale that had no card, so that staff may want to enter it again."""
+    since: datetime | None = None
+    """When the first step that it takes back was taken. No older one is in its way."""
 
     async def take_back(self, steps: Sequence[StoredStep]) -> None:
         """Undo steps, the last one first. One that an earlier of them included is skipped."""
@@ -52,6 +56,7 @@ class Undoing:
             if stored.id not in {each.id for each in standing} and stored.step.subject_ids:
                 continue
             self._require_last(stored, standing)
+            self.since = self.since or (stored.done and stored.done.created_at)
             await self.uow.activity.mark_undone([stored])
             await self.table[type(stored.step)].undo(self.uow, stored.step, self)
             await self.uow.flush()
@@ -68,7 +73,11 @@ class Undoing:
     ) -> LaterStep:
         """Build the error that leads to a record's newest standing step, or else to the record."""
         steps = await self.uow.activity.standing(subject_id, *kinds)
-        return _in_the_way(subject_id, steps[-1] if steps else None, message)
+        last = steps[-1] if steps else None
+        if last and last.done and last.done.created_at >= (self.since or last.done.created_at):
+            return _in_the_way(subject_id, last, message)
+        unlisted = Detail("The customer, a courier or the platform has changed this since.")
+        return _in_the_way(subject_id, None, message or unlisted)
 
     async def _standing_beside(self, step: Step) -> Sequence[StoredStep]:
         return await self.uow.activity.standing(step.subject_ids[0]) if step.subject_ids else ()

@@ -15,6 +15,7 @@ from commerce_agent.application.services.payments.escalations import (
 )
 from commerce_agent.application.services.stock import restock_voided
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.accounts import ExpenseRecorded
 from commerce_agent.domain.entities.activity.orders import (
     OldDebtEntered,
     OrderStep,
@@ -36,7 +37,7 @@ async def void_entered(uow: UnitOfWork, step: OrderStep, undoing: Undoing) -> No
 async def void_sale(uow: UnitOfWork, order: Order, undoing: Undoing) -> None:
     """Take a sale out of the books with all that was entered for it, and open its cards again.
 
-    The order that it replaced stands again. Raises `LaterStep`, `CannotUndo`.
+    An order that staff replaced by it stands again. Raises `LaterStep`, `CannotUndo`.
     """
     if order.is_voided:
         return
@@ -49,8 +50,9 @@ async def void_sale(uow: UnitOfWork, order: Order, undoing: Undoing) -> None:
     await undoing.include([order.id], OrderStep)
 
     payment_cards = await _reverse_own_receipts(uow, order, undoing)
-    await _release_other_money(uow, order, undoing)
-    original_id = order.replaces
+    await undoing.take_back(await uow.activity.standing(order.id, ExpenseRecorded))
+    replacing = await uow.activity.standing(order.replaces, SaleCancelled) if order.replaces else ()
+    remainders = await _release_other_money(uow, order, undoing)
     at = await uow.now()
     await restock_voided(uow, order)
     order.void(actor=undoing.actor, at=at)
@@ -58,9 +60,11 @@ async def void_sale(uow: UnitOfWork, order: Order, undoing: Undoing) -> None:
     await resolve_overdue(uow, order, at=at)
     await uow.flush()
 
-    if original_id is not None:
-        await undoing.take_back(await uow.activity.standing(original_id, SaleCancelled))
-    if not await reopen_cards_of(uow, order.id, undoing) and original_id is None:
+    if replacing:  # the original takes the money again
+        await undoing.take_back(replacing)
+    else:
+        undoing.remainders |= remainders
+    if not await reopen_cards_of(uow, order.id, undoing) and not replacing:
         await detach_payments(uow, order.id, payment_cards)
         undoing.retype = order.id if entered is SaleEntered else None
 
@@ -106,14 +110,16 @@ async def _reverse_own_receipts(uow: UnitOfWork, order: Order, undoing: Undoing)
     return cards
 
 
-async def _release_other_money(uow: UnitOfWork, order: Order, undoing: Undoing) -> None:
+async def _release_other_money(uow: UnitOfWork, order: Order, undoing: Undoing) -> set[Remainder]:
     """Hold what else has paid the sale for its customer. Staff decide on a provider's money."""
     if not await paying_receipts(uow, order):
-        return
-    for receipt in await release_receipts(uow, order, actor=undoing.actor, at=await uow.now()):
+        return set()
+    receipts = await release_receipts(uow, order, actor=undoing.actor, at=await uow.now())
+    for receipt in receipts:
         await leave_unapplied(uow, await uow.orders.get(receipt.order_id), receipt)
-        if order.replaces is None:  # or else the original takes it again
-            is_own = receipt.is_recorded
-            undoing.remainders.add(Remainder.MONEY_KEPT if is_own else Remainder.PROVIDER_PAYMENT)
     await uow.activity.mark_undone(await uow.activity.standing(order.id, MoneyApplied))
     await uow.flush()  # the reports count what a cancelled order still has as a kept deposit
+    return {
+        Remainder.MONEY_KEPT if receipt.is_recorded else Remainder.PROVIDER_PAYMENT
+        for receipt in receipts
+    }

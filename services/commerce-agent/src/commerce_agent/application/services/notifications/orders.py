@@ -428,9 +428,11 @@ async def _rejection_reason(
 
 
 def _repeat_suffix(occasion: NotificationKind, order: Order, payments: Sequence[Payment]) -> str:
-    """Tell a notification from an earlier one of its kind: of another payment, or a number."""
+    """Tell a notification from an earlier one of its kind: another payment, number or parcel."""
     if occasion is NotificationKind.TRACKING_SET:
         return f" {order.version}"
+    if occasion in (NotificationKind.SHIPPED, NotificationKind.READY) and order.undo_count:
+        return f" {order.undo_count}"
     reversals = sum(1 for each in payments if each.reversed_by)
     suffix = " ".join(str(each) for each in (reversals, order.corrected_at) if each)
     return f" {suffix}" if suffix and occasion in _PAID else ""

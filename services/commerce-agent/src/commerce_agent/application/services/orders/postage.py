@@ -1,6 +1,6 @@
 """Postage that staff paid at a courier's counter, booked in the caller's transaction.
 
-It is an ordinary expense of its order, so it can be reversed like one.
+It is an ordinary expense of its order, so it can be undone by itself.
 """
 
 from dataclasses import dataclass

@@ -38,7 +38,7 @@ async def note_cancellation(uow: UnitOfWork, order: Order) -> None:
             if order.id in receipt.gross_applied
         },
         refund_count=len(order.refunds.done),
-        ended_returns=any(order_return.status.is_open for order_return in returns),
+        ended_return_ids=tuple(each.id for each in returns if each.status.is_open),
     )
     await uow.activity.note(step)
 

@@ -34,6 +34,7 @@ from commerce_agent.application.services.payments.receipts import (
 from commerce_agent.application.services.payments.returns import drop_paid_credits
 from commerce_agent.application.services.vouchers import retake_voucher_use
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.orders import RestWaived
 from commerce_agent.domain.entities.activity.payments import MoneyRecorded
 from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.entities.order import Order
@@ -287,7 +288,7 @@ async def _book_for_customer(
 
     for share in own_shares:
         await revive_expired(uow, share.order, honour_voucher=options.get("honour_voucher", False))
-        await _settle(uow, share, details, options, at)
+        await _settle(uow, payment, share, details, options, at)
         await uow.flush()  # the next order's voucher counts this one's use
     return payment
 
@@ -394,6 +395,7 @@ async def revive_expired(uow: UnitOfWork, order: Order, *, honour_voucher: bool)
 
 async def _settle(
     uow: UnitOfWork,
+    payment: Payment,
     share: ReceiptShare,
     details: ReceiptDetails,
     options: ReceiptOptions,
@@ -408,6 +410,8 @@ async def _settle(
     if options.get("waive_rest") and (rest := order.outstanding.amount - share.money):
         reason = options.get("waiver_reason", "")
         order.write_off(rest, WriteOffKind.WAIVED, reason=reason, actor=details.actor, at=at)
+        waived = Money(rest, order.currency)
+        await uow.activity.note(RestWaived(order_id=order.id, payment_id=payment.id, amount=waived))
     # Cash at hand-over leaves a transfer's proof waiting: the customer may have paid twice.
     is_cash_rest = details.method is ManualMethod.CASH and order.is_part_paid
     keeps_proof = is_cash_rest or order.is_paid_at_hand_over

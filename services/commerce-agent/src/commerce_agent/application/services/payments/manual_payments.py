@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Unpack
 
+from commerce_agent.application.services.orders.steps import note_cancellation
 from commerce_agent.application.services.payments.applications import (
     book_applied,
     end_payment_requests,
@@ -24,7 +25,7 @@ from commerce_agent.application.services.payments.corrections import (
     find_reversible,
     reverse_receipt,
 )
-from commerce_agent.application.services.payments.endings import end_if_settled
+from commerce_agent.application.services.payments.endings import end_if_settled, has_come_back
 from commerce_agent.application.services.payments.escalations import resolve_unapplied
 from commerce_agent.application.services.payments.held_money import read_held
 from commerce_agent.application.services.payments.refund_reversal import (
@@ -181,6 +182,8 @@ class ManualPaymentService:
             rest = order.outstanding.amount
             await uow.activity.note(RestWaived(order_id=order.id, amount=order.outstanding))
             order.write_off(rest, WriteOffKind.WAIVED, reason=reason, actor=actor, at=at)
+            if not order.paid and await has_come_back(uow, order):
+                await note_cancellation(uow, order)
             await end_if_settled(uow, order, actor=actor, at=at, by_credit=not order.paid)
             await uow.commit()
         await self.close_links(tenant_id, [order_id])

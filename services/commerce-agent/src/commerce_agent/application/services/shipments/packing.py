@@ -151,7 +151,7 @@ async def _prepare(uow: UnitOfWork, order: Order) -> None:
             order.prepare(at=await uow.now())
 
 
-async def ship_once(uow: UnitOfWork, order: Order) -> None:
+async def ship_once(uow: UnitOfWork, order: Order, new_tracking: str = "") -> None:
     """Ship a locked order unless it has left. Raises `Conflict` if it may not leave."""
     shipment = (await uow.shipments.latest_of([order.id])).get(order.id)
     is_stranded = shipment is not None and shipment.lacks_courier(order)
@@ -166,6 +166,8 @@ async def ship_once(uow: UnitOfWork, order: Order) -> None:
         raise CourierNotBooked(shipment_id=str(shipment.id))
     at = await uow.now()
     async with noting(uow, order, GoodsShipped):
+        if new_tracking:
+            order.set_tracking(new_tracking, at=at)
         await ship_order(uow, order, at=at)
     await process_rest(uow, order, at=at)
 

@@ -166,13 +166,14 @@ class TrackingService:
         async with self.uow(tenant_id) as uow:
             order = await _lock_parcel(uow, order_id, tracking)
             result = TrackingResult.CORRECTED if order.tracking else TrackingResult.ADDED
-            if _key(order.tracking) == _key(tracking):
-                result = TrackingResult.UNCHANGED
-            else:
-                order.set_tracking(tracking, at=await uow.now())
+            is_new = _key(order.tracking) != _key(tracking)
             if not order.fulfilment_status.is_dispatched:
                 result = TrackingResult.SHIPPED
-                await ship_once(uow, order)
+                await ship_once(uow, order, tracking if is_new else "")
+            elif is_new:
+                order.set_tracking(tracking, at=await uow.now())
+            else:
+                result = TrackingResult.UNCHANGED
             if result in (TrackingResult.SHIPPED, TrackingResult.ADDED):
                 await book_postage(uow, order, postage)
             await uow.commit()

@@ -24,11 +24,17 @@ class ExpenseRecorded(Step):
 
     expense_id: UUID
     account_id: MoneyAccountId | None = None
+    order_id: OrderId | None = None
 
     @classmethod
     def of(cls, expense: Expense) -> Self:
         amount = Money(expense.amount, expense.currency)
-        return cls(expense_id=expense.id, account_id=expense.money_account_id, amount=amount)
+        return cls(
+            expense_id=expense.id,
+            account_id=expense.money_account_id,
+            order_id=expense.order_id,
+            amount=amount,
+        )
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -5,7 +5,7 @@ from typing import ClassVar
 from uuid import UUID
 
 from commerce_agent.domain.entities.activity.step import Step
-from commerce_agent.domain.value_objects.ids import MessageId, OrderId, PaymentId
+from commerce_agent.domain.value_objects.ids import MessageId, OrderId, PaymentId, ReturnId
 from commerce_agent.domain.value_objects.orders.standing import Standing
 
 
@@ -43,12 +43,15 @@ class SaleCancelled(OrderStep):
     """What each receipt had paid of it."""
     refund_count: int = 0
     """How many refunds and credits it had. A lost parcel adds one."""
-    ended_returns: bool = False
+    ended_return_ids: tuple[ReturnId, ...] = ()
 
 
 @dataclass(frozen=True, kw_only=True)
 class RestWaived(OrderStep):
     kind: ClassVar[str] = "rest_waived"
+
+    payment_id: PaymentId | None = None
+    """The receipt with which it was waived, and with which it is undone."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -91,7 +91,12 @@ class SqlActivityLog(TenantStore):
             return
         key = step.subject_ids[0]
         named = await self._read(names_subject(key), activity_steps.c.kind == step.kind)
-        noted = [each for each in named if each.step.subject_ids[0] == key]
+        noted = [
+            each
+            for each in named
+            if each.step.subject_ids[0] == key
+            and (each.undone is None or each.undone.id == self._actor.request_id)
+        ]
         if noted:
             await self.mark_undone(noted)
         else:

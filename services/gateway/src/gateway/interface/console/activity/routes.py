@@ -56,8 +56,10 @@ async def one_activity_page(
 
 
 @router.post("/{activity_id:uuid}/undo")
-async def undo(view: CurrentView, activity_id: UUID, service: Service[UndoService]) -> Response:
-    attempt = service.undo(view.tenant_id, activity_id, view.caller.undoer)
+async def undo(
+    view: CurrentView, activity_id: UUID, service: Service[UndoService], about: UUID | None = None
+) -> Response:
+    attempt = service.undo(view.tenant_id, activity_id, view.caller.undoer, about=about)
     return await _confirm(view, attempt, _("Undone."))
 
 

@@ -38,7 +38,6 @@ from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
 from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
 from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from gateway.domain.entities.api_key import Right, Scope
-from gateway.interface.console.activity.retyping import retype_sale
 from gateway.interface.console.delivery.warnings import time_errors, warning_texts, with_warnings
 from gateway.interface.console.forms import (
     FieldError,
@@ -65,6 +64,7 @@ from gateway.interface.console.orders.proposal_start import (
     get_proposed_order,
     proposal_form,
 )
+from gateway.interface.console.orders.retyping import retype_sale
 from gateway.interface.console.orders.sale_fields import Tendered
 from gateway.interface.console.orders.shortages import (
     StockError,

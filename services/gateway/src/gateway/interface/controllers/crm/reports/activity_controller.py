@@ -110,8 +110,8 @@ async def list_activity(
 ) -> PageOf[ActivityResponse]:
     """List what was decided and undone, newest first.
 
-    A caller sees everyone's with the scopes `payments:record`, `orders:write`, `stock:write` and
-    `bank:read`, and otherwise only their own.
+    A caller sees everyone's with the scopes `payments:record`, `orders:write`, `products:write`,
+    `stock:write` and `bank:read`, and otherwise only their own.
     """
     wanted = ActivityFilter(since=since, until=until, subject_id=subject_id, only_undos=only_undos)
     page = await activity.list(tenant, caller.undoer, wanted, limit=limit, cursor=cursor)
@@ -128,14 +128,20 @@ async def get_activity(
 
 @router.post("/activity/{activity_id}/undo", responses=errors(404, 409))
 async def undo_activity(
-    tenant: Reader, activity_id: UUID, caller: CurrentCaller, service: Service[UndoService]
+    tenant: Reader,
+    activity_id: UUID,
+    caller: CurrentCaller,
+    service: Service[UndoService],
+    subject_id: Annotated[
+        UUID | None, Query(description="Of a step on many records, undo only this one's.")
+    ] = None,
 ) -> UndoResponse:
     """Take back all steps of an activity. The customer gets no message.
 
     A caller who sees only their own activity can undo it for ten minutes. The error `later_step`
     names the `activity_id` to undo first.
     """
-    return UndoResponse.of(await service.undo(tenant, activity_id, caller.undoer))
+    return UndoResponse.of(await service.undo(tenant, activity_id, caller.undoer, about=subject_id))
 
 
 @router.post("/orders/{order_id}/void", responses=errors(404, 409))
