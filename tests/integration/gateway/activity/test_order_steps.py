@@ -9,6 +9,7 @@ from shared.kernel.clock import utc_now
 from tests.support.gateway.app import is_problem
 from tests.support.gateway.corrections import rupiah
 from tests.support.gateway.work import lines_of
+from tests.support.money.questions import as_answered, ask
 
 WAIVE = ("waive", {"reason": "langganan"})
 SHIP = ("ship", {"tracking": "JNE 0123456789"})
@@ -265,7 +266,10 @@ async def test_a_rest_that_was_waived_with_a_payment_goes_with_that_payment_only
     order = await erring.work.placed(("GAMIS-M", 2))
     undo_first = await erring.receives(order["id"], 50_000)
     before = await erring.state()
-    undo_second = await erring.receives(order["id"], 100_000, difference="waive", allow_partial=False)
+    page, url, form = await ask(erring, "form", order["id"], 100_000)
+    undo_second = await erring.did(
+        url.removeprefix("/console"), **form | as_answered(page, "waive")
+    )
 
     refused = await erring.post(undo_first)
 

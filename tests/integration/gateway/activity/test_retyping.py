@@ -39,3 +39,17 @@ async def test_two_taps_void_a_sale_and_one_more_enters_it_again(erring, gateway
         assert await page_problems(page) == []
 
     assert (await erring.stored("orders", columns))[1:] == [entered]
+
+
+async def test_the_day_and_the_credit_stay_when_the_customer_is_changed(erring):
+    item = erring.work._items["GAMIS-M"]
+    terms = {"sold_at": "2027-01-02T09:30", "pay_by": "2027-01-25", "is_handed_over": "true"}
+    rows = {"product": item["product_id"], "variant": item["variant_id"], "quantity": "2"}
+
+    chosen = await erring.post(
+        f"/orders/new/customer/preview?chosen={erring.customer}", **rows | terms
+    )
+
+    page = await erring.page(chosen.headers["hx-redirect"])
+    assert 'value="2027-01-02T09:30"' in page
+    assert 'value="2027-01-25"' in page

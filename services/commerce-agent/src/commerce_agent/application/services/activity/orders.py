@@ -63,6 +63,7 @@ async def take_back_waiver(uow: UnitOfWork, step: RestWaived, undoing: Undoing) 
     order = await _get_standing(uow, step.order_id, undoing)
     if waived := min(step.amount.amount, order.written_off_as(WriteOffKind.WAIVED)):
         await owe_again(uow, order, undoing, waived=waived)
+        rebook_credits(order, await uow.returns.of_order(order.id), at=await uow.now())
 
 
 async def owe_again(uow: UnitOfWork, order: Order, undoing: Undoing, *, waived: int = 0) -> None:

@@ -49,7 +49,7 @@ from gateway.interface.console.orders.quantities import (
     parse_row_steps,
     units_by_variant,
 )
-from gateway.interface.console.orders.sale_fields import SaleFields
+from gateway.interface.console.orders.sale_fields import SaleFields, SaleTerms
 from gateway.interface.console.orders.shortages import ShortageFields
 from gateway.interface.console.pricing.deposits import parse_deposit
 from gateway.interface.console.pricing.fields import AdjustmentForm
@@ -125,7 +125,7 @@ def _custom_item(name: str, price: str, quantity: Exact, currency: str) -> Order
     return OrderItem(name=name, unit_price=unit_price, quantity=quantity)
 
 
-class EnteredForm(ItemsForm, AdjustmentForm):
+class EnteredForm(ItemsForm, AdjustmentForm, SaleTerms):
     """The part of the order form that stays when staff choose another customer."""
 
     note: str = Field(default="", max_length=limits.ORDER_NOTE)

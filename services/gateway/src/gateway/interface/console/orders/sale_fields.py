@@ -32,21 +32,26 @@ Tendered: TypeAlias = Annotated[int | None, Query(ge=0, lt=MAX_TYPED_AMOUNT)]
 """The cash given for a sale that was just made, in minor units."""
 
 
-class SaleFields(FormModel):
+class SaleTerms(FormModel):
+    """When a sale was made and is to be paid, whoever its customer is."""
+
+    sold_at: NaiveDatetime | None = None
+    """In the shop's time zone."""
+    on_credit: bool = False
+    pay_by: date | None = None
+    is_handed_over: bool = False
+
+
+class SaleFields(SaleTerms):
     proposal: ProposalId | None = None
     basket: OrderId | None = None
     """The basket whose recap the customer has seen."""
     is_recorded: bool = False
     """The form began with a proposal or a recorded order."""
     starts_silent: bool = False
-    sold_at: NaiveDatetime | None = None
-    """In the shop's time zone."""
     message_at: AwareDatetime | None = None
     """The exact time of a proposal, since ``sold_at`` has only minutes."""
     goods_total: str = Field(default="", max_length=limits.AMOUNT)
-    on_credit: bool = False
-    pay_by: date | None = None
-    is_handed_over: bool = False
 
     def recorded_sale(self, view: View) -> RecordedSale:
         """Raises `FieldError`, `RightMissing`."""
