@@ -56,7 +56,7 @@ class Undoing:
             if stored.id not in {each.id for each in standing} and stored.step.subject_ids:
                 continue
             self._require_last(stored, standing)
-            self.since = self.since or (stored.done and stored.done.created_at)
+            self.since = self.since or (stored.done.created_at if stored.done else None)
             await self.uow.activity.mark_undone([stored])
             await self.table[type(stored.step)].undo(self.uow, stored.step, self)
             await self.uow.flush()
