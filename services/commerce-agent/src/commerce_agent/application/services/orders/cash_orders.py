@@ -2,11 +2,11 @@
 
 from dataclasses import dataclass
 
-from commerce_agent.application.services.orders.steps import note_cancellation, noting
+from commerce_agent.application.services.orders.steps import noting
 from commerce_agent.application.services.orders.transitions import ship_order
 from commerce_agent.application.services.payments.booking import AlreadyPaid
 from commerce_agent.application.services.payments.cod.credits import replace_credits
-from commerce_agent.application.services.payments.endings import take_back_order
+from commerce_agent.application.services.payments.endings import note_cancellation, take_back_order
 from commerce_agent.application.services.payments.held_money import use_held_money
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory

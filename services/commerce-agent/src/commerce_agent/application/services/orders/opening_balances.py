@@ -8,10 +8,10 @@ from commerce_agent.application.services.orders.counter_sales import (
     tab_method,
 )
 from commerce_agent.application.services.orders.deposits import require_due_date
-from commerce_agent.application.services.orders.steps import note_cancellation, note_correction
+from commerce_agent.application.services.orders.steps import note_correction
 from commerce_agent.application.services.orders.transitions import allocate_number
 from commerce_agent.application.services.payments.applications import close_outdated_links
-from commerce_agent.application.services.payments.endings import end_if_settled
+from commerce_agent.application.services.payments.endings import end_if_settled, note_cancellation
 from commerce_agent.application.services.payments.escalations import resolve_overdue
 from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory

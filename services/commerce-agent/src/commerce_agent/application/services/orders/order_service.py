@@ -16,7 +16,7 @@ from commerce_agent.application.services.orders.changes import (
 )
 from commerce_agent.application.services.orders.postage import Postage, book_postage
 from commerce_agent.application.services.orders.recaps import require_current_terms, show_order
-from commerce_agent.application.services.orders.steps import note_cancellation, noting
+from commerce_agent.application.services.orders.steps import noting
 from commerce_agent.application.services.orders.transitions import (
     confirm_order,
     deliver_order,
@@ -26,6 +26,7 @@ from commerce_agent.application.services.orders.transitions import (
 from commerce_agent.application.services.payments.endings import (
     cancel_order,
     has_come_back,
+    note_cancellation,
     notify_cancelled,
     take_back_order,
 )

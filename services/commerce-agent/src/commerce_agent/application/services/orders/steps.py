@@ -5,7 +5,6 @@ from contextlib import asynccontextmanager
 
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.orders import (
-    SaleCancelled,
     SaleCorrected,
     StandingChanged,
 )
@@ -20,27 +19,6 @@ async def noting(uow: UnitOfWork, order: Order, kind: type[StandingChanged]) -> 
     yield
     if order.standing != before:
         await uow.activity.note(kind(order_id=order.id, before=before, after=order.standing))
-
-
-async def note_cancellation(uow: UnitOfWork, order: Order) -> None:
-    """Note how a placed order stands before it is cancelled."""
-    if order.number is None or order.called_off is not None or not uow.activity.is_noting:
-        return
-    receipts = await uow.payments.receipts_of(order.id)
-    returns = await uow.returns.of_order(order.id)
-    step = SaleCancelled(
-        order_id=order.id,
-        amount=order.total,
-        before=order.standing,
-        receipts={
-            receipt.id: receipt.gross_applied[order.id]
-            for receipt in receipts
-            if order.id in receipt.gross_applied
-        },
-        refund_count=len(order.refunds.done),
-        ended_return_ids=tuple(each.id for each in returns if each.status.is_open),
-    )
-    await uow.activity.note(step)
 
 
 async def note_correction(uow: UnitOfWork, order: Order, *, total: Money) -> None:

@@ -9,13 +9,12 @@ from zoneinfo import ZoneInfo
 from commerce_agent.application.services.deadlines.timers import schedule_expiry
 from commerce_agent.application.services.orders.changes import PLATFORM, find_replaced
 from commerce_agent.application.services.orders.shortages import require_not_sold_out
-from commerce_agent.application.services.orders.steps import note_cancellation
 from commerce_agent.application.services.payments.applications import (
     carry_receipts,
     complete_sale,
     release_receipts,
 )
-from commerce_agent.application.services.payments.endings import cancel_order
+from commerce_agent.application.services.payments.endings import cancel_order, note_cancellation
 from commerce_agent.application.services.payments.escalations import resolve_overdue
 from commerce_agent.application.services.payments.methods import require_current_payment_terms
 from commerce_agent.application.services.payments.proof_placement import take_waiting_proofs

@@ -16,6 +16,7 @@ from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.services.tickets.returns import sync_ticket
 from commerce_agent.application.tasks import notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.orders import SaleCancelled
 from commerce_agent.domain.entities.order import CancellationRequest, Order
 from commerce_agent.domain.entities.order_return import ReturnAmounts
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
@@ -60,6 +61,27 @@ async def end_if_settled(
     else:
         await complete_sale(uow, order, at=at, by_credit=by_credit)
     await uow.flush()  # its events come before those of a refund that follows
+
+
+async def note_cancellation(uow: UnitOfWork, order: Order) -> None:
+    """Note how a placed order stands before it is cancelled."""
+    if order.number is None or order.called_off is not None or not uow.activity.is_noting:
+        return
+    receipts = await uow.payments.receipts_of(order.id)
+    returns = await uow.returns.of_order(order.id)
+    step = SaleCancelled(
+        order_id=order.id,
+        amount=order.total,
+        before=order.standing,
+        receipts={
+            receipt.id: receipt.gross_applied[order.id]
+            for receipt in receipts
+            if order.id in receipt.gross_applied
+        },
+        refund_count=len(order.refunds.done),
+        ended_return_ids=tuple(each.id for each in returns if each.status.is_open),
+    )
+    await uow.activity.note(step)
 
 
 async def take_back_order(

@@ -7,7 +7,6 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Unpack
 
-from commerce_agent.application.services.orders.steps import note_cancellation
 from commerce_agent.application.services.payments.applications import (
     book_applied,
     end_payment_requests,
@@ -25,7 +24,11 @@ from commerce_agent.application.services.payments.corrections import (
     find_reversible,
     reverse_receipt,
 )
-from commerce_agent.application.services.payments.endings import end_if_settled, has_come_back
+from commerce_agent.application.services.payments.endings import (
+    end_if_settled,
+    has_come_back,
+    note_cancellation,
+)
 from commerce_agent.application.services.payments.escalations import resolve_unapplied
 from commerce_agent.application.services.payments.held_money import read_held
 from commerce_agent.application.services.payments.refund_reversal import (
