@@ -134,10 +134,10 @@ def lines(order):
     ]
 
 
-async def audit_books(db, shop):
+async def audit_books(db, shop, *more_areas):
     """Return the audit's findings on a shop's orders, money and stock."""
     bounds = Bounds(faults_until=datetime(2999, 1, 1, tzinfo=UTC))
-    rules = [rule for area in _AREAS for rule in area.RULES]
+    rules = [rule for area in (*_AREAS, *more_areas) for rule in area.RULES]
     async with db.admin() as connection:
         found = await audit_database(connection, bounds=bounds, rules=rules, tenants=[shop.id])
     return [str(each) for each in found]

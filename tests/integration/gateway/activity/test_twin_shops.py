@@ -1,0 +1,44 @@
+"""Twin shops end with equal books, although one owner makes a mistake at every fifth step.
+
+``MONEY_SEEDS=100-110`` plays other days. A failure prints its steps, and ``-rP`` what happened.
+"""
+
+import pytest
+import pytest_asyncio
+
+from commerce_agent.application.services.activity.table import REVERSALS
+from shared.persistence.database import open_database
+from tests.support.money.seeds import FEW_SEEDS
+from tests.support.money.twins.play import RacingTwins, Twins
+from tests.support.money.twins.shop import TwinShop
+
+pytestmark = pytest.mark.timeout(300)
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def shops(http, gateway_db):
+    async with open_database(gateway_db.settings) as database:
+        yield [await TwinShop(http, gateway_db, database).open() for _ in range(2)]
+
+
+@pytest.mark.parametrize("seed", FEW_SEEDS)
+@pytest.mark.parametrize("owners", [Twins, RacingTwins], ids=["alone", "racing"])
+async def test_undone_mistakes_leave_no_trace_in_the_books(shops, owners, seed):
+    twins = owners(*shops, f"{owners.__name__} {seed}")
+
+    await twins.play(60)
+
+    print(dict(twins.counts), dict(twins.erred), sep="\n")  # noqa: T201 - shown by -rP
+    assert twins.counts["mistakes"] >= 12
+
+
+async def test_every_kind_of_step_is_made_by_mistake(shops):
+    """A new row of the undo table needs a choice in ``choices.py`` that leads to its step."""
+    twins = Twins(*shops, 1)
+
+    def missing():
+        return {step.kind for step in REVERSALS} - set(twins.erred)
+
+    await twins.play(200, every=1, until=lambda: not missing())
+
+    assert missing() == set()

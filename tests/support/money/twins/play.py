@@ -1,0 +1,195 @@
+"""Two owners who take the same true steps. One of them also makes mistakes, and undoes them."""
+
+import asyncio
+import random
+from collections import Counter
+
+from ai_platform.audit import bank_lines
+from tests.support.gateway.corrections import audit_books
+from tests.support.money.twins.choices import Choices
+from tests.support.money.twins.shop import Event
+
+_OFTEN = {
+    "counter_sale": 3,
+    "typed_order": 4,
+    "chat_shows_sale": 3,
+    "record_card": 4,
+    "pay": 2,
+    "instalment": 2,
+    "ship": 2,
+}
+"""How much likelier than others these true steps are."""
+_DELAYS = (0, 0, 1, 3, 6, 12, 25)
+"""After how many true steps she may notice a mistake."""
+_MAX_ATTEMPTS = 30
+
+
+class Twins:
+    """``counts`` says what happened, and ``erred`` which kinds of step the mistakes had."""
+
+    def __init__(self, careful, erring, seed):
+        self.careful = careful
+        self.erring = erring
+        self.rng = random.Random(seed)
+        self.counts = Counter()
+        self.erred = Counter()
+        self.log = []
+        self._tried = Counter()
+        self._mistakes = {}
+        """Each standing mistake's outcome, with the true step after which she notices it."""
+        self._true = {}
+        """Each true tap's outcome in the erring shop, by its activity."""
+
+    async def play(self, steps, *, every=5, until=lambda: False):
+        """Make a mistake at ``every`` step, undo all of them, and compare and audit the shops."""
+        try:
+            for step in range(1, steps + 1):
+                if step % every == 0:
+                    await self._err()
+                await self._true_step()
+                if until():
+                    break
+            await self._correct(list(self._mistakes))
+            await self._compare()
+            assert await self.erring.shown_balances() == await self.careful.shown_balances()
+            for twin in (self.careful, self.erring):
+                assert await audit_books(twin.db, twin.shop, bank_lines) == []
+        except Exception as error:
+            error.add_note("\n".join(self.log))
+            raise
+
+    async def undo(self, activity_id):
+        """Tap Undo in the erring shop, and return the later activity that is in the way."""
+        return await self.erring.undo(activity_id)
+
+    async def meanwhile(self, tap, due):
+        """Undo the mistakes that are ``due``, and take a true tap in the erring shop."""
+        await self._correct(due)
+        return await self.erring.take(tap)
+
+    async def _true_step(self):
+        choices = Choices(self.careful, self.rng).all()
+        weights = [_OFTEN.get(name, 1) for name in choices]
+        taps = None
+        while not taps:
+            [name] = self.rng.choices(list(choices), weights)
+            taps = await choices[name]()
+
+        for tap in taps:
+            if isinstance(tap, Event):
+                self.log.append(f"event {tap}")
+                await tap.happen(self.careful)
+                await tap.happen(self.erring)
+                continue
+            expected = await self.careful.take(tap)
+            if expected.refusal:
+                self.counts[f"refused {name}: {expected.refusal[-190:-50]}"] += 1
+                return
+            now = self.counts["true taps"]
+            due = [mistake for mistake, at in self._mistakes.items() if at <= now]
+            await self._follow(expected, await self.meanwhile(tap, due))
+            await self._correct([mistake for mistake in due if mistake in self._mistakes])
+            self.counts["true taps"] += 1
+            if due and not self._mistakes:
+                await self._compare()
+
+    async def _follow(self, expected, outcome):
+        """Get a true tap's outcome in the erring shop.
+
+        She notices a refusal, or a confirmation with other steps or amounts than the true ones.
+        She then takes that tap back, undoes her mistakes, and taps again.
+        """
+        self.log.append(f"true  {expected.tap} -> {outcome.steps or outcome.refusal}")
+        if outcome.steps != expected.steps and self._mistakes:
+            self.counts["noticed"] += 1
+            if outcome.activity_id:
+                self._mistakes[outcome] = 0
+            await self._correct(list(reversed(self._mistakes)))
+            return await self._follow(expected, await self.erring.take(expected.tap))
+        assert outcome.steps == expected.steps, f"the twins differ at {expected.tap}"
+        self._true[outcome.activity_id] = outcome
+        return None
+
+    async def _err(self):
+        """Make one of the mistakes that the shop offers now, the rarest so far first."""
+        choices = Choices(self.erring, self.rng).all()
+        names = self.rng.sample(list(choices), len(choices))
+        for name in sorted(names, key=self._tried.__getitem__):
+            taps = await choices[name]() or []
+            if any(isinstance(tap, Event) for tap in taps):
+                continue
+            for tap in taps:
+                outcome = await self.erring.take(tap)
+                if outcome.refusal:
+                    break
+                self.log.append(f"WRONG {tap} -> {outcome.steps}")
+                self.counts["mistakes"] += 1
+                self.erred.update(kind for kind, _amount in outcome.steps)
+                self._mistakes[outcome] = self.counts["true taps"] + self.rng.choice(_DELAYS)
+            if any(mistake.tap in taps for mistake in self._mistakes):
+                self._tried[name] += 1
+                return
+
+    async def _correct(self, mistakes):
+        """Undo mistakes, and take the true taps again that had to be undone for that."""
+        again = []
+        for mistake in mistakes:
+            await self._take_back(mistake, again)
+        for outcome in sorted(again, key=lambda each: each.activity_id):
+            self.counts["true taps repeated"] += 1
+            await self._follow(outcome, await self.erring.take(outcome.tap))
+
+    async def _take_back(self, outcome, again):
+        """Undo a tap, after each later one that the console leads to."""
+        is_true = outcome.activity_id in self._true
+        for _ in range(_MAX_ATTEMPTS):
+            self.log.append(f"undo  #{outcome.tap.number}")
+            before = await self.erring.standing_activities() if is_true else set()
+            later_id = await self.undo(outcome.activity_id)
+            if later_id is None:
+                break
+            known = self._true | {mistake.activity_id: mistake for mistake in self._mistakes}
+            assert later_id in known, "the step in the way does not stand"
+            self.counts[f"later_step: {'true' if later_id in self._true else 'mistake'}"] += 1
+            await self._take_back(known[later_id], again)
+        else:
+            raise AssertionError("a later step stays in the way")
+
+        self._mistakes.pop(outcome, None)
+        if is_true:  # a voided sale takes its payments along
+            undone = before - await self.erring.standing_activities() | {outcome.activity_id}
+            again += [self._true.pop(key) for key in undone if key in self._true]
+
+    async def _compare(self):
+        self.counts["comparisons"] += 1
+        careful, erring = await asyncio.gather(self.careful.books(), self.erring.books())
+        differences = {
+            name: (careful.get(name), erring.get(name))
+            for name in careful | erring
+            if careful.get(name) != erring.get(name)
+        }
+        assert not differences, f"the books differ: {differences}"
+
+
+class RacingTwins(Twins):
+    """Both members tap Undo for each mistake that is due, while one of them takes a true step."""
+
+    async def meanwhile(self, tap, due):
+        if not due:
+            return await self.erring.take(tap)
+        self.log.append(f"race  {[mistake.tap.number for mistake in due]}")
+        self.counts["races"] += 1
+        undos = [
+            self._soon(self.erring.undo(mistake.activity_id, member))
+            for mistake in due
+            for member in (0, 1)
+        ]
+        outcome, *_ = await asyncio.gather(self._soon(self.erring.take(tap)), *undos)
+        return outcome
+
+    def _soon(self, request):
+        async def after(seconds):
+            await asyncio.sleep(seconds)
+            return await request
+
+        return after(self.rng.uniform(0, 0.02))
