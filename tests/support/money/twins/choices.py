@@ -175,7 +175,8 @@ class Choices:
     async def refund(self):
         order = await self._order("status IN ('paid', 'delivered') AND NOT is_opening_balance")
         line = order and await self._line_of(order)
-        return self._on(order, "refund", by_hand=True, items=[{"line_id": line, "quantity": 1}])
+        body = {"by_hand": True, "items": [{"line_id": line, "quantity": 1}]}
+        return order and [Tap(f"/v1/crm/orders/{order['name']}/refund", body)]
 
     async def decide_proof(self):
         order = await self._order(f"{UNPAID} AND proof_at IS NOT NULL")

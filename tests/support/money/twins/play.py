@@ -56,6 +56,7 @@ class Twins:
                 assert await audit_books(twin.db, twin.shop, bank_lines) == []
         except Exception as error:
             error.add_note("\n".join(self.log))
+            print("COUNTS", dict(self.counts))
             raise
 
     async def undo(self, activity_id):
@@ -83,7 +84,7 @@ class Twins:
                 continue
             expected = await self.careful.take(tap)
             if expected.refusal:
-                self.counts[f"refused {name}: {expected.refusal[-190:-50]}"] += 1
+                self.counts[f"refused {name}: {expected.refusal[:110]}"] += 1
                 return
             now = self.counts["true taps"]
             due = [mistake for mistake, at in self._mistakes.items() if at <= now]
@@ -121,6 +122,7 @@ class Twins:
             for tap in taps:
                 outcome = await self.erring.take(tap)
                 if outcome.refusal:
+                    self.counts[f"refused {name}: {outcome.refusal[:110]}"] += 1
                     break
                 self.log.append(f"WRONG {tap} -> {outcome.steps}")
                 self.counts["mistakes"] += 1

@@ -162,7 +162,8 @@ class TwinShop:
         path, body = await self._with_ids(tap)
         if not path.startswith("/console"):
             content = {"content" if isinstance(body, str) else "json": body}
-            request = {"url": self.api.base + path, "headers": self.api.key} | content
+            url = path if path.startswith("/v1") else self.api.base + path
+            request = {"url": url, "headers": self.api.key} | content
         else:
             request = {"url": path, "headers": self.members[0], "data": body}
         response = await self.http.request(tap.method, **request)
@@ -176,7 +177,8 @@ class TwinShop:
             if kind in _CREATED:
                 self.ids[tap.made(_CREATED[kind])] = data[_CREATED[kind]]
         if not outcome.steps:
-            outcome.refusal = response.headers.get("x-done") or response.text[:300]
+            outcome.refusal = response.headers.get("x-done") or response.text.partition("detail")[2]
+            outcome.refusal = outcome.refusal[:220] or "nothing changed"
         elif path == "/courier-payouts":
             self.ids[tap.made("entry_id")] = response.json()["entry_id"]
         return outcome
