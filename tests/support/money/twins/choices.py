@@ -142,7 +142,7 @@ class Choices:
 
     async def pay_rounded(self):
         order = await self._order(f"{UNPAID} AND outstanding > 9000")
-        return order and self._receipt(order, order["outstanding"] - 200, accept_near=True)
+        return order and self._receipt(order, order["outstanding"] + 200, accept_near=True)
 
     async def pay_debts(self):
         order = await self._order(f"{UNPAID} AND collect_later AND outstanding > 9000")
