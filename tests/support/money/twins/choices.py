@@ -32,6 +32,16 @@ IN_SHOP = "status IN ('confirmed', 'paid') AND fulfilment_status IN ('unfulfille
 GONE = "status <> 'cancelled' AND fulfilment_status IN ('shipped', 'delivered')"
 MAY_LEAVE = "(status = 'paid' OR collect_later OR payment_method = 'cod')"
 COD_SENT = f"{UNPAID} AND payment_method = 'cod' AND {GONE}"
+_DIFFERENCES = {
+    "part": -30_000,
+    "waive": -20_000,
+    "fee": -2_500,
+    "rounding": -500,
+    "change": 5_000,
+    "debts": 20_000,
+    "keep": 30_000,
+}
+"""By how much the money is off, for each answer."""
 _RETURN_STEPS = {
     "approve": "requested",
     "refuse": "requested",
@@ -141,8 +151,18 @@ class Choices:
         return order and self._receipt(order, order["outstanding"] + 25_000, allow_overpayment=True)
 
     async def pay_rounded(self):
-        order = await self._order(f"{UNPAID} AND outstanding > 9000")
-        return order and self._receipt(order, order["outstanding"] + 200, accept_near=True)
+        order = await self._order(f"{UNPAID} AND mod(outstanding, 1000) > 0")
+        amount = order and order["outstanding"] + -order["outstanding"] % 1_000
+        return order and self._receipt(order, amount, accept_near=True)
+
+    async def answer_difference(self):
+        order = await self._order(f"{UNPAID} AND outstanding > 50000 AND payment_method <> 'cod'")
+        if not order:
+            return None
+        answer = self.rng.choice([*_DIFFERENCES])
+        form = {"amount": order["outstanding"] + _DIFFERENCES[answer], "answer": answer}
+        form["method"] = "bank_transfer" if answer == "fee" else "cash"
+        return [Tap(f"/console/orders/{order['name']}/record-payment", form)]
 
     async def pay_debts(self):
         order = await self._order(f"{UNPAID} AND collect_later AND outstanding > 9000")
@@ -252,7 +272,8 @@ class Choices:
 
     async def match_card(self):
         card = await self._card("kind = 'order'")
-        hers = f"(SELECT customer_id FROM conversations WHERE id = '{card and card['conversation_id']}')"
+        chat_id = card and card["conversation_id"]
+        hers = f"(SELECT customer_id FROM conversations WHERE id = '{chat_id}')"
         order = card and await self._order(f"status <> 'cancelled' AND customer_id = {hers}")
         return order and [Tap(f"/console/proposals/{card['name']}/dismiss?same_as={order['name']}")]
 

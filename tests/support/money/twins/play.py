@@ -16,6 +16,7 @@ _OFTEN = {
     "record_card": 4,
     "pay": 2,
     "instalment": 2,
+    "answer_difference": 2,
     "ship": 2,
 }
 """How much likelier than others these true steps are."""

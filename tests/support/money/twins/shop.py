@@ -167,6 +167,11 @@ class TwinShop:
         else:
             request = {"url": path, "headers": self.members[0], "data": body}
         response = await self.http.request(tap.method, **request)
+        if "answer" in body and (
+            asked := LexborHTMLParser(response.text).css_first("[name=asked]")
+        ):
+            request["data"] = body | {"asked": asked.attrs["value"]}
+            response = await self.http.request(tap.method, **request)
         assert not response.is_server_error, f"{tap}: {response.text}"
 
         outcome = Outcome(tap)
