@@ -142,8 +142,9 @@ class Twins:
             self.counts["true taps repeated"] += 1
             await self._follow(outcome, await self.erring.take(outcome.tap))
 
-    async def _take_back(self, outcome, again):
+    async def _take_back(self, outcome, again, waiting=()):
         """Undo a tap, after each later one that the console leads to."""
+        assert outcome not in waiting, "two steps are in each other's way"
         is_true = outcome.activity_id in self._true
         for _ in range(_MAX_ATTEMPTS):
             self.log.append(f"undo  #{outcome.tap.number}")
@@ -154,7 +155,7 @@ class Twins:
             known = self._true | {mistake.activity_id: mistake for mistake in self._mistakes}
             assert later_id in known, "the step in the way does not stand"
             self.counts[f"later_step: {'true' if later_id in self._true else 'mistake'}"] += 1
-            await self._take_back(known[later_id], again)
+            await self._take_back(known[later_id], again, (*waiting, outcome))
         else:
             raise AssertionError("a later step stays in the way")
 

@@ -82,7 +82,7 @@ class Tap:
         return f"<{field_name}:{self.number}>"
 
     def __str__(self):
-        return f"#{self.number} {self.path} {self.body}".replace(", 'currency': 'IDR'", "")
+        return f"#{self.number} {self.path} {self.body}".replace("\n", " ")
 
 
 @dataclass(eq=False)
@@ -122,7 +122,7 @@ class TwinShop:
         must = self.api.must
         methods = {"methods": ["bank_transfer", "cod", "cash"], "bank_accounts": [ACCOUNT]}
         await must("PUT", "/payment-methods", methods)
-        await must("PUT", "/selling", SELLING | {"most_per_line": 100})
+        await must("PUT", "/selling", SELLING | {"most_per_line": 100, "most_holds": 100})
         for name, variants in GOODS.items():
             product = await must("POST", "/products", {"name": name, "variants": variants})
             for variant in product["variants"]:
@@ -214,8 +214,10 @@ class TwinShop:
                 books[f"account {account['kind']} {account['name']}"] = balance
         for product in (await must("GET", "/products"))["data"]:
             for variant in product["variants"]:
-                for name in ("on_hand", "reserved", "cost", "price", "stock_mode"):
+                for name in ("on_hand", "reserved", "price", "stock_mode"):
                     books[f"{variant['sku']} {name}"] = variant[name]
+        for level in (await must("GET", "/stock"))["data"]:
+            books[f"{level['sku']} cost"] = level["cost"]
         total = (await must("GET", "/reports/gross-profit"))["total"]
         books |= {name: total[name]["amount"] for name in ("cost", "gross_profit", "net_profit")}
         for line in (await must("GET", "/bank-lines?limit=100"))["data"]:
