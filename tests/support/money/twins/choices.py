@@ -8,6 +8,7 @@ from functools import partial
 from uuid import UUID, uuid4
 from zoneinfo import ZoneInfo
 
+from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
 from commerce_agent.domain.entities.proposals.content import (
     ProposedLine,
     ProposedOrder,
@@ -15,6 +16,7 @@ from commerce_agent.domain.entities.proposals.content import (
 )
 from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.value_objects.delivery import PICK_UP
+from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from shared.kernel.clock import utc_now
 from shared.kernel.money import Money
@@ -204,6 +206,22 @@ class Choices:
             return self._on(order, "reject-proof", reason="belum masuk")
         return self._on(order, "approve-proof")
 
+    async def decline_change(self):
+        order = await self._order(f"{UNPAID} AND payment_question_at IS NOT NULL")
+        return self._on(order, "correction-request/decline", reason="habis")
+
+    async def answer_unpaid(self):
+        order = await self._order(f"{UNPAID} AND payment_question_at IS NOT NULL")
+        if not order:
+            return None
+        path = f"/console/orders/{order['name']}/decisions/payment_question/decline"
+        return [Tap(path, {"version": order["version"]})]
+
+    async def ignore_proof(self):
+        query = "SELECT id FROM unmatched_proofs WHERE tenant_id = $1 AND dismissed_at IS NULL"
+        proofs = await self.shop.fetch(query)
+        return proofs and [Tap(f"/console/payments/proofs/{proofs[0][0]}/dismiss")]
+
     # What customers do, which is never a mistake
 
     async def proof_arrives(self):
@@ -217,6 +235,25 @@ class Choices:
             self._place("bank_transfer", f"<{name}>"),
             Event(f"{name} sends a proof", send),
         ]
+
+    async def questions_arrive(self):
+        name = f"Wati{len(self.shop.chats)}"
+        sale = self._place("bank_transfer", f"<{name}>")
+
+        async def write(shop):
+            await shop.add_customer(name)
+            customer_id = UUID(shop.ids[f"<{name}>"])
+            await send_proof(shop.uow, shop.shop.id, customer_id, name.encode(), claimed=True)
+
+        async def ask(shop):
+            order_id = UUID(shop.ids[sale.made("order_id")])
+            wanted = CorrectionRequest(recipient_name="Dewi")
+            await CorrectionRequests(shop.uow).request_correction(shop.shop.id, order_id, wanted)
+            async with shop.uow(shop.shop.id) as uow:
+                (await uow.orders.get(order_id)).open_payment_question(at=await uow.now())
+                await uow.commit()
+
+        return [Event(f"{name} sends a proof for no order", write), sale, Event("she asks", ask)]
 
     async def chat_shows_sale(self):
         customer = self._customer()
@@ -360,7 +397,7 @@ class Choices:
         if not order:
             return None
         payout = self._payout(order, fee=0)
-        added, line = self._bank_line(order["outstanding"] - 2_000)
+        added, line = self._bank_line(order["outstanding"] - 2_000, "PENCAIRAN COD JNE ")
         path = f"/console/payments/bank/lines/{line}/payout-fee?candidate={payout.made('entry_id')}"
         return [payout, added, Tap(path, {"fee_includes_shipping": False})]
 
@@ -390,15 +427,15 @@ class Choices:
             return None
         kind = "income" if line["amount"]["amount"] > 0 else "expense"
         form = {"category": "other"} if kind == "expense" else {}
-        return [Tap(f"/console/payments/bank/lines/<line:{line['text']}>/{kind}", form)]
+        return [Tap(f"/console/payments/bank/lines/{line['name']}/{kind}", form)]
 
     async def mark_line_private(self):
         line = await self._open_line()
-        return line and [Tap(f"/bank-lines/<line:{line['text']}>/private")]
+        return line and [Tap(f"/bank-lines/{line['name']}/private")]
 
     async def dismiss_line(self):
         line = await self._open_line()
-        return line and [Tap(f"/bank-lines/<line:{line['text']}>/dismiss")]
+        return line and [Tap(f"/bank-lines/{line['name']}/dismiss")]
 
     def _customer(self):
         return f"<{self.rng.choice(CUSTOMERS)}>"
@@ -446,16 +483,17 @@ class Choices:
         body |= {"fee": idr(fee), "fee_includes_shipping": False} if fee else {}
         return Tap("/courier-payouts", body | {"account_id": "<bank>"})
 
-    def _bank_line(self, amount):
+    def _bank_line(self, amount, sender=""):
         text = self._reference()
-        line = {"id": text, "text": text, "account_number": ACCOUNT["number"]}
+        line = {"id": text, "text": sender + text, "account_number": ACCOUNT["number"]}
         line |= {"amount": idr(amount), "booked_at": utc_now().isoformat()}
         return Tap("/bank-lines", {"lines": [line]}), f"<line:{text}>"
 
     async def _open_line(self):
         lines = (await self.shop.api.must("GET", "/bank-lines?limit=100"))["data"]
         lines = [line for line in lines if not (line["is_explained"] or line["is_private"])]
-        return lines and self.rng.choice(sorted(lines, key=lambda line: line["text"]))
+        line = lines and self.rng.choice(sorted(lines, key=lambda line: line["text"]))
+        return line and line | {"name": f"<line:{line['text'].split()[-1]}>"}
 
     async def _pick(self, table, where, key="id"):
         """Return one of the five newest rows that fit and have a name, with that ``name``."""

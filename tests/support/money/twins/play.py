@@ -9,7 +9,10 @@ from tests.support.gateway.corrections import audit_books
 from tests.support.money.twins.choices import Choices
 from tests.support.money.twins.shop import Event
 
-_OFTEN = {
+_WEIGHTS = {
+    "decline_change": 0,
+    "answer_unpaid": 0,
+    "ignore_proof": 0,
     "counter_sale": 3,
     "typed_order": 4,
     "chat_shows_sale": 3,
@@ -19,7 +22,7 @@ _OFTEN = {
     "answer_difference": 2,
     "ship": 2,
 }
-"""How much likelier than others these true steps are."""
+"""How much likelier than others these true steps are. The first three book nothing."""
 _DELAYS = (0, 0, 1, 3, 6, 12, 25)
 """After how many true steps she may notice a mistake."""
 _MAX_ATTEMPTS = 30
@@ -71,7 +74,7 @@ class Twins:
 
     async def _true_step(self):
         choices = Choices(self.careful, self.rng).all()
-        weights = [_OFTEN.get(name, 1) for name in choices]
+        weights = [_WEIGHTS.get(name, 1) for name in choices]
         taps = None
         while not taps:
             [name] = self.rng.choices(list(choices), weights)
