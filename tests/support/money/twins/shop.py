@@ -53,7 +53,7 @@ _LOOKUPS = {
 """An undo gives a card a new id, and a correction a payment."""
 _NEW_STEPS = """
     SELECT activity_id, kind, data::text FROM activity_steps
-    WHERE tenant_id = $1 AND activity_id <> ALL($2) ORDER BY id
+    WHERE tenant_id = $1 AND activity_id <> ALL($2::uuid[]) ORDER BY id
 """
 _BALANCES = """
     SELECT c.name, sum(amount) FROM (

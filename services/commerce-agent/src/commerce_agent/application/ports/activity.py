@@ -43,6 +43,14 @@ class ActivityLog(Protocol):
 
     async def mark_undone(self, steps: Collection[StoredStep]) -> None: ...
 
+    async def renew(self, stored: StoredStep, step: Step) -> None:
+        """Replace a step within its activity, because an undo has booked its record anew."""
+        ...
+
+    async def history(self, subject_id: UUID) -> Sequence[StoredStep]:
+        """Return the steps that name a record, oldest first, also those that are undone."""
+        ...
+
     async def steps_of(self, activity_id: UUID) -> Sequence[StoredStep]:
         """Return an activity's steps in their order, also those that are undone."""
         ...

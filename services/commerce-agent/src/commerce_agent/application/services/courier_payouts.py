@@ -24,7 +24,7 @@ from commerce_agent.application.services.payments.booking import ReceiptOptions,
 from commerce_agent.application.services.payments.corrections import reverse_receipt
 from commerce_agent.application.services.payments.receipts import BadReceipt, find_account
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from commerce_agent.domain.entities.activity.accounts import PayoutRecorded
+from commerce_agent.domain.entities.activity.accounts import PayoutRecorded, PayoutReplaced
 from commerce_agent.domain.entities.activity.orders import GoodsHandedOver
 from commerce_agent.domain.entities.money_account import AccountKind, BadMoneyAccount, MoneyAccount
 from commerce_agent.domain.entities.payment import Payment
@@ -186,9 +186,16 @@ async def book_payout(
 
 
 async def reverse_payout(
-    uow: UnitOfWork, payout_id: CourierPayoutId, *, reason: str, actor: str
+    uow: UnitOfWork,
+    payout_id: CourierPayoutId,
+    *,
+    reason: str,
+    actor: str,
+    is_replaced: bool = False,
 ) -> CourierPayout:
     """Take back a payout that was recorded by mistake. The courier holds its money again.
+
+    The step of one that ``is_replaced`` stands, because undoing the replacement books it again.
 
     Raises `CourierPayoutNotFound`, `PayoutNotReversible`, `BadText`.
     """
@@ -203,7 +210,10 @@ async def reverse_payout(
         await _reverse_part(uow, await uow.payments.get(payment_id), reason=reason, actor=actor)
     for move_id in filter(None, (payout.id, payout.shipping_move_id)):
         await reverse_entries(uow, move_id, actor=actor, reason=reason)
-    await uow.activity.note_undone(PayoutRecorded.of(payout))
+    if is_replaced:
+        await uow.activity.note(PayoutReplaced(payout_id=payout.id))
+    else:
+        await uow.activity.note_undone(PayoutRecorded.of(payout))
     await uow.courier_payouts.mark_reversed(payout_id, actor=actor, at=await uow.now())
     return await uow.courier_payouts.get(payout_id)
 

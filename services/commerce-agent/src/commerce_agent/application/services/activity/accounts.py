@@ -56,7 +56,9 @@ async def restore_payout(uow: UnitOfWork, step: PayoutReplaced, undoing: Undoing
         paid_at=replaced.paid_at,
         note=replaced.note,
     )
-    await book_payout(uow, again, actor=undoing.actor, rng=undoing.rng)
+    restored = await book_payout(uow, again, actor=undoing.actor, rng=undoing.rng)
+    for stored in await uow.activity.standing(replaced.id, PayoutRecorded):
+        await uow.activity.renew(stored, PayoutRecorded.of(restored))
 
 
 async def restore_opening(uow: UnitOfWork, step: OpeningBalanceSet, undoing: Undoing) -> None:

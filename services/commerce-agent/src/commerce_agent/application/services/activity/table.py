@@ -42,7 +42,9 @@ REVERSALS: Final[Mapping[type[Step], Reversal]] = {
     account_steps.ExpenseRecorded: Reversal(accounts.take_back_expense),
     account_steps.MoveRecorded: Reversal(accounts.take_back_entry),
     account_steps.IncomeRecorded: Reversal(accounts.take_back_entry),
-    account_steps.PayoutRecorded: Reversal(accounts.take_back_payout),
+    account_steps.PayoutRecorded: Reversal(
+        accounts.take_back_payout, (account_steps.PayoutReplaced,)
+    ),
     account_steps.PayoutReplaced: Reversal(accounts.restore_payout),
     account_steps.OpeningBalanceSet: _OPENING,
     account_steps.OpeningBalanceTaken: _OPENING,

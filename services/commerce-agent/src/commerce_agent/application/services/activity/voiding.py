@@ -88,7 +88,7 @@ async def _require_voidable(uow: UnitOfWork, order: Order, undoing: Undoing) -> 
             if receipt.by_hand:
                 raise await undoing.later_step(receipt.id, message=refunded)
             raise CannotUndo("A provider has refunded money of this order, which cannot be undone.")
-        if receipt.status.has_money and (receipt.courier_account_id or receipt.is_advance):
+        if receipt.applied.get(order.id) and (receipt.courier_account_id or receipt.is_advance):
             message = Detail("The courier's money for this parcel is booked. Undo that first.")
             raise await undoing.later_step(receipt.id, message=message)
     if order.refunds.done or order.status is OrderStatus.REFUNDED:

@@ -115,6 +115,14 @@ class SqlActivityLog(TenantStore):
         statement = statement.where(activity_steps.c.id.in_(standing))
         await self._connection.execute(statement.values(undone_by=await self._own_activity()))
 
+    async def renew(self, stored: StoredStep, step: Step) -> None:
+        await self.mark_undone([stored])
+        if stored.done is not None:
+            await self._insert(step, activity_id=stored.done.id)
+
+    async def history(self, subject_id: UUID) -> Sequence[StoredStep]:
+        return await self._read(names_subject(subject_id))
+
     async def steps_of(self, activity_id: UUID) -> Sequence[StoredStep]:
         return await self._read(activity_steps.c.activity_id == activity_id)
 

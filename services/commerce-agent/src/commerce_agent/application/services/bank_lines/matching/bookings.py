@@ -24,7 +24,6 @@ from commerce_agent.application.services.money_accounts.expenses import (
     reverse_expense,
 )
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from commerce_agent.domain.entities.activity.accounts import PayoutReplaced
 from commerce_agent.domain.entities.bank_line import BadLink, BankLine, LineLink, LinkKind
 from commerce_agent.domain.entities.expense import ExpenseCategory
 from commerce_agent.domain.entities.money_account import AccountKind
@@ -160,8 +159,7 @@ class BankLineBookings:
             parcels = [parcel.order_id for payout in wrong for parcel in payout.parcels]
             await uow.courier_payouts.lock_parcels(parcels)
             for payout in wrong:
-                await reverse_payout(uow, payout.id, reason=NO_REASON, actor=actor)
-                await uow.activity.note(PayoutReplaced(payout_id=payout.id))
+                await reverse_payout(uow, payout.id, reason=NO_REASON, actor=actor, is_replaced=True)
             await uow.flush()
 
             new = NewPayout(
