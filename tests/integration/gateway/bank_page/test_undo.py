@@ -299,16 +299,17 @@ async def test_entries_are_undone_in_any_order_and_free_their_lines(bank):
     assert await state(bank) == before
 
 
-async def test_an_opening_balance_waits_for_the_next_one(bank):
+async def test_an_undone_opening_balance_leaves_the_next_one_and_never_comes_back(bank):
     path = f"/money-accounts/{(await bank.account('cash'))['id']}/opening-balance"
     activities = []
     for amount in ("100000", "250000"):
         await tap(bank, f"/console{path}", amount=amount)
         activities.append(await newest(bank))
 
-    assert await in_the_way(bank, activities[0]) == activities[1]
+    await undo(bank, activities[0])
+    assert await bank.holds("cash") == 250_000
     await undo(bank, activities[1])
-    assert await bank.holds("cash") == 100_000
+    assert await bank.holds("cash") == 0
 
 
 async def test_a_released_reversal_counts_as_the_undo(bank):

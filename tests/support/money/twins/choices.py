@@ -155,7 +155,8 @@ class Choices:
     async def pay_rounded(self):
         order = await self._order(f"{UNPAID} AND mod(outstanding, 1000) > 0")
         amount = order and order["outstanding"] + -order["outstanding"] % 1_000
-        return order and self._receipt(order, amount, accept_near=True)
+        body = {"method": "bank_transfer", "amount": idr(amount), "accept_near": True}
+        return self._on(order, "record-payment", **body)
 
     async def answer_difference(self):
         order = await self._order(f"{UNPAID} AND outstanding > 50000 AND payment_method <> 'cod'")
@@ -238,7 +239,7 @@ class Choices:
 
     async def questions_arrive(self):
         name = f"Wati{len(self.shop.chats)}"
-        sale = self._place("bank_transfer", f"<{name}>")
+        sale = self._place("bank_transfer")
 
         async def write(shop):
             await shop.add_customer(name)
@@ -339,17 +340,16 @@ class Choices:
         item = {"sku": sku, "quantity": self.rng.randint(20, 200), "cost": self._cost(sku)}
         return [Tap("/stock/receipts", {"items": [item]})]
 
-    async def count_stock(self):
+    async def count_stock(self, reason="stocktake"):
         sku = self.rng.choice([*COUNTED])
         [[on_hand]] = await self.shop.fetch(
             "SELECT on_hand FROM variants WHERE tenant_id = $1 AND sku = $2", sku
         )
-        reason = self.rng.choice(["stocktake", "correction"])
         return self._change(sku, on_hand=int(on_hand) - self.rng.randint(1, 9), stock_reason=reason)
 
     async def record_loss(self):
-        counts = [name for name in self.shop.ids if name.startswith("<movement_id")]
-        return counts and [Tap("/console/products/stock/losses", {"count": counts[-1]})]
+        [count] = await self.count_stock("correction")
+        return [count, Tap("/console/products/stock/losses", {"count": count.made("movement_id")})]
 
     async def sell_elsewhere(self):
         form = {"receipt_id": "<new>", "units-<M>": self.rng.randint(1, 5)}
@@ -363,10 +363,12 @@ class Choices:
         return self._change(self.rng.choice("ML"), price=idr(self.rng.randint(100, 140) * 1_000))
 
     async def sell_out(self):
-        return self._change("SOTO", sold_out_today=self.rng.random() < 0.6)
+        variant = await self._soto()
+        return self._change("SOTO", sold_out_today=not variant["sold_out_today"])
 
     async def set_stock_mode(self):
-        return self._change("SOTO", stock_mode=self.rng.choice(["made_to_order", "not_counted"]))
+        is_made = (await self._soto())["stock_mode"] == "made_to_order"
+        return self._change("SOTO", stock_mode="not_counted" if is_made else "made_to_order")
 
     # The shop's own money
 
@@ -383,7 +385,7 @@ class Choices:
 
     async def set_opening_balance(self):
         path = f"/money-accounts/{self.rng.choice(['<cash>', '<bank>'])}/opening-balance"
-        return [Tap(path, {"amount": self._money()}, "PUT")]
+        return [Tap(path, {"amount": self._money(), "day": f"{_today()}"}, "PUT")]
 
     async def take_opening_balance(self):
         return [*await self.statement(), Tap("/bank-comparisons/<bank>/opening-balance")]
@@ -404,7 +406,7 @@ class Choices:
     # Bank lines
 
     async def statement(self):
-        day = f"{utc_now().astimezone(ZoneInfo('Asia/Jakarta')):%d/%m/%Y}"
+        day = f"{_today():%d/%m/%Y}"
         debit, credit = self._money()["amount"], self._money()["amount"]
         balance = self.rng.randint(1_000, 9_000) * 1_000
         file = (
@@ -489,6 +491,10 @@ class Choices:
         line |= {"amount": idr(amount), "booked_at": utc_now().isoformat()}
         return Tap("/bank-lines", {"lines": [line]}), f"<line:{text}>"
 
+    async def _soto(self):
+        product = await self.shop.api.must("GET", f"/products/{self.shop.ids['<product:SOTO>']}")
+        return product["variants"][0]
+
     async def _open_line(self):
         lines = (await self.shop.api.must("GET", "/bank-lines?limit=100"))["data"]
         lines = [line for line in lines if not (line["is_explained"] or line["is_private"])]
@@ -525,6 +531,10 @@ class Choices:
         found = await self._pick("returns", f"status = '{_RETURN_STEPS[step]}'")
         body = {"by_hand": True} if step == "refund" else {}
         return found and [Tap(f"/returns/{found['name']}/{step}", body)]
+
+
+def _today():
+    return utc_now().astimezone(ZoneInfo("Asia/Jakarta")).date()
 
 
 def _cash(order_id, amount, before=0):

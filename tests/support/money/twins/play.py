@@ -20,6 +20,7 @@ _WEIGHTS = {
     "pay": 2,
     "instalment": 2,
     "answer_difference": 2,
+    "pay_debts": 3,
     "ship": 2,
 }
 """How much likelier than others these true steps are. The first three book nothing."""

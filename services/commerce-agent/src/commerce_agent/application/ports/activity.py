@@ -47,8 +47,8 @@ class ActivityLog(Protocol):
         """Replace a step within its activity, because an undo has booked its record anew."""
         ...
 
-    async def history(self, subject_id: UUID) -> Sequence[StoredStep]:
-        """Return the steps that name a record, oldest first, also those that are undone."""
+    async def history(self, subject_id: UUID, kind: type[Step]) -> Sequence[StoredStep]:
+        """Return what `standing` does, together with the steps that are undone."""
         ...
 
     async def steps_of(self, activity_id: UUID) -> Sequence[StoredStep]:

@@ -1,6 +1,7 @@
 """Undoing expenses, moves, other income, couriers' payouts and opening balances."""
 
 from dataclasses import replace
+from itertools import takewhile
 
 from commerce_agent.application.services.activity.undoing import Undoing
 from commerce_agent.application.services.courier_payouts import (
@@ -62,6 +63,12 @@ async def restore_payout(uow: UnitOfWork, step: PayoutReplaced, undoing: Undoing
 
 
 async def restore_opening(uow: UnitOfWork, step: OpeningBalanceSet, undoing: Undoing) -> None:
+    """Restore an account's earlier balance, unless it has been set again since."""
     account = await uow.money_accounts.lock(step.account_id)
-    earlier = replace(account, opening_balance=step.balance_before, opening_day=step.day_before)
+    history = await uow.activity.history(account.id, OpeningBalanceSet)
+    later = takewhile(lambda stored: stored.step != step, reversed(history))
+    if any(stored.undone is None for stored in later):
+        return
+    first = await undoing.first_of_run(step, OpeningBalanceSet)
+    earlier = replace(account, opening_balance=first.balance_before, opening_day=first.day_before)
     await uow.money_accounts.save(earlier)

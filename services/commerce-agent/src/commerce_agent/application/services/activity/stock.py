@@ -3,7 +3,6 @@
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from decimal import Decimal
-from itertools import dropwhile
 
 from commerce_agent.application.ports.catalogue import StockUsed
 from commerce_agent.application.services.activity.undoing import Remainder, Undoing
@@ -45,8 +44,8 @@ async def restore_price(uow: UnitOfWork, step: PriceSet, undoing: Undoing) -> No
     if variant.price.amount != Decimal(step.after):
         undoing.remainders.add(Remainder.PRICE_CHANGED)
         return
-    before = await _price_before(uow, step)
-    price = Price.of(exact(Decimal(before)), variant.price.currency)
+    first = await undoing.first_of_run(step, PriceSet, lambda old, new: old.after == new.before)
+    price = Price.of(exact(Decimal(first.before)), variant.price.currency)
     product.set_price(variant.id, price, at=await uow.now())
 
 
@@ -79,26 +78,6 @@ async def naming_later_use(uow: UnitOfWork, undoing: Undoing) -> AsyncIterator[N
             sku=sku,
         )
         raise await undoing.later_step(order_id, SaleEntered, message=message) from error
-
-
-async def _price_before(uow: UnitOfWork, step: PriceSet) -> str:
-    """Return the price that a step replaced, or an earlier one if that has been undone since.
-
-    Staff change 100 to 10 and then to 20. Undoing the first leaves 20, and the second gives 100.
-    """
-    history = await uow.activity.history(step.variant_id)
-    newest_first = dropwhile(lambda stored: stored.step != step, reversed(history))
-    price = step.before
-    replaced_by = next(newest_first).done
-    for earlier in newest_first:
-        if not isinstance(earlier.step, PriceSet) or earlier.step.after != price:
-            continue
-        if earlier.undone and replaced_by and earlier.undone.created_at > replaced_by.created_at:
-            price = earlier.step.before
-            replaced_by = earlier.done
-        elif not earlier.undone:
-            break
-    return price
 
 
 async def _get_variant(uow: UnitOfWork, step: TermsSet) -> tuple[Product, Variant]:

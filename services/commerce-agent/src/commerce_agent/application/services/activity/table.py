@@ -24,8 +24,6 @@ from commerce_agent.domain.entities.activity import returns as return_steps
 from commerce_agent.domain.entities.activity import stock as stock_steps
 from commerce_agent.domain.entities.activity.step import Step
 
-_OPENING: Final = Reversal(accounts.restore_opening, (account_steps.OpeningBalanceSet,))
-
 REVERSALS: Final[Mapping[type[Step], Reversal]] = {
     # Cards
     card_steps.CardRecorded: Reversal(cards.reopen_recorded),
@@ -46,8 +44,8 @@ REVERSALS: Final[Mapping[type[Step], Reversal]] = {
         accounts.take_back_payout, (account_steps.PayoutReplaced,)
     ),
     account_steps.PayoutReplaced: Reversal(accounts.restore_payout),
-    account_steps.OpeningBalanceSet: _OPENING,
-    account_steps.OpeningBalanceTaken: _OPENING,
+    account_steps.OpeningBalanceSet: Reversal(accounts.restore_opening),
+    account_steps.OpeningBalanceTaken: Reversal(accounts.restore_opening),
     # Orders
     order_steps.SaleEntered: Reversal(voiding.void_entered),
     order_steps.OldDebtEntered: Reversal(voiding.void_entered),

@@ -5,12 +5,15 @@ from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
-from typing import Any
+from itertools import dropwhile
+from typing import Any, TypeVar
 from uuid import UUID
 
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.step import LaterStep, Step, StoredStep
 from shared.kernel.errors import Detail
+
+_S = TypeVar("_S", bound=Step)
 
 
 class Remainder(StrEnum):
@@ -67,6 +70,26 @@ class Undoing:
             steps = await self.uow.activity.standing(subject_id, *kinds)
             about = [stored for stored in steps if stored.step.subject_ids[0] == subject_id]
             await self.uow.activity.mark_undone(about)
+
+    async def first_of_run(
+        self, step: _S, kind: type[_S], is_next: Callable[[_S, _S], bool] = lambda *_: True
+    ) -> _S:
+        """Return the step whose old value comes back, of those that overwrite one field.
+
+        A price of 100 became 10 and then 20. Undoing the first step left 20, so undoing the second
+        gives 100. ``is_next`` is false for two steps between which something else set the field.
+        """
+        history = await self.uow.activity.history(step.subject_ids[0], kind)
+        newest_first = dropwhile(lambda stored: stored.step != step, reversed(history))
+        own = next(newest_first, None)
+        tap = own.done if own else None
+        for earlier in newest_first:
+            if not (tap and earlier.undone and isinstance(earlier.step, kind)):
+                break
+            if earlier.undone.created_at > tap.created_at and is_next(earlier.step, step):
+                step = earlier.step
+                tap = earlier.done
+        return step
 
     async def later_step(
         self, subject_id: UUID, *kinds: type[Step], message: str = ""

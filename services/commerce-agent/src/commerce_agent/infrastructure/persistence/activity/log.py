@@ -120,8 +120,9 @@ class SqlActivityLog(TenantStore):
         if stored.done is not None:
             await self._insert(step, activity_id=stored.done.id)
 
-    async def history(self, subject_id: UUID) -> Sequence[StoredStep]:
-        return await self._read(names_subject(subject_id))
+    async def history(self, subject_id: UUID, kind: type[Step]) -> Sequence[StoredStep]:
+        names = [name for name, each in Step.KINDS.items() if issubclass(each, kind)]
+        return await self._read(names_subject(subject_id), activity_steps.c.kind.in_(names))
 
     async def steps_of(self, activity_id: UUID) -> Sequence[StoredStep]:
         return await self._read(activity_steps.c.activity_id == activity_id)

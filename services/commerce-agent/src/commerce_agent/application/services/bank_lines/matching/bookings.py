@@ -159,7 +159,9 @@ class BankLineBookings:
             parcels = [parcel.order_id for payout in wrong for parcel in payout.parcels]
             await uow.courier_payouts.lock_parcels(parcels)
             for payout in wrong:
-                await reverse_payout(uow, payout.id, reason=NO_REASON, actor=actor, is_replaced=True)
+                await reverse_payout(
+                    uow, payout.id, reason=NO_REASON, actor=actor, is_replaced=True
+                )
             await uow.flush()
 
             new = NewPayout(

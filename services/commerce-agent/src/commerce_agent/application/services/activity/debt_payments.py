@@ -1,0 +1,133 @@
+"""Dividing a customer's payments among her debts again, after an undo has changed those.
+
+Money for her debts pays the oldest first. If a wrong payment had settled the oldest, or a wrong
+tab had taken the money, her balance would be right, but the wrong sales would count as paid.
+"""
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+
+from commerce_agent.application.services.activity.orders import owe_again
+from commerce_agent.application.services.activity.payments import entries_of
+from commerce_agent.application.services.activity.undoing import Undoing
+from commerce_agent.application.services.payments.applications import book_applied, lock_orders
+from commerce_agent.application.services.payments.escalations import resolve_unapplied
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.orders import PaydaySet
+from commerce_agent.domain.entities.activity.payments import MoneyApplied, MoneyRecorded
+from commerce_agent.domain.entities.activity.step import StoredStep
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.services.payments.debts import by_age
+from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId, OrderId
+from commerce_agent.domain.value_objects.payments import PaymentStatus
+
+
+async def divide_debt_payments(
+    uow: UnitOfWork, undone: Sequence[StoredStep], undoing: Undoing
+) -> None:
+    """Let the debt payments that came after these steps pay what they would have without them."""
+    times = [stored.done.created_at for stored in undone if stored.done]
+    if not times:
+        return
+    subject_ids = {key for stored in undone for key in stored.step.subject_ids}
+    _, order_ids = await uow.activity.records_among(subject_ids)
+    customer_ids = {(await uow.orders.get(key)).customer_id for key in order_ids}
+    for customer_id in sorted(customer_ids - {WALK_IN}):
+        if receipts := await _debt_payments(uow, customer_id, min(times)):
+            await _divide(uow, customer_id, receipts, undoing)
+
+
+async def _debt_payments(
+    uow: UnitOfWork, customer_id: CustomerId, since: datetime
+) -> list[tuple[datetime, Payment]]:
+    """Lock and return them with the time of their entry, unless staff have moved their money."""
+    found = []
+    for seen in await uow.proposals.receipts_since(customer_id, since, order_id=None):
+        first, *_ = await entries_of(uow, seen.id)
+        steps = await uow.activity.standing(first.id, MoneyRecorded)
+        is_for_debts = any(isinstance(e.step, MoneyRecorded) and e.step.is_for_debts for e in steps)
+        if not is_for_debts or first.created_at <= since:
+            continue
+        await lock_orders(uow, seen.order_ids)
+        receipt = await uow.payments.get(seen.id)
+        is_whole = receipt.status is PaymentStatus.PAID and not receipt.refund_due
+        is_moved = await uow.activity.standing(receipt.id, MoneyApplied)
+        if is_whole and not (receipt.kept_fees or is_moved):
+            found.append((first.created_at, receipt))
+    return sorted(found, key=lambda pair: pair[0])
+
+
+async def _divide(
+    uow: UnitOfWork,
+    customer_id: CustomerId,
+    receipts: Sequence[tuple[datetime, Payment]],
+    undoing: Undoing,
+) -> None:
+    debts = await uow.proposals.debts_of(customer_id, with_awaited=False)
+    order_ids = {debt.id for debt in debts}.union(*(each.applied for _, each in receipts))
+    await lock_orders(uow, order_ids)
+    orders = by_age([await uow.orders.get(key) for key in order_ids])
+    movable = [order for order in orders if _can_lose_money(order)]
+
+    due = Counter({order.id: order.outstanding.amount for order in orders if order.is_payable})
+    for _, receipt in receipts:
+        due.update({order.id: receipt.applied.get(order.id, 0) for order in movable})
+    changes = []
+    for entered_at, receipt in receipts:
+        change = Counter({order.id: -receipt.applied.get(order.id, 0) for order in movable})
+        left = receipt.balance.unapplied - change.total()
+        for order in orders:
+            if order.id in receipt.applied or await _was_debt(uow, order, entered_at):
+                part = min(left, due[order.id])
+                change[order.id] += part
+                due[order.id] -= part
+                left -= part
+        changes.append((receipt, change))
+
+    for receipt, change in changes:
+        await _take_off(uow, receipt, change, undoing)
+    for receipt, change in changes:
+        await _put_on(uow, receipt, change, undoing)
+
+
+def _can_lose_money(order: Order) -> bool:
+    """Check that no refund, waiver or rounding rests on what the order was paid."""
+    has_adjustment = order.refunds.done or order.written_off.amount or order.terms.near_rounding
+    return order.can_reopen and not (has_adjustment or order.advanced)
+
+
+async def _was_debt(uow: UnitOfWork, order: Order, at: datetime) -> bool:
+    credits = [
+        stored.done.created_at
+        for stored in await uow.activity.standing(order.id, PaydaySet)
+        if stored.done and isinstance(stored.step, PaydaySet)
+        if order.kind.rules.expires and not stored.step.before.collect_later
+    ]
+    return max([order.created_at, *credits]) < at
+
+
+async def _take_off(
+    uow: UnitOfWork, receipt: Payment, change: Mapping[OrderId, int], undoing: Undoing
+) -> None:
+    for order_id, amount in change.items():
+        if amount < 0:
+            order = await uow.orders.get(order_id)
+            receipt.unapply(order_id, -amount, actor=undoing.actor, at=await uow.now())
+            order.withdraw(-amount)
+            await owe_again(uow, order, undoing)
+            await uow.flush()
+
+
+async def _put_on(
+    uow: UnitOfWork, receipt: Payment, change: Mapping[OrderId, int], undoing: Undoing
+) -> None:
+    at = await uow.now()
+    for order_id, amount in change.items():
+        if amount > 0:
+            receipt.apply(order_id, amount, actor=undoing.actor, at=at)
+            await resolve_unapplied(uow, receipt, at=at)
+            order = await uow.orders.get(order_id)
+            await book_applied(uow, order, amount, at=at, is_carried=True, keeps_proof=True)
+            await uow.flush()
