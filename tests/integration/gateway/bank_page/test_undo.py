@@ -273,6 +273,21 @@ async def test_a_payout_gets_back_the_amount_that_it_had_before_its_line(bank):
     assert await state(bank) == before
 
 
+async def test_a_wrong_payout_is_undone_after_the_fee_that_its_line_gave_it(bank):
+    parcel = await bank.sent()
+    line = await bank.reports(108_640, "PENCAIRAN COD")
+    before = await state(bank)
+    payout = {"account_id": (await bank.account("bank"))["id"], "amount": 112_000}
+    await bank.must("POST", "/courier-payouts", payout | {"parcels": [parcel["number"]]})
+    wrong = await newest(bank)
+    await bank.submit(await first_choice(bank, line))
+
+    await undo(bank, await in_the_way(bank, wrong))
+    await undo(bank, wrong)
+
+    assert await state(bank) == before
+
+
 async def test_entries_are_undone_in_any_order_and_free_their_lines(bank):
     cash, own = [(await bank.account(kind))["id"] for kind in ("cash", "bank")]
     line = await bank.reports(200_123)

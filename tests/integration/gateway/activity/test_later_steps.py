@@ -1,0 +1,72 @@
+"""A mistake is undone after later steps have built on it."""
+
+import pytest
+
+from tests.support.gateway.corrections import rupiah
+
+
+async def tab(shop, units):
+    order = await shop.by_hand(units)
+    await shop.called(f"/orders/{order['id']}/collect-later")
+    return order["id"]
+
+
+async def pays_debts(shop, amount):
+    path = f"/customers/{shop.customer}/record-payment"
+    return await shop.called(path, method="cash", amount=rupiah(amount))
+
+
+async def test_a_debt_payment_moves_to_the_oldest_debt_when_that_is_unpaid_again(erring):
+    oldest = await tab(erring, 1)
+    await tab(erring, 2)
+    undo = await erring.receives(oldest, 100_000)
+    await pays_debts(erring, 120_000)
+
+    assert await erring.says(undo) == "Undone."
+
+    assert await erring.books() == [(100_000, 100_000), (200_000, 20_000)]
+    assert (await erring.state())["gross_profit"] == rupiah(40_000)
+
+
+async def test_a_debt_payment_leaves_a_voided_tab_for_the_debts_that_she_had_then(erring):
+    wrong = await tab(erring, 3)
+    await tab(erring, 1)
+    await pays_debts(erring, 150_000)
+    await tab(erring, 2)
+
+    await erring.says(f"/activity/orders/{wrong}/void")
+
+    assert await erring.books() == [(300_000, 0), (100_000, 100_000), (200_000, 0)]
+    assert (await erring.state())["money"] == [("cash", 150_000, 50_000)]
+
+
+@pytest.mark.parametrize("order_of_undos", [(0, 1), (1, 0)])
+async def test_two_wrong_prices_are_undone_in_either_order(erring, order_of_undos):
+    item = erring.work._items["GAMIS-M"]
+    path = f"/products/{item['product_id']}/variants/{item['variant_id']}"
+    undos = []
+    for price in (10_000, 20_000):
+        await erring.work.must("PATCH", path, {"price": rupiah(price)})
+        undos.append((await erring.work.must("GET", "/activity?limit=1"))["data"][0]["id"])
+
+    for number in order_of_undos:
+        await erring.says(f"/activity/{undos[number]}/undo")
+
+    assert (await erring.by_hand(1))["subtotal"] == rupiah(100_000)
+
+
+async def test_an_exchange_is_undone_although_a_couriers_payout_paid_for_it(erring):
+    must = erring.work.must
+    order = await erring.work.placed(method="cod")
+    await must("POST", f"/orders/{order['id']}/ship", {})
+    await must("POST", "/courier-payouts", {"amount": order["total"], "parcels": [order["id"]]})
+    item = {"line_id": order["lines"][0]["id"], "quantity": 1, "reason": "too_small"}
+    item["wanted_variant_id"] = erring.work._items["GAMIS-L"]["variant_id"]
+    made = await must("POST", "/returns", {"order_id": order["id"], "items": [item]})
+    for step in ("approve", "receive"):
+        await must("POST", f"/returns/{made['id']}/{step}", {})
+    before = await erring.state()
+
+    assert await erring.says(await erring.called(f"/returns/{made['id']}/replace")) == "Undone."
+
+    assert await erring.state() == before
