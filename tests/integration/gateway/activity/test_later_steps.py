@@ -40,6 +40,17 @@ async def test_a_debt_payment_leaves_a_voided_tab_for_the_debts_that_she_had_the
     assert (await erring.state())["money"] == [("cash", 150_000, 50_000)]
 
 
+async def test_money_that_came_for_a_wrongly_waived_tab_pays_it(erring):
+    order = await tab(erring, 1)
+    undo = await erring.called(f"/orders/{order}/waive", reason="salah")
+    await erring.receives(order, 100_000, as_unapplied=True)
+
+    assert await erring.says(undo) == "Undone."
+
+    assert await erring.books() == [(100_000, 100_000)]
+    assert (await erring.state())["net_profit"] == rupiah(40_000)
+
+
 @pytest.mark.parametrize("order_of_undos", [(0, 1), (1, 0)])
 async def test_two_wrong_prices_are_undone_in_either_order(erring, order_of_undos):
     item = erring.work._items["GAMIS-M"]

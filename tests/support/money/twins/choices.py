@@ -281,7 +281,7 @@ class Choices:
 
     async def chat_shows_payment(self):
         order = await self._order(f"{UNPAID} AND outstanding > 9000")
-        if not order:
+        if not (order and self._name(order["customer_id"])):
             return None
         card = self._card_name()
         amount = self.rng.choice([order["outstanding"], self._part(order)])

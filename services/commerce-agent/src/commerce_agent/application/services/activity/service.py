@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from uuid import UUID
 
 from commerce_agent.application.services.activity.bank import release_line
-from commerce_agent.application.services.activity.debt_payments import divide_debt_payments
+from commerce_agent.application.services.activity.later_payments import reapply_later_payments
 from commerce_agent.application.services.activity.payments import take_back_receipt
 from commerce_agent.application.services.activity.returns import last_step_of
 from commerce_agent.application.services.activity.table import REVERSALS
@@ -167,7 +167,7 @@ async def _commit(undoing: Undoing, by: Undoer) -> Undone:
     at = await uow.now()
     if not all(by.may_undo(stored.done, at=at) for stored in undone):
         raise UndoNotAllowed
-    await divide_debt_payments(uow, undone, undoing)
+    await reapply_later_payments(uow, undone, undoing)
     await uow.commit()
     remainders = [each for each in Remainder if undone and each in undoing.remainders]
     return Undone(is_repeat=not undone, remainders=remainders, retype=undoing.retype)

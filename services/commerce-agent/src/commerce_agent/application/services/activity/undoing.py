@@ -63,6 +63,7 @@ class Undoing:
             await self.uow.activity.mark_undone([stored])
             await self.table[type(stored.step)].undo(self.uow, stored.step, self)
             await self.uow.flush()
+            await self._require_none_since(stored, standing)
 
     async def include(self, subject_ids: Iterable[UUID], *kinds: type[Step]) -> None:
         """Count the standing steps about these records as undone, because the caller undid them."""
@@ -104,6 +105,13 @@ class Undoing:
 
     async def _standing_beside(self, step: Step) -> Sequence[StoredStep]:
         return await self.uow.activity.standing(step.subject_ids[0]) if step.subject_ids else ()
+
+    async def _require_none_since(self, stored: StoredStep, seen: Sequence[StoredStep]) -> None:
+        """Look again, because only the reversal has locked a record such as a bank line."""
+        if self.table[type(stored.step)].waits_for:
+            seen_ids = {each.id for each in seen}
+            standing = await self._standing_beside(stored.step)
+            self._require_last(stored, [each for each in standing if each.id not in seen_ids])
 
     def _require_last(self, stored: StoredStep, standing: Sequence[StoredStep]) -> None:
         waits_for = self.table[type(stored.step)].waits_for

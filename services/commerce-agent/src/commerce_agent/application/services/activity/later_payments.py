@@ -1,7 +1,7 @@
-"""Dividing a customer's payments among her debts again, after an undo has changed those.
+"""Letting the payments that came after a mistake pay what they would have paid without it.
 
-Money for her debts pays the oldest first. If a wrong payment had settled the oldest, or a wrong
-tab had taken the money, her balance would be right, but the wrong sales would count as paid.
+Money for an order that was wrongly waived is held. Money for her debts skips one that was wrongly
+paid, or pays a wrong tab. Her balance is right after the undo, but the wrong sales count as paid.
 """
 
 from collections import Counter
@@ -24,19 +24,34 @@ from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId, OrderId
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 
 
-async def divide_debt_payments(
+async def reapply_later_payments(
     uow: UnitOfWork, undone: Sequence[StoredStep], undoing: Undoing
 ) -> None:
-    """Let the debt payments that came after these steps pay what they would have without them."""
+    """Move the money that was entered after the ``undone`` steps, for their customers."""
     times = [stored.done.created_at for stored in undone if stored.done]
     if not times:
         return
     subject_ids = {key for stored in undone for key in stored.step.subject_ids}
     _, order_ids = await uow.activity.records_among(subject_ids)
+    for order_id in order_ids:
+        await _apply_own_money(uow, await uow.orders.get(order_id), min(times), undoing)
+
     customer_ids = {(await uow.orders.get(key)).customer_id for key in order_ids}
     for customer_id in sorted(customer_ids - {WALK_IN}):
         if receipts := await _debt_payments(uow, customer_id, min(times)):
             await _divide(uow, customer_id, receipts, undoing)
+
+
+async def _apply_own_money(
+    uow: UnitOfWork, order: Order, since: datetime, undoing: Undoing
+) -> None:
+    """Pay an order with the money that came for it while it seemed to ask for less."""
+    for receipt in await uow.payments.of_order(order.id):
+        part = min(receipt.balance.unapplied, order.outstanding.amount)
+        if part and order.is_payable and receipt.is_recorded and not receipt.refund_due:
+            first, *_ = await entries_of(uow, receipt.id)
+            if first.created_at > since:
+                await _put_on(uow, receipt, {order.id: part}, undoing)
 
 
 async def _debt_payments(
