@@ -119,6 +119,19 @@ async def test_a_loss_is_undone_and_can_be_recorded_again(http, shirts, owner):
     assert "Record as lost" not in await text_of(http, page(shirts), owner)
 
 
+async def test_a_loss_of_an_earlier_count_loses_the_cost_that_is_undone(http, shirts, owner):
+    await change(shirts, on_hand=17)
+    moves = await shirts.must("GET", f"/products/{shirts.product['id']}/stock-movements")
+    await change(shirts, cost=idr(5_000))
+    wrong = await shirts.last_activity()
+    form = {"count": moves["data"][0]["id"]}
+    await http.post("/console/products/stock/losses", data=form, headers=owner)
+
+    await shirts.undo(wrong)
+
+    assert await books(shirts) == (17, 60_000, 0, 180_000)
+
+
 async def test_staff_undo_their_sale_elsewhere_and_sold_out(http, shirts, agent):
     await change(shirts, "L", stock_mode="not_counted")
     sold = {"receipt_id": new_id(), f"units-{shirts.variant('M')}": "3"}

@@ -172,7 +172,7 @@ class Choices:
         if not order:
             return None
         body = {"method": "cash", "amount": idr(order["outstanding"]), "allow_partial": True}
-        return [Tap(f"/customers/{self._name(order['customer_id'])}/record-payment", body)]
+        return [Tap(f"/customers/{self.shop.name_of(order['customer_id'])}/record-payment", body)]
 
     async def waive(self):
         order = await self._order(f"{UNPAID} AND (paid > 0 OR {GONE})")
@@ -281,7 +281,7 @@ class Choices:
 
     async def chat_shows_payment(self):
         order = await self._order(f"{UNPAID} AND outstanding > 9000")
-        if not (order and self._name(order["customer_id"])):
+        if not (order and self.shop.name_of(order["customer_id"])):
             return None
         card = self._card_name()
         amount = self.rng.choice([order["outstanding"], self._part(order)])
@@ -289,7 +289,7 @@ class Choices:
         async def read(shop):
             order_id = UUID(await shop.id_of(order["name"]))
             content = _cash(order_id, amount, before=order["paid"])
-            await _propose(shop, self._name(order["customer_id"]), card, content)
+            await _propose(shop, self.shop.name_of(order["customer_id"]), card, content)
 
         return [Event(f"{card} pays {amount} for {order['name']}", read)]
 
@@ -457,9 +457,6 @@ class Choices:
     def _card_name(self):
         return f"<card:{self.rng.randrange(10**6)}>"
 
-    def _name(self, record_id):
-        return next((name for name, key in self.shop.ids.items() if key == str(record_id)), None)
-
     def _place(self, method, customer=None):
         items = [
             {"product_id": f"<product:{sku}>", "variant_id": f"<{sku}>"}
@@ -504,7 +501,9 @@ class Choices:
     async def _pick(self, table, where, key="id"):
         """Return one of the five newest rows that fit and have a name, with that ``name``."""
         query = f"SELECT *, {key} AS key FROM {table} WHERE tenant_id = $1 AND {where} ORDER BY id"
-        rows = [dict(row, name=self._name(row["key"])) for row in await self.shop.fetch(query)]
+        rows = [
+            dict(row, name=self.shop.name_of(row["key"])) for row in await self.shop.fetch(query)
+        ]
         named = [row for row in rows if row["name"]]
         return named and self.rng.choice(named[-5:])
 

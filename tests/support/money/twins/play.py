@@ -131,7 +131,7 @@ class Twins:
                     break
                 self.log.append(f"WRONG {tap} -> {outcome.steps}")
                 self.counts["mistakes"] += 1
-                self.erred.update(kind for kind, _amount in outcome.steps)
+                self.erred.update(kind for kind, *_ in outcome.steps)
                 self._mistakes[outcome] = self.counts["true taps"] + self.rng.choice(_DELAYS)
             if any(mistake.tap in taps for mistake in self._mistakes):
                 self._tried[name] += 1

@@ -102,7 +102,7 @@ class Outcome:
 
     tap: Tap
     activity_id: UUID | None = None
-    steps: list[tuple[str, int | None]] = field(default_factory=list)
+    steps: list[tuple[Any, ...]] = field(default_factory=list)
     refusal: str = ""
 
 
@@ -157,6 +157,9 @@ class TwinShop:
         found = await self.fetch(_LOOKUPS[kind], known) if kind in _LOOKUPS else None
         return str(found[0][0] if found else known)
 
+    def name_of(self, record_id):
+        return next((name for name, key in self.ids.items() if key == str(record_id)), None)
+
     async def take(self, tap):
         """Send a tap as the first member, or with the shop's API key."""
         path, body = await self._with_ids(tap)
@@ -179,6 +182,8 @@ class TwinShop:
             data = json.loads(text)
             outcome.activity_id = activity_id
             outcome.steps.append((kind, (data.get("amount") or {}).get("amount")))
+            if kind == "money_recorded" and "/proposals/" in path:  # its card has shown the orders
+                outcome.steps[-1] += tuple(sorted(str(self.name_of(e)) for e in data["order_ids"]))
             if kind in _CREATED:
                 self.ids[tap.made(_CREATED[kind])] = data[_CREATED[kind]]
         if not outcome.steps:

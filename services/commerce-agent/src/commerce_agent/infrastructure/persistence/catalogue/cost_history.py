@@ -27,6 +27,7 @@ from commerce_agent.infrastructure.persistence.catalogue.stock_losses import (
 )
 from commerce_agent.infrastructure.persistence.orders.costs import correct_cost, read_costs
 from commerce_agent.infrastructure.persistence.orders.tables import MOVEMENT, stock_movements
+from commerce_agent.infrastructure.persistence.reports.tables import stock_losses
 from commerce_agent.infrastructure.persistence.tables import VARIANT, cost_changes, variants
 from shared.kernel.ids import TenantId
 
@@ -120,7 +121,15 @@ class CostHistory(TenantStore):
             )
 
     async def _start(self, variant_id: VariantId, since: Place) -> Place:
-        """Go back to where the orders that take units after a place first got their cost."""
+        """Go back to the counts of later losses, and to where later orders first got their cost."""
+        first_counted = select(func.min(stock_losses.c.counted_at)).where(
+            stock_losses.c.tenant_id == self._tenant_id,
+            stock_losses.c.variant_id == variant_id,
+            stock_losses.c.created_at >= since.at,
+        )
+        if (at := await self._connection.scalar(first_counted)) and at < since.at:
+            since = Place(at)
+
         taking = select(MOVEMENT.order_id).where(
             *self._since(stock_movements, variant_id, since), MOVEMENT.kind.in_(_TAKES)
         )
