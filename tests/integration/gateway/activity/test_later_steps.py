@@ -42,6 +42,7 @@ async def test_a_debt_payment_leaves_a_voided_tab_for_the_debts_that_she_had_the
 
 async def test_money_that_came_for_a_wrongly_waived_tab_pays_it(erring):
     order = await tab(erring, 1)
+    await erring.called(f"/orders/{order}/ship")
     undo = await erring.called(f"/orders/{order}/waive", reason="salah")
     await erring.receives(order, 100_000, as_unapplied=True)
 
@@ -64,6 +65,17 @@ async def test_two_wrong_prices_are_undone_in_either_order(erring, order_of_undo
         await erring.says(f"/activity/{undos[number]}/undo")
 
     assert (await erring.by_hand(1))["subtotal"] == rupiah(100_000)
+
+
+async def test_an_exchange_at_the_counter_needs_no_earlier_counter_sale(erring):
+    order = await erring.work.placed(method="cash")
+    await erring.called(f"/orders/{order['id']}/hand-over")
+    item = {"line_id": order["lines"][0]["id"], "quantity": 1, "reason": "too_small"}
+    item["wanted_variant_id"] = erring.work._items["GAMIS-L"]["variant_id"]
+
+    await erring.called("/returns/counter", order_id=order["id"], items=[item])
+
+    assert await erring.books() == [(100_000, 0), (100_000, 100_000)]
 
 
 async def test_an_exchange_is_undone_although_a_couriers_payout_paid_for_it(erring):

@@ -340,16 +340,21 @@ class Choices:
         item = {"sku": sku, "quantity": self.rng.randint(20, 200), "cost": self._cost(sku)}
         return [Tap("/stock/receipts", {"items": [item]})]
 
-    async def count_stock(self, reason="stocktake"):
-        sku = self.rng.choice([*COUNTED])
-        [[on_hand]] = await self.shop.fetch(
-            "SELECT on_hand FROM variants WHERE tenant_id = $1 AND sku = $2", sku
-        )
-        return self._change(sku, on_hand=int(on_hand) - self.rng.randint(1, 9), stock_reason=reason)
+    async def count_shelf(self):
+        sku = self.rng.choice(["M", "L", "PCS"])
+        product_id = UUID(self.shop.ids[f"<product:{sku}>"])
+        async with self.shop.uow(self.shop.shop.id) as uow:
+            shelf = (await uow.stock.shelves([product_id]))[UUID(self.shop.ids[f"<{sku}>"])]
+        found = int(shelf.units) - self.rng.randint(1, 9)
+        form = {"product": f"<product:{sku}>", f"stock-<{sku}>": found}
+        return [Tap("/console/products/bulk", form)]
 
     async def record_loss(self):
-        [count] = await self.count_stock("correction")
+        [count] = await self.count_shelf()
         return [count, Tap("/console/products/stock/losses", {"count": count.made("movement_id")})]
+
+    async def set_on_hand(self):
+        return self._change("KG", on_hand=self.rng.randint(3_000, 5_000), stock_reason="stocktake")
 
     async def sell_elsewhere(self):
         form = {"receipt_id": "<new>", "units-<M>": self.rng.randint(1, 5)}

@@ -13,6 +13,7 @@ _WEIGHTS = {
     "decline_change": 0,
     "answer_unpaid": 0,
     "ignore_proof": 0,
+    "set_on_hand": 0,
     "counter_sale": 3,
     "typed_order": 4,
     "chat_shows_sale": 3,
@@ -23,7 +24,10 @@ _WEIGHTS = {
     "pay_debts": 3,
     "ship": 2,
 }
-"""How much likelier than others these true steps are. The first three book nothing."""
+"""How much likelier than others these true steps are.
+
+The first three book nothing. REST's ``on_hand`` depends on the books, so it is no fact to share.
+"""
 _DELAYS = (0, 0, 1, 3, 6, 12, 25)
 """After how many true steps she may notice a mistake."""
 _MAX_ATTEMPTS = 30
@@ -62,6 +66,8 @@ class Twins:
         except Exception as error:
             error.add_note("\n".join(self.log))
             print("COUNTS", dict(self.counts))
+            for r in await self.erring.fetch("SELECT quoted_ids[1], status, recorded_as, decided_at, id FROM proposals WHERE tenant_id = $1"):
+                print("CARD", self.erring.name_of(r[0]), r[1], self.erring.name_of(r[2]), r[3], [tuple(x) for x in await self.erring.fetch("SELECT kind, undone_by IS NULL FROM activity_steps WHERE tenant_id=$1 AND strpos(data::text,$2)>0", str(r[4]))])
             raise
 
     async def undo(self, activity_id):

@@ -2,6 +2,7 @@
 
 import json
 import re
+from collections import Counter
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
 from functools import partial
@@ -65,7 +66,7 @@ _BALANCES = """
     ) parts JOIN customers c ON c.tenant_id = $1 AND c.id = customer_id
     GROUP BY 1 HAVING sum(amount) <> 0
 """
-_CARDS = "SELECT kind, count(*) FROM proposals WHERE tenant_id = $1 AND status = 'open' GROUP BY 1"
+_CARDS = "SELECT kind, quoted_ids[1] FROM proposals WHERE tenant_id = $1 AND status = 'open'"
 
 
 @dataclass(eq=False)
@@ -213,7 +214,7 @@ class TwinShop:
         """Return each figure in which the twins must agree, by its name."""
         must = self.api.must
         books = {f"{name} owes": int(owed) for name, owed in await self.fetch(_BALANCES)}
-        books |= {f"open {kind} cards": cards for kind, cards in await self.fetch(_CARDS)}
+        books |= Counter(f"open {kind} {self.name_of(key)}" for kind, key in await self.fetch(_CARDS))
         for account in (await must("GET", "/money-accounts"))["data"]:
             if balance := account["balance"]["amount"]:
                 books[f"account {account['kind']} {account['name']}"] = balance

@@ -6,7 +6,10 @@ it can be corrected, cancelled, refunded and returned, and a reversed payment re
 
 from datetime import datetime
 
-from commerce_agent.application.services.orders.counter_sales import hand_over_goods
+from commerce_agent.application.services.orders.counter_sales import (
+    add_walk_in_customer,
+    hand_over_goods,
+)
 from commerce_agent.application.services.orders.transitions import allocate_number
 from commerce_agent.application.services.payments.applications import (
     carry_receipts,
@@ -60,6 +63,7 @@ async def place_replacement(
     keeps_credit = costs_more and was_unpaid and order.collect_later
     may_leave = keeps_credit or not costs_more
     if (at_counter or order.is_walk_in) and draft.is_pick_up and may_leave:
+        await add_walk_in_customer(uow)  # a counter sale begins as that customer's draft
         draft.sell_at_counter()
     uow.orders.add(draft)
     await uow.flush()  # its stock movements refer to its row

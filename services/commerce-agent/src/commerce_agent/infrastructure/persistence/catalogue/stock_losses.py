@@ -60,7 +60,7 @@ LOST_UNITS: Final = (
 _LOST_COST: Final = select(func.sum(_LOSS.cost)).where(_OF_MOVEMENT).scalar_subquery()
 UNEXPLAINED_UNITS: Final = case(
     (~_IS_COUNT | (LOST_UNITS != 0), 0),
-    (MOVEMENT.on_hand < 0, _MISSING),
+    ((MOVEMENT.on_hand < 0) | (_MISSING > 0), _MISSING),  # an undo can turn a surplus into a loss
     (_FOLLOWS_LOSS, -func.least(MOVEMENT.on_hand, _STILL_LOST)),
     else_=0,
 ).cast(EXACT)
