@@ -67,6 +67,20 @@ async def test_two_wrong_prices_are_undone_in_either_order(erring, order_of_undo
     assert (await erring.by_hand(1))["subtotal"] == rupiah(100_000)
 
 
+async def test_a_refund_is_undone_after_its_payment_was_corrected(erring):
+    order = await erring.work.paid(("GAMIS-M", 2))
+    [payment] = await erring.stored("payments", "id")
+    refund = {"by_hand": True, "items": [{"line_id": order["lines"][0]["id"], "quantity": 1}]}
+    url = f"/v1/crm/orders/{order['id']}/refund"
+    await erring.http.post(url, json=refund, headers=erring.work.must.__self__.key)
+    [refunded] = (await erring.work.must("GET", "/activity?limit=1"))["data"]
+    await erring.called(f"/payments/{payment}/correct", method="cash")
+
+    assert await erring.says(f"/activity/{refunded['id']}/undo") == "Undone."
+
+    assert (await erring.state())["money"] == [("cash", 200_000, 0)]
+
+
 async def test_an_exchange_at_the_counter_needs_no_earlier_counter_sale(erring):
     order = await erring.work.placed(method="cash")
     await erring.called(f"/orders/{order['id']}/hand-over")

@@ -186,14 +186,14 @@ class Choices:
         return [Tap(f"/payments/{payment['name']}/correct", {"method": method})]
 
     async def use_held_money(self):
-        payment = await self._pick("payments", "unapplied > 0")
-        hers = f"(SELECT customer_id FROM orders WHERE id = '{payment and payment['order_id']}')"
-        order = payment and await self._order(f"{UNPAID} AND customer_id = {hers}")
-        if not order:
+        holders = "SELECT customer_id FROM orders o JOIN payments p ON p.order_id = o.id"
+        holders += " WHERE p.tenant_id = $1 AND unapplied > 0"
+        order = await self._order(f"{UNPAID} AND customer_id IN ({holders})")
+        customer = order and self.shop.name_of(order["customer_id"])
+        if not customer:
             return None
-        amount = idr(min(order["outstanding"], payment["unapplied"]))
-        body = {"order_id": order["name"], "amount": amount}
-        return [Tap(f"/payments/{payment['name']}/apply", body)]
+        held = customer.replace("<", "<held:")
+        return [Tap(f"/payments/{held}/apply", {"order_id": order["name"]})]
 
     async def refund(self):
         order = await self._order("status IN ('paid', 'delivered') AND NOT is_opening_balance")
@@ -516,7 +516,9 @@ class Choices:
         return await self._pick("orders", f"NOT is_voided AND {where}")
 
     async def _card(self, where):
-        return await self._pick("proposals", f"status = 'open' AND {where}", "quoted_ids[1]")
+        card_ids = ",".join(str(card.id) for card in await self.shop.cards())
+        is_open = f"id = ANY('{{{card_ids}}}')"
+        return await self._pick("proposals", f"{is_open} AND {where}", "quoted_ids[1]")
 
     async def _line_of(self, order):
         query = "SELECT sku FROM order_lines WHERE tenant_id = $1 AND order_id = $2 ORDER BY sku"

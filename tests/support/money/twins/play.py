@@ -65,9 +65,6 @@ class Twins:
                 assert await audit_books(twin.db, twin.shop, bank_lines) == []
         except Exception as error:
             error.add_note("\n".join(self.log))
-            print("COUNTS", dict(self.counts))
-            for r in await self.erring.fetch("SELECT quoted_ids[1], status, recorded_as, decided_at, id FROM proposals WHERE tenant_id = $1"):
-                print("CARD", self.erring.name_of(r[0]), r[1], self.erring.name_of(r[2]), r[3], [tuple(x) for x in await self.erring.fetch("SELECT kind, undone_by IS NULL FROM activity_steps WHERE tenant_id=$1 AND strpos(data::text,$2)>0", str(r[4]))])
             raise
 
     async def undo(self, activity_id):

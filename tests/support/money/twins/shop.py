@@ -12,6 +12,7 @@ from uuid import UUID, uuid4
 
 from selectolax.lexbor import LexborHTMLParser
 
+from commerce_agent.application.services.conversations.recorded_proposals import find_in_books
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support import rows
 from tests.support.gateway.app import a_key, a_shop
@@ -47,11 +48,13 @@ _CREATED = {
 _LOOKUPS = {
     "card": "SELECT id FROM proposals WHERE tenant_id = $1 AND $2 = ANY(quoted_ids)"
     " ORDER BY status = 'open' DESC, id DESC LIMIT 1",
+    "held": "SELECT p.id FROM payments p JOIN orders o ON o.id = p.order_id"
+    " WHERE p.tenant_id = $1 AND o.customer_id = $2 ORDER BY unapplied DESC, p.id LIMIT 1",
     "payment_id": "WITH RECURSIVE entries (id) AS (SELECT $2::uuid UNION ALL"
     " SELECT p.id FROM payments p JOIN entries e ON p.corrects = e.id WHERE tenant_id = $1)"
     " SELECT id FROM entries ORDER BY id DESC LIMIT 1",
 }
-"""An undo gives a card a new id, and a correction a payment."""
+"""An undo gives a card a new id, and a correction a payment. Any receipt may hold her money."""
 _NEW_STEPS = """
     SELECT activity_id, kind, data::text FROM activity_steps
     WHERE tenant_id = $1 AND activity_id <> ALL($2::uuid[]) ORDER BY id
@@ -66,7 +69,6 @@ _BALANCES = """
     ) parts JOIN customers c ON c.tenant_id = $1 AND c.id = customer_id
     GROUP BY 1 HAVING sum(amount) <> 0
 """
-_CARDS = "SELECT kind, quoted_ids[1] FROM proposals WHERE tenant_id = $1 AND status = 'open'"
 
 
 @dataclass(eq=False)
@@ -143,6 +145,7 @@ class TwinShop:
         chat = await rows.a_conversation(*place, address=f"62811{len(self.chats):07}@c.us")
         await rows.an_inbound(self.db, chat)
         self.chats[f"<{name}>"] = chat
+        self.ids[f"<held:{name}>"] = customer_id
 
     async def fetch(self, query, *values):
         return await self.db.fetch(query, self.shop.id, *values)
@@ -210,11 +213,21 @@ class TwinShop:
         )
         return {row[0] for row in await self.fetch(query)}
 
+    async def cards(self):
+        """Return the open cards, without those that the books hold, which close by themselves."""
+        async with self.uow(self.shop.id) as uow:
+            return [
+                card
+                for name, chat in self.chats.items()
+                for card in await uow.proposals.of_conversation(chat.id)
+                if not (await find_in_books(uow, card, UUID(self.ids[name]))).is_recorded
+            ]
+
     async def books(self):
         """Return each figure in which the twins must agree, by its name."""
         must = self.api.must
         books = {f"{name} owes": int(owed) for name, owed in await self.fetch(_BALANCES)}
-        books |= Counter(f"open {kind} {self.name_of(key)}" for kind, key in await self.fetch(_CARDS))
+        books |= Counter(f"open {self.name_of(card.quoted_ids[0])}" for card in await self.cards())
         for account in (await must("GET", "/money-accounts"))["data"]:
             if balance := account["balance"]["amount"]:
                 books[f"account {account['kind']} {account['name']}"] = balance

@@ -4,13 +4,14 @@ from collections.abc import Sequence
 from datetime import datetime, time
 from uuid import UUID
 
-from commerce_agent.application.services.activity.payments import entries_of, reverse_entered
+from commerce_agent.application.services.activity.payments import reverse_entered
 from commerce_agent.application.services.activity.undoing import Remainder, Undoing
 from commerce_agent.application.services.bank_lines.matching.acceptance import (
     lock_orders_of,
     restore_amounts,
 )
 from commerce_agent.application.services.bank_lines.matching.bookings import reverse_booked
+from commerce_agent.application.services.payments.corrections import entries_of
 from commerce_agent.application.tasks import bank_candidates_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.accounts import OpeningBalanceSet, OpeningBalanceTaken

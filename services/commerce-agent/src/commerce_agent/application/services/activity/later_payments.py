@@ -9,9 +9,9 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 
 from commerce_agent.application.services.activity.orders import owe_again
-from commerce_agent.application.services.activity.payments import entries_of
 from commerce_agent.application.services.activity.undoing import Undoing
 from commerce_agent.application.services.payments.applications import book_applied, lock_orders
+from commerce_agent.application.services.payments.corrections import entries_of
 from commerce_agent.application.services.payments.escalations import resolve_unapplied
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.orders import PaydaySet

@@ -11,6 +11,7 @@ from commerce_agent.application.services.payments.applications import (
     close_outdated_links,
     complete_sale,
 )
+from commerce_agent.application.services.payments.corrections import entries_of
 from commerce_agent.application.services.payments.escalations import (
     resolve_overdue,
     resolve_unapplied,
@@ -190,7 +191,7 @@ async def _give_money_back(
     at = await uow.now()
     applied = 0
     for payment_id, amount in step.receipts.items():
-        receipt = await uow.payments.get(payment_id)
+        receipt = (await entries_of(uow, payment_id))[-1]
         missing = amount - receipt.applied.get(order.id, 0)
         if missing <= 0 or not receipt.status.has_money:
             continue

@@ -6,6 +6,7 @@ from commerce_agent.application.services.activity.undoing import Undoing
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.corrections import (
     correct_receipt,
+    entries_of,
     reverse_receipt,
 )
 from commerce_agent.application.services.payments.escalations import leave_unapplied
@@ -47,19 +48,6 @@ async def take_back_receipt(uow: UnitOfWork, payment_id: PaymentId, undoing: Und
             and stored.step.order_id in order_ids
         ]
     )
-
-
-async def entries_of(uow: UnitOfWork, payment_id: PaymentId) -> list[Payment]:
-    """Return a receipt as it was first entered and after each correction. The last one counts."""
-    named = await uow.payments.get(payment_id)
-    of_order = {payment.id: payment for payment in await uow.payments.of_order(named.order_id)}
-    corrections = {payment.corrects: payment for payment in of_order.values()}
-    entries = [named]
-    while entries[0].corrects in of_order:
-        entries.insert(0, of_order[entries[0].corrects])
-    while entries[-1].id in corrections:
-        entries.append(corrections[entries[-1].id])
-    return entries
 
 
 async def reverse_entered(

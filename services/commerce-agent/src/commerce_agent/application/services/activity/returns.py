@@ -10,6 +10,7 @@ from commerce_agent.application.services.activity.undoing import Undoing
 from commerce_agent.application.services.activity.voiding import void_sale
 from commerce_agent.application.services.payments.applications import close_outdated_links
 from commerce_agent.application.services.payments.cod.credits import replace_credits
+from commerce_agent.application.services.payments.corrections import entries_of
 from commerce_agent.application.services.payments.escalations import resolve_unapplied
 from commerce_agent.application.services.payments.refund_reversal import find_payout, reverse_refund
 from commerce_agent.application.services.tickets.returns import sync_ticket
@@ -61,7 +62,7 @@ async def last_step_of(uow: UnitOfWork, order_return: Return) -> ReturnStep:
 
 
 async def take_back_refund(uow: UnitOfWork, step: RefundPaid, undoing: Undoing) -> None:
-    payment = await uow.payments.get(step.payment_id)
+    payment = (await entries_of(uow, step.payment_id))[-1]
     if find_payout(payment, step.refund_id).reversed_at is None:
         await reverse_refund(uow, payment, step.refund_id, reason="", actor=undoing.actor)
 
@@ -198,7 +199,7 @@ async def _move_money_back(
 ) -> None:
     at = await uow.now()
     for payment_id, amount in step.receipts.items():
-        receipt = await uow.payments.get(payment_id)
+        receipt = (await entries_of(uow, payment_id))[-1]
         if receipt.is_advance or receipt.borne_fees:
             raise CannotUndo("A courier's money paid for this exchange, so it cannot be undone.")
         carried = min(amount, receipt.applied.get(replacement.id, 0))

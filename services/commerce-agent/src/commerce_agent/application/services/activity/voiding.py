@@ -2,13 +2,14 @@
 
 from commerce_agent.application.services.activity.cards import detach_payments, reopen_cards_of
 from commerce_agent.application.services.activity.orders import require_no_returns
-from commerce_agent.application.services.activity.payments import entries_of, reverse_entered
+from commerce_agent.application.services.activity.payments import reverse_entered
 from commerce_agent.application.services.activity.undoing import Remainder, Undoing
 from commerce_agent.application.services.payments.applications import (
     close_outdated_links,
     paying_receipts,
     release_receipts,
 )
+from commerce_agent.application.services.payments.corrections import entries_of
 from commerce_agent.application.services.payments.escalations import (
     leave_unapplied,
     resolve_overdue,

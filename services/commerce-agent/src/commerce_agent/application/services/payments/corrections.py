@@ -323,6 +323,19 @@ async def _enter_again(
     return payment
 
 
+async def entries_of(uow: UnitOfWork, payment_id: PaymentId) -> list[Payment]:
+    """Return a receipt as it was first entered and after each correction. The last one counts."""
+    named = await uow.payments.get(payment_id)
+    of_order = {payment.id: payment for payment in await uow.payments.of_order(named.order_id)}
+    corrections = {payment.corrects: payment for payment in of_order.values()}
+    entries = [named]
+    while entries[0].corrects in of_order:
+        entries.insert(0, of_order[entries[0].corrects])
+    while entries[-1].id in corrections:
+        entries.append(corrections[entries[-1].id])
+    return entries
+
+
 async def _void(
     uow: UnitOfWork, payment: Payment, *, reason: str, actor: str, at: datetime
 ) -> None:
