@@ -2,6 +2,7 @@
 
 import pytest
 
+from shared.kernel.clock import utc_now
 from tests.support.gateway.corrections import rupiah
 
 
@@ -61,10 +62,14 @@ async def test_two_wrong_prices_are_undone_in_either_order(erring, order_of_undo
         await erring.work.must("PATCH", path, {"price": rupiah(price)})
         undos.append((await erring.work.must("GET", "/activity?limit=1"))["data"][0]["id"])
 
+    card = await erring.order(quantity=1, agreed_at=utc_now())
+
     for number in order_of_undos:
         await erring.says(f"/activity/{undos[number]}/undo")
 
-    assert (await erring.by_hand(1))["subtotal"] == rupiah(100_000)
+    await erring.did(f"/proposals/{card}/accept")
+    await erring.by_hand(1)
+    assert await erring.books() == [(100_000, 0)] * 2
 
 
 async def test_a_refund_is_undone_after_its_payment_was_corrected(erring):

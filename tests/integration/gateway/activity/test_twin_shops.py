@@ -14,6 +14,13 @@ from tests.support.money.twins.shop import TwinShop
 
 pytestmark = pytest.mark.timeout(300)
 
+RARELY_THERE = [
+    *["chat_shows_sale"] * 6,
+    *["record_card"] * 3,
+    *["questions_arrive", "proof_arrives", "sent_cod", "overpay"] * 2,
+]
+"""True steps that leave cards, questions and held money to be wrong about."""
+
 
 @pytest_asyncio.fixture(loop_scope="session")
 async def shops(http, gateway_db):
@@ -35,10 +42,12 @@ async def test_undone_mistakes_leave_no_trace_in_the_books(shops, owners, seed):
 async def test_every_kind_of_step_is_made_by_mistake(shops):
     """A new row of the undo table needs a choice in ``choices.py`` that leads to its step."""
     twins = Twins(*shops, 1)
+    for name in RARELY_THERE:
+        await twins.true_step(name)
 
     def missing():
         return {step.kind for step in REVERSALS} - set(twins.erred)
 
-    await twins.play(200, every=1, until=lambda: not missing())
+    await twins.play(150, every=1, until=lambda: not missing())
 
     assert missing() == set()

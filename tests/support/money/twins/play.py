@@ -55,7 +55,7 @@ class Twins:
             for step in range(1, steps + 1):
                 if step % every == 0:
                     await self._err()
-                await self._true_step()
+                await self.true_step()
                 if until():
                     break
             await self._correct(list(self._mistakes))
@@ -76,10 +76,11 @@ class Twins:
         await self._correct(due)
         return await self.erring.take(tap)
 
-    async def _true_step(self):
+    async def true_step(self, name=None):
+        """Let both owners take the step of this name if they can, or else a random one."""
         choices = Choices(self.careful, self.rng).all()
         weights = [_WEIGHTS.get(name, 1) for name in choices]
-        taps = None
+        taps = name and await choices[name]()
         while not taps:
             [name] = self.rng.choices(list(choices), weights)
             taps = await choices[name]()

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import datetime
+from decimal import Decimal
 from typing import Protocol
 
 from commerce_agent.domain.entities.activity.step import Step
@@ -48,6 +49,12 @@ class ProductRepository(Protocol):
 
     def add(self, product: Product) -> None:
         """Add a new product. The commit raises `SkuTaken` if a concurrent one took a SKU."""
+        ...
+
+    async def replace_earlier_price(
+        self, variant_id: VariantId, wrong: Decimal, price: Decimal, *, since: datetime
+    ) -> None:
+        """Let a price that was set by mistake at ``since`` never have held."""
         ...
 
     async def earlier_prices(

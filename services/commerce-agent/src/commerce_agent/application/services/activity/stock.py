@@ -40,13 +40,23 @@ async def take_back_cost(uow: UnitOfWork, step: CostSet, undoing: Undoing) -> No
 
 
 async def restore_price(uow: UnitOfWork, step: PriceSet, undoing: Undoing) -> None:
+    """Restore the price, also for the cards of the time in which the wrong one held."""
     product, variant = await _get_variant(uow, step)
-    if variant.price.amount != Decimal(step.after):
-        undoing.remainders.add(Remainder.PRICE_CHANGED)
-        return
     first = await undoing.first_of_run(step, PriceSet, lambda old, new: old.after == new.before)
-    price = Price.of(exact(Decimal(first.before)), variant.price.currency)
-    product.set_price(variant.id, price, at=await uow.now())
+    wrong = Decimal(step.after)
+    right = Decimal(first.before)
+    if variant.price.amount == wrong:
+        price = Price.of(exact(right), variant.price.currency)
+        product.set_price(variant.id, price, at=await uow.now())
+        await uow.flush()  # which stores the wrong price as an earlier one
+    else:
+        undoing.remainders.add(Remainder.PRICE_CHANGED)
+
+    history = await uow.activity.history(variant.id, PriceSet)
+    taps = [stored.done for stored in history if stored.step == step and stored.done]
+    if taps and right:
+        since = taps[-1].created_at
+        await uow.products.replace_earlier_price(variant.id, wrong, right, since=since)
 
 
 async def restore_sold_out(uow: UnitOfWork, step: SoldOutSet, undoing: Undoing) -> None:

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterable
 from datetime import datetime, timedelta
+from decimal import Decimal
 from typing import Final
 
 from sqlalchemy import text
@@ -46,6 +47,31 @@ _READ: Final = text(
     WHERE v.tenant_id = :tenant AND v.id = ANY(CAST(:ids AS uuid[]))
     """
 ).columns(price=EXACT, sale_price=EXACT)
+_REPLACE: Final = text(
+    """
+    WITH later AS (
+        SELECT ended_at, price FROM earlier_prices
+        WHERE tenant_id = :tenant AND variant_id = :id AND ended_at > :since
+    )
+    UPDATE earlier_prices e SET price = :price
+    WHERE tenant_id = :tenant AND variant_id = :id AND ended_at > :since AND price = :wrong
+      AND NOT EXISTS (
+          SELECT FROM later WHERE ended_at < e.ended_at AND price NOT IN (:wrong, :price))
+    """
+)
+
+
+async def replace_earlier_price(
+    connection: AsyncConnection,
+    tenant_id: TenantId,
+    variant_id: VariantId,
+    wrong: Decimal,
+    price: Decimal,
+    since: datetime,
+) -> None:
+    """Do as `ProductRepository.replace_earlier_price`."""
+    values = {"id": variant_id, "wrong": wrong, "price": price, "since": since}
+    await connection.execute(_REPLACE, values | {"tenant": tenant_id})
 
 
 async def record_earlier_prices(

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import datetime
+from decimal import Decimal
 from typing import Any, NoReturn
 from uuid import UUID
 
@@ -44,6 +45,7 @@ from commerce_agent.infrastructure.persistence.catalogue.deposits import deposit
 from commerce_agent.infrastructure.persistence.catalogue.earlier_prices import (
     read_earlier_prices,
     record_earlier_prices,
+    replace_earlier_price,
 )
 from commerce_agent.infrastructure.persistence.catalogue.low_stock import low_stock_events
 from commerce_agent.infrastructure.persistence.catalogue.movements import (
@@ -243,6 +245,12 @@ class SqlProductRepository(TenantStore):
 
     def add(self, product: Product) -> None:
         self._identity_map.add(product)
+
+    async def replace_earlier_price(
+        self, variant_id: VariantId, wrong: Decimal, price: Decimal, *, since: datetime
+    ) -> None:
+        key = (self._connection, self._tenant_id, variant_id)
+        await replace_earlier_price(*key, wrong, price, since)
 
     async def earlier_prices(
         self, variant_ids: Collection[VariantId], at: datetime
