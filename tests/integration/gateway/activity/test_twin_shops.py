@@ -15,8 +15,8 @@ from tests.support.money.twins.shop import TwinShop
 pytestmark = pytest.mark.timeout(300)
 
 RARELY_THERE = [
-    *["chat_shows_sale"] * 6,
-    *["record_card"] * 3,
+    *["chat_shows_old_sale", "record_card"] * 3,
+    *["chat_shows_sale"] * 5,
     *["questions_arrive", "proof_arrives", "sent_cod", "overpay"] * 2,
 ]
 """True steps that leave cards, questions and held money to be wrong about."""

@@ -34,6 +34,7 @@ IN_SHOP = "status IN ('confirmed', 'paid') AND fulfilment_status IN ('unfulfille
 GONE = "status <> 'cancelled' AND fulfilment_status IN ('shipped', 'delivered')"
 MAY_LEAVE = "(status = 'paid' OR collect_later OR payment_method = 'cod')"
 COD_SENT = f"{UNPAID} AND payment_method = 'cod' AND {GONE}"
+TO_HAND_OVER = f"{IN_SHOP} AND is_recorded AND created_at < now() - interval '1 day'"
 _DIFFERENCES = {
     "part": -30_000,
     "waive": -20_000,
@@ -122,12 +123,12 @@ class Choices:
         return self._on(order, "hand-over")
 
     async def tick_hand_over(self):
-        order = await self._order(f"{IN_SHOP} AND is_recorded")
+        order = await self._order(TO_HAND_OVER)
         ticked = {"listed": order and order["name"], "ticked_again": order and order["name"]}
         return order and [Tap("/console/proposals/hand-overs", ticked)]
 
     async def untick_hand_over(self):
-        order = await self._order(f"{IN_SHOP} AND is_recorded")
+        order = await self._order(TO_HAND_OVER)
         return order and [Tap("/console/proposals/hand-overs", {"listed": order["name"]})]
 
     async def give_credit(self):
@@ -256,13 +257,17 @@ class Choices:
 
         return [Event(f"{name} sends a proof for no order", write), sale, Event("she asks", ask)]
 
-    async def chat_shows_sale(self):
+    async def chat_shows_old_sale(self):
+        return await self.chat_shows_sale(days_ago=2)
+
+    async def chat_shows_sale(self, days_ago=0):
         customer = self._customer()
         card, paid_card = self._card_name(), self._card_name()
         sku = self.rng.choice("ML")
         quantity = self.rng.randint(1, 3)
         terms = {name: self.rng.random() < 0.4 for name in ("is_handed_over", "on_credit")}
-        paid = self.rng.choice([0, 50_000, 100_000])
+        terms["is_handed_over"] &= not days_ago
+        paid = 0 if days_ago else self.rng.choice([0, 50_000, 100_000])
 
         async def read(shop):
             line = ProposedLine(
@@ -271,7 +276,8 @@ class Choices:
                 product_id=UUID(shop.ids[f"<product:{sku}>"]),
                 variant_id=UUID(shop.ids[f"<{sku}>"]),
             )
-            sale = ProposedOrder(lines=(line,), delivery=PICK_UP, agreed_at=utc_now(), **terms)
+            agreed_at = utc_now() - timedelta(days=days_ago)
+            sale = ProposedOrder(lines=(line,), delivery=PICK_UP, agreed_at=agreed_at, **terms)
             order_id = await _propose(shop, customer, card, sale)
             if paid:
                 await _propose(shop, customer, paid_card, _cash(order_id, paid))

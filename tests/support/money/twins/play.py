@@ -14,6 +14,7 @@ _WEIGHTS = {
     "answer_unpaid": 0,
     "ignore_proof": 0,
     "set_on_hand": 0,
+    "chat_shows_old_sale": 0,
     "counter_sale": 3,
     "typed_order": 4,
     "chat_shows_sale": 3,
@@ -27,6 +28,7 @@ _WEIGHTS = {
 """How much likelier than others these true steps are.
 
 The first three book nothing. REST's ``on_hand`` depends on the books, so it is no fact to share.
+An old sale is only for a shop that has no history yet.
 """
 _DELAYS = (0, 0, 1, 3, 6, 12, 25)
 """After how many true steps she may notice a mistake."""
