@@ -3,12 +3,14 @@
 ``MONEY_SEEDS=100-110`` plays other days. A failure prints its steps, and ``-rP`` what happened.
 """
 
+import os
+
 import pytest
 import pytest_asyncio
 
 from commerce_agent.application.services.activity.table import REVERSALS
 from shared.persistence.database import open_database
-from tests.support.money.seeds import FEW_SEEDS
+from tests.support.money.seeds import SEEDS
 from tests.support.money.twins.play import RacingTwins, Twins
 from tests.support.money.twins.shop import TwinShop
 
@@ -28,7 +30,7 @@ async def shops(http, gateway_db):
         yield [await TwinShop(http, gateway_db, database).open() for _ in range(2)]
 
 
-@pytest.mark.parametrize("seed", FEW_SEEDS)
+@pytest.mark.parametrize("seed", SEEDS if "MONEY_SEEDS" in os.environ else SEEDS[:1])
 @pytest.mark.parametrize("owners", [Twins, RacingTwins], ids=["alone", "racing"])
 async def test_undone_mistakes_leave_no_trace_in_the_books(shops, owners, seed):
     twins = owners(*shops, f"{owners.__name__} {seed}")

@@ -236,7 +236,8 @@ class CorrectionService:
 async def restore_order(uow: UnitOfWork, order: Order, earlier: Order, *, actor: str) -> None:
     """Correct a locked order to an earlier copy of itself. Raises as a correction does."""
     if changed := changed_parts(order, earlier):
-        await _require_free(uow, order, earlier, changed)
+        # A waiting proof stops no undo, or a wrong total could not be taken back.
+        await _require_free(uow, replace(order, proof_at=None), earlier, changed)
         await _apply(uow, order, earlier, changed, Correction(actor=actor), at=await uow.now())
 
 
