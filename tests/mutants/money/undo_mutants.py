@@ -26,8 +26,8 @@ UNDO = (
         "void-keeps-the-card",
         "a voided sale's card stays closed",
         "voiding",
-        "if not await reopen_cards_of(uow, order.id, undoing) and original_id is None:",
-        "if original_id is None:",
+        "if not await reopen_cards_of(uow, order.id, undoing) and not replacing:",
+        "if not replacing:",
     ),
     _mutant(
         "undone-payment-stays",
@@ -54,8 +54,8 @@ UNDO = (
         "reinstated-without-stock",
         "an order that is no longer cancelled holds no goods",
         "orders",
-        "    await _follow(uow, order if was_lost else before, order)\n",
-        "    await _follow(uow, order, order)\n",
+        "await _follow(uow, order if was_lost else before, order)",
+        "await _follow(uow, order, order)",
     ),
     _mutant(
         "dismissed-card-stays-closed",

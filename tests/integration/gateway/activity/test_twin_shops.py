@@ -42,8 +42,11 @@ async def test_undone_mistakes_leave_no_trace_in_the_books(shops, owners, seed):
 
 
 async def test_every_kind_of_step_is_made_by_mistake(shops):
-    """A new row of the undo table needs a choice in ``choices.py`` that leads to its step."""
-    twins = Twins(*shops, 1)
+    """A new row of the undo table needs a choice in ``choices.py`` that leads to its step.
+
+    Each mistake is undone at once, and the test fails if the books then differ.
+    """
+    twins = Twins(*shops, 1, delays=[0])
     for name in RARELY_THERE:
         await twins.true_step(name)
 

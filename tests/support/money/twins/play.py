@@ -38,9 +38,10 @@ _MAX_ATTEMPTS = 30
 class Twins:
     """``counts`` says what happened, and ``erred`` which kinds of step the mistakes had."""
 
-    def __init__(self, careful, erring, seed):
+    def __init__(self, careful, erring, seed, delays=_DELAYS):
         self.careful = careful
         self.erring = erring
+        self.delays = delays
         self.rng = random.Random(seed)
         self.counts = Counter()
         self.erred = Counter()
@@ -138,7 +139,7 @@ class Twins:
                 self.log.append(f"WRONG {tap} -> {outcome.steps}")
                 self.counts["mistakes"] += 1
                 self.erred.update(kind for kind, *_ in outcome.steps)
-                self._mistakes[outcome] = self.counts["true taps"] + self.rng.choice(_DELAYS)
+                self._mistakes[outcome] = self.counts["true taps"] + self.rng.choice(self.delays)
             if any(mistake.tap in taps for mistake in self._mistakes):
                 self._tried[name] += 1
                 return
