@@ -42,6 +42,7 @@ class Twins:
         self.careful = careful
         self.erring = erring
         self.delays = delays
+        self.weights = dict(_WEIGHTS)
         self.rng = random.Random(seed)
         self.counts = Counter()
         self.erred = Counter()
@@ -82,7 +83,7 @@ class Twins:
     async def true_step(self, name=None):
         """Let both owners take the step of this name if they can, or else a random one."""
         choices = Choices(self.careful, self.rng).all()
-        weights = [_WEIGHTS.get(name, 1) for name in choices]
+        weights = [self.weights.get(name, 1) for name in choices]
         taps = name and await choices[name]()
         while not taps:
             [name] = self.rng.choices(list(choices), weights)
