@@ -63,7 +63,7 @@ class ActivitySubjectResponse(ResponseBody):
     name: str
 
 
-class ActivityResponse(ResponseBody):
+class ShopActivityResponse(ResponseBody):
     """One request that decided something about money, goods or a proposal, or undid that."""
 
     id: UUID
@@ -95,7 +95,7 @@ class UndoResponse(ResponseBody):
 
 
 @router.get("/activity", responses=errors(404))
-async def list_activity(
+async def list_shop_activity(
     tenant: Reader,
     caller: CurrentCaller,
     activity: Service[ActivityQueries],
@@ -107,7 +107,7 @@ async def list_activity(
     only_undos: bool = False,
     limit: Limit = 50,
     cursor: Cursor = None,
-) -> PageOf[ActivityResponse]:
+) -> PageOf[ShopActivityResponse]:
     """List what was decided and undone, newest first.
 
     A caller sees everyone's with the scopes `payments:record`, `orders:write`, `products:write`,
@@ -115,19 +115,19 @@ async def list_activity(
     """
     wanted = ActivityFilter(since=since, until=until, subject_id=subject_id, only_undos=only_undos)
     page = await activity.list(tenant, caller.undoer, wanted, limit=limit, cursor=cursor)
-    return page_of(page, ActivityResponse.of)
+    return page_of(page, ShopActivityResponse.of)
 
 
 @router.get("/activity/{activity_id}", responses=errors(404))
-async def get_activity(
+async def get_shop_activity(
     tenant: Reader, activity_id: UUID, caller: CurrentCaller, activity: Service[ActivityQueries]
-) -> ActivityResponse:
+) -> ShopActivityResponse:
     """Get one activity."""
-    return ActivityResponse.of(await activity.get(tenant, caller.undoer, activity_id))
+    return ShopActivityResponse.of(await activity.get(tenant, caller.undoer, activity_id))
 
 
 @router.post("/activity/{activity_id}/undo", responses=errors(404, 409))
-async def undo_activity(
+async def undo_shop_activity(
     tenant: Reader,
     activity_id: UUID,
     caller: CurrentCaller,
