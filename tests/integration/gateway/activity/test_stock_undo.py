@@ -62,6 +62,20 @@ async def test_a_total_typed_as_the_cost_is_asked_about_and_its_undo_mends_the_s
     assert "Earlier entry undone" in history
 
 
+async def test_the_list_shows_each_entrys_figures(http, shirts, owner):
+    await shirts.receive_goods(12, 70_000)
+    await change(shirts, on_hand=7)
+    await change(shirts, price=idr(123_000))
+    await change(shirts, cost=idr(55_000))
+
+    listed = await text_of(http, "/console/activity", owner)
+
+    assert "Goods received: 12 @ Rp70.000" in listed
+    assert "Count set: 7<" in listed
+    assert "Price changed: Rp123.000" in listed
+    assert "Cost price changed: Rp55.000" in listed
+
+
 async def test_the_corrected_cost_of_an_earlier_days_sale_counts_today(shirts, gateway_db):
     await gateway_db.freeze(utc_now() - timedelta(days=2))
     await shirts.receive_goods(20, 100_000)

@@ -47,6 +47,8 @@ class ActivityFilter:
     since: datetime | None = None
     until: datetime | None = None
     subject_id: UUID | None = None
+    customer_id: UUID | None = None
+    """Only what concerns this customer, or one of their orders or chats."""
     only_undos: bool = False
 
 

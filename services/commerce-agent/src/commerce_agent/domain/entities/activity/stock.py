@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 from datetime import datetime
+from decimal import Decimal
 from typing import ClassVar
 from uuid import UUID
 
@@ -18,10 +19,15 @@ class VariantStep(Step):
 @dataclass(frozen=True, kw_only=True)
 class StockMoved(VariantStep):
     movement_id: UUID
+    quantity: Decimal | None = None
+    """In whole units: the goods that came or left, or the count that was set."""
+    unit: str = ""
 
 
 @dataclass(frozen=True, kw_only=True)
 class GoodsReceived(StockMoved):
+    """Its amount is what one whole unit cost."""
+
     kind: ClassVar[str] = "goods_received"
 
 

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Any, Final
 from uuid import UUID
 
-from sqlalchemy import Select, exists, select, text, union
+from sqlalchemy import ColumnElement, Select, Uuid, any_, exists, func, literal, select, text, union
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.queries.activity_queries import (
@@ -24,6 +24,8 @@ from commerce_agent.infrastructure.persistence.activity.rows import (
 from commerce_agent.infrastructure.persistence.activity.tables import activities, activity_steps
 from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
+from commerce_agent.infrastructure.persistence.orders.tables import orders
+from commerce_agent.infrastructure.persistence.tables import conversations
 from shared.kernel.ids import TenantId
 from shared.persistence.unit_of_work import Transaction
 
@@ -44,7 +46,8 @@ _SUBJECTS: Final = text(
     JOIN products p ON p.tenant_id = :tenant AND p.id = v.product_id
     WHERE v.tenant_id = :tenant AND v.id = ANY(:ids)
     UNION ALL
-    SELECT id, 'account', id, name FROM money_accounts WHERE tenant_id = :tenant AND id = ANY(:ids)
+    SELECT id, 'account', id, coalesce(nullif(name, ''), method) FROM money_accounts
+    WHERE tenant_id = :tenant AND id = ANY(:ids)
     """
 ).bindparams(walk_in=WALK_IN)
 
@@ -61,7 +64,7 @@ class SqlActivityQueries(SqlQueries):
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[ActivityRow]:
-        query = _filtered(_select(tenant_id, viewer), wanted)
+        query = _filtered(_select(tenant_id, viewer), tenant_id, wanted)
         key = {"at": activities.c.created_at.desc(), "id": activities.c.id.desc()}
         async with Transaction(self._database, tenant_id) as tx:
             page = await select_page(tx.connection, query, limit, cursor, **key)
@@ -87,7 +90,7 @@ def _select(tenant_id: TenantId, viewer: Undoer) -> Select[Any]:
     return query if viewer.manages_books else query.filter_by(actor_id=viewer.id)
 
 
-def _filtered(query: Select[Any], wanted: ActivityFilter) -> Select[Any]:
+def _filtered(query: Select[Any], tenant_id: TenantId, wanted: ActivityFilter) -> Select[Any]:
     steps = activity_steps.c
     if wanted.since is not None:
         query = query.where(activities.c.created_at >= wanted.since)
@@ -96,10 +99,23 @@ def _filtered(query: Select[Any], wanted: ActivityFilter) -> Select[Any]:
     if wanted.only_undos:
         query = query.where(exists().where(steps.undone_by == activities.c.id))
     if wanted.subject_id is not None:
-        is_named = names_subject(wanted.subject_id)
-        taps = (select(column).where(is_named) for column in (steps.activity_id, steps.undone_by))
-        query = query.where(activities.c.id.in_(union(*taps)))
+        query = query.where(_took_or_undid(names_subject(wanted.subject_id)))
+    if wanted.customer_id is not None:
+        records = union(
+            select(literal(wanted.customer_id, Uuid)),
+            *(
+                select(table.c.id).filter_by(tenant_id=tenant_id, customer_id=wanted.customer_id)
+                for table in (orders, conversations)
+            ),
+        )
+        is_named = names_subject(any_(func.array(records.scalar_subquery())))
+        query = query.where(_took_or_undid(is_named))
     return query
+
+
+def _took_or_undid(is_wanted: ColumnElement[bool]) -> ColumnElement[bool]:
+    columns = (activity_steps.c.activity_id, activity_steps.c.undone_by)
+    return activities.c.id.in_(union(*(select(column).where(is_wanted) for column in columns)))
 
 
 async def _with_steps(

@@ -35,10 +35,11 @@ async def activity_page(
     view: CurrentView,
     activity: Service[ActivityQueries],
     about: UUID | None = None,
+    customer: UUID | None = None,
     undos: bool = False,
     cursor: Cursor = None,
 ) -> Response:
-    wanted = ActivityFilter(subject_id=about, only_undos=undos)
+    wanted = ActivityFilter(subject_id=about, customer_id=customer, only_undos=undos)
     page = await activity.list(
         view.tenant_id, view.caller.undoer, wanted, limit=_PAGE_SIZE, cursor=cursor
     )

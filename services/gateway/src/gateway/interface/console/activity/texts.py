@@ -15,7 +15,7 @@ from commerce_agent.domain.entities.activity import (
     stock,
 )
 from commerce_agent.domain.entities.activity.step import Step, StoredStep
-from gateway.interface.formatting.values import money
+from gateway.interface.formatting.values import money, number
 from gateway.interface.i18n.translations import N_, _
 
 STEP_NAMES: Final[Mapping[type[Step], str]] = {
@@ -98,4 +98,7 @@ def describe(steps: Sequence[StoredStep]) -> list[str]:
 
 def _describe(step: Step) -> str:
     name = _(STEP_NAMES[type(step)])
-    return f"{name}: {money(step.amount)}" if step.amount else name
+    figures = [money(step.amount)] if step.amount else []
+    if isinstance(step, stock.StockMoved) and step.quantity is not None:
+        figures.insert(0, f"{number(step.quantity)} {step.unit}".rstrip())
+    return f"{name}: {' @ '.join(figures)}" if figures else name
