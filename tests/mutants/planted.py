@@ -23,6 +23,7 @@ from tests.mutants.money.report_mutants import PROFIT
 from tests.mutants.money.return_mutants import RETURNS
 from tests.mutants.money.sale_mutants import SALES
 from tests.mutants.money.stage_mutants import STAGES
+from tests.mutants.money.undo_mutants import UNDO
 from tests.mutants.money.voucher_mutants import DISCOUNTS
 from tests.mutants.money.weighing_mutants import WEIGHING
 from tests.mutants.mutant import Mutant
@@ -56,6 +57,7 @@ AREAS: tuple[tuple[str, Sequence[Mutant]], ...] = (
     ("Returns", RETURNS),
     ("Order stages", STAGES),
     ("Profit", PROFIT),
+    ("Undo", UNDO),
     ("Delivery", SHIPPING),
     ("Custom tools", CUSTOM_TOOLS),
     ("Proposals", PROPOSALS),

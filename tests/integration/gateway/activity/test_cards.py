@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 
+from commerce_agent.application.services.conversations.recorded_proposals import close_recorded
 from shared.kernel.clock import utc_now
 
 
@@ -119,3 +120,17 @@ async def test_each_choice_for_money_without_an_order_is_undone(erring, choice):
     assert (await erring.state())["money"] == []
     assert await open_cards(erring) == {"payment": payment}
     assert "confirmed" not in await erring.stored("orders", "status")
+
+
+async def test_a_card_that_a_wrong_payment_had_closed_opens_again(erring):
+    order = await erring.tab(100_000)
+    card = await erring.payment(order, method="bank_transfer")
+    undo = await erring.receives(order, 60_000), await erring.receives(order, 40_000)
+    async with erring.work.uow(erring.work.shop.id) as uow:
+        await close_recorded(uow, await uow.conversations.get(erring.chat.id))
+        await uow.commit()
+    assert await erring.stored("proposals", "status, recorded_as") == [("recorded_elsewhere", None)]
+
+    await erring.says(undo[1])
+
+    assert await open_cards(erring) == {"payment": card}

@@ -3,6 +3,7 @@
 from uuid import UUID
 
 from commerce_agent.application.services.activity.undoing import Undoing
+from commerce_agent.application.services.conversations.recorded_proposals import find_in_books
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.cards import CardRecorded, CardReplaced, CardStep
 from commerce_agent.domain.entities.activity.step import CannotUndo
@@ -46,6 +47,21 @@ async def reopen_cards_of(uow: UnitOfWork, record_id: UUID, undoing: Undoing) ->
             proposal.reopen(at=await uow.now())
             reopened.append(proposal)
     return reopened
+
+
+async def reopen_settled(uow: UnitOfWork, undoing: Undoing) -> None:
+    """Open the payment cards that closed only because their order was paid, if it is owed again."""
+    owed = {order.id: order.created_at for order in undoing.paid_orders if order.is_payable}
+    for conversation in undoing.conversations if owed else ():
+        cards = await uow.proposals.of_conversation(
+            conversation.id, closed_since=min(owed.values())
+        )
+        for card in cards:
+            if card.was_recorded_elsewhere and card.recorded_as is None:
+                books = await find_in_books(uow, card, conversation.customer_id)
+                if books.order and books.order.id in owed and not books.is_recorded:
+                    await undoing.include([card.id], CardStep)
+                    card.reopen(at=await uow.now())
 
 
 async def detach_payments(uow: UnitOfWork, order_id: OrderId, cards: list[Proposal]) -> None:

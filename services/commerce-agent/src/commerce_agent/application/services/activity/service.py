@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from uuid import UUID
 
 from commerce_agent.application.services.activity.bank import release_line
+from commerce_agent.application.services.activity.cards import reopen_settled
 from commerce_agent.application.services.activity.later_payments import reapply_later_payments
 from commerce_agent.application.services.activity.payments import take_back_receipt
 from commerce_agent.application.services.activity.returns import last_step_of
@@ -144,10 +145,16 @@ class UndoService:
         """Take the locks in the order of all other writers, although the steps run backwards."""
         await uow.activity.begin_undo()
         conversation_ids, order_ids = await uow.activity.records_among(subject_ids)
-        for conversation_id in conversation_ids:
-            await uow.conversations.find(conversation_id)
-        await lock_orders(uow, order_ids)
-        return Undoing(uow=uow, table=REVERSALS, actor=by.name, rng=self.rng)
+        conversations = [await uow.conversations.find(key) for key in conversation_ids]
+        orders = await lock_orders(uow, order_ids)
+        return Undoing(
+            uow=uow,
+            table=REVERSALS,
+            actor=by.name,
+            rng=self.rng,
+            conversations=[each for each in conversations if each],
+            paid_orders=[order for order in orders.values() if order.status.is_paid],
+        )
 
 
 def _steps_about(steps: Sequence[StoredStep], subject_id: UUID) -> Sequence[StoredStep]:
@@ -168,6 +175,7 @@ async def _commit(undoing: Undoing, by: Undoer) -> Undone:
     if not all(by.may_undo(stored.done, at=at) for stored in undone):
         raise UndoNotAllowed
     await reapply_later_payments(uow, undone, undoing)
+    await reopen_settled(uow, undoing)
     await uow.commit()
     remainders = [each for each in Remainder if undone and each in undoing.remainders]
     return Undone(is_repeat=not undone, remainders=remainders, retype=undoing.retype)

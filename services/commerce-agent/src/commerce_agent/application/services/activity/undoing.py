@@ -11,6 +11,8 @@ from uuid import UUID
 
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.step import LaterStep, Step, StoredStep
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.order import Order
 from shared.kernel.errors import Detail
 
 _S = TypeVar("_S", bound=Step)
@@ -44,6 +46,9 @@ class Undoing:
     table: Mapping[type[Step], Reversal]
     actor: str
     rng: random.Random
+    conversations: Sequence[Conversation]
+    paid_orders: Sequence[Order]
+    """The locked orders that were paid when it began."""
     remainders: set[Remainder] = field(default_factory=set)
     voiding: set[UUID] = field(default_factory=set)
     """The orders that it voids, whose other steps stand in nothing's way."""

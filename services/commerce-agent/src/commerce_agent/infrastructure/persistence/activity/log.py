@@ -48,7 +48,12 @@ _RECORDS: Final = text(
             CAST(:ids AS uuid[]) || ARRAY(
                 SELECT conversation_id FROM proposals WHERE tenant_id = :tenant AND id = ANY(:ids)
                 UNION SELECT conversation_id FROM proposals, records
-                WHERE tenant_id = :tenant AND recorded_as = ANY(records.ids))) ORDER BY id),
+                WHERE tenant_id = :tenant AND recorded_as = ANY(records.ids)
+                UNION SELECT c.id FROM orders o
+                JOIN conversations c ON c.tenant_id = :tenant AND c.customer_id = o.customer_id
+                JOIN proposals p ON p.tenant_id = :tenant AND p.conversation_id = c.id
+                WHERE o.tenant_id = :tenant AND o.id = ANY(ARRAY(TABLE sales))
+                  AND p.status = 'recorded_elsewhere' AND p.recorded_as IS NULL)) ORDER BY id),
         ARRAY(SELECT id FROM sales ORDER BY id)
     """
 )
