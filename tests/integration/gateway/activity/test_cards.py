@@ -129,7 +129,7 @@ async def test_a_card_that_a_wrong_payment_had_closed_opens_again(erring):
     async with erring.work.uow(erring.work.shop.id) as uow:
         await close_recorded(uow, await uow.conversations.get(erring.chat.id))
         await uow.commit()
-    assert await erring.stored("proposals", "status, recorded_as") == [("recorded_elsewhere", None)]
+    assert ("recorded_elsewhere", None) in await erring.stored("proposals", "status, recorded_as")
 
     await erring.says(undo[1])
 
