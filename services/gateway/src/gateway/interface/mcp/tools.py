@@ -107,5 +107,5 @@ class ShopTools:
         return await self.api.call("PATCH", path, body={"on_hand": on_hand})
 
     async def ship_order(self, order_id: UUID, tracking: str = "") -> Json:
-        """Mark an order as shipped. The customer is notified, and this cannot be undone."""
+        """Mark an order as shipped. The customer is notified, and that stays sent."""
         return await self.api.call("POST", f"/orders/{order_id}/ship", body={"tracking": tracking})

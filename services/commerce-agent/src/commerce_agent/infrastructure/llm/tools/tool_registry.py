@@ -48,12 +48,12 @@ def get_tools_for_conversation_state(
 
     ``tools`` may be those of a release before 0.7.0, which had no ``update_basket``.
     """
-    if "update_basket" in tools:
-        return [tools[name] for name in TOOLS_BY_STATE[state]]
+    if "update_basket" not in tools:
+        has_basket = state in (ConversationState.ORDERING, ConversationState.CHECKOUT)
+        allowed = {*TOOLS_BY_STATE[state], *OLD_TOOLS} - (set() if has_basket else {"quote_total"})
+        return [tool for name, tool in tools.items() if name in allowed]
 
-    has_basket = state in (ConversationState.ORDERING, ConversationState.CHECKOUT)
-    allowed = {*TOOLS_BY_STATE[state], *OLD_TOOLS} - (set() if has_basket else {"quote_total"})
-    return [tool for name, tool in tools.items() if name in allowed]
+    return [tools[name] for name in TOOLS_BY_STATE[state]]
 
 
 class ToolRegistry:
