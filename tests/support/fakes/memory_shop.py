@@ -116,6 +116,9 @@ class MemoryProducts(MemoryRepository[Product]):
     def explain_stock(self, cause: object) -> None:
         """Do nothing: the database writes the stock history, and this double has none."""
 
+    def pull_steps(self) -> list[object]:
+        return []
+
 
 class MemoryUnitOfWork:
     """Keeps the promises of `UnitOfWork` that the catalogue's services rely on."""
@@ -139,6 +142,9 @@ class MemoryUnitOfWork:
         trace: TracebackType | None,
     ) -> None:
         return None
+
+    async def flush(self) -> None:
+        """Do nothing: `commit` writes everything."""
 
     async def commit(self, effect_done: ToolResultStep | None = None) -> None:
         repositories: tuple[MemoryRepository[Any], ...] = (

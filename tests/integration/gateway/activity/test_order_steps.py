@@ -130,7 +130,7 @@ async def test_a_later_step_in_the_way_is_named_and_led_to(erring, earlier, late
     refused = await erring.post(undo)
 
     assert await erring.state() == before
-    assert f"/console{undo_later}" == refused.headers["hx-redirect"] + "/undo"
+    assert f"/console{undo_later}" == refused.headers["hx-redirect"].partition("?")[0] + "/undo"
     assert undo_later in await erring.page(refused.headers["hx-redirect"])
     assert [await erring.says(each) for each in (undo_later, undo)] == ["Undone."] * 2
 
@@ -273,6 +273,6 @@ async def test_a_rest_that_was_waived_with_a_payment_goes_with_that_payment_only
 
     refused = await erring.post(undo_first)
 
-    assert refused.headers["hx-redirect"] + "/undo" == f"/console{undo_second}"
+    assert refused.headers["hx-redirect"].partition("?")[0] + "/undo" == f"/console{undo_second}"
     assert await erring.says(undo_second) == "Undone."
     assert await erring.state() == before

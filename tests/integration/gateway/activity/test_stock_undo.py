@@ -114,6 +114,34 @@ async def test_a_stocktake_after_a_wrong_delivery_loses_only_what_was_there(shir
     assert await books(shirts) == (18, 60_000, 0, 120_000)
 
 
+@pytest.mark.parametrize("is_paid", [True, False])
+async def test_goods_that_were_marked_as_sent_and_then_counted_are_not_added_again(
+    http, shirts, owner, is_paid
+):
+    if is_paid:
+        await shirts.do(await shirts.paid(M=2), "ship")
+    else:
+        await shirts.sent_cod(M=2)
+    wrong = await shirts.last_activity()
+    form = {"product": shirts.product["id"], f"stock-{shirts.variant('M')}": "17"}
+    await http.post("/console/products/bulk", data=form, headers=owner)
+    assert (await shirts.level())["available"] == 17
+
+    await shirts.undo(wrong)
+
+    assert (await shirts.level())["available"] == 15
+
+
+async def test_an_undone_correction_leaves_the_costs_as_they_were(shirts):
+    order = await shirts.paid(M=2)
+    await change(shirts, cost=idr(70_000))
+    await shirts.do(order, "corrections", items=[{"line_id": shirts.variant("M"), "quantity": 1}])
+
+    await shirts.undo(await shirts.last_activity())
+
+    assert await books(shirts) == (18, 70_000, 2 * 60_000, 0)
+
+
 async def test_a_loss_is_undone_and_can_be_recorded_again(http, shirts, owner):
     await change(shirts, on_hand=17)
     count = await shirts.last_activity()

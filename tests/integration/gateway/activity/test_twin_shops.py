@@ -48,7 +48,7 @@ async def test_every_kind_of_step_is_made_by_mistake(shops):
     Each mistake is undone at once, and the test fails if the books then differ.
     """
     twins = Twins(*shops, 1, delays=[0])
-    twins.weights |= {"sent_cod": 12, "goods_come_back": 12}
+    twins.weights |= {"sent_cod": 12, "goods_come_back": 12, "request_return": 12}
     for name in RARELY_THERE:
         await twins.true_step(name)
 

@@ -204,7 +204,10 @@ async def test_a_later_decision_is_in_the_way_of_its_import(bank, decision):
 
     assert await in_the_way(bank, wrong) == later
     led = await tap(bank, f"/console/activity/{wrong}/undo")
-    assert led.headers["hx-redirect"] == f"/console/activity/{later}"
+    assert led.headers["hx-redirect"] == f"/console/activity/{later}?earlier={wrong}"
+    page = await bank.api.http.get(led.headers["hx-redirect"], headers=bank.owner)
+    assert f'"/console/activity/{later}/undo?earlier={wrong}"' in page.text
+    assert f'"/console/activity/{wrong}/undo"' in page.text
 
     await undo(bank, later)
     await undo(bank, wrong)

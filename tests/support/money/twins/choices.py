@@ -30,7 +30,7 @@ COUNTED = {"M": 60_000, "L": 70_000, "PCS": 2_400, "KG": 1_100}
 """The usual cost of a step."""
 SOLD = ("M", "M", "L", "PCS", "DUS", "KG", "SOTO")
 UNPAID = "status = 'confirmed'"
-IN_SHOP = "status IN ('confirmed', 'paid') AND fulfilment_status IN ('unfulfilled', 'preparing')"
+IN_SHOP = "status IN ('confirmed', 'paid') AND fulfilment_status IN ('unfulfilled', 'processing')"
 GONE = "status <> 'cancelled' AND fulfilment_status IN ('shipped', 'delivered')"
 MAY_LEAVE = "(status = 'paid' OR collect_later OR payment_method = 'cod')"
 COD_SENT = f"{UNPAID} AND payment_method = 'cod' AND {GONE}"
@@ -312,6 +312,11 @@ class Choices:
 
     async def dismiss_card(self):
         card = await self._card("true")
+        return card and [Tap(f"/console/proposals/{card['name']}/dismiss")]
+
+    async def dismiss_paid_sale(self):
+        paid = "SELECT content ->> 'order_id' FROM proposals WHERE status = 'open'"
+        card = await self._card(f"kind = 'order' AND id::text IN ({paid})")
         return card and [Tap(f"/console/proposals/{card['name']}/dismiss")]
 
     async def match_card(self):

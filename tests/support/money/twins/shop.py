@@ -184,6 +184,8 @@ class TwinShop:
         outcome = Outcome(tap)
         for activity_id, kind, text in await self._new_steps():
             data = json.loads(text)
+            if kind == "card_matched" and outcome.steps:
+                continue  # a card that the books hold closes with whichever tap comes next
             outcome.activity_id = activity_id
             outcome.steps.append((kind, (data.get("amount") or {}).get("amount")))
             if kind == "money_recorded" and "/proposals/" in path:  # its card has shown the orders
@@ -202,7 +204,7 @@ class TwinShop:
         url = f"/console/activity/{activity_id}/undo"
         response = await self.http.post(url, headers=self.members[member])
         assert "x-done" in response.headers, f"the undo is refused: {response.text}"
-        later = re.fullmatch("/console/activity/(.+)", response.headers.get("hx-redirect", ""))
+        later = re.match("/console/activity/([^?]+)", response.headers.get("hx-redirect", ""))
         return later and UUID(later[1])
 
     async def standing_activities(self):

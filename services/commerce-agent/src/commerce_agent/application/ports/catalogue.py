@@ -148,6 +148,10 @@ class Stock(Protocol):
         """
         ...
 
+    async def undo_correction(self, order: Order, *, restored_at: datetime) -> None:
+        """Make all costs what they would be without a correction that was just corrected back."""
+        ...
+
     async def void(self, order: Order, *, left_at: datetime | None) -> None:
         """Undo all movements of an order and its returns. Use `restock_voided`."""
         ...
@@ -199,7 +203,7 @@ class Stock(Protocol):
         """Return the steps that `give_counted` would give the order, by the SKU that has them."""
         ...
 
-    async def give_counted(self, order: Order) -> bool:
+    async def give_counted(self, order: Order, *, is_undo: bool = False) -> bool:
         """Add the units of a recorded sale that a count has taken off. Returns whether any had.
 
         `reserve` does so too. They are no longer a loss. `find_counted` has the rule.
@@ -208,6 +212,10 @@ class Stock(Protocol):
 
     async def withdraw_counted(self, order: Order) -> None:
         """Undo `give_counted` for goods that are in the shop. `release` and `put_back` do too."""
+        ...
+
+    async def set_aside_counted(self, order: Order, *, since: datetime) -> None:
+        """Take the units of an order that never left out of a count that was made ``since``."""
         ...
 
     async def reserve_wanted(self, order: Order, order_return: Return) -> None:

@@ -31,6 +31,7 @@ from commerce_agent.domain.entities.activity.step import CannotUndo
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import ReturnStatus
 from commerce_agent.domain.entities.orders.write_off import WriteOffKind
+from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.orders.return_credits import rebook_credits
 from commerce_agent.domain.services.payments.deadlines import hold_for
 from commerce_agent.domain.services.payments.near_amounts import undo_rounding
@@ -53,10 +54,13 @@ async def restore_standing(uow: UnitOfWork, step: StandingChanged, undoing: Undo
     if order.due_at != before.due_at:
         await resolve_overdue(uow, before, at=at)
     await _follow(uow, before, order)
+    has_left = order.fulfilment_status.is_dispatched
+    if before.fulfilment_status.is_dispatched and not has_left and undoing.since:
+        await uow.stock.set_aside_counted(order, since=undoing.since)
     # A count may have taken the goods off, and the rule for that depends on where they are.
     await uow.stock.withdraw_counted(order)
     if not order.is_hand_over_declined:
-        await uow.stock.give_counted(order)
+        await uow.stock.give_counted(order, is_undo=True)
 
 
 async def take_back_waiver(uow: UnitOfWork, step: RestWaived, undoing: Undoing) -> None:
@@ -93,7 +97,9 @@ async def restore_content(uow: UnitOfWork, step: SaleCorrected, undoing: Undoing
     elif order.fulfilment_status.is_dispatched:
         raise await undoing.later_step(order.id, StandingChanged)
     else:
+        at = await uow.now()
         await restore_order(uow, order, earlier, actor=undoing.actor)
+        await uow.stock.undo_correction(order, restored_at=at)
 
 
 async def reinstate(uow: UnitOfWork, step: SaleCancelled, undoing: Undoing) -> None:
@@ -143,6 +149,13 @@ async def require_no_returns(uow: UnitOfWork, order: Order, undoing: Undoing) ->
             raise await undoing.later_step(order_return.id, message=message)
 
 
+async def find_courier_money(uow: UnitOfWork, order: Order) -> Payment | None:
+    for receipt in await uow.payments.receipts_of(order.id):
+        if receipt.status.has_money and (receipt.courier_account_id or receipt.is_advance):
+            return receipt
+    return None
+
+
 async def _get_standing(uow: UnitOfWork, order_id: OrderId, undoing: Undoing) -> Order:
     """Return an order that has not ended. Raises `LaterStep`."""
     order = await uow.orders.get(order_id)
@@ -159,10 +172,9 @@ async def _require_goods_unmoved(
     if order.fulfilment_status is not step.after.fulfilment_status:
         raise await undoing.later_step(order.id, StandingChanged)
     await require_no_returns(uow, order, undoing)
-    for receipt in await uow.payments.receipts_of(order.id):
-        if receipt.status.has_money and (receipt.courier_account_id or receipt.is_advance):
-            message = Detail("The courier's money for this parcel is booked. Undo that first.")
-            raise await undoing.later_step(receipt.id, message=message)
+    if receipt := await find_courier_money(uow, order):
+        message = Detail("The courier's money for this parcel is booked. Undo that first.")
+        raise await undoing.later_step(receipt.id, message=message)
 
 
 def _has_left_unpaid(order: Order, step: StandingChanged) -> bool:

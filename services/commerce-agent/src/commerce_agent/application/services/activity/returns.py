@@ -4,7 +4,11 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Final
 
-from commerce_agent.application.services.activity.orders import owe_again, reopen_returns
+from commerce_agent.application.services.activity.orders import (
+    find_courier_money,
+    owe_again,
+    reopen_returns,
+)
 from commerce_agent.application.services.activity.stock import naming_later_use
 from commerce_agent.application.services.activity.undoing import Undoing
 from commerce_agent.application.services.activity.voiding import void_sale
@@ -181,7 +185,8 @@ async def _restore_order(
         await owe_again(uow, order, undoing)
     was_in_transit = effect.before.fulfilment_status is FulfilmentStatus.SHIPPED
     has_delivered = effect.after.fulfilment_status is FulfilmentStatus.DELIVERED
-    if was_in_transit and has_delivered and order.runs_unpaid and not order.paid:
+    goes_back = was_in_transit and has_delivered and order.runs_unpaid
+    if goes_back and not await find_courier_money(uow, order):
         order.go_back(effect.before, effect.after, hold=hold, actor=actor, at=at)
 
 

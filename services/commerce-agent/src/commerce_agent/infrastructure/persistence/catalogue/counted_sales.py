@@ -15,6 +15,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.orders.counted_sales import Count, departure_of, find_counted
 from commerce_agent.domain.value_objects.catalogue.stock import MovementKind
 from commerce_agent.domain.value_objects.ids import OrderId, VariantId
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from commerce_agent.infrastructure.persistence.base.exact import stored
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.catalogue.movements import SETS_COUNT, movement_row
@@ -41,9 +42,13 @@ class CountedSales(TenantStore):
     """A part of `SqlStock`, which locks a variant before it changes one here."""
 
     async def find(
-        self, order: Order, variant_id: VariantId, units: Exact
+        self, order: Order, variant_id: VariantId, units: Exact, *, is_undo: bool = False
     ) -> tuple[Count, Exact] | None:
-        """Apply `find_counted` to the counts for which the order has not been given units yet."""
+        """Apply `find_counted` to the counts for which the order has not been given units yet.
+
+        An undo gives only what the order had before: the counts that were made while it held its
+        units wait until it is packed or leaves.
+        """
         zone = select(tenants.c.timezone).where(tenants.c.id == self._tenant_id)
         timezone = (await self._connection.execute(zone)).scalar_one()
         versions = await self._versions(order)
@@ -58,6 +63,8 @@ class CountedSales(TenantStore):
             # A new product's first stock says nothing of a sale from before it was entered.
             if row.sets_count and not (row.is_first and row.entered_at > departure.earliest)
         ]
+        if is_undo and order.fulfilment_status is FulfilmentStatus.UNFULFILLED:
+            counts = [count for count in counts if count.set_aside is None]
         return find_counted(units, departure, counts)
 
     async def give(self, order: Order, variant_id: VariantId, count: Count, units: Exact) -> None:

@@ -178,7 +178,7 @@ class SqlStock(TenantStore):
         corrects_stock: bool = False,
         sold_at: datetime | None = None,
     ) -> None:
-        await self._reserve(order, had, corrects_stock=corrects_stock, sold_at=sold_at, undone={})
+        await self._reserve(order, had, corrects_stock=corrects_stock, sold_at=sold_at)
 
     async def reserve_again(self, order: Order) -> None:
         found = await self._undo.find(MOVEMENT.order_id == order.id, MOVEMENT.return_id.is_(None))
@@ -189,6 +189,14 @@ class SqlStock(TenantStore):
                 self._added[variant_id] += await self._undo.give_counted(back)
                 self._costs.replay_later(variant_id, Place(back.created_at, back.id))
         await self._reserve(order, order, corrects_stock=False, sold_at=None, undone=undone)
+
+    async def undo_correction(self, order: Order, *, restored_at: datetime) -> None:
+        found = await self._undo.find(MOVEMENT.order_id == order.id, MOVEMENT.return_id.is_(None))
+        for variant_id, movements in found.items():
+            rows = _last_that_cancel_out(standing(movements))
+            if rows and rows[-1].created_at >= restored_at:
+                await self._undo.mark(rows)
+                self._costs.replay_later(variant_id, Place(rows[0].created_at, rows[0].id))
 
     async def void(self, order: Order, *, left_at: datetime | None) -> None:
         moved = select(stock_movements.c.variant_id).filter_by(
@@ -253,14 +261,16 @@ class SqlStock(TenantStore):
         *,
         corrects_stock: bool,
         sold_at: datetime | None,
-        undone: Mapping[VariantId, list[UUID]],
+        undone: Mapping[VariantId, list[UUID]] | None = None,
     ) -> None:
+        """``undone`` names the movements that an undo takes back, and is ``None`` for a sale."""
         if order.is_test and not corrects_stock:
             await self.require_available(order)
         for (sku, variant_id), wanted in await self._to_move(order):
             kept = min(stock_used(_lines(had))[sku], wanted) if had else 0
             # A count may have missed the units that it had, and not those that a change adds.
-            if not await self._give_counted(order, variant_id, wanted) and 0 < kept < wanted:
+            is_given = await self._give_counted(order, variant_id, wanted, undone is not None)
+            if not is_given and 0 < kept < wanted:
                 await self._give_counted(order, variant_id, kept)
             if sold_at is not None:
                 self._costs.add_late_sale(variant_id, order.id, sold_at)
@@ -284,7 +294,7 @@ class SqlStock(TenantStore):
                 assert moved is not None
 
             facts = {"kept": None if moved.own_cost is None else kept, "sold_at": sold_at}
-            facts["undoes"] = undone.get(variant_id)
+            facts["undoes"] = (undone or {}).get(variant_id)
             await self._record(order, variant_id, MovementKind.RESERVED, reserved=wanted, **facts)
             if _differ(moved.cost, moved.own_cost):
                 await self._take_again(order, moved, wanted, kept)
@@ -335,11 +345,11 @@ class SqlStock(TenantStore):
                 _, counted[sku] = found
         return counted
 
-    async def give_counted(self, order: Order) -> bool:
+    async def give_counted(self, order: Order, *, is_undo: bool = False) -> bool:
         if not order.may_have_left:
             return False
         given = [
-            await self._give_counted(order, variant_id, wanted)
+            await self._give_counted(order, variant_id, wanted, is_undo)
             for (_, variant_id), wanted in await self._to_move(order)
         ]
         return any(given)
@@ -350,6 +360,17 @@ class SqlStock(TenantStore):
         await self.lock(order)
         for (_, variant_id), wanted in await self._to_move(order):
             await self._withdraw_counted(order, variant_id, wanted)
+
+    async def set_aside_counted(self, order: Order, *, since: datetime) -> None:
+        await self.lock(order)
+        for (_, variant_id), wanted in await self._to_move(order):
+            supply = await self._supply(_SUPPLY, order, variant_id)
+            units = min(wanted, supply.available)
+            if supply.id != variant_id or supply.was_made_to_order or units <= 0:
+                continue
+            if count := await self._undo.set_aside(order, variant_id, units, since=since):
+                self._added[variant_id] -= units
+                self._costs.replay_later(variant_id, Place(count.created_at, count.id))
 
     async def reserve_wanted(self, order: Order, order_return: Return) -> None:
         goods = _wanted(order_return)
@@ -428,11 +449,13 @@ class SqlStock(TenantStore):
             raise VersionConflict
         return row
 
-    async def _give_counted(self, order: Order, variant_id: VariantId, wanted: Exact) -> bool:
+    async def _give_counted(
+        self, order: Order, variant_id: VariantId, wanted: Exact, is_undo: bool = False
+    ) -> bool:
         if not order.may_have_left:
             return False
         supply = await self._supply(_LOCK_SUPPLY, order, variant_id)
-        found = await self._counted.find(order, variant_id, wanted)
+        found = await self._counted.find(order, variant_id, wanted, is_undo=is_undo)
         if found is None or supply.was_made_to_order:
             return False
         count, units = found
@@ -583,6 +606,15 @@ def _last_given_back(movements: Sequence[Row[Any]], units: Exact) -> Row[Any] | 
     """Find an order's last movement that gave back this many units and was not undone."""
     rows = reversed(standing(movements))
     return next((row for row in rows if row.on_hand - row.reserved == units), None)
+
+
+def _last_that_cancel_out(movements: Sequence[Row[Any]]) -> list[Row[Any]]:
+    """Return the fewest last movements that together leave the available units as they were."""
+    rows = [row for row in movements if row.on_hand != row.reserved]
+    for start in reversed(range(len(rows))):
+        if not sum(row.on_hand - row.reserved for row in rows[start:]):
+            return rows[start:]
+    return []
 
 
 def _moved_by_last_step(order_return: Return, movements: Sequence[Row[Any]]) -> list[Row[Any]]:

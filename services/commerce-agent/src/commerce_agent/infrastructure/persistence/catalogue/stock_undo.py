@@ -13,12 +13,14 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, Row, select, tuple_, update
 
 from commerce_agent.application.ports.catalogue import StockUsed
+from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.catalogue.stock import MovementKind
 from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.infrastructure.persistence.base.bulk import insert_many
 from commerce_agent.infrastructure.persistence.base.exact import stored
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.catalogue.movements import SETS_COUNT, movement_row
+from commerce_agent.infrastructure.persistence.catalogue.stock_losses import IS_UNDONE
 from commerce_agent.infrastructure.persistence.orders.tables import (
     MOVEMENT,
     orders,
@@ -87,6 +89,27 @@ class StockUndo(TenantStore):
         if rows:
             await self._write(variant.id, rows, [returned.id], on_hand=units)
         return units
+
+    async def mark(self, movements: Sequence[Row[Any]]) -> None:
+        """Count movements of one variant as undone, which cancel each other."""
+        await self._write(movements[0].variant_id, [], [row.id for row in movements], on_hand=0)
+
+    async def set_aside(
+        self, order: Order, variant_id: VariantId, units: Exact, *, since: datetime
+    ) -> Row[Any] | None:
+        """Take an order's units out of the first count that saw them. Returns that count."""
+        counts = await self._read(
+            MOVEMENT.tenant_id == self._tenant_id,
+            MOVEMENT.variant_id == variant_id,
+            MOVEMENT.created_at > since,
+            SETS_COUNT & ~IS_UNDONE,
+        )
+        # A count of the units on hand, unlike one of the shelf, leaves paid ones out.
+        count = next((c for c in counts if order.holds_stock or c.set_aside is not None), None)
+        if count is not None:
+            [row] = self._explanations(variant_id, Tally({count.id: -units}))
+            await self._write(variant_id, [row | {"corrected_for": order.id}], [], on_hand=-units)
+        return count
 
     async def _history(self, first: Row[Any]) -> tuple[Row[Any], Sequence[Row[Any]]]:
         """Return a movement's variant, and its movements from that one on."""

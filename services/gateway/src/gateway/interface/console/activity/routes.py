@@ -1,10 +1,11 @@
 """``/console/activity``: what was decided on each day, and the one way to take it back."""
 
 from collections.abc import Awaitable, Sequence
-from typing import Any, Final
+from typing import Annotated, Any, Final, TypeAlias
+from urllib.parse import urlencode
 from uuid import UUID
 
-from fastapi import Response
+from fastapi import Query, Response
 
 from commerce_agent.application.queries.activity_queries import (
     ActivityFilter,
@@ -29,6 +30,9 @@ router = console_router("/console/activity", Scope.ORDERS_READ)
 
 _PAGE_SIZE: Final = 50
 
+Earlier: TypeAlias = Annotated[tuple[UUID, ...], Query(max_length=20)]
+"""The activities that she wants to undo next, which a later one was in the way of."""
+
 
 @router.get("")
 async def activity_page(
@@ -49,19 +53,27 @@ async def activity_page(
 
 @router.get("/{activity_id:uuid}")
 async def one_activity_page(
-    view: CurrentView, activity_id: UUID, activity: Service[ActivityQueries]
+    view: CurrentView, activity_id: UUID, activity: Service[ActivityQueries], earlier: Earlier = ()
 ) -> Response:
-    """Show the later step that is in the way of an undo."""
-    row = await activity.get(view.tenant_id, view.caller.undoer, activity_id)
-    return await view.page("console/activity/one.html", **_list_values(view, [row]))
+    """Show the later step that is in the way of an undo, above those that wait for it."""
+    ids = list(dict.fromkeys([activity_id, *earlier]))
+    rows = [await activity.get(view.tenant_id, view.caller.undoer, each) for each in ids]
+    queries = {each: _earlier_query(ids[place:]) for place, each in enumerate(ids, 1)}
+    return await view.page("console/activity/one.html", queries=queries, **_list_values(view, rows))
 
 
 @router.post("/{activity_id:uuid}/undo")
 async def undo(
-    view: CurrentView, activity_id: UUID, service: Service[UndoService], about: UUID | None = None
+    view: CurrentView,
+    activity_id: UUID,
+    service: Service[UndoService],
+    about: UUID | None = None,
+    earlier: Earlier = (),
 ) -> Response:
     attempt = service.undo(view.tenant_id, activity_id, view.caller.undoer, about=about)
-    return await _confirm(view, attempt, _("Undone."))
+    # The later step's page would offer to undo the whole of a bulk step.
+    waiting = () if about else (activity_id, *earlier)
+    return await _confirm(view, attempt, _("Undone."), waiting)
 
 
 @router.post("/orders/{order_id:uuid}/void")
@@ -112,7 +124,13 @@ def _list_values(view: View, rows: Sequence[ActivityRow]) -> dict[str, Any]:
     return {"days": list(days.values()), "undoable": undoable, "describe": describe}
 
 
-async def _confirm(view: View, attempt: Awaitable[Undone], message: str) -> Response:
+def _earlier_query(activity_ids: Sequence[UUID]) -> str:
+    return f"?{urlencode({'earlier': activity_ids}, doseq=True)}" if activity_ids else ""
+
+
+async def _confirm(
+    view: View, attempt: Awaitable[Undone], message: str, waiting: Sequence[UUID] = ()
+) -> Response:
     """Say what an undo did and what it left, or lead to the step that is in its way."""
     try:
         undone = await attempt
@@ -120,7 +138,8 @@ async def _confirm(view: View, attempt: Awaitable[Undone], message: str) -> Resp
         activity_id = error.data["activity_id"]
         if activity_id is None or not view.caller.undoer.manages_books:
             raise
-        return done(error_message(error), go_to=f"{router.prefix}/{activity_id}")
+        url = f"{router.prefix}/{activity_id}{_earlier_query(waiting)}"
+        return done(error_message(error), go_to=url)
     if undone.is_repeat:
         return done(_("This was undone already."))
 
