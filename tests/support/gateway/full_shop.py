@@ -534,6 +534,7 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         "shipment_id": ids["shipment"],
         "ticket_id": ids["ticket"],
         "proposal_id": ids["proposal"],
+        "activity_id": ids["activity"],
         "return_id": ids["return"],
         "photo_id": ids["send"],
         "price_list_id": ids["price_list"],

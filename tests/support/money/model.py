@@ -324,6 +324,8 @@ class Model:
 
     def can_undo(self, payout):
         sale = payout.sale
+        if payout.entry and payout.entry.restocked and payout.entry.is_counted:
+            return False  # it changes what the count found missing, which the twin shops check
         if payout.entry is None or sale.state in ("paid", "confirmed"):
             return True
         free = sum(each.unapplied for each in self.receipts_of(sale)) + sum(payout.free.values())

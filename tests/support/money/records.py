@@ -177,6 +177,8 @@ class Entry:
     parcel: Parcel | None = None
     restocked: Counter = field(default_factory=Counter)
     follows_closing: bool = False
+    is_counted: bool = False
+    """The stock has been counted since."""
 
 
 @dataclass(eq=False)

@@ -275,6 +275,8 @@ class Steps:
     async def edit(self, sku, **changes):
         variant = self.variants[sku]
         await self.products.update_variant(self.tenant, self.product.id, variant, **changes)
+        for entry in (entry for sale in self.model.sales for entry in sale.entries):
+            entry.is_counted |= "on_hand" in changes
 
     async def set_available(self, sku, units):
         """Correct a count, and return the units that were available before."""

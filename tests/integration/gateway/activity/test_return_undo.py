@@ -73,10 +73,6 @@ async def test_each_step_goes_back_to_the_books_before_it(shirts, paid, quantity
         await shirts.step(made, name)
         history.append((await shirts.last_activity(), before))
 
-    if paid == "cod" and steps.endswith("replace"):  # the shop has advanced the courier's money
-        refused = await shirts.ask("POST", f"/activity/{history[-1][0]}/undo")
-        is_problem(refused, 409, "cannot_undo")
-        return
     for activity_id, before in reversed(history):
         await shirts.undo(activity_id)
         assert await books(shirts) == before
@@ -223,3 +219,27 @@ async def test_an_order_that_ended_together_with_its_return_stands_again(shirts,
     assert await books(shirts) == before != ended
     await shirts.do(order, ending, reason="batal")
     assert await books(shirts) == ended
+
+
+async def test_an_earlier_return_is_not_in_the_way_of_a_delivery(shirts):
+    order = await shirts.sent_cod(M=2)
+    await shirts.request(order, "M", None, quantity=1)
+    before = await books(shirts)
+    await shirts.do(order, "deliver")
+
+    await shirts.undo(await shirts.last_activity())
+
+    assert await books(shirts) == before
+
+
+async def test_a_part_paid_parcel_is_on_its_way_again_without_its_return(shirts):
+    order = await shirts.sent_cod(M=2)
+    await shirts.pay(order, 50_000, allow_partial=True)
+    made = await shirts.request(order, "M", None, quantity=1)
+    await shirts.step(made, "approve")
+    before = await books(shirts)
+    await shirts.step(made, "receive")
+
+    await shirts.undo(await shirts.last_activity())
+
+    assert await books(shirts) == before

@@ -16,6 +16,8 @@ from tests.support.money.twins.shop import TwinShop
 
 pytestmark = pytest.mark.timeout(300)
 
+each_seed = pytest.mark.parametrize("seed", SEEDS if "MONEY_SEEDS" in os.environ else SEEDS[:1])
+
 RARELY_THERE = [
     *["chat_shows_old_sale", "record_card"] * 3,
     *["chat_shows_sale"] * 5,
@@ -30,7 +32,7 @@ async def shops(http, gateway_db):
         yield [await TwinShop(http, gateway_db, database).open() for _ in range(2)]
 
 
-@pytest.mark.parametrize("seed", SEEDS if "MONEY_SEEDS" in os.environ else SEEDS[:1])
+@each_seed
 @pytest.mark.parametrize("owners", [Twins, RacingTwins], ids=["alone", "racing"])
 async def test_undone_mistakes_leave_no_trace_in_the_books(shops, owners, seed):
     twins = owners(*shops, f"{owners.__name__} {seed}")
@@ -42,12 +44,13 @@ async def test_undone_mistakes_leave_no_trace_in_the_books(shops, owners, seed):
 
 
 @pytest.mark.whole
-async def test_every_kind_of_step_is_made_by_mistake(shops):
+@each_seed
+async def test_every_kind_of_step_is_made_by_mistake(shops, seed):
     """A new row of the undo table needs a choice in ``choices.py`` that leads to its step.
 
     Each mistake is undone at once, and the test fails if the books then differ.
     """
-    twins = Twins(*shops, 1, delays=[0])
+    twins = Twins(*shops, seed, delays=[0])
     twins.weights |= {"sent_cod": 12, "goods_come_back": 12, "request_return": 12}
     for name in RARELY_THERE:
         await twins.true_step(name)

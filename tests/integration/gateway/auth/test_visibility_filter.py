@@ -33,6 +33,9 @@ UNFILTERED = (
     "SELECT bool_and(via.is_test)",  # whether a customer is a test customer
     "conversations.customer_id = (SELECT orders.customer_id",  # whether the buyer has a chat
     "tickets.source_key = ",  # whether an order seems to be called off
+    # The customer of a card that the agent decided on, and the chats that an undo locks.
+    "WITH buyers (named, id) AS",
+    "AND p.status = 'recorded_elsewhere' AND p.recorded_as IS NULL",
     # The next rank on a board.
     "INSERT INTO tickets",
 )

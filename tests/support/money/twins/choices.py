@@ -546,8 +546,6 @@ class Choices:
 
     async def _return_step(self, step):
         condition = f"status = '{_RETURN_STEPS[step]}'"
-        if step == "replace":  # one that a courier's money pays for cannot be undone
-            condition += " AND order_id NOT IN (SELECT id FROM orders WHERE payment_method = 'cod')"
         found = await self._pick("returns", condition)
         body = {"by_hand": True} if step == "refund" else {}
         return found and [Tap(f"/returns/{found['name']}/{step}", body)]

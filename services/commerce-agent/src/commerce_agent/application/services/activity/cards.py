@@ -50,7 +50,7 @@ async def reopen_cards_of(uow: UnitOfWork, record_id: UUID, undoing: Undoing) ->
 
 
 async def reopen_settled(uow: UnitOfWork, undoing: Undoing) -> None:
-    """Open the payment cards that closed only because their order was paid, if it is owed again."""
+    """Open the payment cards that closed only because nothing was owed, if something is again."""
     owed = {order.id: order.created_at for order in undoing.paid_orders if order.is_payable}
     for conversation in undoing.conversations if owed else ():
         cards = await uow.proposals.of_conversation(
@@ -59,7 +59,8 @@ async def reopen_settled(uow: UnitOfWork, undoing: Undoing) -> None:
         for card in cards:
             if card.was_recorded_elsewhere and card.recorded_as is None:
                 books = await find_in_books(uow, card, conversation.customer_id)
-                if books.order and books.order.id in owed and not books.is_recorded:
+                is_since = undoing.since and card.decided_at and card.decided_at >= undoing.since
+                if books.order and (is_since or books.order.id in owed) and not books.is_recorded:
                     await undoing.include([card.id], CardStep)
                     card.reopen(at=await uow.now())
 

@@ -140,18 +140,26 @@ async def reopen_returns(
             await sync_ticket(uow, order_return, actor=undoing.actor)
 
 
-async def require_no_returns(uow: UnitOfWork, order: Order, undoing: Undoing) -> None:
-    """Raise `LaterStep` for a return that is open, or whose goods have arrived."""
+async def require_no_returns(
+    uow: UnitOfWork, order: Order, undoing: Undoing, *, stays_sent: bool = False
+) -> None:
+    """Raise `LaterStep` for a return that is open, or whose goods have arrived.
+
+    A parcel that ``stays_sent`` can have a return, so only an arrival since the step counts.
+    """
     for order_return in await uow.returns.of_order(order.id):
         is_dropped = order_return.status in (ReturnStatus.REFUSED, ReturnStatus.CANCELLED)
-        if order_return.received_at or not is_dropped:
+        arrived_at = order_return.received_at
+        has_arrived_since = arrived_at and arrived_at >= (undoing.since or arrived_at)
+        if has_arrived_since if stays_sent else (arrived_at or not is_dropped):
             message = Detail("This order has a return. Undo that first.")
             raise await undoing.later_step(order_return.id, message=message)
 
 
 async def find_courier_money(uow: UnitOfWork, order: Order) -> Payment | None:
     for receipt in await uow.payments.receipts_of(order.id):
-        if receipt.status.has_money and (receipt.courier_account_id or receipt.is_advance):
+        is_couriers = receipt.courier_account_id or (receipt.is_advance and order.advanced)
+        if receipt.status.has_money and is_couriers:
             return receipt
     return None
 
@@ -171,7 +179,8 @@ async def _require_goods_unmoved(
 ) -> None:
     if order.fulfilment_status is not step.after.fulfilment_status:
         raise await undoing.later_step(order.id, StandingChanged)
-    await require_no_returns(uow, order, undoing)
+    stays_sent = step.before.fulfilment_status.is_dispatched
+    await require_no_returns(uow, order, undoing, stays_sent=stays_sent)
     if receipt := await find_courier_money(uow, order):
         message = Detail("The courier's money for this parcel is booked. Undo that first.")
         raise await undoing.later_step(receipt.id, message=message)

@@ -1,5 +1,7 @@
 """Undoing what staff did with a customer's money. The caller holds the orders' locks."""
 
+from contextlib import suppress
+
 from commerce_agent.application.services.activity.cards import reopen_cards_of
 from commerce_agent.application.services.activity.orders import owe_again
 from commerce_agent.application.services.activity.undoing import Undoing
@@ -11,14 +13,17 @@ from commerce_agent.application.services.payments.corrections import (
 )
 from commerce_agent.application.services.payments.escalations import leave_unapplied
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.bank import LineStep
 from commerce_agent.domain.entities.activity.orders import OldDebtEntered, ProofsDecided, RestWaived
 from commerce_agent.domain.entities.activity.payments import (
+    LinkedLine,
     MoneyApplied,
     MoneyCorrected,
     MoneyRecorded,
     PaymentStep,
 )
 from commerce_agent.domain.entities.activity.step import CannotUndo
+from commerce_agent.domain.entities.bank_line import BankLineNotFound
 from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.proposal import Proposal
@@ -76,7 +81,7 @@ async def restore_details(uow: UnitOfWork, step: MoneyCorrected, undoing: Undoin
     for entry in entries[entries.index(wrong) + 1 :]:
         if await uow.activity.standing(entry.id, MoneyCorrected):
             raise await undoing.later_step(entry.id, MoneyCorrected)
-    await correct_receipt(
+    right = await correct_receipt(
         uow,
         entries[-1],
         method=step.method,
@@ -87,6 +92,8 @@ async def restore_details(uow: UnitOfWork, step: MoneyCorrected, undoing: Undoin
         actor=undoing.actor,
         rng=undoing.rng,
     )
+    if step.line:
+        await _link_again(uow, step.line, wrong, right, undoing)
 
 
 async def take_off_applied(uow: UnitOfWork, step: MoneyApplied, undoing: Undoing) -> None:
@@ -123,3 +130,19 @@ async def _require_no_waiver(uow: UnitOfWork, receipt: Payment, undoing: Undoing
         keeps_waiver = order.written_off_as(WriteOffKind.WAIVED) and order_id not in undoing.voiding
         if keeps_waiver and await uow.activity.standing(order_id, RestWaived):
             raise await undoing.later_step(order_id, RestWaived)
+
+
+async def _link_again(
+    uow: UnitOfWork, was: LinkedLine, wrong: Payment, right: Payment, undoing: Undoing
+) -> None:
+    """Give a receipt the line that its correction released. One of several receipts gets none."""
+    await uow.flush()
+    if len(was.links) > 1 or await uow.bank_lines.find_by_entry(right.id):
+        return
+    with suppress(BankLineNotFound):  # its import was undone
+        line = await uow.bank_lines.get(was.id)
+        if line.is_explained or line.is_private:
+            raise await undoing.later_step(line.id, LineStep)
+        line.is_held = False
+        line.explain(was.links, actor=was.explained_by, at=await uow.now())
+        line.follow_correction(wrong.id, right.id)

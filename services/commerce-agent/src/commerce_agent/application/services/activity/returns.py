@@ -12,11 +12,18 @@ from commerce_agent.application.services.activity.orders import (
 from commerce_agent.application.services.activity.stock import naming_later_use
 from commerce_agent.application.services.activity.undoing import Undoing
 from commerce_agent.application.services.activity.voiding import void_sale
-from commerce_agent.application.services.payments.applications import close_outdated_links
+from commerce_agent.application.services.payments.applications import (
+    close_outdated_links,
+    repay_advance,
+)
 from commerce_agent.application.services.payments.cod.credits import replace_credits
 from commerce_agent.application.services.payments.corrections import entries_of
 from commerce_agent.application.services.payments.escalations import resolve_unapplied
-from commerce_agent.application.services.payments.refund_reversal import find_payout, reverse_refund
+from commerce_agent.application.services.payments.refund_reversal import (
+    find_payout,
+    keep_fee_again,
+    reverse_refund,
+)
 from commerce_agent.application.services.tickets.returns import sync_ticket
 from commerce_agent.application.services.vouchers import retake_voucher_use
 from commerce_agent.application.tasks import expiry_task
@@ -205,8 +212,6 @@ async def _move_money_back(
     at = await uow.now()
     for payment_id, amount in step.receipts.items():
         receipt = (await entries_of(uow, payment_id))[-1]
-        if receipt.is_advance or receipt.borne_fees:
-            raise CannotUndo("A courier's money paid for this exchange, so it cannot be undone.")
         carried = min(amount, receipt.applied.get(replacement.id, 0))
         if receipt.refund_due or carried + receipt.balance.unapplied < amount:
             message = Detail("This order's money has been refunded or used. Undo that first.")
@@ -216,6 +221,8 @@ async def _move_money_back(
             replacement.withdraw(carried)
         receipt.apply(order.id, amount, actor=undoing.actor, at=at)
         order.restore(amount)
+        keep_fee_again(receipt, order, undoing.actor, at)
         await resolve_unapplied(uow, receipt, at=at)
     if step.receipts:
         order.undo_exchange(sum(step.receipts.values()), at=at)
+        await repay_advance(uow, order, at=at)

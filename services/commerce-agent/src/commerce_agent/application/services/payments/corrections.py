@@ -287,7 +287,8 @@ async def _enter_again(
     """Replace a receipt by one with these details, for the amount that ``came``."""
     actor = details.actor
     differences = await _differences(uow, wrong, came)
-    await uow.activity.note(MoneyCorrected.of(wrong))
+    line = await uow.bank_lines.find_by_entry(wrong.id)
+    await uow.activity.note(MoneyCorrected.of(wrong, line))
     order = await uow.orders.get(wrong.order_id)
     at = await uow.now()
     was_kept = wrong.is_kept

@@ -167,7 +167,7 @@ async def _settle_receipts(
     for receipt, payout in payouts.items():
         orders = [repaid[part.order_id] for part in payout.parts if part.order_id in repaid]
         for order in orders:
-            _keep_fee_again(receipt, order, actor, at)
+            keep_fee_again(receipt, order, actor, at)
 
         taken_from_orders = sum(part.amount for part in payout.parts)
         if len(orders) < len(payout.parts) or payout.amount > taken_from_orders:
@@ -230,7 +230,7 @@ async def _take_units(uow: UnitOfWork, order: Order, shares: Sequence[Share]) ->
         await uow.stock.consume(part(restocked))
 
 
-def _keep_fee_again(receipt: Payment, order: Order, actor: str, at: datetime) -> None:
+def keep_fee_again(receipt: Payment, order: Order, actor: str, at: datetime) -> None:
     """Stop bearing a fee once the order has some of the receipt's own money again."""
     fee = receipt.borne_fees.get(order.id, 0)
     if 0 < fee < receipt.applied.get(order.id, 0):

@@ -3,8 +3,10 @@
 from dataclasses import dataclass
 from datetime import datetime
 from typing import ClassVar, Self
+from uuid import UUID
 
 from commerce_agent.domain.entities.activity.step import Step
+from commerce_agent.domain.entities.bank_line import BankLine, LineLink
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.payments import ManualMethod
@@ -34,6 +36,15 @@ class MoneyRecorded(PaymentStep):
         )
 
 
+@dataclass(frozen=True)
+class LinkedLine:
+    """A bank line with its explanation."""
+
+    id: UUID
+    links: tuple[LineLink, ...]
+    explained_by: str
+
+
 @dataclass(frozen=True, kw_only=True)
 class MoneyCorrected(PaymentStep):
     """The fields are those of the receipt before its correction."""
@@ -43,10 +54,12 @@ class MoneyCorrected(PaymentStep):
     method: ManualMethod
     paid_into: str
     paid_at: datetime
+    line: LinkedLine | None = None
 
     @classmethod
-    def of(cls, wrong: Payment) -> Self:
+    def of(cls, wrong: Payment, line: BankLine | None) -> Self:
         return cls(
+            line=line and LinkedLine(line.id, line.links, line.explained_by),
             payment_id=wrong.id,
             order_ids=tuple(sorted(wrong.order_ids)),
             amount=Money(wrong.balance.captured, wrong.balance.currency),
