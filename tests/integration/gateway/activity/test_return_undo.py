@@ -243,3 +243,14 @@ async def test_a_part_paid_parcel_is_on_its_way_again_without_its_return(shirts)
     await shirts.undo(await shirts.last_activity())
 
     assert await books(shirts) == before
+
+
+async def test_the_shipping_of_a_replacement_for_a_cod_parcel_is_undone(shirts):
+    made = await shirts.received(await shirts.sent_cod(M=2), "M", "L")
+    replacement_id = (await shirts.step(made, "replace"))["replacement_id"]
+    before = await books(shirts)
+    await shirts.do({"id": replacement_id}, "ship")
+
+    await shirts.undo(await shirts.last_activity())
+
+    assert await books(shirts) == before

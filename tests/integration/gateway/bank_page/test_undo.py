@@ -367,3 +367,16 @@ async def test_entries_without_an_activity_keep_their_way_back(coded):
         "expense_recorded",
         "bank_line_explained",
     ]
+
+
+async def test_a_payment_that_was_wrongly_corrected_to_cash_gets_its_line_again(bank):
+    order = await bank.placed()
+    line = await bank.reports(112_000)
+    await bank.does(line, "orders", order=order["id"])
+    [payment] = await bank.db.fetch("SELECT id FROM payments WHERE tenant_id = $1", bank.shop.id)
+    await bank.must("POST", f"/payments/{payment['id']}/correct", {"method": "cash"})
+    assert not await bank.is_explained(line)
+
+    await undo(bank, await newest(bank))
+
+    assert await bank.is_explained(line)

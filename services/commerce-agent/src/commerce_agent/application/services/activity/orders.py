@@ -156,10 +156,12 @@ async def require_no_returns(
             raise await undoing.later_step(order_return.id, message=message)
 
 
-async def find_courier_money(uow: UnitOfWork, order: Order) -> Payment | None:
+async def find_courier_money(uow: UnitOfWork, order: Order, undoing: Undoing) -> Payment | None:
+    """Find what was booked for a parcel since the step. An exchange may have brought older."""
     for receipt in await uow.payments.receipts_of(order.id):
         is_couriers = receipt.courier_account_id or (receipt.is_advance and order.advanced)
-        if receipt.status.has_money and is_couriers:
+        is_since = receipt.created_at >= (undoing.since or receipt.created_at)
+        if receipt.status.has_money and is_couriers and is_since:
             return receipt
     return None
 
@@ -181,7 +183,7 @@ async def _require_goods_unmoved(
         raise await undoing.later_step(order.id, StandingChanged)
     stays_sent = step.before.fulfilment_status.is_dispatched
     await require_no_returns(uow, order, undoing, stays_sent=stays_sent)
-    if receipt := await find_courier_money(uow, order):
+    if receipt := await find_courier_money(uow, order, undoing):
         message = Detail("The courier's money for this parcel is booked. Undo that first.")
         raise await undoing.later_step(receipt.id, message=message)
 

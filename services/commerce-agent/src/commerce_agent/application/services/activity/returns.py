@@ -193,7 +193,7 @@ async def _restore_order(
     was_in_transit = effect.before.fulfilment_status is FulfilmentStatus.SHIPPED
     has_delivered = effect.after.fulfilment_status is FulfilmentStatus.DELIVERED
     goes_back = was_in_transit and has_delivered and order.runs_unpaid
-    if goes_back and not await find_courier_money(uow, order):
+    if goes_back and not await find_courier_money(uow, order, undoing):
         order.go_back(effect.before, effect.after, hold=hold, actor=actor, at=at)
 
 
