@@ -254,3 +254,14 @@ async def test_the_shipping_of_a_replacement_for_a_cod_parcel_is_undone(shirts):
     await shirts.undo(await shirts.last_activity())
 
     assert await books(shirts) == before
+
+
+async def test_goods_that_came_back_lower_the_debt_again_without_the_delivery(shirts):
+    order = await shirts.sent_cod(M=2)
+    await shirts.received(order, "M", None, quantity=2)
+    before = await books(shirts)
+    await shirts.do(order, "deliver")
+
+    await shirts.undo(await shirts.last_activity())
+
+    assert await books(shirts) == before

@@ -51,6 +51,8 @@ async def restore_standing(uow: UnitOfWork, step: StandingChanged, undoing: Undo
     before = replace(order)
     at = await uow.now()
     order.go_back(step.before, step.after, hold=await _hold(uow, order), actor=undoing.actor, at=at)
+    if before.awaits_remittance and not order.awaits_remittance:  # returns lower her debt again
+        rebook_credits(order, await uow.returns.of_order(order.id), at=at)
     if order.due_at != before.due_at:
         await resolve_overdue(uow, before, at=at)
     await _follow(uow, before, order)

@@ -46,8 +46,8 @@ class CountedSales(TenantStore):
     ) -> tuple[Count, Exact] | None:
         """Apply `find_counted` to the counts for which the order has not been given units yet.
 
-        An undo gives only what the order had before: the counts that were made while it held its
-        units wait until it is packed or leaves.
+        An undo gives only what the order had before: a count that was made while it held its
+        units waits until it is packed or leaves.
         """
         zone = select(tenants.c.timezone).where(tenants.c.id == self._tenant_id)
         timezone = (await self._connection.execute(zone)).scalar_one()
@@ -63,8 +63,9 @@ class CountedSales(TenantStore):
             # A new product's first stock says nothing of a sale from before it was entered.
             if row.sets_count and not (row.is_first and row.entered_at > departure.earliest)
         ]
-        if is_undo and order.fulfilment_status is FulfilmentStatus.UNFULFILLED:
-            counts = [count for count in counts if count.set_aside is None]
+        if is_undo:
+            is_packed = order.fulfilment_status is not FulfilmentStatus.UNFULFILLED
+            counts = [e for e in counts if e.set_aside is None or (is_packed and e.covered > 0)]
         return find_counted(units, departure, counts)
 
     async def give(self, order: Order, variant_id: VariantId, count: Count, units: Exact) -> None:
