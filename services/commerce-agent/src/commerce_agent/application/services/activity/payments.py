@@ -27,6 +27,7 @@ from commerce_agent.domain.entities.bank_line import BankLineNotFound
 from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.proposal import Proposal
+from commerce_agent.domain.services.orders.return_credits import rebook_credits
 from commerce_agent.domain.value_objects.ids import PaymentId
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 from shared.kernel.errors import Detail
@@ -104,12 +105,13 @@ async def take_off_applied(uow: UnitOfWork, step: MoneyApplied, undoing: Undoing
     amount = min(step.amount.amount, receipt.applied.get(order.id, 0))
     if not amount:
         return
-    if order.refunds.done:
+    if any(not each.is_credit for each in order.refunds.done):
         raise await undoing.later_step(order.id)
 
     receipt.unapply(order.id, amount, actor=undoing.actor, at=await uow.now())
     order.withdraw(amount)
     await owe_again(uow, order, undoing)
+    rebook_credits(order, await uow.returns.of_order(order.id), at=await uow.now())
     await leave_unapplied(uow, await uow.orders.get(receipt.order_id), receipt)
 
 

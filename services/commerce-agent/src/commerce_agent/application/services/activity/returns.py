@@ -2,6 +2,7 @@
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
+from dataclasses import replace
 from typing import Final
 
 from commerce_agent.application.services.activity.orders import (
@@ -94,7 +95,9 @@ async def resume(uow: UnitOfWork, step: ReturnStep, undoing: Undoing) -> None:
     async with _going_back(uow, step, undoing) as (order, found):
         others = [other for other in await uow.returns.of_order(order.id) if other is not found]
         is_out = order.can_reopen and order.fulfilment_status.is_dispatched
-        if not is_out or found.units - kept_units(order, others):
+        uncredited = replace(order)
+        uncredited.drop_credits_of([found.id])
+        if not is_out or found.units - kept_units(uncredited, others):
             message = Detail("These items have been returned or refunded since. Undo that first.")
             raise await undoing.later_step(order.id, message=message if is_out else "")
         await uow.stock.undo_return_step(found)
