@@ -24,6 +24,7 @@ async def sign_in(page: Page, email: str, password: str = PASSWORD) -> None:
 
 async def page_problems(page: Page) -> list[str]:
     """Accessibility violations, and content that is wider than the screen."""
+    await page.locator(".has-moved").wait_for(state="detached")  # its buttons are dimmed
     violations = await accessibility_violations(page)
     too_wide = await page.evaluate("document.documentElement.scrollWidth > innerWidth")
     return violations + ["the page scrolls sideways"] * too_wide
