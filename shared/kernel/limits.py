@@ -206,6 +206,9 @@ AGENT_LABELS = 5
 AGENT_TICKET_SUBJECT = 150
 AGENT_TICKET_TEXT = 2000
 
+# Undo
+WAITING_UNDOS = 20  # the activities that wait for a later one
+
 # The simulator
 SIMULATED_NAME = 100  # of a customer, a place or a cart's item
 SIMULATED_PHONE = 30

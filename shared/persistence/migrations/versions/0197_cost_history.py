@@ -28,14 +28,16 @@ CREATE POLICY owner_all ON cost_changes TO CURRENT_USER USING (true) WITH CHECK 
 CREATE POLICY tenant ON cost_changes TO platform_app USING ({_TENANT}) WITH CHECK ({_TENANT});
 ALTER TABLE stock_losses ADD count_id uuid;
 ALTER TABLE stock_movements
-    ADD undoes uuid[], ADD is_stocktake boolean, ADD kept numeric, ADD sold_at timestamptz;
+    ADD undoes uuid[], ADD is_stocktake boolean, ADD is_shelf_count boolean,
+    ADD kept numeric, ADD sold_at timestamptz;
 DROP INDEX ix_stock_movements_variant;
 CREATE INDEX ix_stock_movements_variant ON stock_movements (tenant_id, variant_id, created_at)
 """  # noqa: S608 - a constant
 _DOWNGRADE = """
 DROP TABLE cost_changes;
 ALTER TABLE stock_losses DROP count_id;
-ALTER TABLE stock_movements DROP undoes, DROP is_stocktake, DROP kept, DROP sold_at;
+ALTER TABLE stock_movements
+    DROP undoes, DROP is_stocktake, DROP is_shelf_count, DROP kept, DROP sold_at;
 DROP INDEX ix_stock_movements_variant;
 CREATE INDEX ix_stock_movements_variant ON stock_movements (tenant_id, variant_id)
 """

@@ -41,7 +41,7 @@ CREATE TABLE activity_subjects (
     tenant_id uuid NOT NULL,
     subject_id uuid NOT NULL,
     step_id uuid NOT NULL,
-    CONSTRAINT pk_activity_subjects PRIMARY KEY (subject_id, step_id, tenant_id),
+    CONSTRAINT pk_activity_subjects PRIMARY KEY (tenant_id, subject_id, step_id),
     CONSTRAINT fk_activity_subjects_tenant_id_tenants
         FOREIGN KEY (tenant_id) REFERENCES tenants (id) ON DELETE CASCADE
 );

@@ -114,22 +114,35 @@ async def test_a_stocktake_after_a_wrong_delivery_loses_only_what_was_there(shir
     assert await books(shirts) == (18, 60_000, 0, 120_000)
 
 
-@pytest.mark.parametrize("is_paid", [True, False])
-async def test_goods_that_were_marked_as_sent_and_then_counted_are_not_added_again(
-    http, shirts, owner, is_paid
+@pytest.mark.parametrize("counts", ["shelf", "on_hand", "shelf on_hand", "on_hand shelf"])
+@pytest.mark.parametrize("mistake", ["ship", "ship unpaid", "fewer", "more", "refund"])
+async def test_counts_since_a_mistake_on_an_order_end_as_without_it(
+    http, shirts, owner, mistake, counts
 ):
-    if is_paid:
-        await shirts.do(await shirts.paid(M=2), "ship")
+    """Size M has the mistake, and size L none."""
+    await shirts.must("PUT", "/payment-methods", {"methods": ["cod", "cash"]})
+    for size in "LM":
+        is_paid = mistake != "ship unpaid"
+        order = await (shirts.paid(**{size: 2}) if is_paid else shirts.placed("cod", **{size: 2}))
+    if mistake == "refund":
+        await shirts.refund(order, 1, by_hand=True)
+    elif units := {"fewer": 1, "more": 3}.get(mistake):
+        items = [{"line_id": shirts.variant("M"), "quantity": units}]
+        await shirts.do(order, "corrections", items=items)
     else:
-        await shirts.sent_cod(M=2)
+        await shirts.do(order, "ship")
     wrong = await shirts.last_activity()
-    form = {"product": shirts.product["id"], f"stock-{shirts.variant('M')}": "17"}
-    await http.post("/console/products/bulk", data=form, headers=owner)
-    assert (await shirts.level())["available"] == 17
+    for kind, found in zip(counts.split(), (15, 9), strict=False):
+        for size in "LM":
+            if kind == "on_hand":
+                await change(shirts, size, on_hand=found, stock_reason="stocktake")
+            else:
+                form = {"product": shirts.product["id"], f"stock-{shirts.variant(size)}": found}
+                await http.post("/console/products/bulk", data=form, headers=owner)
 
     await shirts.undo(wrong)
 
-    assert (await shirts.level())["available"] == 15
+    assert await state_of(shirts, "M") == await state_of(shirts, "L")
 
 
 async def test_an_undone_correction_leaves_the_costs_as_they_were(shirts):

@@ -2,7 +2,7 @@
 
 import asyncio
 import re
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
 from decimal import Decimal
 from urllib.parse import unquote
 from zoneinfo import ZoneInfo
@@ -380,3 +380,22 @@ async def test_a_payment_that_was_wrongly_corrected_to_cash_gets_its_line_again(
     await undo(bank, await newest(bank))
 
     assert await bank.is_explained(line)
+
+
+async def test_a_line_that_a_correction_did_not_release_is_not_in_its_way(bank):
+    order = await bank.placed()
+    paid = {"method": "bank_transfer", "amount": order["total"]}
+    await bank.must("POST", f"/orders/{order['id']}/record-payment", paid)
+    [payment] = await bank.db.fetch("SELECT id FROM payments WHERE tenant_id = $1", bank.shop.id)
+    line = await bank.reports(112_000)
+    if not await bank.is_explained(line):
+        await bank.does(line, "link", entry=payment["id"])
+    earlier = {"paid_at": (datetime.now(UTC) - timedelta(hours=1)).isoformat()}
+    await bank.must("POST", f"/payments/{payment['id']}/correct", earlier)
+    corrected = await newest(bank)
+    await bank.does(line, "undo")
+    await bank.does(line, "private")
+
+    undone = await bank.api.ask("POST", f"/activity/{corrected}/undo")
+
+    assert undone.status_code == 200, undone.text

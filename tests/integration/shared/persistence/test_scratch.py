@@ -17,7 +17,7 @@ HIDDEN = """
     conversation_labels conversations customer_aliases customers domain_events drafts expenses
     file_readings follow_ups knowledge_questions labels ledger_entries llm_usage lost_sales
     memberships messages model_health
-    notes order_lines order_numbers orders participants password_links
+    notes order_lines order_numbers order_versions orders participants password_links
     payment_accounts payment_events payment_proofs payments price_list_customers proposals
     push_subscriptions queue_messages reply_corrections returns sale_entries sandbox_payments
     second_factors sends shipments simulator_customers simulator_messages stock_movements

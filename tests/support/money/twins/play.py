@@ -183,6 +183,8 @@ class Twins:
             name: (careful.get(name), erring.get(name))
             for name in careful | erring
             if careful.get(name) != erring.get(name)
+            # Such a card closes only while she owes nothing, and a mistake may have been a debt.
+            and (name in careful or not name.startswith("open for a paid order"))
         }
         assert not differences, f"the books differ: {differences}"
 

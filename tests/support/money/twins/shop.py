@@ -2,7 +2,7 @@
 
 import json
 import re
-from collections import Counter
+from collections import defaultdict
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
 from functools import partial
@@ -216,20 +216,24 @@ class TwinShop:
         return {row[0] for row in await self.fetch(query)}
 
     async def cards(self):
-        """Return the open cards, without those that the books hold, which close by themselves."""
+        """Return the open cards with their orders. One that the books hold closes by itself."""
         async with self.uow(self.shop.id) as uow:
-            return [
-                card
+            return {
+                card: books.order
                 for name, chat in self.chats.items()
                 for card in await uow.proposals.of_conversation(chat.id)
-                if not (await find_in_books(uow, card, UUID(self.ids[name]))).is_recorded
-            ]
+                if not (books := await find_in_books(uow, card, UUID(self.ids[name]))).is_recorded
+            }
 
     async def books(self):
         """Return each figure in which the twins must agree, by its name."""
         must = self.api.must
-        books = {f"{name} owes": int(owed) for name, owed in await self.fetch(_BALANCES)}
-        books |= Counter(f"open {self.name_of(card.quoted_ids[0])}" for card in await self.cards())
+        books = defaultdict(
+            int, {f"{n} owes": int(owed) for n, owed in await self.fetch(_BALANCES)}
+        )
+        for card, order in (await self.cards()).items():
+            state = "open for a paid order" if order and order.status.is_paid else "open"
+            books[f"{state} {self.name_of(card.quoted_ids[0])}"] += 1
         for account in (await must("GET", "/money-accounts"))["data"]:
             if balance := account["balance"]["amount"]:
                 books[f"account {account['kind']} {account['name']}"] = balance

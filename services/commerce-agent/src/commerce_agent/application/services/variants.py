@@ -229,6 +229,7 @@ async def _apply(
     by_sku = {each.sku: (product, each) for product in products for each in product.variants}
     changed = []
     set_aside = {}
+    shelf_counts = set()
     for change in changes:
         found = by_sku.get(change.sku)
         if found is None:
@@ -238,11 +239,13 @@ async def _apply(
         if change.counted is not None:
             available = shelves[variant.id].available_after(change.counted)
             set_aside[variant.id] = change.counted - available
+            shelf_counts.add(variant.id)
         elif change.on_hand is not None:
             set_aside[variant.id] = variant.reserved
         replace(change, available=available).apply_to(product, variant, at=at)
         changed.append(product.variant(variant.id))
-    uow.products.explain_stock(StockCause(reason=reason, set_aside=set_aside))
+    cause = StockCause(reason=reason, set_aside=set_aside, shelf_counts=frozenset(shelf_counts))
+    uow.products.explain_stock(cause)
     return tuple(changed)
 
 

@@ -51,7 +51,8 @@ async def restore_standing(uow: UnitOfWork, step: StandingChanged, undoing: Undo
     before = replace(order)
     at = await uow.now()
     order.go_back(step.before, step.after, hold=await _hold(uow, order), actor=undoing.actor, at=at)
-    if before.awaits_remittance and not order.awaits_remittance:  # returns lower her debt again
+    if before.awaits_remittance and not order.awaits_remittance:
+        # She has not paid the courier after all, so what she returned comes off her bill.
         rebook_credits(order, await uow.returns.of_order(order.id), at=at)
     if order.due_at != before.due_at:
         await resolve_overdue(uow, before, at=at)
@@ -152,18 +153,17 @@ async def require_no_returns(
     for order_return in await uow.returns.of_order(order.id):
         is_dropped = order_return.status in (ReturnStatus.REFUSED, ReturnStatus.CANCELLED)
         arrived_at = order_return.received_at
-        has_arrived_since = arrived_at and arrived_at >= (undoing.since or arrived_at)
+        has_arrived_since = arrived_at and undoing.is_since(arrived_at)
         if has_arrived_since if stays_sent else (arrived_at or not is_dropped):
             message = Detail("This order has a return. Undo that first.")
             raise await undoing.later_step(order_return.id, message=message)
 
 
 async def find_courier_money(uow: UnitOfWork, order: Order, undoing: Undoing) -> Payment | None:
-    """Find what was booked for a parcel since the step. An exchange may have brought older."""
+    """Find the courier's money for this parcel. Older money was carried over by an exchange."""
     for receipt in await uow.payments.receipts_of(order.id):
         is_couriers = receipt.courier_account_id or (receipt.is_advance and order.advanced)
-        is_since = receipt.created_at >= (undoing.since or receipt.created_at)
-        if receipt.status.has_money and is_couriers and is_since:
+        if receipt.status.has_money and is_couriers and undoing.is_since(receipt.created_at):
             return receipt
     return None
 

@@ -14,7 +14,12 @@ from commerce_agent.application.services.payments.corrections import (
 from commerce_agent.application.services.payments.escalations import leave_unapplied
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.bank import LineStep
-from commerce_agent.domain.entities.activity.orders import OldDebtEntered, ProofsDecided, RestWaived
+from commerce_agent.domain.entities.activity.orders import (
+    OldDebtEntered,
+    ProofsDecided,
+    RestWaived,
+    SaleCorrected,
+)
 from commerce_agent.domain.entities.activity.payments import (
     LinkedLine,
     MoneyApplied,
@@ -23,11 +28,13 @@ from commerce_agent.domain.entities.activity.payments import (
     PaymentStep,
 )
 from commerce_agent.domain.entities.activity.step import CannotUndo
-from commerce_agent.domain.entities.bank_line import BankLineNotFound
+from commerce_agent.domain.entities.bank_line import BankLineNotFound, LineMarks
+from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.services.orders.return_credits import rebook_credits
+from commerce_agent.domain.services.payments.near_amounts import round_order
 from commerce_agent.domain.value_objects.ids import PaymentId
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 from shared.kernel.errors import Detail
@@ -67,7 +74,10 @@ async def reverse_entered(
     await undoing.take_back(await uow.activity.standing(entries[0].id, RestWaived))
     await _require_no_waiver(uow, receipt, undoing)
 
+    paid_ids = list(receipt.applied)
     await reverse_receipt(uow, receipt, reason="", actor=undoing.actor, notify=False)
+    for order_id in paid_ids:
+        await _keep_earlier_rounding(uow, await uow.orders.get(order_id), entries[0])
     await undoing.include([entry.id for entry in entries], PaymentStep)
     order = await uow.orders.get(receipt.order_id)
     if order.is_money_holder:  # it was made for this money alone
@@ -82,6 +92,10 @@ async def restore_details(uow: UnitOfWork, step: MoneyCorrected, undoing: Undoin
     for entry in entries[entries.index(wrong) + 1 :]:
         if await uow.activity.standing(entry.id, MoneyCorrected):
             raise await undoing.later_step(entry.id, MoneyCorrected)
+    assert step.amount is not None
+    before = (step.method, step.paid_into, step.amount.amount)
+    now = entries[-1]
+    has_released = before != (now.method, now.paid_into, now.balance.captured)
     right = await correct_receipt(
         uow,
         entries[-1],
@@ -93,7 +107,7 @@ async def restore_details(uow: UnitOfWork, step: MoneyCorrected, undoing: Undoin
         actor=undoing.actor,
         rng=undoing.rng,
     )
-    if step.line:
+    if step.line and has_released:
         await _link_again(uow, step.line, wrong, right, undoing)
 
 
@@ -137,7 +151,7 @@ async def _require_no_waiver(uow: UnitOfWork, receipt: Payment, undoing: Undoing
 async def _link_again(
     uow: UnitOfWork, was: LinkedLine, wrong: Payment, right: Payment, undoing: Undoing
 ) -> None:
-    """Give a receipt the line that its correction released. One of several receipts gets none."""
+    """Link a receipt to the line that its correction released, unless it shared that line."""
     await uow.flush()
     if len(was.links) > 1 or await uow.bank_lines.find_by_entry(right.id):
         return
@@ -145,6 +159,15 @@ async def _link_again(
         line = await uow.bank_lines.get(was.id)
         if line.is_explained or line.is_private:
             raise await undoing.later_step(line.id, LineStep)
-        line.is_held = False
+        line.restore_marks(LineMarks(rejected_ids=tuple(line.rejected_ids)))
         line.explain(was.links, actor=was.explained_by, at=await uow.now())
         line.follow_correction(wrong.id, right.id)
+
+
+async def _keep_earlier_rounding(uow: UnitOfWork, order: Order, undone: Payment) -> None:
+    """Round an order again for the money that had paid it before it was corrected upwards."""
+    for stored in (await uow.activity.standing(order.id, SaleCorrected))[-1:]:
+        is_earlier = stored.done and stored.done.created_at < undone.created_at
+        if is_earlier and order.is_part_paid and isinstance(stored.step, SaleCorrected):
+            earlier = await uow.orders.find_version(stored.step.version_id) or order
+            round_order(order, earlier.terms.near_rounding - order.terms.near_rounding)

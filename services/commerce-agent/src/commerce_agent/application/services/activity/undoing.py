@@ -57,6 +57,10 @@ class Undoing:
     since: datetime | None = None
     """When the first step that it takes back was taken. No older one is in its way."""
 
+    def is_since(self, at: datetime) -> bool:
+        """Check that something is not older than the steps that are taken back."""
+        return self.since is None or at >= self.since
+
     async def take_back(self, steps: Sequence[StoredStep]) -> None:
         """Undo steps, the last one first. One that an earlier of them included is skipped."""
         for stored in reversed(steps):
@@ -103,7 +107,7 @@ class Undoing:
         """Build the error that leads to a record's newest standing step, or else to the record."""
         steps = await self.uow.activity.standing(subject_id, *kinds)
         last = steps[-1] if steps else None
-        if last and last.done and last.done.created_at >= (self.since or last.done.created_at):
+        if last and last.done and self.is_since(last.done.created_at):
             return _in_the_way(subject_id, last, message)
         unlisted = Detail("The customer, a courier or the platform has changed this since.")
         return _in_the_way(subject_id, None, message or unlisted)

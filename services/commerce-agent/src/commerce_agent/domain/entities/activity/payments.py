@@ -59,7 +59,7 @@ class MoneyCorrected(PaymentStep):
     @classmethod
     def of(cls, wrong: Payment, line: BankLine | None) -> Self:
         return cls(
-            line=line and LinkedLine(line.id, line.links, line.explained_by),
+            line=LinkedLine(line.id, line.links, line.explained_by) if line else None,
             payment_id=wrong.id,
             order_ids=tuple(sorted(wrong.order_ids)),
             amount=Money(wrong.balance.captured, wrong.balance.currency),

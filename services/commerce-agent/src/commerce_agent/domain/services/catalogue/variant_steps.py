@@ -54,7 +54,7 @@ def _moved(old: Variant, new: Variant, cause: StockCause, movement_id: UUID) -> 
     if cause.kind is MovementKind.COUNTED:
         steps = new.on_hand - new.reserved + cause.set_aside.get(new.id, new.reserved)
     else:
-        steps = max(new.on_hand - old.on_hand, old.on_hand - new.on_hand)
+        steps = max(new.on_hand, old.on_hand) - min(new.on_hand, old.on_hand)
     return _MOVED[cause.kind](
         variant_id=old.id,
         movement_id=movement_id,

@@ -107,6 +107,8 @@ class StockCause:
     reason: CountReason = CountReason.CORRECTION
     set_aside: Mapping[VariantId, Exact] = field(default_factory=dict)
     """For a count of the shelf: the units of it that orders keep."""
+    shelf_counts: frozenset[VariantId] = frozenset()
+    """The variants whose count included the paid units that have not left yet."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -50,7 +50,7 @@ activity_subjects = Table(
     tenant_id(),
     Column("subject_id", Uuid, nullable=False),
     Column("step_id", Uuid, nullable=False),
-    PrimaryKeyConstraint("subject_id", "step_id", "tenant_id"),
+    PrimaryKeyConstraint("tenant_id", "subject_id", "step_id"),
     belongs_to("tenants", ondelete="CASCADE"),
 )
 """Each step's `Step.subject_ids`. Under row-level security, an array would use no index."""

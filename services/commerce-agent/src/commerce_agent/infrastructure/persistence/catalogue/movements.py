@@ -64,6 +64,7 @@ async def record_stock_adjustments(
         movement_row(tenant_id, variant_id, kind, number)
         | {"note": cause.note, "receipt_id": cause.receipt_id}
         | {"is_stocktake": cause.reason is CountReason.STOCKTAKE}
+        | {"is_shelf_count": variant_id in cause.shelf_counts}
         | stored(cost=costs.get(variant_id), set_aside=cause.set_aside.get(variant_id))
         for variant_id, number in added.items()
         if number

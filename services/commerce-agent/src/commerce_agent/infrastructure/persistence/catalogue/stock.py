@@ -62,6 +62,7 @@ from commerce_agent.infrastructure.persistence.catalogue.stock_losses import (
 )
 from commerce_agent.infrastructure.persistence.catalogue.stock_undo import (
     StockUndo,
+    Surplus,
     Undone,
     standing,
 )
@@ -186,17 +187,30 @@ class SqlStock(TenantStore):
         for (_, variant_id), wanted in await self._to_move(order):
             if back := _last_given_back(found[variant_id], wanted):
                 undone[variant_id] = [back.id]
-                self._added[variant_id] += await self._undo.give_counted(back)
-                self._costs.replay_later(variant_id, Place(back.created_at, back.id))
+                if order.fulfilment_status.is_dispatched:
+                    self._added[variant_id] += await self._undo.give_counted(back)
+                    self._costs.replay_later(variant_id, Place(back.created_at, back.id))
+                else:
+                    await self._revise_since(order, [back])
         await self._reserve(order, order, corrects_stock=False, sold_at=None, undone=undone)
 
     async def undo_correction(self, order: Order, *, restored_at: datetime) -> None:
         found = await self._undo.find(MOVEMENT.order_id == order.id, MOVEMENT.return_id.is_(None))
-        for variant_id, movements in found.items():
+        for movements in found.values():
             rows = _last_that_cancel_out(standing(movements))
-            if rows and rows[-1].created_at >= restored_at:
+            if rows and rows[0].created_at < restored_at <= rows[-1].created_at:
                 await self._undo.mark(rows)
-                self._costs.replay_later(variant_id, Place(rows[0].created_at, rows[0].id))
+                since = movements[movements.index(rows[0]) :]
+                await self._revise_since(order, [e for e in since if e.created_at < restored_at])
+
+    async def _revise_since(self, order: Order, wrong: Sequence[Row[Any]]) -> None:
+        """Correct the counts and costs since these movements of goods that stayed in the shop."""
+        first = wrong[0]
+        units = sum(row.on_hand for row in wrong)
+        self._added[first.variant_id] += await self._undo.explain_counts(
+            order, first.variant_id, first.created_at, Surplus(units, units)
+        )
+        self._costs.replay_later(first.variant_id, Place(first.created_at, first.id))
 
     async def void(self, order: Order, *, left_at: datetime | None) -> None:
         moved = select(stock_movements.c.variant_id).filter_by(
@@ -264,12 +278,13 @@ class SqlStock(TenantStore):
         undone: Mapping[VariantId, list[UUID]] | None = None,
     ) -> None:
         """``undone`` names the movements that an undo takes back, and is ``None`` for a sale."""
+        is_undo = undone is not None
         if order.is_test and not corrects_stock:
             await self.require_available(order)
         for (sku, variant_id), wanted in await self._to_move(order):
             kept = min(stock_used(_lines(had))[sku], wanted) if had else 0
             # A count may have missed the units that it had, and not those that a change adds.
-            is_given = await self._give_counted(order, variant_id, wanted, undone is not None)
+            is_given = await self._give_counted(order, variant_id, wanted, is_undo=is_undo)
             if not is_given and 0 < kept < wanted:
                 await self._give_counted(order, variant_id, kept)
             if sold_at is not None:
@@ -349,7 +364,7 @@ class SqlStock(TenantStore):
         if not order.may_have_left:
             return False
         given = [
-            await self._give_counted(order, variant_id, wanted, is_undo)
+            await self._give_counted(order, variant_id, wanted, is_undo=is_undo)
             for (_, variant_id), wanted in await self._to_move(order)
         ]
         return any(given)
@@ -368,9 +383,11 @@ class SqlStock(TenantStore):
             units = min(wanted, supply.available)
             if supply.id != variant_id or supply.was_made_to_order or units <= 0:
                 continue
-            if count := await self._undo.set_aside(order, variant_id, units, since=since):
-                self._added[variant_id] -= units
-                self._costs.replay_later(variant_id, Place(count.created_at, count.id))
+            surplus = Surplus(-units, 0) if order.holds_stock else Surplus(0, units)
+            self._added[variant_id] += await self._undo.explain_counts(
+                order, variant_id, since, surplus
+            )
+            self._costs.replay_later(variant_id, Place(since))
 
     async def reserve_wanted(self, order: Order, order_return: Return) -> None:
         goods = _wanted(order_return)
@@ -450,7 +467,7 @@ class SqlStock(TenantStore):
         return row
 
     async def _give_counted(
-        self, order: Order, variant_id: VariantId, wanted: Exact, is_undo: bool = False
+        self, order: Order, variant_id: VariantId, wanted: Exact, *, is_undo: bool = False
     ) -> bool:
         if not order.may_have_left:
             return False

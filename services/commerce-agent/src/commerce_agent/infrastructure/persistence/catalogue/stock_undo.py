@@ -41,6 +41,17 @@ class Undone(NamedTuple):
     """The change of its available units."""
 
 
+class Surplus(NamedTuple):
+    """The units on hand that the books have too many after a mistake, with the goods in the shop.
+
+    A count of the units on hand ends it. A count of the shelf leaves out the paid units, so it
+    repeats a mistake about those.
+    """
+
+    at_first: Exact
+    after_shelf_count: Exact
+
+
 class StockUndo(TenantStore):
     """A part of `SqlStock`, which replays the costs afterwards."""
 
@@ -91,25 +102,30 @@ class StockUndo(TenantStore):
         return units
 
     async def mark(self, movements: Sequence[Row[Any]]) -> None:
-        """Count movements of one variant as undone, which cancel each other."""
+        """Mark as undone some movements of one variant that cancel each other."""
         await self._write(movements[0].variant_id, [], [row.id for row in movements], on_hand=0)
 
-    async def set_aside(
-        self, order: Order, variant_id: VariantId, units: Exact, *, since: datetime
-    ) -> Row[Any] | None:
-        """Take an order's units out of the first count that saw them. Returns that count."""
+    async def explain_counts(
+        self, order: Order, variant_id: VariantId, since: datetime, surplus: Surplus
+    ) -> Exact:
+        """Correct what the counts since a mistake on an order have found. Returns the sum."""
         counts = await self._read(
             MOVEMENT.tenant_id == self._tenant_id,
             MOVEMENT.variant_id == variant_id,
             MOVEMENT.created_at > since,
             SETS_COUNT & ~IS_UNDONE,
         )
-        # A count of the units on hand, unlike one of the shelf, leaves paid ones out.
-        count = next((c for c in counts if order.holds_stock or c.set_aside is not None), None)
-        if count is not None:
-            [row] = self._explanations(variant_id, Tally({count.id: -units}))
-            await self._write(variant_id, [row | {"corrected_for": order.id}], [], on_hand=-units)
-        return count
+        counted: Tally[UUID] = Tally()
+        left = surplus.at_first
+        for count in counts:
+            after = surplus.after_shelf_count if count.is_shelf_count else 0
+            counted[count.id] = left - after
+            left = after
+        units = surplus.at_first - left
+        if rows := self._explanations(variant_id, counted):
+            rows = [row | {"corrected_for": order.id} for row in rows]
+            await self._write(variant_id, rows, [], on_hand=units)
+        return units
 
     async def _history(self, first: Row[Any]) -> tuple[Row[Any], Sequence[Row[Any]]]:
         """Return a movement's variant, and its movements from that one on."""

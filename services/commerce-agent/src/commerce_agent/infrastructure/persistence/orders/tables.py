@@ -332,6 +332,7 @@ stock_movements = Table(
     *exact_twins("on_hand", "reserved", "set_aside", "cost"),
     Column("undoes", ARRAY(UUID)),  # the movements that it takes back
     Column("is_stocktake", Boolean),
+    Column("is_shelf_count", Boolean),
     Column("kept", EXACT),  # of units that an order takes again: those that keep its cost
     timestamp_column("sold_at"),  # of a sale that was recorded late
     timestamp_column("created_at", now=True),

@@ -24,14 +24,15 @@ from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
 from gateway.interface.schemas.common import Cursor
+from shared.kernel import limits
 from shared.kernel.clock import utc_now
 
 router = console_router("/console/activity", Scope.ORDERS_READ)
 
 _PAGE_SIZE: Final = 50
 
-Earlier: TypeAlias = Annotated[tuple[UUID, ...], Query(max_length=20)]
-"""The activities that she wants to undo next, which a later one was in the way of."""
+Earlier: TypeAlias = Annotated[tuple[UUID, ...], Query(max_length=limits.WAITING_UNDOS)]
+"""The activities whose undo waits for a later one."""
 
 
 @router.get("")
