@@ -145,10 +145,12 @@ async def test_counts_since_a_mistake_on_an_order_end_as_without_it(
     assert await state_of(shirts, "M") == await state_of(shirts, "L")
 
 
-async def test_an_undone_correction_leaves_the_costs_as_they_were(shirts):
+@pytest.mark.parametrize("units", [1, 4])
+async def test_an_undone_correction_leaves_the_costs_as_they_were(shirts, units):
     order = await shirts.paid(M=2)
     await change(shirts, cost=idr(70_000))
-    await shirts.do(order, "corrections", items=[{"line_id": shirts.variant("M"), "quantity": 1}])
+    items = [{"line_id": shirts.variant("M"), "quantity": units}]
+    await shirts.do(order, "corrections", items=items)
 
     await shirts.undo(await shirts.last_activity())
 

@@ -68,7 +68,10 @@ _CLOSE_BILL = text(
         INSERT INTO sale_entries (tenant_id, order_id, kind, at)
         SELECT :tenant, :order, kind,
                greatest(sale.at, coalesce(:at, platform_now())) + step * interval '1 microsecond'
-        FROM sale, (VALUES ('reversed', 1), ('completed', 2)) entries (kind, step) WHERE :stays_sold
+        FROM sale, (VALUES ('reversed', 1), ('completed', 2)) entries (kind, step)
+        -- An order that became paid in this transaction gets its entry at the commit.
+        WHERE :stays_sold AND sale.at = (
+            SELECT max(at) FROM sale_entries WHERE tenant_id = :tenant AND order_id = :order)
     ), noted AS (
         INSERT INTO report_changes (tenant_id, subject_id, since) VALUES (:tenant, :order, 'epoch')
     )
