@@ -211,7 +211,8 @@ class SqlProductRepository(TenantStore):
             .order_by(variants.c.sku)  # the lock order that orders use
         )
         if lock:
-            listed = listed.with_for_update()
+            # A second write to a variant checks this key, which a stronger lock would block.
+            listed = listed.with_for_update(key_share=True)
             variant_query = variant_query.with_for_update()
         rows = (await self._connection.execute(listed)).mappings().all()
         found: dict[ProductId, list[Mapping[Any, Any]]] = {row["id"]: [] for row in rows}
