@@ -40,8 +40,8 @@ UNDO = (
         "undone-correction-keeps-its-account",
         "a payment stays in the account to which it was wrongly moved",
         "payments",
-        "method=step.method,\n        paid_into=step.paid_into or None,",
-        "method=None,\n        paid_into=None,",
+        "    right = await correct_receipt(",
+        "    return\n    right = await correct_receipt(",
     ),
     _mutant(
         "undone-waiver-stays",
