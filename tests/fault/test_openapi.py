@@ -218,7 +218,12 @@ async def everything(platform: AttackedPlatform) -> Mapping[str, str]:
             "grams": 500, "units": 1, "status": "failed",
         },
     )  # fmt: skip
+    expense = {"amount": 5_000, "category": "other"}
+    spent = await http.post(f"/v1/crm/{base}/expenses", json=expense, headers=key)
+    assert spent.status_code == 201, spent.text
+    activity = await http.get(f"/v1/crm/{base}/activity", headers=key)
     return {
+        "activity_id": activity.json()["data"][0]["id"],
         "shipment_id": str(shipment),
         "return_id": str(new_id()),
         "proposal_id": str(new_id()),

@@ -239,7 +239,9 @@ async def test_one_order_of_a_list_is_taken_back_alone_with_its_tracking_number(
     ]
     undo = await erring.called("/shipments/tracking", rows=rows)
     own = f"{undo}?about={wrong['id']}"
-    assert own in await erring.page(f"/console/activity?about={wrong['id']}")
+    steps = f"/console/activity?about={wrong['id']}"
+    assert steps in await erring.page(f"/console/orders/{wrong['id']}")
+    assert own in await erring.page(steps)
 
     assert await erring.says(own) == "Undone."
 

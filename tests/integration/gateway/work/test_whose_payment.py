@@ -354,9 +354,10 @@ async def test_a_program_answers_that_another_customers_receipt_is_the_same(sale
     assert closed["status"] == "recorded_elsewhere"
 
 
-async def test_a_program_enters_an_old_debt_by_its_target(sale, work):
+@pytest.mark.parametrize("debt", [170_000, {"amount": 170_000, "currency": "IDR"}])
+async def test_a_program_enters_an_old_debt_by_its_target(sale, work, debt):
     payment = await sale.payment(None, 100_000)
-    target = {"old_debt": {"amount": 170_000, "currency": "IDR"}}
+    target = {"old_debt": debt}
     await work.must("POST", f"/proposals/{payment}/accept", {"target": target})
     assert await sale.books() == [(170_000, 100_000)]
 

@@ -6,21 +6,18 @@ from typing import Any
 
 from fastapi import APIRouter, Depends, Request, Response
 
-from gateway.crm.dependencies import get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError
-from gateway.interface.http.api_route import Handler
 from gateway.interface.http.console_idempotency import handle_once
 from gateway.interface.http.console_session import (
-    ConsoleSession,
     CurrentSession,
     require_console_session,
 )
+from gateway.interface.http.console_undo import offer_undo
 from gateway.interface.http.console_versions import VersionedRoute, handle_if_current, source_of
 from gateway.interface.http.form_version import versioning_forms
 from gateway.interface.http.fresh_caller import FRESH_CALLER
 from gateway.interface.i18n.translations import _
-from shared.kernel.audit_actor import current_actor
 
 
 class ConsoleRoute(VersionedRoute):
@@ -40,7 +37,7 @@ class ConsoleRoute(VersionedRoute):
                     with versioning_forms(source_of(request)):
                         return await handle(request)
                 checked = partial(handle_if_current, session=session, handle=handle)
-                undoable = partial(_offer_undo, session=session, handle=checked)
+                undoable = partial(offer_undo, session=session, handle=checked)
                 return await handle_once(request, session, undoable, refusal=FieldError)
             finally:
                 await request.close()  # FastAPI closes uploads only if the route declares a form
@@ -64,17 +61,6 @@ def console_router(prefix: str, scope: Scope | None = None, *, fresh: bool = Fal
         dependencies=[*(FRESH_CALLER if fresh else ()), Depends(require_scope)],
         include_in_schema=False,
     )
-
-
-async def _offer_undo(request: Request, *, session: ConsoleSession, handle: Handler) -> Response:
-    """Give the confirmation of a request an Undo button, if it has taken a step that has one."""
-    response = await handle(request)
-    activity_id = current_actor().request_id
-    activity = get_container(request).activity_queries
-    is_confirmation = response.headers.get("x-done")
-    if activity_id and is_confirmation and await activity.has_steps(session.tenant_id, activity_id):
-        response.headers["x-undo"] = f"/console/activity/{activity_id}/undo"
-    return response
 
 
 async def _reject_nul(request: Request) -> None:

@@ -12,6 +12,7 @@ from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.services.orders.debts import DebtService
 from commerce_agent.application.services.orders.deposits import BadDueDate, DepositService
 from commerce_agent.application.services.orders.opening_balances import OpeningBalanceService
+from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.payment_service import NothingToPay
 from commerce_agent.domain.entities.order import Order, OrderNotFound
 from commerce_agent.domain.entities.orders.opening_balance import BadOpeningBalance
@@ -124,10 +125,11 @@ async def payment_dialog(
     customer_id: CustomerId,
     customers: Service[CustomerQueries],
     debts: Service[DebtService],
+    payments: Service[ManualPaymentService],
 ) -> Response:
     _require_may_collect(view)
     customer = await customers.get(view.tenant_id, customer_id)
-    owed, held = await _after_held(view, await debts.of_customer(view.tenant_id, customer_id))
+    owed, held = await _after_held(payments, await debts.of_customer(view.tenant_id, customer_id))
     return view.fragment(
         "console/customers/record_payment.html",
         customer=customer,
@@ -145,18 +147,21 @@ async def record_payment(
     customer_id: CustomerId,
     form: Annotated[DebtPaymentForm, Form()],
     debts: Service[DebtService],
+    payments: Service[ManualPaymentService],
 ) -> Response:
     _require_may_collect(view)
     orders = await debts.of_customer(view.tenant_id, customer_id)
-    owed, _held = await _after_held(view, orders)
+    owed, _held = await _after_held(payments, orders)
     if outstanding_of(owed).amount != form.owed:
         raise FieldError("", _("What this customer owes has changed. Close this and look again."))
     return await record_receipt(view, form, orders, pays_in_turn=True)
 
 
-async def _after_held(view: View, debts: list[Order]) -> tuple[list[Order], Money]:
+async def _after_held(
+    payments: ManualPaymentService, debts: list[Order]
+) -> tuple[list[Order], Money]:
     """Return the debts that the held money leaves, and what it covers. Raises `NothingToPay`."""
-    covered = (await view.manual_payments.held_for(debts)).covered
+    covered = (await payments.held_for(debts)).covered
     left = left_after_held(debts, covered)
     if not left:
         raise NothingToPay("This customer has no debt to pay.")

@@ -70,6 +70,7 @@ async def decide(
     approvals: Service[OrderApprovalService],
     requests: Service[CorrectionRequests],
     questions: Service[PaymentQuestionService],
+    overviews: Service[OrderOverviews],
 ) -> Response:
     """Pass an answer to its use case."""
     caller = view.caller
@@ -97,19 +98,21 @@ async def decide(
                 await requests.decline(tenant_id, order_id, reason=form.reason, **seen)
             return done(_("The request is declined."))
         case Decision.PAYMENT_QUESTION, Answer.APPROVE:
-            return await _record_paid(view, order_id, form)
+            return await _record_paid(view, overviews, order_id, form)
         case Decision.PAYMENT_QUESTION, Answer.DECLINE:
             await questions.answer_unpaid(tenant_id, order_id)
             return done(_("The order waits for payment as usual."))
     raise NotFound
 
 
-async def _record_paid(view: View, order_id: OrderId, form: AnswerForm) -> Response:
+async def _record_paid(
+    view: View, overviews: OrderOverviews, order_id: OrderId, form: AnswerForm
+) -> Response:
     """Record the amount that the question named."""
     if form.method is None:
         raise FieldError("method", _("Fill in this field."))
     receipts = await receipts_of(view, order_id)
-    overview = await view.order_overviews.get(view.tenant_id, order_id)
+    overview = await overviews.get(view.tenant_id, order_id)
     order = overview.order
     expect_version(order.version, form.version)
     receipt = RecordForm(

@@ -17,8 +17,7 @@ from commerce_agent.application.services.payments.corrections import (
 )
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.receipts import BadReceipt
-from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.payment import BadApplication, Payment
+from commerce_agent.domain.entities.payment import BadApplication
 from commerce_agent.domain.entities.voucher import VoucherRefused
 from commerce_agent.domain.services.payments.near_amounts import near_receipt
 from commerce_agent.domain.services.payments.receipt_shares import AmountTooHigh, AmountTooLow
@@ -81,14 +80,19 @@ async def waive(
 
 @router.get("/payments/{payment_id:uuid}/correct")
 async def correct_dialog(
-    view: CurrentView, payment_id: PaymentId, payment_queries: Service[SqlPaymentQueries]
+    view: CurrentView,
+    payment_id: PaymentId,
+    payment_queries: Service[SqlPaymentQueries],
+    overviews: Service[OrderOverviews],
 ) -> Response:
     payment = await payment_queries.get(view.tenant_id, payment_id)
+    paid = await overviews.get_many(view.tenant_id, list(payment.order_ids))
+    orders = {order_id: overview.order for order_id, overview in paid.items()}
     return view.fragment(
         "console/orders/dialogs/correct_payment.html",
         payment=payment,
         received=Money(payment.balance.captured, payment.balance.currency),
-        near=near_receipt(payment, await _orders_of(view, payment)),
+        near=near_receipt(payment, orders),
         accounts=await account_names(view),
     )
 
@@ -181,8 +185,3 @@ async def apply(
         message = _("This order expired and its items have sold out. Add stock, then try again.")
         raise FieldError("", message) from error
     return done(_("The money is used for order %(number)s.", number=order.number))
-
-
-async def _orders_of(view: CurrentView, payment: Payment) -> dict[OrderId, Order]:
-    overviews = await view.order_overviews.get_many(view.tenant_id, list(payment.order_ids))
-    return {order_id: overview.order for order_id, overview in overviews.items()}

@@ -6,6 +6,7 @@ from datetime import timedelta
 from typing import Final
 
 from commerce_agent.application.services.proposals.review import ProposalReview
+from commerce_agent.application.services.proposals.service import ProposalService
 from commerce_agent.application.services.proposals.targets import NO_TARGET, PaymentTarget
 from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.entities.proposals.content import (
@@ -167,20 +168,21 @@ async def load_cards(view: View, conversation_id: ConversationId) -> list[Propos
 
 async def load_chosen_card(
     view: View,
+    proposals: ProposalService,
     proposal_id: ProposalId,
     target: PaymentTarget,
     amount: Money | None,
     method: ManualMethod | None,
 ) -> ProposalCard:
     """Load a payment's card for what staff say it is. Raises as `with_target` does."""
-    proposal = await view.proposals.get(view.tenant_id, proposal_id)
+    proposal = await proposals.get(view.tenant_id, proposal_id)
     proposal.require_open()
     cards = await load_cards(view, proposal.conversation_id)
     card = next((each for each in cards if each.review.proposal.id == proposal_id), None)
     if card is None:
         raise ProposalDecided
 
-    review = await view.proposals.reviews.with_target(card.review, target, amount)
+    review = await proposals.reviews.with_target(card.review, target, amount)
     if amount is not None:  # staff who correct the amount may correct the method too
         assert isinstance(proposal.content, ProposedPayment)
         corrected = replace(proposal.content, method=method)

@@ -162,11 +162,11 @@ async def accept_proposal(
     target = form.target(currency)
     if amount and form.total is None and view.caller.has_right(Right.MANAGE_ORDERS):
         # No card has shown what the shop's books hold of a typed amount.
-        card = await load_chosen_card(view, proposal_id, target, amount, form.method)
+        card = await load_chosen_card(view, proposals, proposal_id, target, amount, form.method)
         books = card.review.books
         is_unseen = any(each.id not in form.distinct_from for each in books.similar)
         if is_unseen or card.difference or (books.candidates and not target.old_debt):
-            return await card_dialog(view, proposal_id, form, customers)
+            return await card_dialog(view, proposal_id, form, customers, proposals)
     acceptance = Acceptance(
         actor=view.caller.name,
         authorize=partial(require_may_accept, view.caller),

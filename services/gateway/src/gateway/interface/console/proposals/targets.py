@@ -9,6 +9,7 @@ from pydantic import Field
 
 from commerce_agent.application.queries.customer_queries import CustomerQueries
 from commerce_agent.application.queries.order_queries import OrderFilter, OrderOverviews
+from commerce_agent.application.services.proposals.service import ProposalService
 from commerce_agent.application.services.proposals.targets import PaymentTarget
 from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId, OrderId, ProposalId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
@@ -65,12 +66,13 @@ async def payers_dialog(
     proposal_id: ProposalId,
     overviews: Service[OrderOverviews],
     customers: Service[CustomerQueries],
+    proposals: Service[ProposalService],
     search: Search | None = None,
     amount: Annotated[str, Query(max_length=limits.AMOUNT)] = "",
 ) -> Response:
     """Offer the unpaid orders, or else the customers and all the orders that a search finds."""
     _require_may_choose(view)
-    (await view.proposals.get(view.tenant_id, proposal_id)).require_open()
+    (await proposals.get(view.tenant_id, proposal_id)).require_open()
     which = OrderFilter(search=search or "", include_tests=False)
     found = []
     if search:
@@ -98,12 +100,13 @@ async def card_dialog(
     proposal_id: ProposalId,
     fields: Annotated[TargetFields, Query()],
     customers: Service[CustomerQueries],
+    proposals: Service[ProposalService],
 ) -> Response:
     """Show a payment's card as it is with staff's choice, which only its buttons store."""
     _require_may_choose(view)
     currency = view.shop.currency
     card = await load_chosen_card(
-        view, proposal_id, fields.target(currency), fields.money(currency), fields.method
+        view, proposals, proposal_id, fields.target(currency), fields.money(currency), fields.method
     )
     payer_id = card.review.payer_id
     payer = None if payer_id == WALK_IN else await customers.get(view.tenant_id, payer_id)

@@ -55,7 +55,7 @@ from gateway.interface.schemas.common import (
     from_attributes,
     page_of,
 )
-from gateway.interface.schemas.money import MoneyInput
+from gateway.interface.schemas.money import AmountInput, MoneyInput
 from gateway.interface.schemas.orders import LineResponse
 from gateway.interface.schemas.units import PriceAmount, ShownUnit, UnitBody
 from shared.kernel import limits
@@ -206,7 +206,7 @@ class PaymentTargetBody(RequestBody):
     order_ids: list[UUID] = Field(
         default=[], max_length=limits.PAID_ORDERS, description="Or these orders of one customer."
     )
-    old_debt: MoneyAmount | None = Field(
+    old_debt: AmountInput | None = Field(
         default=None, description="A debt from before the books, to enter with the payment."
     )
 
