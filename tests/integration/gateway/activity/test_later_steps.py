@@ -112,3 +112,29 @@ async def test_an_exchange_is_undone_although_a_couriers_payout_paid_for_it(erri
     assert await erring.says(await erring.called(f"/returns/{made['id']}/replace")) == "Undone."
 
     assert await erring.state() == before
+
+
+@pytest.mark.parametrize("undone", ["use", "receipt"])
+@pytest.mark.parametrize("bounced", [0, 20_000])
+async def test_money_that_was_used_for_a_couriers_parcel_leaves_both_debts_as_they_were(
+    erring, undone, bounced
+):
+    """``bounced`` is a deposit that was reversed after dispatch, which the customer still owes."""
+    order = await erring.work.placed(method="cod")
+    parcel = order["id"]
+    erring.customer = order["customer_id"]
+    deposit = bounced and await erring.receives(parcel, bounced)
+    for step in ("ship", "deliver"):
+        await erring.called(f"/orders/{parcel}/{step}")
+    if deposit:
+        await erring.says(deposit)
+    receipt = await erring.receives(await tab(erring, 1), 130_000, allow_overpayment=True)
+    total = order["total"]["amount"]
+    debts = "outstanding, uncollected, courier_holds"
+    assert (await erring.stored("orders", debts))[0] == (total, bounced, total - bounced)
+    payment = (await erring.stored("payments", "id"))[-1]
+    use = await erring.called(f"/payments/{payment}/apply", order_id=parcel)
+
+    assert await erring.says(use if undone == "use" else receipt) == "Undone."
+
+    assert (await erring.stored("orders", debts))[0] == (total, bounced, total - bounced)

@@ -73,6 +73,7 @@ async def reverse_entered(
     await _require_reversible(receipt, undoing)
     await undoing.take_back(await uow.activity.standing(entries[0].id, RestWaived))
     await _require_no_waiver(uow, receipt, undoing)
+    await _take_off_sent_parcels(uow, entries, undoing)
 
     paid_ids = list(receipt.applied)
     await reverse_receipt(uow, receipt, reason="", actor=undoing.actor, notify=False)
@@ -124,6 +125,7 @@ async def take_off_applied(uow: UnitOfWork, step: MoneyApplied, undoing: Undoing
 
     receipt.unapply(order.id, amount, actor=undoing.actor, at=await uow.now())
     order.withdraw(amount)
+    order.restore_uncollected(min(step.uncollected or 0, amount))
     await owe_again(uow, order, undoing)
     rebook_credits(order, await uow.returns.of_order(order.id), at=await uow.now())
     await leave_unapplied(uow, await uow.orders.get(receipt.order_id), receipt)
@@ -146,6 +148,15 @@ async def _require_no_waiver(uow: UnitOfWork, receipt: Payment, undoing: Undoing
         keeps_waiver = order.written_off_as(WriteOffKind.WAIVED) and order_id not in undoing.voiding
         if keeps_waiver and await uow.activity.standing(order_id, RestWaived):
             raise await undoing.later_step(order_id, RestWaived)
+
+
+async def _take_off_sent_parcels(uow: UnitOfWork, entries: list[Payment], undoing: Undoing) -> None:
+    """Undo the uses that lowered a courier's debt, which a reversal would make the customer's."""
+    for entry in entries:
+        uses = await uow.activity.standing(entry.id, MoneyApplied)
+        await undoing.take_back(
+            [e for e in uses if isinstance(e.step, MoneyApplied) and e.step.uncollected is not None]
+        )
 
 
 async def _link_again(

@@ -225,7 +225,7 @@ class ManualPaymentService:
             await revive_expired(uow, order, honour_voucher=honour_voucher)
             at = await uow.now()
             payment.apply(order.id, moved, actor=actor, at=at)
-            await uow.activity.note(MoneyApplied.of(payment, order.id, moved))
+            await uow.activity.note(MoneyApplied.of(payment, order, moved))
             await book_applied(uow, order, moved, at=at)
             await resolve_unapplied(uow, payment, at=at)
             await end_payment_requests(uow, order, at)

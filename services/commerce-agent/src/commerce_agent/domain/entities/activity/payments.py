@@ -7,6 +7,7 @@ from uuid import UUID
 
 from commerce_agent.domain.entities.activity.step import Step
 from commerce_agent.domain.entities.bank_line import BankLine, LineLink
+from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.payments import ManualMethod
@@ -75,7 +76,16 @@ class MoneyApplied(PaymentStep):
 
     kind: ClassVar[str] = "money_applied"
 
+    uncollected: int | None = None
+    """What it paid of `Order.uncollected`, or ``None`` unless a courier had the parcel."""
+
     @classmethod
-    def of(cls, receipt: Payment, order_id: OrderId, amount: int) -> Self:
-        applied = Money(amount, receipt.balance.currency)
-        return cls(payment_id=receipt.id, order_ids=(order_id,), amount=applied)
+    def of(cls, receipt: Payment, order: Order, amount: int, *, after: int = 0) -> Self:
+        """``after`` is other money that the order gets first, and has not counted yet."""
+        uncollected = min(amount, max(order.uncollected - after, 0))
+        return cls(
+            payment_id=receipt.id,
+            order_ids=(order.id,),
+            amount=Money(amount, receipt.balance.currency),
+            uncollected=uncollected if order.is_sent_cod else None,
+        )

@@ -49,6 +49,11 @@ class Undo(Settlement):
         self._wait_again(hold, at)
         self._record_restored(actor, at)
 
+    def restore_uncollected(self, amount: int) -> None:
+        """Let the customer owe this much of a sent COD parcel again, instead of its courier."""
+        if self.is_sent_cod:
+            self.uncollected += amount
+
     def reinstate(
         self, before: Standing, *, refund_count: int, hold: timedelta, actor: str, at: datetime
     ) -> None:
