@@ -89,6 +89,9 @@ def _waiting(method, *, is_action):
     @functools.wraps(method)
     async def act(self, *args, **kwargs):
         page = self if isinstance(self, Page) else self.page
+        if isinstance(self, Locator) and _is_waiting.get():
+            # It may come with a reload, whose end restores the scroll position under the tap.
+            await self.wait_for(state="attached", timeout=kwargs.get("timeout"))
         if is_action:
             await ready(page)
         result = await method(self, *args, **kwargs)
