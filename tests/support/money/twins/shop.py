@@ -14,6 +14,7 @@ from selectolax.lexbor import LexborHTMLParser
 
 from commerce_agent.application.services.conversations.recorded_proposals import find_in_books
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from shared.kernel.ids import new_id
 from tests.support import rows
 from tests.support.gateway.app import a_key, a_shop
 from tests.support.gateway.console import console_member, text_of
@@ -157,7 +158,7 @@ class TwinShop:
             query = "SELECT id FROM bank_lines WHERE tenant_id = $1 AND strpos(text, $2) > 0"
             found = await self.fetch(query, key)
             return str(found[0][0] if found else uuid4())
-        known = self.ids.get(name, uuid4())
+        known = self.ids.get(name, new_id())  # rows are picked in the order of their ids
         found = await self.fetch(_LOOKUPS[kind], known) if kind in _LOOKUPS else None
         return str(found[0][0] if found else known)
 
