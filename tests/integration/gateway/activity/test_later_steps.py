@@ -138,3 +138,24 @@ async def test_money_that_was_used_for_a_couriers_parcel_leaves_both_debts_as_th
     assert await erring.says(use if undone == "use" else receipt) == "Undone."
 
     assert (await erring.stored("orders", debts))[0] == (total, bounced, total - bounced)
+
+
+async def test_a_sale_that_explains_a_count_corrects_the_costs_since_at_once(erring):
+    """Otherwise the undo of an unrelated entry would be the one to change them."""
+    variant = erring.work._items["GAMIS-M"]
+    path = f"/products/{variant['product_id']}/variants/{variant['variant_id']}"
+    await erring.work.must("PATCH", path, {"on_hand": 10})
+    wrong = await erring.called("/stock/receipts", items=[{"sku": "GAMIS-M", "quantity": 5}])
+    sale = await erring.order(quantity=2, on_credit=True)
+    await erring.did(f"/proposals/{sale}/accept")
+    shelf = {"product": variant["product_id"], f"stock-{variant['variant_id']}": 8}
+    await erring.did("/products/bulk", **shelf)
+    delivery = {"sku": "GAMIS-M", "quantity": 10, "cost": rupiah(42_000)}
+    await erring.called("/stock/receipts", items=[delivery])
+    await erring.called(f"/orders/{sale}/hand-over")
+    before = await erring.state()
+    assert ("GAMIS-M", 18, 0, (8 * 60_000 + 10 * 42_000) // 18) in before["stock"]
+
+    assert await erring.says(wrong) == "Undone."
+
+    assert await erring.state() == before

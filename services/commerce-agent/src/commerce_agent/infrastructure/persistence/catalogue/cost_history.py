@@ -47,7 +47,7 @@ class CostHistory(TenantStore):
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         super().__init__(connection, tenant_id)
         self._to_replay: dict[VariantId, Place] = {}
-        self._late_sales: dict[VariantId, Place] = {}
+        self._revised: dict[VariantId, Place] = {}
         self._new_orders: set[OrderId] = set()
         self._undone_costs: set[UUID] = set()
 
@@ -57,9 +57,12 @@ class CostHistory(TenantStore):
 
     def add_late_sale(self, variant_id: VariantId, order_id: OrderId, sold_at: datetime) -> None:
         """Give an order that is being placed the cost of its own time."""
-        since = Place(sold_at)
-        self._late_sales[variant_id] = min(since, self._late_sales.get(variant_id, since))
+        self.revise_units(variant_id, Place(sold_at))
         self._new_orders.add(order_id)
+
+    def revise_units(self, variant_id: VariantId, since: Place) -> None:
+        """Replay from a place at which the stock was different, if its cost has changed since."""
+        self._revised[variant_id] = min(since, self._revised.get(variant_id, since))
 
     async def undo_cost(self, variant_id: VariantId, change_id: UUID) -> None:
         query = select(cost_changes.c.created_at).filter_by(
@@ -70,12 +73,12 @@ class CostHistory(TenantStore):
             self.replay_later(variant_id, Place(at, change_id))
 
     async def flush(self) -> None:
-        for variant_id, since in self._late_sales.items():
+        for variant_id, since in self._revised.items():
             if await self._cost_changes(variant_id, since):
                 self.replay_later(variant_id, since)
         for variant_id, since in self._to_replay.items():
             await self._replay(variant_id, since)
-        self._late_sales.clear()
+        self._revised.clear()
         self._to_replay.clear()
 
     async def _replay(self, variant_id: VariantId, since: Place) -> None:

@@ -10,6 +10,7 @@ from typing import Any, Final
 from uuid import UUID
 
 from sqlalchemy import Row, exists, func, insert, select, update
+from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.orders.counted_sales import Count, departure_of, find_counted
@@ -18,6 +19,7 @@ from commerce_agent.domain.value_objects.ids import OrderId, VariantId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from commerce_agent.infrastructure.persistence.base.exact import stored
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
+from commerce_agent.infrastructure.persistence.catalogue.cost_history import CostHistory, Place
 from commerce_agent.infrastructure.persistence.catalogue.movements import SETS_COUNT, movement_row
 from commerce_agent.infrastructure.persistence.catalogue.stock_losses import IS_UNDONE, revise_loss
 from commerce_agent.infrastructure.persistence.orders.tables import (
@@ -27,6 +29,7 @@ from commerce_agent.infrastructure.persistence.orders.tables import (
 )
 from commerce_agent.infrastructure.persistence.tables import VARIANT, products, variants
 from shared.kernel.exact import Exact, Tally
+from shared.kernel.ids import TenantId
 from shared.persistence.tables import tenants
 
 _OTHER: Final = stock_movements.alias("other").c
@@ -40,6 +43,12 @@ _IS_FIRST: Final = ~exists().where(
 
 class CountedSales(TenantStore):
     """A part of `SqlStock`, which locks a variant before it changes one here."""
+
+    def __init__(
+        self, connection: AsyncConnection, tenant_id: TenantId, costs: CostHistory
+    ) -> None:
+        super().__init__(connection, tenant_id)
+        self._costs = costs
 
     async def find(
         self, order: Order, variant_id: VariantId, units: Exact, *, is_undo: bool = False
@@ -135,6 +144,11 @@ class CountedSales(TenantStore):
         row |= {"corrected_for": order.id, "explains": count_id}
         await self._connection.execute(insert(stock_movements), row)
         await revise_loss(self._connection, self._tenant_id, count_id, movement_id=row["id"])
+        count = select(stock_movements.c.created_at).filter_by(
+            tenant_id=self._tenant_id, id=count_id
+        )
+        counted_at = (await self._connection.execute(count)).scalar_one()
+        self._costs.revise_units(variant_id, Place(counted_at, count_id))
 
 
 def _explaining(order: Order, rows: Sequence[Row[Any]]) -> list[Row[Any]]:

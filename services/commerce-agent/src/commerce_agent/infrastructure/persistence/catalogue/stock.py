@@ -166,10 +166,10 @@ class SqlStock(TenantStore):
         super().__init__(connection, tenant_id)
         # Netted, so that a changed order, which releases and reserves again, crosses no limit.
         self._added: Tally[VariantId] = Tally()
-        self._counted = CountedSales(connection, tenant_id)
         self._events: list[DomainEvent] = []
         self._undo = StockUndo(connection, tenant_id)
         self._costs = CostHistory(connection, tenant_id)
+        self._counted = CountedSales(connection, tenant_id, self._costs)
 
     async def reserve(
         self,
