@@ -1,5 +1,7 @@
 """A mistake is undone after later steps have built on it."""
 
+from datetime import timedelta
+
 import pytest
 
 from shared.kernel.clock import utc_now
@@ -10,6 +12,12 @@ async def tab(shop, units):
     order = await shop.by_hand(units)
     await shop.called(f"/orders/{order['id']}/collect-later")
     return order["id"]
+
+
+async def count_shelf(shop, units):
+    variant = shop.work._items["GAMIS-M"]
+    shelf = {"product": variant["product_id"], f"stock-{variant['variant_id']}": units}
+    await shop.did("/products/bulk", **shelf)
 
 
 async def pays_debts(shop, amount):
@@ -148,8 +156,7 @@ async def test_a_sale_that_explains_a_count_corrects_the_costs_since_at_once(err
     wrong = await erring.called("/stock/receipts", items=[{"sku": "GAMIS-M", "quantity": 5}])
     sale = await erring.order(quantity=2, on_credit=True)
     await erring.did(f"/proposals/{sale}/accept")
-    shelf = {"product": variant["product_id"], f"stock-{variant['variant_id']}": 8}
-    await erring.did("/products/bulk", **shelf)
+    await count_shelf(erring, 8)
     delivery = {"sku": "GAMIS-M", "quantity": 10, "cost": rupiah(42_000)}
     await erring.called("/stock/receipts", items=[delivery])
     await erring.called(f"/orders/{sale}/hand-over")
@@ -159,3 +166,48 @@ async def test_a_sale_that_explains_a_count_corrects_the_costs_since_at_once(err
     assert await erring.says(wrong) == "Undone."
 
     assert await erring.state() == before
+
+
+@pytest.mark.parametrize("method", ["cod", "bank_transfer"])
+async def test_a_sale_that_was_shipped_during_a_count_is_voided_after_its_shipping(erring, method):
+    await erring.work.paid(("GAMIS-M", 3))
+    order = await erring.work.placed(("GAMIS-M", 2), method=method)
+    if method != "cod":
+        await erring.work.pay(order)
+    shipping = await erring.called(f"/orders/{order['id']}/ship")
+    await count_shelf(erring, 40)
+
+    await erring.says(shipping)
+    await erring.says(f"/activity/orders/{order['id']}/void")
+
+    assert ("GAMIS-M", 40 - 3, 0, 60_000) in (await erring.state())["stock"]
+
+
+@pytest.mark.parametrize("is_allowed", [False, True])
+async def test_an_order_is_no_debt_once_its_payment_and_then_its_shipping_are_undone(
+    erring, is_allowed
+):
+    order = (await erring.work.placed())["id"]
+    payment = await erring.receives(order, 100_000)
+    shipping = await erring.called(f"/orders/{order}/ship")
+    await erring.says(payment)
+    if is_allowed:
+        day = utc_now() + timedelta(days=20)
+        await erring.called(f"/orders/{order}/collect-later", due_at=day.isoformat())
+
+    assert await erring.says(shipping) == "Undone."
+
+    stored = await erring.stored("orders", "collect_later, expires_at IS NULL")
+    assert stored == [(is_allowed, is_allowed)]
+
+
+async def test_a_voided_sale_was_gone_at_a_count_between_its_shipping_and_its_delivery(erring):
+    await erring.work.paid(("GAMIS-M", 3))
+    order = (await erring.work.paid(("GAMIS-M", 2)))["id"]
+    await erring.called(f"/orders/{order}/ship")
+    await count_shelf(erring, 40)
+    await erring.called(f"/orders/{order}/deliver")
+
+    await erring.says(f"/activity/orders/{order}/void")
+
+    assert ("GAMIS-M", 40 - 3, 0, 60_000) in (await erring.state())["stock"]

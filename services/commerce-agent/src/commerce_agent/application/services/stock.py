@@ -118,7 +118,7 @@ async def restock_voided(uow: UnitOfWork, order: Order) -> None:
     Goods that a later count has seen on the shelf are not added a second time.
     """
     has_left = order.fulfilment_status.is_dispatched  # a hand-over may have been undone
-    left_at = await uow.returns.handed_over_at(order.id) if has_left else None
+    left_at = await uow.returns.left_at(order.id) if has_left else None
     await uow.stock.void(order, left_at=left_at)
 
 

@@ -21,6 +21,7 @@ from commerce_agent.application.services.vouchers import retake_voucher_use
 from commerce_agent.application.tasks import expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.orders import (
+    PaydaySet,
     RestWaived,
     SaleCancelled,
     SaleCorrected,
@@ -43,14 +44,18 @@ from shared.kernel.errors import Detail
 async def restore_standing(uow: UnitOfWork, step: StandingChanged, undoing: Undoing) -> None:
     """Put the goods back where they were, and the day to pay. Money that came since stays."""
     order = await _get_standing(uow, step.order_id, undoing)
-    if step.before.fulfilment_status is not step.after.fulfilment_status:
+    after = step.after
+    if step.before.fulfilment_status is not after.fulfilment_status:
         await _require_goods_unmoved(uow, order, step, undoing)
+        if order.collect_later and not await uow.activity.standing(order.id, PaydaySet):
+            # A payment that was undone since made it a debt, only because its goods were gone.
+            after = replace(after, collect_later=True)
     elif step.after.collect_later > step.before.collect_later and _has_left_unpaid(order, step):
         raise await undoing.later_step(order.id, StandingChanged)
 
     before = replace(order)
     at = await uow.now()
-    order.go_back(step.before, step.after, hold=await _hold(uow, order), actor=undoing.actor, at=at)
+    order.go_back(step.before, after, hold=await _hold(uow, order), actor=undoing.actor, at=at)
     if before.awaits_remittance and not order.awaits_remittance:
         # She has not paid the courier after all, so what she returned comes off her bill.
         rebook_credits(order, await uow.returns.of_order(order.id), at=at)

@@ -226,6 +226,8 @@ def _counted_since(
         if row.explains:
             explained[row.explains] += row.on_hand
 
+    # The counts that an undone shipping has lowered, which the order no longer remembers.
+    while_shipped = {row.explains for row in undone if row.undoes is not None and row.on_hand < 0}
     counted: Tally[UUID] = Tally()
     reserved = reserved_now - sum(row.reserved for row in history)
     extra: Exact = 0
@@ -239,7 +241,8 @@ def _counted_since(
             continue
         elif row.sets_count:
             has_paid_units = (row.set_aside or 0) > reserved
-            is_in_shop = undone[0].order_id and (left_at is None or left_at > row.created_at)
+            has_left = row.id in while_shipped or (left_at and left_at <= row.created_at)
+            is_in_shop = undone[0].order_id and not has_left
             if not (extra < 0 and has_paid_units and is_in_shop):
                 counted[row.id] = extra
         elif row.corrected_for and not row.order_id and held > extra:

@@ -65,10 +65,17 @@ class SqlReturnRepository(TenantStore):
         return await self._read(returns.c.order_id.in_(ids))
 
     async def handed_over_at(self, order_id: OrderId) -> datetime | None:
+        return await self._last_event_at(order_id, OrderShipped.name, OrderDelivered.name)
+
+    async def left_at(self, order_id: OrderId) -> datetime | None:
+        shipped_at = await self._last_event_at(order_id, OrderShipped.name)
+        return shipped_at or await self.handed_over_at(order_id)
+
+    async def _last_event_at(self, order_id: OrderId, *names: str) -> datetime | None:
         query = select(func.max(domain_events.c.occurred_at)).where(
             domain_events.c.tenant_id == self._tenant_id,
             domain_events.c.order_key == str(order_id),
-            domain_events.c.name.in_([OrderShipped.name, OrderDelivered.name]),
+            domain_events.c.name.in_(names),
         )
         moment: datetime | None = await self._connection.scalar(query)
         return moment
