@@ -211,3 +211,28 @@ async def test_a_voided_sale_was_gone_at_a_count_between_its_shipping_and_its_de
     await erring.says(f"/activity/orders/{order}/void")
 
     assert ("GAMIS-M", 40 - 3, 0, 60_000) in (await erring.state())["stock"]
+
+
+async def test_packing_is_undone_without_the_shipping_that_came_after_it(erring):
+    order = await tab(erring, 1)
+    unpacked = await erring.state()
+    packing = await erring.called(f"/orders/{order}/prepare")
+    shipping = await erring.called(f"/orders/{order}/ship")
+    shipped = await erring.state()
+
+    assert await erring.says(packing) == "Undone."
+    assert await erring.state() == shipped
+    assert await erring.says(shipping) == "Undone."
+    assert await erring.state() == unpacked
+
+
+async def test_a_void_adds_no_goods_that_were_counted_after_an_undone_shipping(erring):
+    order = await tab(erring, 2)
+    await erring.receives(order, 200_000)
+    await erring.says(await erring.called(f"/orders/{order}/ship"))
+    await count_shelf(erring, 7)
+    await erring.called(f"/orders/{order}/ship")
+
+    await erring.says(f"/activity/orders/{order}/void")
+
+    assert ("GAMIS-M", 7, 0, 60_000) in (await erring.state())["stock"]

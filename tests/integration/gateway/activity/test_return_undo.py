@@ -265,3 +265,74 @@ async def test_goods_that_came_back_lower_the_debt_again_without_the_delivery(sh
     await shirts.undo(await shirts.last_activity())
 
     assert await books(shirts) == before
+
+
+async def test_a_parcel_is_on_its_way_again_only_when_its_last_return_is_undone(shirts):
+    order = await shirts.sent_cod(M=3)
+    approvals = []
+    for _ in range(2):
+        await shirts.step(await shirts.request(order, "M", None, quantity=1), "approve")
+        approvals.append(await shirts.last_activity())
+
+    statuses = []
+    for approval in approvals:
+        await shirts.undo(approval)
+        statuses.append((await shirts.must("GET", f"/orders/{order['id']}"))["fulfilment_status"])
+
+    assert statuses == ["delivered", "shipped"]
+
+
+async def test_a_return_that_was_closed_on_a_wrongly_paid_order_lowers_no_debt(shirts):
+    order = await shirts.sent_on_credit(M=2)
+    made = await shirts.received(order, "M", None, quantity=1)
+    await shirts.pay(order, 100_000)
+    payment = await shirts.last_activity()
+    await shirts.step(made, "close")
+
+    await shirts.undo(payment)
+
+    owed = await shirts.db.fetch("SELECT outstanding FROM orders WHERE id = $1", order["id"])
+    assert owed[0][0] == 200_000
+
+
+async def test_a_wrong_payment_leads_to_the_exchange_that_took_its_money(shirts):
+    order = await shirts.sent_on_credit(M=2)
+    await shirts.pay(order, 200_000)
+    payment = await shirts.last_activity()
+    await shirts.step(await shirts.received(order, "M", "L", quantity=1), "replace")
+    exchange = await shirts.last_activity()
+
+    refusal = await shirts.http.post(f"{shirts.base}/activity/{payment}/undo", headers=shirts.key)
+
+    assert is_problem(refusal, 409, "later_step")
+    assert refusal.json()["data"]["activity_id"] == exchange
+
+
+async def test_a_refund_leaves_the_newest_payments_account_also_after_a_correction(shirts):
+    order = await shirts.sent_on_credit(M=2)
+    await shirts.pay(order, 100_000, allow_partial=True)
+    await shirts.pay(order, 100_000, "bank_transfer")
+    [[first]] = await shirts.db.fetch(
+        "SELECT id FROM payments WHERE tenant_id = $1 AND method = 'cash'", shirts.shop.id
+    )
+    await shirts.must("POST", f"/payments/{first}/correct", {"method": "qris"})
+    await shirts.undo(await shirts.last_activity())
+
+    await shirts.refund(order, 1, by_hand=True)
+
+    refunded = "SELECT method FROM payments WHERE tenant_id = $1 AND refunded > 0"
+    assert [row[0] for row in await shirts.db.fetch(refunded, shirts.shop.id)] == ["bank_transfer"]
+
+
+async def test_an_exchange_does_not_use_a_wrong_price_that_stood_when_its_order_was_placed(shirts):
+    path = f"/products/{shirts.product['id']}/variants/{shirts.variant('L')}"
+    await shirts.must("PATCH", path, {"price": idr(10_000)})
+    mistake = await shirts.last_activity()
+    order = await shirts.shipped(M=1)
+    await shirts.undo(mistake)
+    await shirts.must("PATCH", path, {"price": idr(130_000)})
+
+    made = await shirts.step(await shirts.received(order, "M", "L"), "replace")
+
+    replacement = await shirts.must("GET", f"/orders/{made['replacement_id']}")
+    assert replacement["subtotal"] == idr(100_000)

@@ -5,7 +5,7 @@ import re
 import pytest
 from sqlalchemy.dialects.postgresql.asyncpg import dialect
 
-from commerce_agent.infrastructure.persistence.catalogue.stock import _SUPPLY
+from commerce_agent.infrastructure.persistence.catalogue.stock import SUPPLY
 from commerce_agent.infrastructure.persistence.orders.costs import _RECORD
 from shared.kernel.ids import new_id
 
@@ -18,7 +18,7 @@ CATALOGUE = """
 """
 
 
-@pytest.mark.parametrize("statement", [_SUPPLY, _RECORD], ids=["supply", "costs"])
+@pytest.mark.parametrize("statement", [SUPPLY, _RECORD], ids=["supply", "costs"])
 async def test_a_lines_stock_is_found_by_its_sku(gateway_db, shop, statement):
     compiled = statement.compile(dialect=dialect())
     given = {"tenant": shop.id, "order": new_id(), "variant": new_id(), "nets": [], "costs": []}

@@ -111,10 +111,12 @@ class Twins:
         """Get a true tap's outcome in the erring shop.
 
         She notices a refusal, or a confirmation with other steps or amounts than the true ones.
+        Money pays the debts that she saw, so during an undo she also checks which those were.
         She then takes that tap back, undoes her mistakes, and taps again.
         """
         self.log.append(f"true  {expected.tap} -> {outcome.steps or outcome.refusal}")
-        if outcome.steps != expected.steps and self._mistakes:
+        is_misdirected = outcome.has_raced and outcome.paid_orders != expected.paid_orders
+        if (outcome.steps != expected.steps or is_misdirected) and self._mistakes:
             self.counts["noticed"] += 1
             if outcome.activity_id:
                 self._mistakes[outcome] = 0
@@ -203,6 +205,7 @@ class RacingTwins(Twins):
             for member in (0, 1)
         ]
         outcome, *_ = await asyncio.gather(self._soon(self.erring.take(tap)), *undos)
+        outcome.has_raced = True
         return outcome
 
     def _soon(self, request):

@@ -12,7 +12,10 @@ from uuid import UUID, uuid4
 
 from selectolax.lexbor import LexborHTMLParser
 
-from commerce_agent.application.services.conversations.recorded_proposals import find_in_books
+from commerce_agent.application.services.conversations.recorded_proposals import (
+    close_recorded,
+    find_in_books,
+)
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import new_id
 from tests.support import rows
@@ -108,6 +111,8 @@ class Outcome:
     activity_id: UUID | None = None
     steps: list[tuple[Any, ...]] = field(default_factory=list)
     refusal: str = ""
+    paid_orders: tuple[str, ...] = ()
+    has_raced: bool = False
 
 
 class TwinShop:
@@ -189,8 +194,10 @@ class TwinShop:
                 continue  # a card that the books hold closes with whichever tap comes next
             outcome.activity_id = activity_id
             outcome.steps.append((kind, (data.get("amount") or {}).get("amount")))
-            if kind == "money_recorded" and "/proposals/" in path:  # its card has shown the orders
-                outcome.steps[-1] += tuple(sorted(str(self.name_of(e)) for e in data["order_ids"]))
+            if kind == "money_recorded":
+                outcome.paid_orders = tuple(sorted(str(self.name_of(e)) for e in data["order_ids"]))
+                if "/proposals/" in path:  # its card has shown the orders
+                    outcome.steps[-1] += outcome.paid_orders
             if kind in _CREATED:
                 self.ids[tap.made(_CREATED[kind])] = data[_CREATED[kind]]
         if not outcome.steps:
@@ -198,7 +205,16 @@ class TwinShop:
             outcome.refusal = outcome.refusal[:220] or "nothing changed"
         elif path == "/courier-payouts":
             self.ids[tap.made("entry_id")] = response.json()["entry_id"]
+        await self._follow_orders()
         return outcome
+
+    async def _follow_orders(self):
+        """Close the cards that the books hold, as the worker does after an order has changed."""
+        query = "SELECT DISTINCT conversation_id FROM proposals WHERE tenant_id = $1"
+        for [chat_id] in await self.fetch(f"{query} AND status = 'open'"):
+            async with self.uow(self.shop.id) as uow:
+                await close_recorded(uow, await uow.conversations.get(chat_id))
+                await uow.commit()
 
     async def undo(self, activity_id, member=0):
         """Tap Undo. Return the later activity that the console leads to, or ``None`` if done."""

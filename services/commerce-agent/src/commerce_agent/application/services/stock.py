@@ -8,6 +8,7 @@ from uuid import UUID
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.services.variants import commit_edits, end_of_today
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.activity.orders import StandingChanged
 from commerce_agent.domain.entities.activity.stock import LossRecorded
 from commerce_agent.domain.entities.catalogue.errors import VariantNotFound
 from commerce_agent.domain.entities.catalogue.variant import Variant, validate_price, validate_stock
@@ -117,9 +118,22 @@ async def restock_voided(uow: UnitOfWork, order: Order) -> None:
     Call it once, instead of `Stock.release` or `Stock.put_back`, whatever the order's status is.
     Goods that a later count has seen on the shelf are not added a second time.
     """
-    has_left = order.fulfilment_status.is_dispatched  # a hand-over may have been undone
-    left_at = await uow.returns.left_at(order.id) if has_left else None
+    left_at = None
+    if order.fulfilment_status.is_dispatched:
+        left_at = await uow.orders.left_at(order.id, since=await _last_put_back(uow, order))
     await uow.stock.void(order, left_at=left_at)
+
+
+async def _last_put_back(uow: UnitOfWork, order: Order) -> datetime | None:
+    """Return when an earlier undo last said that the order's goods had not left after all."""
+    own = {stored.id for stored in await uow.activity.undone_now()}
+    times = [
+        stored.undone.created_at
+        for stored in await uow.activity.history(order.id, StandingChanged)
+        if stored.undone and stored.id not in own and isinstance(stored.step, StandingChanged)
+        if stored.step.has_dispatched
+    ]
+    return max(times, default=None)
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,7 +6,7 @@ from typing import Protocol
 from uuid import UUID
 
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, VariantId
 from shared.kernel.ids import ChannelId
 
 
@@ -116,6 +116,16 @@ class OrderRepository(Protocol):
 
     async def save_version(self, order_id: OrderId) -> UUID:
         """Keep a copy of an order as it is stored, and return the copy's id."""
+        ...
+
+    async def selling_siblings(
+        self, variant_id: VariantId, *, since: datetime
+    ) -> Sequence[OrderId]:
+        """Return the orders since then that have a variant's product, and not that variant."""
+        ...
+
+    async def left_at(self, order_id: OrderId, *, since: datetime | None) -> datetime | None:
+        """Return when the order was first shipped or delivered, ``since`` then if given."""
         ...
 
     async def find_version(self, version_id: UUID) -> Order | None:

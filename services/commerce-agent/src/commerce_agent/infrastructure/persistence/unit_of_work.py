@@ -103,7 +103,7 @@ from commerce_agent.infrastructure.persistence.broadcasts.recipients import SqlB
 from commerce_agent.infrastructure.persistence.broadcasts.repository import SqlBroadcastRepository
 from commerce_agent.infrastructure.persistence.catalogue.import_changes import SqlImportChanges
 from commerce_agent.infrastructure.persistence.catalogue.repository import SqlProductRepository
-from commerce_agent.infrastructure.persistence.catalogue.stock import SqlStock
+from commerce_agent.infrastructure.persistence.catalogue.undoable_stock import UndoableStock
 from commerce_agent.infrastructure.persistence.channels.history import SqlChannelHistory
 from commerce_agent.infrastructure.persistence.channels.repository import SqlChannelRepository
 from commerce_agent.infrastructure.persistence.conversations.inbox import (
@@ -238,7 +238,7 @@ class SqlUnitOfWork:
     qris_settlements: LazyStore[QrisSettlementStore] = tenant_store(SqlQrisSettlementStore)
     bank_matches: LazyStore[BankMatchStore] = tenant_store(SqlBankMatchStore)
     courier_payouts: LazyStore[CourierPayoutRepository] = tenant_store(SqlCourierPayoutRepository)
-    stock: LazyStore[Stock] = tenant_store(SqlStock)
+    stock: LazyStore[Stock] = tenant_store(UndoableStock)
     import_changes: LazyStore[ImportChanges] = tenant_store(SqlImportChanges)
     payment_proofs: LazyStore[PaymentProofStore] = tenant_store(SqlPaymentProofStore)
     unmatched_proofs: LazyStore[UnmatchedProofStore] = tenant_store(SqlUnmatchedProofStore)

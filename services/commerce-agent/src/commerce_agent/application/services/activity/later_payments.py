@@ -5,7 +5,7 @@ paid, or pays a wrong tab. Her balance is right after the undo, but the wrong sa
 """
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 
 from commerce_agent.application.services.activity.orders import owe_again
@@ -24,21 +24,37 @@ from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId, OrderId
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 
 
+async def orders_paid_later(
+    uow: UnitOfWork, order_ids: Collection[OrderId], since: datetime | None
+) -> set[OrderId]:
+    """Return the orders that `reapply_later_payments` may change beside these, without a lock."""
+    starts: dict[CustomerId, datetime] = {}
+    for order_id in order_ids:
+        order = await uow.proposals.current_order(order_id)
+        if order and not order.is_walk_in:
+            start = since or order.created_at
+            starts[order.customer_id] = min(start, starts.get(order.customer_id, start))
+
+    found: set[OrderId] = set()
+    for customer_id, start in starts.items():
+        if receipts := await uow.proposals.receipts_since(customer_id, start, order_id=None):
+            debts = await uow.proposals.debts_of(customer_id, with_awaited=False)
+            found.update((debt.id for debt in debts), *(each.order_ids for each in receipts))
+    return found
+
+
 async def reapply_later_payments(
-    uow: UnitOfWork, undone: Sequence[StoredStep], undoing: Undoing
+    uow: UnitOfWork, undone: Sequence[StoredStep], since: datetime, undoing: Undoing
 ) -> None:
-    """Move the money that was entered after the ``undone`` steps, for their customers."""
-    times = [stored.done.created_at for stored in undone if stored.done]
-    if not times:
-        return
+    """Move the money that was entered ``since`` the ``undone`` steps, for their customers."""
     subject_ids = {key for stored in undone for key in stored.step.subject_ids}
     _, order_ids = await uow.activity.records_among(subject_ids)
     for order_id in order_ids:
-        await _apply_own_money(uow, await uow.orders.get(order_id), min(times), undoing)
+        await _apply_own_money(uow, await uow.orders.get(order_id), since, undoing)
 
     customer_ids = {(await uow.orders.get(key)).customer_id for key in order_ids}
     for customer_id in sorted(customer_ids - {WALK_IN}):
-        if receipts := await _debt_payments(uow, customer_id, min(times)):
+        if receipts := await _debt_payments(uow, customer_id, since):
             await _divide(uow, customer_id, receipts, undoing)
 
 

@@ -21,6 +21,7 @@ from commerce_agent.application.services.vouchers import retake_voucher_use
 from commerce_agent.application.tasks import expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.orders import (
+    PackingStarted,
     PaydaySet,
     RestWaived,
     SaleCancelled,
@@ -37,7 +38,8 @@ from commerce_agent.domain.services.orders.return_credits import rebook_credits
 from commerce_agent.domain.services.payments.deadlines import hold_for
 from commerce_agent.domain.services.payments.near_amounts import undo_rounding
 from commerce_agent.domain.value_objects.ids import OrderId, ReturnId
-from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.orders.standing import Standing
 from shared.kernel.errors import Detail
 
 
@@ -55,7 +57,8 @@ async def restore_standing(uow: UnitOfWork, step: StandingChanged, undoing: Undo
 
     before = replace(order)
     at = await uow.now()
-    order.go_back(step.before, after, hold=await _hold(uow, order), actor=undoing.actor, at=at)
+    earlier = await _without_undone_packing(uow, step)
+    order.go_back(earlier, after, hold=await _hold(uow, order), actor=undoing.actor, at=at)
     if before.awaits_remittance and not order.awaits_remittance:
         # She has not paid the courier after all, so what she returned comes off her bill.
         rebook_credits(order, await uow.returns.of_order(order.id), at=at)
@@ -69,6 +72,12 @@ async def restore_standing(uow: UnitOfWork, step: StandingChanged, undoing: Undo
     await uow.stock.withdraw_counted(order)
     if not order.is_hand_over_declined:
         await uow.stock.give_counted(order, is_undo=True)
+
+
+async def take_back_packing(uow: UnitOfWork, step: PackingStarted, undoing: Undoing) -> None:
+    """Change nothing if the goods have left since, because they were packed by then."""
+    if not (await uow.orders.get(step.order_id)).fulfilment_status.is_dispatched:
+        await restore_standing(uow, step, undoing)
 
 
 async def take_back_waiver(uow: UnitOfWork, step: RestWaived, undoing: Undoing) -> None:
@@ -193,6 +202,15 @@ async def _require_goods_unmoved(
     if receipt := await find_courier_money(uow, order, undoing):
         message = Detail("The courier's money for this parcel is booked. Undo that first.")
         raise await undoing.later_step(receipt.id, message=message)
+
+
+async def _without_undone_packing(uow: UnitOfWork, step: StandingChanged) -> Standing:
+    """Return the order's standing before a step, without a packing that was undone after it."""
+    if step.has_dispatched and step.before.fulfilment_status is FulfilmentStatus.PROCESSING:
+        packings = await uow.activity.history(step.order_id, PackingStarted)
+        if packings and packings[-1].undone:
+            return replace(step.before, fulfilment_status=FulfilmentStatus.UNFULFILLED)
+    return step.before
 
 
 def _has_left_unpaid(order: Order, step: StandingChanged) -> bool:

@@ -46,7 +46,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return, ReturnStatus
 from commerce_agent.domain.services.orders.return_credits import rebook_credits
 from commerce_agent.domain.services.payments.deadlines import hold_for
-from commerce_agent.domain.services.returns import credit_of, kept_units
+from commerce_agent.domain.services.returns import credit_of, kept_units, shows_delivery
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from shared.kernel.errors import Detail
 
@@ -170,6 +170,7 @@ async def _going_back(
 
     if step.effect is not None:
         await _restore_order(uow, order, step.effect, undoing)
+        await _take_back_delivery(uow, order, undoing)
     at = await uow.now()
     rebook_credits(order, await uow.returns.of_order(order.id), at=at)
     if order.runs_unpaid and order.amount_due != due:
@@ -183,21 +184,37 @@ async def _restore_order(
 ) -> None:
     at = await uow.now()
     actor = undoing.actor
-    hold = hold_for(await uow.tenants.get(order.tenant_id), order, at)
     if effect.has_settled and order.status is OrderStatus.CANCELLED:
+        hold = hold_for(await uow.tenants.get(order.tenant_id), order, at)
         count = effect.refund_count
         order.reinstate(effect.before, refund_count=count, hold=hold, actor=actor, at=at)
         await retake_voucher_use(uow, order, honour=True)
         await reopen_returns(uow, order, effect.ended_return_ids, undoing)
+    elif effect.has_settled and order.status.is_paid:
+        await owe_again(uow, order, undoing)
+
+
+async def _take_back_delivery(uow: UnitOfWork, order: Order, undoing: Undoing) -> None:
+    """Put a COD parcel on its way again, once no return shows its delivery any more."""
+    if not (order.runs_unpaid and order.fulfilment_status is FulfilmentStatus.DELIVERED):
+        return
+    deliveries = [
+        (stored.step.effect, stored.undone)
+        for stored in await uow.activity.history(order.id, ReturnStep)
+        if isinstance(stored.step, ReturnStep) and stored.step.order_id == order.id
+        if stored.step.effect and stored.step.effect.has_delivered
+    ]
+    effect, undone = deliveries[-1] if deliveries else (None, None)
+    delivered_at = await uow.returns.handed_over_at(order.id)
+    if not (effect and undone) or (delivered_at and delivered_at > undone.created_at):
         return
 
-    if effect.has_settled and order.status.is_paid:
-        await owe_again(uow, order, undoing)
-    was_in_transit = effect.before.fulfilment_status is FulfilmentStatus.SHIPPED
-    has_delivered = effect.after.fulfilment_status is FulfilmentStatus.DELIVERED
-    goes_back = was_in_transit and has_delivered and order.runs_unpaid
-    if goes_back and not await find_courier_money(uow, order, undoing):
-        order.go_back(effect.before, effect.after, hold=hold, actor=actor, at=at)
+    in_transit = replace(order, fulfilment_status=FulfilmentStatus.SHIPPED)
+    is_shown = shows_delivery(in_transit, await uow.returns.of_order(order.id))
+    if not (is_shown or await find_courier_money(uow, order, undoing)):
+        at = await uow.now()
+        hold = hold_for(await uow.tenants.get(order.tenant_id), order, at)
+        order.go_back(effect.before, effect.after, hold=hold, actor=undoing.actor, at=at)
 
 
 async def _drop_credit(uow: UnitOfWork, order: Order, found: Return, undoing: Undoing) -> None:

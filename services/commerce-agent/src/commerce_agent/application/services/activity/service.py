@@ -3,11 +3,19 @@
 import random
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
+from datetime import datetime
 from uuid import UUID
 
 from commerce_agent.application.services.activity.bank import release_line
 from commerce_agent.application.services.activity.cards import reopen_settled
-from commerce_agent.application.services.activity.later_payments import reapply_later_payments
+from commerce_agent.application.services.activity.later_payments import (
+    orders_paid_later,
+    reapply_later_payments,
+)
+from commerce_agent.application.services.activity.later_returns import (
+    drop_closed_credits,
+    require_no_exchange,
+)
 from commerce_agent.application.services.activity.payments import take_back_receipt
 from commerce_agent.application.services.activity.returns import last_step_of
 from commerce_agent.application.services.activity.table import REVERSALS
@@ -71,7 +79,7 @@ class UndoService:
                 raise UndoNotAllowed
 
             subject_ids = {key for stored in steps for key in stored.step.subject_ids}
-            undoing = await self._begin(uow, subject_ids, by)
+            undoing = await self._begin(uow, subject_ids, by, since=tap.created_at)
             await undoing.take_back(standing)
             if await uow.activity.has_told_customer(subject_ids, since=tap.created_at):
                 undoing.remainders.add(Remainder.MESSAGE_SENT)
@@ -141,12 +149,20 @@ class UndoService:
             step = await last_step_of(uow, order_return)
         return await self.take_back_entry(tenant_id, step, by)
 
-    async def _begin(self, uow: UnitOfWork, subject_ids: Collection[UUID], by: Undoer) -> Undoing:
+    async def _begin(
+        self,
+        uow: UnitOfWork,
+        subject_ids: Collection[UUID],
+        by: Undoer,
+        *,
+        since: datetime | None = None,
+    ) -> Undoing:
         """Take the locks in the order of all other writers, although the steps run backwards."""
         await uow.activity.begin_undo()
         conversation_ids, order_ids = await uow.activity.records_among(subject_ids)
         conversations = [await uow.conversations.find(key) for key in conversation_ids]
-        orders = await lock_orders(uow, order_ids)
+        others = await orders_paid_later(uow, order_ids, since)
+        orders = await lock_orders(uow, {*order_ids, *others})
         return Undoing(
             uow=uow,
             table=REVERSALS,
@@ -174,7 +190,10 @@ async def _commit(undoing: Undoing, by: Undoer) -> Undone:
     at = await uow.now()
     if not all(by.may_undo(stored.done, at=at) for stored in undone):
         raise UndoNotAllowed
-    await reapply_later_payments(uow, undone, undoing)
+    await drop_closed_credits(uow, undoing)
+    if times := [stored.done.created_at for stored in undone if stored.done]:
+        await reapply_later_payments(uow, undone, min(times), undoing)
+        await require_no_exchange(uow, min(times), undoing)
     await reopen_settled(uow, undoing)
     await uow.commit()
     remainders = [each for each in Remainder if undone and each in undoing.remainders]

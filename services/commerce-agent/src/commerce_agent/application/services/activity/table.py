@@ -51,7 +51,7 @@ REVERSALS: Final[Mapping[type[Step], Reversal]] = {
     order_steps.OldDebtEntered: Reversal(voiding.void_entered),
     order_steps.SaleCorrected: Reversal(orders.restore_content, (order_steps.SaleCorrected,)),
     order_steps.SaleCancelled: Reversal(orders.reinstate),
-    order_steps.PackingStarted: Reversal(orders.restore_standing),
+    order_steps.PackingStarted: Reversal(orders.take_back_packing),
     order_steps.GoodsShipped: Reversal(orders.restore_standing),
     order_steps.GoodsHandedOver: Reversal(orders.restore_standing),
     order_steps.GoodsKept: Reversal(orders.restore_standing),

@@ -218,7 +218,12 @@ def split_refund(
 ) -> dict[Payment, int]:
     """Split a refund over receipts: ``first``, then one that covers all of it, then the newest."""
     parts = {}
-    newest = sorted(receipts, key=lambda each: each.created_at, reverse=True)
+    # A correction enters a receipt again, and keeps the time at which its money came.
+    newest = sorted(
+        receipts,
+        key=lambda each: (each.paid_at if each.corrects else None) or each.created_at,
+        reverse=True,
+    )
     for each in sorted(
         newest,
         key=lambda each: (not (first and each.id == first.id), _refundable(each, order) < amount),

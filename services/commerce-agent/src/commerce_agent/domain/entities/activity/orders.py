@@ -89,6 +89,12 @@ class StandingChanged(OrderStep):
     before: Standing
     after: Standing
 
+    @property
+    def has_dispatched(self) -> bool:
+        """True if the goods left the shop with this step."""
+        was_in_shop = not self.before.fulfilment_status.is_dispatched
+        return was_in_shop and self.after.fulfilment_status.is_dispatched
+
 
 @dataclass(frozen=True, kw_only=True)
 class PackingStarted(StandingChanged):

@@ -77,7 +77,10 @@ class MoneyApplied(PaymentStep):
     kind: ClassVar[str] = "money_applied"
 
     uncollected: int | None = None
-    """What it paid of `Order.uncollected`, or ``None`` unless a courier had the parcel."""
+    """For a sent COD parcel, how much of it the customer owed herself instead of the courier.
+
+    ``None`` for any other order.
+    """
 
     @classmethod
     def of(cls, receipt: Payment, order: Order, amount: int, *, after: int = 0) -> Self:

@@ -8,6 +8,7 @@ from commerce_agent.domain.entities.activity.step import Step
 from commerce_agent.domain.entities.order_return import WantedItem
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.value_objects.ids import LineId, OrderId, PaymentId, RefundId, ReturnId
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.orders.standing import Standing
 from shared.kernel.money import Money
 
@@ -45,6 +46,12 @@ class OrderEffect:
     """How many refunds and final credits it had."""
     ended_return_ids: tuple[ReturnId, ...] = ()
     """The returns that ended with the step. A cancellation ends all."""
+
+    @property
+    def has_delivered(self) -> bool:
+        """True if the step showed that a parcel in transit had reached its customer."""
+        statuses = (self.before.fulfilment_status, self.after.fulfilment_status)
+        return statuses == (FulfilmentStatus.SHIPPED, FulfilmentStatus.DELIVERED)
 
 
 @dataclass(frozen=True, kw_only=True)

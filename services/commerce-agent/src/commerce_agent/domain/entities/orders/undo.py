@@ -7,8 +7,11 @@ from typing import Final
 from commerce_agent.domain.entities.orders.settlement import Settlement
 from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.events.order_events import OrderCancelled, OrderRestored
+from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.orders.standing import Standing
+from shared.kernel.exact import Exact
+from shared.kernel.money import Price
 
 _COPIED: Final = tuple(field.name for field in fields(Standing) if field.name != "has_tracking")
 
@@ -53,6 +56,17 @@ class Undo(Settlement):
         """Let the customer owe this much of a sent COD parcel again, instead of its courier."""
         if self.is_sent_cod:
             self.uncollected += amount
+
+    def replace_listed_price(self, variant_id: VariantId, wrong: Exact, right: Exact) -> None:
+        """Correct the copied price at which a correction or an exchange would add a variant."""
+        price = {variant_id: Price.of(right, self.total.currency)}
+        sheets = tuple(
+            sheet.with_regular(price)
+            if sheet.regular.get(variant_id) == Price.of(wrong, self.total.currency)
+            else sheet
+            for sheet in self.terms.sheets
+        )
+        self.terms = replace(self.terms, sheets=sheets)
 
     def reinstate(
         self, before: Standing, *, refund_count: int, hold: timedelta, actor: str, at: datetime

@@ -18,17 +18,14 @@ from sqlalchemy import Row, bindparam, case, exists, func, insert, select, updat
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.catalogue import OutOfStock
-from commerce_agent.domain.entities.activity.step import CannotUndo
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.order_return import Return, ReturnStatus
+from commerce_agent.domain.entities.order_return import Return
 from commerce_agent.domain.entities.orders.line import OrderLine
-from commerce_agent.domain.events.product_events import StockSet
 from commerce_agent.domain.services.catalogue.average_cost import (
     average_cost,
     average_with_packs,
     costs_when_taken_again,
 )
-from commerce_agent.domain.services.catalogue.cost_replay import Loss
 from commerce_agent.domain.services.catalogue.stock_use import (
     Goods,
     Line,
@@ -56,15 +53,7 @@ from commerce_agent.infrastructure.persistence.catalogue.movements import (
 )
 from commerce_agent.infrastructure.persistence.catalogue.shelves import read_shelves
 from commerce_agent.infrastructure.persistence.catalogue.stock_losses import (
-    correct_loss,
-    read_losses,
     record_losses,
-)
-from commerce_agent.infrastructure.persistence.catalogue.stock_undo import (
-    StockUndo,
-    Surplus,
-    Undone,
-    standing,
 )
 from commerce_agent.infrastructure.persistence.orders.costs import (
     STOCK_SKU,
@@ -78,11 +67,9 @@ from commerce_agent.infrastructure.persistence.orders.tables import (
     stock_movements,
 )
 from commerce_agent.infrastructure.persistence.tables import VARIANT, variants
-from shared.kernel.errors import Detail
 from shared.kernel.events import DomainEvent
 from shared.kernel.exact import Exact, Tally, exact
 from shared.kernel.ids import TenantId
-from shared.persistence.database import database_now
 
 AVAILABLE = VARIANT.on_hand - VARIANT.reserved
 
@@ -119,7 +106,7 @@ _RESERVE = _MOVE.where(variants.c.track_stock, AVAILABLE >= _QUANTITY).values(
 _RELEASE = _MOVE.values(stored(reserved=VARIANT.reserved - _QUANTITY))
 _CONSUME = _RELEASE.values(stored(on_hand=VARIANT.on_hand - _QUANTITY))
 _PUT_BACK = _MOVE.values(stored(on_hand=VARIANT.on_hand + _QUANTITY))
-_LOCK = select(variants.c.id).where(*_BY_ID).with_for_update(key_share=True)
+LOCK_VARIANT = select(variants.c.id).where(*_BY_ID).with_for_update(key_share=True)
 _MOVEMENT = insert(stock_movements)
 _BASE = variants.alias("base")
 _IS_BASE = (_BASE.c.tenant_id == variants.c.tenant_id) & (
@@ -127,7 +114,7 @@ _IS_BASE = (_BASE.c.tenant_id == variants.c.tenant_id) & (
 )
 """Under row-level security, a condition with ``coalesce`` would not use the index."""
 _OF_BASE = exact_columns(_BASE)
-_SUPPLY = (
+SUPPLY = (
     select(
         *_OF_BASE["id", "sku", "cost", "track_stock", "steps_per_unit"],
         (_OF_BASE.on_hand - _OF_BASE.reserved).label("available"),
@@ -140,7 +127,7 @@ _SUPPLY = (
     .where(*_BY_ID)
 )
 """The row that has a variant's available stock today, and its ``steps`` in one of the variant."""
-_LOCK_SUPPLY = _SUPPLY.with_for_update(key_share=True)
+LOCK_SUPPLY = SUPPLY.with_for_update(key_share=True)
 _IDS = select(variants.c.sku, variants.c.id).where(
     variants.c.tenant_id == bindparam("tenant"), variants.c.sku == func.any(bindparam("skus"))
 )
@@ -160,14 +147,13 @@ _Moves: TypeAlias = list[tuple[tuple[str, VariantId], Exact]]
 
 
 class SqlStock(TenantStore):
-    """SQL implementation of `Stock`."""
+    """The part of `Stock` that moves goods. `UndoableStock` adds the rest."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         super().__init__(connection, tenant_id)
         # Netted, so that a changed order, which releases and reserves again, crosses no limit.
         self._added: Tally[VariantId] = Tally()
         self._events: list[DomainEvent] = []
-        self._undo = StockUndo(connection, tenant_id)
         self._costs = CostHistory(connection, tenant_id)
         self._counted = CountedSales(connection, tenant_id, self._costs)
 
@@ -180,93 +166,6 @@ class SqlStock(TenantStore):
         sold_at: datetime | None = None,
     ) -> None:
         await self._reserve(order, had, corrects_stock=corrects_stock, sold_at=sold_at)
-
-    async def reserve_again(self, order: Order) -> None:
-        found = await self._undo.find(MOVEMENT.order_id == order.id, MOVEMENT.return_id.is_(None))
-        undone = {}
-        for (_, variant_id), wanted in await self._to_move(order):
-            if back := _last_given_back(found[variant_id], wanted):
-                undone[variant_id] = [back.id]
-                if order.fulfilment_status.is_dispatched:
-                    self._added[variant_id] += await self._undo.give_counted(back)
-                    self._costs.replay_later(variant_id, Place(back.created_at, back.id))
-                else:
-                    await self._revise_since(order, [back])
-        await self._reserve(order, order, corrects_stock=False, sold_at=None, undone=undone)
-
-    async def undo_correction(self, order: Order, *, restored_at: datetime) -> None:
-        found = await self._undo.find(MOVEMENT.order_id == order.id, MOVEMENT.return_id.is_(None))
-        for movements in found.values():
-            rows = _last_that_cancel_out(standing(movements))
-            if rows and rows[0].created_at < restored_at <= rows[-1].created_at:
-                await self._undo.mark(rows)
-                since = movements[movements.index(rows[0]) :]
-                await self._revise_since(order, [e for e in since if e.created_at < restored_at])
-
-    async def _revise_since(self, order: Order, wrong: Sequence[Row[Any]]) -> None:
-        """Correct the counts and costs since these movements of goods that stayed in the shop."""
-        first = wrong[0]
-        units = sum(row.on_hand for row in wrong)
-        self._added[first.variant_id] += await self._undo.explain_counts(
-            order, first.variant_id, first.created_at, Surplus(units, units)
-        )
-        self._costs.replay_later(first.variant_id, Place(first.created_at, first.id))
-
-    async def void(self, order: Order, *, left_at: datetime | None) -> None:
-        moved = select(stock_movements.c.variant_id).filter_by(
-            tenant_id=self._tenant_id, order_id=order.id
-        )
-        own = (MOVEMENT.order_id == order.id) | (MOVEMENT.corrected_for == order.id)
-        found = await self._undo.find(MOVEMENT.variant_id.in_(moved.correlate(None)), own)
-        for variant_id, movements in found.items():
-            variant, added = await self._reverse(movements, left_at=left_at)
-            if variant.pack_sku and added > 0:
-                base = await self._supply(_LOCK_SUPPLY, order, variant_id)
-                await self._repack(base, variant_id, -added, base.own_cost)
-
-    async def undo(self, movement_id: UUID) -> None:
-        for movements in (await self._undo.find(MOVEMENT.id == movement_id)).values():
-            variant, added = await self._reverse(movements)
-            if variant.pack_sku:
-                raise CannotUndo(Detail("%(sku)s has become a pack since.", sku=variant.sku))
-            self._events.append(
-                StockSet(
-                    tenant_id=self._tenant_id,
-                    occurred_at=await database_now(self._connection),
-                    product_id=variant.product_id,
-                    variant_id=variant.id,
-                    on_hand=variant.on_hand + added,
-                )
-            )
-
-    async def undo_loss(self, count_id: UUID) -> None:
-        store = (self._connection, self._tenant_id)
-        for variant_id, [count] in (await self._undo.find(MOVEMENT.id == count_id)).items():
-            if recorded := (await read_losses(*store, variant_id)).get(count_id):
-                change = Loss().minus(recorded.total)
-                await correct_loss(*store, variant_id, count_id, count.created_at, change)
-                self._costs.replay_later(variant_id, Place(count.created_at, count_id))
-
-    async def undo_cost(self, variant_id: VariantId, change_id: UUID) -> None:
-        await self._connection.execute(_LOCK, {"tenant": self._tenant_id, "variant": variant_id})
-        await self._costs.undo_cost(variant_id, change_id)
-
-    async def undo_return_step(self, order_return: Return) -> None:
-        found = await self._undo.find(
-            MOVEMENT.order_id == order_return.order_id, MOVEMENT.return_id == order_return.id
-        )
-        for movements in found.values():
-            if last := _moved_by_last_step(order_return, standing(movements)):
-                await self._reverse(last)
-
-    async def _reverse(
-        self, movements: Sequence[Row[Any]], *, left_at: datetime | None = None
-    ) -> Undone:
-        undone = await self._undo.reverse(movements, left_at=left_at)
-        self._added[undone.variant.id] += undone.added
-        first = min(Place(row.sold_at or row.created_at, row.id) for row in movements)
-        self._costs.replay_later(undone.variant.id, first)
-        return undone
 
     async def _reserve(
         self,
@@ -292,7 +191,7 @@ class SqlStock(TenantStore):
 
             moved = await self._update(_RESERVE, order, variant_id, wanted)
             if moved is None:
-                supply = await self._supply(_LOCK_SUPPLY, order, variant_id)
+                supply = await self._supply(LOCK_SUPPLY, order, variant_id)
                 if supply.was_made_to_order or not supply.track_stock:
                     facts: dict[str, Any] = {
                         "kept": None if supply.own_cost is None else 0,
@@ -302,7 +201,7 @@ class SqlStock(TenantStore):
                     continue
                 if corrects_stock:
                     await self._raise_count(order, supply, wanted)
-                    supply = await self._supply(_SUPPLY, order, variant_id)
+                    supply = await self._supply(SUPPLY, order, variant_id)
                 _require(_lines(order), sku, _sellable(supply, supply.available))
                 await self._repack(supply, variant_id, wanted, supply.own_cost)
                 moved = await self._update(_RESERVE, order, variant_id, wanted)
@@ -327,7 +226,7 @@ class SqlStock(TenantStore):
         keys = {key for order in orders for key, _ in await self._to_move(order)}
         for _, variant_id in sorted(keys):
             await self._connection.execute(
-                _LOCK, {"tenant": self._tenant_id, "variant": variant_id}
+                LOCK_VARIANT, {"tenant": self._tenant_id, "variant": variant_id}
             )
 
     async def release(self, order: Order) -> None:
@@ -376,23 +275,10 @@ class SqlStock(TenantStore):
         for (_, variant_id), wanted in await self._to_move(order):
             await self._withdraw_counted(order, variant_id, wanted)
 
-    async def set_aside_counted(self, order: Order, *, since: datetime) -> None:
-        await self.lock(order)
-        for (_, variant_id), wanted in await self._to_move(order):
-            supply = await self._supply(_SUPPLY, order, variant_id)
-            units = min(wanted, supply.available)
-            if supply.id != variant_id or supply.was_made_to_order or units <= 0:
-                continue
-            surplus = Surplus(-units, 0) if order.holds_stock else Surplus(0, units)
-            self._added[variant_id] += await self._undo.explain_counts(
-                order, variant_id, since, surplus
-            )
-            self._costs.replay_later(variant_id, Place(since))
-
     async def reserve_wanted(self, order: Order, order_return: Return) -> None:
         goods = _wanted(order_return)
         for (sku, variant_id), wanted in await self._moves(goods):
-            supply = await self._supply(_LOCK_SUPPLY, order, variant_id)
+            supply = await self._supply(LOCK_SUPPLY, order, variant_id)
             if not supply.track_stock:
                 continue
             _require(goods, sku, _sellable(supply, supply.available))
@@ -417,7 +303,7 @@ class SqlStock(TenantStore):
             if line.restocked and not order.is_test
         ]
         for (_, variant_id), steps in await self._moves(lines):
-            supply = await self._supply(_LOCK_SUPPLY, order, variant_id)
+            supply = await self._supply(LOCK_SUPPLY, order, variant_id)
             if supply.track_stock:
                 await self._shift(order, order_return, variant_id, MovementKind.RETURNED, steps, 0)
 
@@ -471,7 +357,7 @@ class SqlStock(TenantStore):
     ) -> bool:
         if not order.may_have_left:
             return False
-        supply = await self._supply(_LOCK_SUPPLY, order, variant_id)
+        supply = await self._supply(LOCK_SUPPLY, order, variant_id)
         found = await self._counted.find(order, variant_id, wanted, is_undo=is_undo)
         if found is None or supply.was_made_to_order:
             return False
@@ -528,7 +414,7 @@ class SqlStock(TenantStore):
     ) -> None:
         """Add units of this cost that came back to the average cost, or pass them to the base."""
         if moved.pack_sku:
-            base = await self._supply(_LOCK_SUPPLY, order, moved.id)
+            base = await self._supply(LOCK_SUPPLY, order, moved.id)
             await self._repack(base, moved.id, -units, cost)
         if cost is not None and _differ(moved.cost, cost):
             cost = average_cost(
@@ -589,7 +475,7 @@ class SqlStock(TenantStore):
         counted = await self.already_counted(order)
         taken: Tally[VariantId] = Tally()
         for (sku, variant_id), wanted in await self._moves(lines):
-            supply = await self._supply(_SUPPLY, order, variant_id)
+            supply = await self._supply(SUPPLY, order, variant_id)
             if supply.track_stock and not supply.was_made_to_order:
                 available = supply.available + counted[sku] - taken[supply.id]
                 _require(lines, sku, _sellable(supply, available))
@@ -617,31 +503,6 @@ class SqlStock(TenantStore):
 
     def _key(self, order: Order, variant_id: VariantId) -> dict[str, Any]:
         return {"tenant": self._tenant_id, "order": order.id, "variant": variant_id}
-
-
-def _last_given_back(movements: Sequence[Row[Any]], units: Exact) -> Row[Any] | None:
-    """Find an order's last movement that gave back this many units and was not undone."""
-    rows = reversed(standing(movements))
-    return next((row for row in rows if row.on_hand - row.reserved == units), None)
-
-
-def _last_that_cancel_out(movements: Sequence[Row[Any]]) -> list[Row[Any]]:
-    """Return the fewest last movements that together leave the available units as they were."""
-    rows = [row for row in movements if row.on_hand != row.reserved]
-    for start in reversed(range(len(rows))):
-        if not sum(row.on_hand - row.reserved for row in rows[start:]):
-            return rows[start:]
-    return []
-
-
-def _moved_by_last_step(order_return: Return, movements: Sequence[Row[Any]]) -> list[Row[Any]]:
-    """Choose among a return's movements of one variant."""
-    holds = [row for row in movements if row.reserved]
-    if order_return.status is ReturnStatus.APPROVED:
-        return holds
-    if order_return.status is ReturnStatus.RECEIVED:
-        return [row for row in movements if row.on_hand]
-    return [row for row in holds[-1:] if row.reserved < 0]
 
 
 def _sellable(supply: Row[Any], available: Exact) -> Exact:

@@ -53,7 +53,7 @@ class Surplus(NamedTuple):
 
 
 class StockUndo(TenantStore):
-    """A part of `SqlStock`, which replays the costs afterwards."""
+    """A part of `UndoableStock`, which replays the costs afterwards."""
 
     async def find(self, *where: ColumnElement[bool]) -> dict[VariantId, list[Row[Any]]]:
         """Lock the variants of some movements, and return those by variant, oldest first."""

@@ -74,6 +74,7 @@ from commerce_agent.infrastructure.persistence.orders.due_dates import (
     refresh_due_date,
     to_due_date,
 )
+from commerce_agent.infrastructure.persistence.orders.hand_over_times import read_hand_over_times
 from commerce_agent.infrastructure.persistence.orders.pricing_rows import (
     adjustments_row,
     charge_rows,
@@ -116,6 +117,16 @@ _NEEDS_PROOF = orders.c.payment_method.in_([m.value for m in PaymentMethod if m.
 _WRITTEN_ELSEWHERE = (
     *("customer_id", "currency", "paid", "earlier_bills"),
     *("derived_version", "due_date_version", "created_at", "updated_at"),
+)
+
+_SELLING_SIBLINGS = text(
+    """
+    SELECT o.id FROM variants v
+    JOIN orders o ON o.tenant_id = :tenant AND o.confirmed_at >= :since
+    JOIN order_lines l ON l.tenant_id = :tenant AND l.order_id = o.id
+    WHERE v.tenant_id = :tenant AND v.id = :variant AND l.product_id = v.product_id
+    GROUP BY o.id HAVING bool_and(l.variant_id <> :variant)
+    """
 )
 
 
@@ -306,6 +317,16 @@ class SqlOrderRepository(TenantStore):
         values = {"tenant": self._tenant_id, "order": order_id, "version": version_id}
         await self._connection.execute(SAVE_VERSION, values)
         return version_id
+
+    async def selling_siblings(
+        self, variant_id: VariantId, *, since: datetime
+    ) -> Sequence[OrderId]:
+        values = {"tenant": self._tenant_id, "variant": variant_id, "since": since}
+        return (await self._connection.scalars(_SELLING_SIBLINGS, values)).all()
+
+    async def left_at(self, order_id: OrderId, *, since: datetime | None) -> datetime | None:
+        times = await read_hand_over_times(self._connection, self._tenant_id, order_id)
+        return next((at for at in times if since is None or at > since), None)
 
     async def find_version(self, version_id: UUID) -> Order | None:
         version = {"version": version_id}

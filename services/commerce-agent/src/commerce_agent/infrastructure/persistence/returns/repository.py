@@ -8,7 +8,7 @@ from uuid import UUID
 
 import orjson
 from pydantic import TypeAdapter
-from sqlalchemy import ColumnElement, func, insert, select
+from sqlalchemy import ColumnElement, insert, select
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.order_return import (
@@ -21,12 +21,12 @@ from commerce_agent.domain.entities.order_return import (
     ReturnStatus,
     WantedItem,
 )
-from commerce_agent.domain.events.order_events import OrderDelivered, OrderShipped
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ReturnId
 from commerce_agent.infrastructure.persistence.base.identity_map import IdentityMap, Row
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.orders.costs import note_report_change
+from commerce_agent.infrastructure.persistence.orders.hand_over_times import read_hand_over_times
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.returns.tables import returns
 from shared.kernel.events import DomainEvent
@@ -34,7 +34,6 @@ from shared.kernel.exact import exact
 from shared.kernel.ids import TenantId
 from shared.persistence.database import to_json
 from shared.persistence.mapping import from_row, to_row
-from shared.persistence.tables import domain_events
 
 _WANTED: TypeAdapter[WantedItem | None] = TypeAdapter(WantedItem | None)
 _TERMS: Final = TypeAdapter[ExchangeTerms | None](ExchangeTerms | None)
@@ -65,20 +64,8 @@ class SqlReturnRepository(TenantStore):
         return await self._read(returns.c.order_id.in_(ids))
 
     async def handed_over_at(self, order_id: OrderId) -> datetime | None:
-        return await self._last_event_at(order_id, OrderShipped.name, OrderDelivered.name)
-
-    async def left_at(self, order_id: OrderId) -> datetime | None:
-        shipped_at = await self._last_event_at(order_id, OrderShipped.name)
-        return shipped_at or await self.handed_over_at(order_id)
-
-    async def _last_event_at(self, order_id: OrderId, *names: str) -> datetime | None:
-        query = select(func.max(domain_events.c.occurred_at)).where(
-            domain_events.c.tenant_id == self._tenant_id,
-            domain_events.c.order_key == str(order_id),
-            domain_events.c.name.in_(names),
-        )
-        moment: datetime | None = await self._connection.scalar(query)
-        return moment
+        times = await read_hand_over_times(self._connection, self._tenant_id, order_id)
+        return max(times, default=None)
 
     def add(self, order_return: Return) -> None:
         self._identity_map.add(order_return)
