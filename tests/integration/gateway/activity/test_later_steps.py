@@ -236,3 +236,27 @@ async def test_a_void_adds_no_goods_that_were_counted_after_an_undone_shipping(e
     await erring.says(f"/activity/orders/{order}/void")
 
     assert ("GAMIS-M", 7, 0, 60_000) in (await erring.state())["stock"]
+
+
+async def test_a_wrong_day_to_pay_is_undone_without_the_day_that_replaced_it(erring):
+    order = (await erring.by_hand(1))["id"]
+    before = await erring.state()
+    days = [(utc_now() + timedelta(days=n)).isoformat() for n in (3, 9)]
+    wrong, right = [await erring.called(f"/orders/{order}/collect-later", due_at=e) for e in days]
+    agreed = await erring.state()
+
+    assert await erring.says(wrong) == "Undone."
+    assert await erring.state() == agreed
+    assert await erring.says(right) == "Undone."
+    assert await erring.state() == before
+
+
+async def test_a_debt_payment_leaves_an_order_that_only_a_mistake_made_a_debt(erring):
+    order = (await erring.by_hand(1))["id"]
+    await tab(erring, 2)
+    undo = await erring.called(f"/orders/{order}/collect-later")
+    await pays_debts(erring, 200_000)
+
+    await erring.says(undo)
+
+    assert await erring.books() == [(100_000, 0), (200_000, 200_000)]

@@ -282,17 +282,20 @@ async def test_a_parcel_is_on_its_way_again_only_when_its_last_return_is_undone(
     assert statuses == ["delivered", "shipped"]
 
 
-async def test_a_return_that_was_closed_on_a_wrongly_paid_order_lowers_no_debt(shirts):
+@pytest.mark.parametrize(("has_paid", "debt"), [(False, 200_000), (True, 0)])
+async def test_a_closed_return_lowers_the_bill_only_if_she_had_really_paid(shirts, has_paid, debt):
     order = await shirts.sent_on_credit(M=2)
     made = await shirts.received(order, "M", None, quantity=1)
     await shirts.pay(order, 100_000)
     payment = await shirts.last_activity()
+    if has_paid:
+        await shirts.pay(order, 100_000, as_unapplied=True)
     await shirts.step(made, "close")
 
     await shirts.undo(payment)
 
     owed = await shirts.db.fetch("SELECT outstanding FROM orders WHERE id = $1", order["id"])
-    assert owed[0][0] == 200_000
+    assert owed[0][0] == debt
 
 
 async def test_a_wrong_payment_leads_to_the_exchange_that_took_its_money(shirts):
@@ -302,10 +305,7 @@ async def test_a_wrong_payment_leads_to_the_exchange_that_took_its_money(shirts)
     await shirts.step(await shirts.received(order, "M", "L", quantity=1), "replace")
     exchange = await shirts.last_activity()
 
-    refusal = await shirts.http.post(f"{shirts.base}/activity/{payment}/undo", headers=shirts.key)
-
-    assert is_problem(refusal, 409, "later_step")
-    assert refusal.json()["data"]["activity_id"] == exchange
+    assert await step_in_the_way(shirts, payment) == exchange
 
 
 async def test_a_refund_leaves_the_newest_payments_account_also_after_a_correction(shirts):
@@ -336,3 +336,97 @@ async def test_an_exchange_does_not_use_a_wrong_price_that_stood_when_its_order_
 
     replacement = await shirts.must("GET", f"/orders/{made['replacement_id']}")
     assert replacement["subtotal"] == idr(100_000)
+
+
+async def test_money_that_is_taken_off_a_parcel_after_it_left_is_owed_by_the_customer(shirts):
+    await shirts.must("PUT", "/payment-methods", {"methods": ["cod", "cash"]})
+    await shirts.pay(await shirts.placed("cash", M=1), 130_000, allow_overpayment=True)
+    order = await shirts.placed("cod", M=1)
+    [[held]] = await shirts.db.fetch("SELECT id FROM payments WHERE tenant_id = $1", shirts.shop.id)
+    await shirts.must("POST", f"/payments/{held}/apply", {"order_id": order["id"]})
+    mistake = await shirts.last_activity()
+    await shirts.do(order, "ship")
+    await shirts.do(order, "deliver")
+
+    await shirts.undo(mistake)
+
+    debts = "SELECT courier_holds, uncollected FROM orders WHERE id = $1"
+    assert tuple((await shirts.db.fetch(debts, order["id"]))[0]) == (70_000, 30_000)
+
+
+async def step_in_the_way(shirts, activity_id):
+    url = f"{shirts.base}/activity/{activity_id}/undo"
+    refusal = await shirts.http.post(url, headers=shirts.key)
+    assert is_problem(refusal, 409, "later_step")
+    return refusal.json()["data"]["activity_id"]
+
+
+@pytest.mark.parametrize(("wanted", "ending"), [(None, "refund"), ("L", "replace")])
+async def test_a_waiver_is_undone_after_the_return_that_it_made_worthless(shirts, wanted, ending):
+    order = await shirts.sent_on_credit(M=3)
+    await shirts.do(order, "waive", reason="salah")
+    waiver = await shirts.last_activity()
+    made = await shirts.received(order, "M", wanted, quantity=1)
+    await shirts.step(made, ending)
+    settled = await shirts.last_activity()
+
+    assert await step_in_the_way(shirts, waiver) == settled
+    await shirts.undo(settled)
+    await shirts.undo(waiver)
+    await shirts.step(made, "refund")
+
+    owed = await shirts.db.fetch("SELECT outstanding FROM orders WHERE id = $1", order["id"])
+    assert owed[0][0] == 200_000
+    assert (await shirts.request(order, "M", None, quantity=2))["status"] == "requested"
+
+
+@pytest.mark.parametrize("later", ["payment", "shipping"])
+async def test_an_exchange_leads_to_what_was_done_with_its_replacement(shirts, later):
+    is_paid = later == "shipping"
+    order = await (shirts.shipped(M=1) if is_paid else shirts.sent_on_credit(M=2))
+    made = await shirts.step(await shirts.received(order, "M", "L", quantity=1), "replace")
+    exchange = await shirts.last_activity()
+    replacement = {"id": made["replacement_id"]}
+    await (shirts.do(replacement, "ship") if is_paid else shirts.pay(replacement, 100_000))
+
+    assert await step_in_the_way(shirts, exchange) == await shirts.last_activity()
+
+
+async def test_a_corrected_payment_leads_to_its_refund(shirts):
+    order = await shirts.paid(M=2)
+    payment = await shirts.last_activity()
+    await shirts.refund(order, 1, by_hand=True)
+    refund = await shirts.last_activity()
+    [[first]] = await shirts.db.fetch(
+        "SELECT id FROM payments WHERE tenant_id = $1", shirts.shop.id
+    )
+    await shirts.must("POST", f"/payments/{first}/correct", {"method": "qris"})
+
+    assert await step_in_the_way(shirts, payment) == refund
+
+
+async def test_a_debt_payment_leaves_a_tab_that_has_a_return(shirts):
+    older = await shirts.sent_on_credit(M=1)
+    newer = await shirts.sent_on_credit(M=4)
+    await shirts.pay(older, 100_000)
+    mistake = await shirts.last_activity()
+    money = {"method": "cash", "amount": idr(100_000)}
+    await shirts.must("POST", f"/customers/{shirts.customer}/record-payment", money)
+    await shirts.step(await shirts.received(newer, "M", None, quantity=1), "refund")
+
+    await shirts.undo(mistake)
+
+    owed = "SELECT outstanding FROM orders WHERE tenant_id = $1 ORDER BY id"
+    assert [row[0] for row in await shirts.db.fetch(owed, shirts.shop.id)] == [0, 300_000]
+
+
+async def test_a_cancellation_whose_goods_are_sold_names_them(shirts):
+    on_hand, _ = await shirts.stock("M")
+    await shirts.do(await shirts.placed(M=on_hand), "cancel")
+    cancellation = await shirts.last_activity()
+    await shirts.placed(M=1)
+
+    url = f"{shirts.base}/activity/{cancellation}/undo"
+    refusal = await shirts.http.post(url, headers=shirts.key)
+
+    assert refusal.json()["detail"].startswith("Too little of M is left")

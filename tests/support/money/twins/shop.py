@@ -63,6 +63,10 @@ _NEW_STEPS = """
     SELECT activity_id, kind, data::text FROM activity_steps
     WHERE tenant_id = $1 AND activity_id <> ALL($2::uuid[]) ORDER BY id
 """
+_TO_COLLECT = """
+    SELECT CASE WHEN payment_method = 'cod' AND NOT collect_later THEN outstanding END
+    FROM orders WHERE tenant_id = $1 AND id = $2
+"""
 _BALANCES = """
     SELECT c.name, sum(amount) FROM (
         SELECT customer_id, outstanding AS amount FROM orders
@@ -198,6 +202,8 @@ class TwinShop:
                 outcome.paid_orders = tuple(sorted(str(self.name_of(e)) for e in data["order_ids"]))
                 if "/proposals/" in path:  # its card has shown the orders
                     outcome.steps[-1] += outcome.paid_orders
+            if kind == "goods_shipped":  # a COD parcel's label says what the courier collects
+                outcome.steps[-1] += tuple((await self.fetch(_TO_COLLECT, data["order_id"]))[0])
             if kind in _CREATED:
                 self.ids[tap.made(_CREATED[kind])] = data[_CREATED[kind]]
         if not outcome.steps:

@@ -195,8 +195,11 @@ class Stock(Protocol):
         """Deduct the reserved units from the stock on hand."""
         ...
 
-    async def put_back(self, order: Order) -> None:
-        """Restock units that were sold but never shipped."""
+    async def put_back(self, order: Order, *, keeps_counted: bool = False) -> None:
+        """Restock units that were sold but never shipped.
+
+        An order that reserves them again at once ``keeps_counted`` units, see `give_counted`.
+        """
         ...
 
     async def already_counted(self, order: Order) -> Mapping[str, Exact]:

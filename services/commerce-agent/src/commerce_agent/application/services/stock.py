@@ -118,22 +118,22 @@ async def restock_voided(uow: UnitOfWork, order: Order) -> None:
     Call it once, instead of `Stock.release` or `Stock.put_back`, whatever the order's status is.
     Goods that a later count has seen on the shelf are not added a second time.
     """
-    left_at = None
-    if order.fulfilment_status.is_dispatched:
-        left_at = await uow.orders.left_at(order.id, since=await _last_put_back(uow, order))
-    await uow.stock.void(order, left_at=left_at)
+    await uow.stock.void(order, left_at=await _left_at(uow, order))
 
 
-async def _last_put_back(uow: UnitOfWork, order: Order) -> datetime | None:
-    """Return when an earlier undo last said that the order's goods had not left after all."""
+async def _left_at(uow: UnitOfWork, order: Order) -> datetime | None:
+    """Return when the goods left the shop, without the times that an earlier undo took back."""
+    if not order.fulfilment_status.is_dispatched:
+        return None
     own = {stored.id for stored in await uow.activity.undone_now()}
-    times = [
+    put_back = [
         stored.undone.created_at
         for stored in await uow.activity.history(order.id, StandingChanged)
         if stored.undone and stored.id not in own and isinstance(stored.step, StandingChanged)
         if stored.step.has_dispatched
     ]
-    return max(times, default=None)
+    times = await uow.orders.hand_over_times(order.id)
+    return next((at for at in times if all(at > undone for undone in put_back)), None)
 
 
 @dataclass(frozen=True, slots=True)

@@ -118,14 +118,12 @@ class OrderRepository(Protocol):
         """Keep a copy of an order as it is stored, and return the copy's id."""
         ...
 
-    async def selling_siblings(
-        self, variant_id: VariantId, *, since: datetime
-    ) -> Sequence[OrderId]:
-        """Return the orders since then that have a variant's product, and not that variant."""
+    async def ids_with_sibling(self, variant_id: VariantId, since: datetime) -> Sequence[OrderId]:
+        """Return the orders, changed since then, that have only other variants of its product."""
         ...
 
-    async def left_at(self, order_id: OrderId, *, since: datetime | None) -> datetime | None:
-        """Return when the order was first shipped or delivered, ``since`` then if given."""
+    async def hand_over_times(self, order_id: OrderId) -> Sequence[datetime]:
+        """Return each time that it was shipped or delivered, oldest first, undone ones included."""
         ...
 
     async def find_version(self, version_id: UUID) -> Order | None:

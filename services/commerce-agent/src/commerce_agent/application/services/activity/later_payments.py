@@ -6,6 +6,7 @@ paid, or pays a wrong tab. Her balance is right after the undo, but the wrong sa
 
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime
 
 from commerce_agent.application.services.activity.orders import owe_again
@@ -19,8 +20,10 @@ from commerce_agent.domain.entities.activity.payments import MoneyApplied, Money
 from commerce_agent.domain.entities.activity.step import StoredStep
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.services.orders.return_credits import rebook_credits
 from commerce_agent.domain.services.payments.debts import by_age
 from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId, OrderId
+from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 
 
@@ -55,7 +58,7 @@ async def reapply_later_payments(
     customer_ids = {(await uow.orders.get(key)).customer_id for key in order_ids}
     for customer_id in sorted(customer_ids - {WALK_IN}):
         if receipts := await _debt_payments(uow, customer_id, since):
-            await _divide(uow, customer_id, receipts, undoing)
+            await _divide(uow, customer_id, receipts, order_ids, undoing)
 
 
 async def _apply_own_money(
@@ -94,12 +97,16 @@ async def _divide(
     uow: UnitOfWork,
     customer_id: CustomerId,
     receipts: Sequence[tuple[datetime, Payment]],
+    undone_ids: Collection[OrderId],
     undoing: Undoing,
 ) -> None:
     debts = await uow.proposals.debts_of(customer_id, with_awaited=False)
     order_ids = {debt.id for debt in debts}.union(*(each.applied for _, each in receipts))
     await lock_orders(uow, order_ids)
     orders = by_age([await uow.orders.get(key) for key in order_ids])
+    # An order that only the mistake made a debt keeps what her real debts leave over.
+    payments = [receipt for _, receipt in receipts]
+    orders.sort(key=lambda order: order.id in undone_ids and not _is_debt_without(order, payments))
     movable = [order for order in orders if _can_lose_money(order)]
 
     due = Counter({order.id: order.outstanding.amount for order in orders if order.is_payable})
@@ -110,7 +117,7 @@ async def _divide(
         change = Counter({order.id: -receipt.applied.get(order.id, 0) for order in movable})
         left = receipt.balance.unapplied - change.total()
         for order in orders:
-            if order.id in receipt.applied or await _was_debt(uow, order, entered_at):
+            if order.id in receipt.applied or await _was_debt(uow, order, entered_at, undoing):
                 part = min(left, due[order.id])
                 change[order.id] += part
                 due[order.id] -= part
@@ -125,16 +132,25 @@ async def _divide(
 
 def _can_lose_money(order: Order) -> bool:
     """Check that no refund, waiver or rounding rests on what the order was paid."""
-    has_adjustment = order.refunds.done or order.written_off.amount or order.terms.near_rounding
+    has_refund = any(not each.is_credit for each in order.refunds.done)
+    has_adjustment = has_refund or order.written_off.amount or order.terms.near_rounding
     return order.can_reopen and not (has_adjustment or order.advanced)
 
 
-async def _was_debt(uow: UnitOfWork, order: Order, at: datetime) -> bool:
+def _is_debt_without(order: Order, receipts: Sequence[Payment]) -> bool:
+    paid = order.paid - sum(receipt.applied.get(order.id, 0) for receipt in receipts)
+    unpaid = replace(order, status=OrderStatus.CONFIRMED, paid=paid)
+    has_left = order.fulfilment_status.is_dispatched
+    return has_left or unpaid.is_on_credit or not order.kind.rules.expires
+
+
+async def _was_debt(uow: UnitOfWork, order: Order, at: datetime, undoing: Undoing) -> bool:
     credits = [
         stored.done.created_at
         for stored in await uow.activity.standing(order.id, PaydaySet)
         if stored.done and isinstance(stored.step, PaydaySet)
-        if order.kind.rules.expires and not stored.step.before.collect_later
+        if order.kind.rules.expires
+        if not (await undoing.first_of_run(stored.step, PaydaySet)).before.collect_later
     ]
     return max([order.created_at, *credits]) < at
 
@@ -148,6 +164,7 @@ async def _take_off(
             receipt.unapply(order_id, -amount, actor=undoing.actor, at=await uow.now())
             order.withdraw(-amount)
             await owe_again(uow, order, undoing)
+            rebook_credits(order, await uow.returns.of_order(order.id), at=await uow.now())
             await uow.flush()
 
 

@@ -4,6 +4,7 @@ from collections.abc import Collection
 from dataclasses import replace
 from datetime import timedelta
 
+from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.services.activity.undoing import Undoing
 from commerce_agent.application.services.orders.corrections import restore_order
 from commerce_agent.application.services.payments.applications import (
@@ -28,6 +29,11 @@ from commerce_agent.domain.entities.activity.orders import (
     SaleCorrected,
     SaleEntered,
     StandingChanged,
+)
+from commerce_agent.domain.entities.activity.returns import (
+    RefundPaid,
+    ReturnRefunded,
+    ReturnReplaced,
 )
 from commerce_agent.domain.entities.activity.step import CannotUndo
 from commerce_agent.domain.entities.order import Order
@@ -80,9 +86,30 @@ async def take_back_packing(uow: UnitOfWork, step: PackingStarted, undoing: Undo
         await restore_standing(uow, step, undoing)
 
 
+async def take_back_payday(uow: UnitOfWork, step: PaydaySet, undoing: Undoing) -> None:
+    """Change nothing if another day has been agreed since."""
+    for stored in await uow.activity.standing(step.order_id, PaydaySet):
+        if stored.done and undoing.is_since(stored.done.created_at):
+            return
+    first = (await undoing.first_of_run(step, PaydaySet)).before
+    before = replace(
+        step.before,
+        collect_later=first.collect_later,
+        due_at=first.due_at,
+        rest_asked_at=first.rest_asked_at,
+    )
+    await restore_standing(uow, replace(step, before=before), undoing)
+
+
 async def take_back_waiver(uow: UnitOfWork, step: RestWaived, undoing: Undoing) -> None:
     assert step.amount is not None
     order = await _get_standing(uow, step.order_id, undoing)
+    settling = (RefundPaid, ReturnRefunded, ReturnReplaced)
+    for stored in (await uow.activity.standing(order.id, *settling))[-1:]:
+        if stored.done and undoing.is_since(stored.done.created_at):
+            # The waiver has lowered what the returned goods were worth.
+            message = Detail("This order has a return. Undo that first.")
+            raise await undoing.later_step(order.id, *settling, message=message)
     if waived := min(step.amount.amount, order.written_off_as(WriteOffKind.WAIVED)):
         await owe_again(uow, order, undoing, waived=waived)
         rebook_credits(order, await uow.returns.of_order(order.id), at=await uow.now())
@@ -140,7 +167,14 @@ async def reinstate(uow: UnitOfWork, step: SaleCancelled, undoing: Undoing) -> N
     await reopen_returns(uow, order, step.ended_return_ids, undoing)
     rebook_credits(order, await uow.returns.of_order(order.id), at=at)
     was_lost = any(not credit.return_id for credit in before.refunds.done[step.refund_count :])
-    await _follow(uow, order if was_lost else before, order)  # lost goods never came back
+    try:
+        await _follow(uow, order if was_lost else before, order)  # lost goods never came back
+    except OutOfStock as error:
+        message = Detail(
+            "Too little of %(sku)s is left to place this order again. Add its stock first.",
+            sku=error.data["sku"],
+        )
+        raise OutOfStock(message, unit=error.unit, **error.data) from error
     await uow.flush()
     await _give_money_back(uow, order, step, undoing)
     if before.status is OrderStatus.REFUNDED:  # it cost nothing, and counted as paid
@@ -205,7 +239,7 @@ async def _require_goods_unmoved(
 
 
 async def _without_undone_packing(uow: UnitOfWork, step: StandingChanged) -> Standing:
-    """Return the order's standing before a step, without a packing that was undone after it."""
+    """Return the order's standing before a step, without a packing that has been undone."""
     if step.has_dispatched and step.before.fulfilment_status is FulfilmentStatus.PROCESSING:
         packings = await uow.activity.history(step.order_id, PackingStarted)
         if packings and packings[-1].undone:
@@ -245,7 +279,7 @@ async def _give_money_back(
             continue
         if receipt.balance.unapplied < missing or receipt.refund_due:
             message = Detail("This order's money has been refunded or used. Undo that first.")
-            raise await undoing.later_step(receipt.id, message=message)
+            raise await undoing.later_use(receipt, message=message)
         receipt.apply(order.id, missing, actor=undoing.actor, at=at)
         await resolve_unapplied(uow, receipt, at=at)
         applied += missing
@@ -260,7 +294,7 @@ async def _hold(uow: UnitOfWork, order: Order) -> timedelta:
 async def _follow(uow: UnitOfWork, before: Order, order: Order) -> None:
     """Move the stock as the order has moved, and start the timer of one that is unpaid."""
     if order.holds_stock and before.has_sold_stock:
-        await uow.stock.put_back(order)
+        await uow.stock.put_back(order, keeps_counted=True)
         await uow.stock.reserve_again(order)
     elif not (before.holds_stock or before.has_sold_stock):
         await uow.stock.reserve_again(order)

@@ -125,7 +125,8 @@ async def take_off_applied(uow: UnitOfWork, step: MoneyApplied, undoing: Undoing
 
     receipt.unapply(order.id, amount, actor=undoing.actor, at=await uow.now())
     order.withdraw(amount)
-    order.restore_uncollected(min(step.uncollected or 0, amount))
+    # A parcel that left afterwards has asked for that much less at the door.
+    order.restore_uncollected(amount if step.uncollected is None else min(step.uncollected, amount))
     await owe_again(uow, order, undoing)
     rebook_credits(order, await uow.returns.of_order(order.id), at=await uow.now())
     await leave_unapplied(uow, await uow.orders.get(receipt.order_id), receipt)
@@ -139,7 +140,7 @@ async def _require_reversible(receipt: Payment, undoing: Undoing) -> None:
         raise await undoing.later_step(receipt.id, message=message)
     if receipt.status is not PaymentStatus.PAID:
         message = Detail("Some of this payment has been refunded. Undo the refund first.")
-        raise await undoing.later_step(receipt.id, message=message)
+        raise await undoing.later_use(receipt, message=message)
 
 
 async def _require_no_waiver(uow: UnitOfWork, receipt: Payment, undoing: Undoing) -> None:

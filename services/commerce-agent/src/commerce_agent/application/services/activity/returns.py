@@ -3,6 +3,7 @@
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from dataclasses import replace
+from datetime import datetime
 from typing import Final
 
 from commerce_agent.application.services.activity.orders import (
@@ -29,6 +30,9 @@ from commerce_agent.application.services.tickets.returns import sync_ticket
 from commerce_agent.application.services.vouchers import retake_voucher_use
 from commerce_agent.application.tasks import expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.accounts import ExpenseRecorded
+from commerce_agent.domain.entities.activity.orders import GoodsHandedOver, GoodsShipped
+from commerce_agent.domain.entities.activity.payments import MoneyRecorded
 from commerce_agent.domain.entities.activity.returns import (
     OrderEffect,
     RefundPaid,
@@ -142,7 +146,12 @@ async def take_back_replacement(uow: UnitOfWork, step: ReturnReplaced, undoing: 
             raise await undoing.later_step(order.id)
         if replacement.refunds.done:
             raise await undoing.later_step(replacement.id)
+        await _require_untouched(uow, replacement, undoing)
         await _move_money_back(uow, step, order, replacement, undoing)
+        if step.receipts or not credit_of(order, found):  # a waived order's units are worth nothing
+            order.undo_exchange(sum(step.receipts.values()), found.units, at=await uow.now())
+        if step.receipts:
+            await repay_advance(uow, order, at=await uow.now())
         await void_sale(uow, replacement, undoing)
         undoing.retype = None
 
@@ -198,23 +207,30 @@ async def _take_back_delivery(uow: UnitOfWork, order: Order, undoing: Undoing) -
     """Put a COD parcel on its way again, once no return shows its delivery any more."""
     if not (order.runs_unpaid and order.fulfilment_status is FulfilmentStatus.DELIVERED):
         return
-    deliveries = [
-        (stored.step.effect, stored.undone)
-        for stored in await uow.activity.history(order.id, ReturnStep)
-        if isinstance(stored.step, ReturnStep) and stored.step.order_id == order.id
-        if stored.step.effect and stored.step.effect.has_delivered
-    ]
-    effect, undone = deliveries[-1] if deliveries else (None, None)
-    delivered_at = await uow.returns.handed_over_at(order.id)
-    if not (effect and undone) or (delivered_at and delivered_at > undone.created_at):
+    found = await _find_undone_delivery(uow, order)
+    if found is None:
         return
-
+    effect, since = found
     in_transit = replace(order, fulfilment_status=FulfilmentStatus.SHIPPED)
     is_shown = shows_delivery(in_transit, await uow.returns.of_order(order.id))
-    if not (is_shown or await find_courier_money(uow, order, undoing)):
+    if not (is_shown or await find_courier_money(uow, order, replace(undoing, since=since))):
         at = await uow.now()
         hold = hold_for(await uow.tenants.get(order.tenant_id), order, at)
         order.go_back(effect.before, effect.after, hold=hold, actor=undoing.actor, at=at)
+
+
+async def _find_undone_delivery(
+    uow: UnitOfWork, order: Order
+) -> tuple[OrderEffect, datetime] | None:
+    """Find the effect and time of the return's step that last delivered an order, if undone."""
+    for stored in reversed(await uow.activity.history(order.id, ReturnStep)):
+        step = stored.step
+        effect = step.effect if isinstance(step, ReturnStep) and step.order_id == order.id else None
+        if effect and effect.has_delivered and stored.done:
+            delivered_at = max(await uow.orders.hand_over_times(order.id))
+            is_undone = stored.undone and stored.undone.created_at > delivered_at
+            return (effect, stored.done.created_at) if is_undone else None
+    return None
 
 
 async def _drop_credit(uow: UnitOfWork, order: Order, found: Return, undoing: Undoing) -> None:
@@ -226,6 +242,17 @@ async def _drop_credit(uow: UnitOfWork, order: Order, found: Return, undoing: Un
     order.drop_credits_of([found.id])
 
 
+async def _require_untouched(uow: UnitOfWork, replacement: Order, undoing: Undoing) -> None:
+    """Raise `LaterStep` for the money and hand-over that voiding a replacement would take along."""
+    kinds = (MoneyRecorded, ExpenseRecorded, GoodsShipped, GoodsHandedOver)
+    for stored in reversed(await uow.activity.standing(replacement.id, *kinds)):
+        step = stored.step
+        is_later = stored.done and undoing.since and stored.done.created_at > undoing.since
+        if is_later and not (isinstance(step, MoneyRecorded) and step.is_for_debts):
+            message = Detail("The replacement has been paid or sent since. Undo that first.")
+            raise await undoing.later_step(step.subject_ids[0], type(step), message=message)
+
+
 async def _move_money_back(
     uow: UnitOfWork, step: ReturnReplaced, order: Order, replacement: Order, undoing: Undoing
 ) -> None:
@@ -235,7 +262,7 @@ async def _move_money_back(
         carried = min(amount, receipt.applied.get(replacement.id, 0))
         if receipt.refund_due or carried + receipt.balance.unapplied < amount:
             message = Detail("This order's money has been refunded or used. Undo that first.")
-            raise await undoing.later_step(receipt.id, message=message)
+            raise await undoing.later_use(receipt, message=message)
         if carried:
             receipt.unapply(replacement.id, carried, actor=undoing.actor, at=at)
             replacement.withdraw(carried)
@@ -243,6 +270,3 @@ async def _move_money_back(
         order.restore(amount)
         keep_fee_again(receipt, order, undoing.actor, at)
         await resolve_unapplied(uow, receipt, at=at)
-    if step.receipts:
-        order.undo_exchange(sum(step.receipts.values()), at=at)
-        await repay_advance(uow, order, at=at)

@@ -3,7 +3,6 @@
 import random
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
-from datetime import datetime
 from uuid import UUID
 
 from commerce_agent.application.services.activity.bank import release_line
@@ -35,6 +34,7 @@ from commerce_agent.domain.entities.activity.step import (
     Undoer,
     UndoNotAllowed,
 )
+from commerce_agent.domain.entities.activity.stock import PriceSet
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId, RefundId, ReturnId
 from shared.kernel.ids import TenantId
@@ -79,7 +79,7 @@ class UndoService:
                 raise UndoNotAllowed
 
             subject_ids = {key for stored in steps for key in stored.step.subject_ids}
-            undoing = await self._begin(uow, subject_ids, by, since=tap.created_at)
+            undoing = await self._begin(uow, subject_ids, by, steps=standing)
             await undoing.take_back(standing)
             if await uow.activity.has_told_customer(subject_ids, since=tap.created_at):
                 undoing.remainders.add(Remainder.MESSAGE_SENT)
@@ -155,13 +155,17 @@ class UndoService:
         subject_ids: Collection[UUID],
         by: Undoer,
         *,
-        since: datetime | None = None,
+        steps: Sequence[StoredStep] = (),
     ) -> Undoing:
         """Take the locks in the order of all other writers, although the steps run backwards."""
         await uow.activity.begin_undo()
         conversation_ids, order_ids = await uow.activity.records_among(subject_ids)
         conversations = [await uow.conversations.find(key) for key in conversation_ids]
+        since = steps[0].done.created_at if steps and steps[0].done else None
         others = await orders_paid_later(uow, order_ids, since)
+        for stored in steps:
+            if isinstance(stored.step, PriceSet) and since:
+                others.update(await uow.orders.ids_with_sibling(stored.step.variant_id, since))
         orders = await lock_orders(uow, {*order_ids, *others})
         return Undoing(
             uow=uow,
@@ -193,7 +197,7 @@ async def _commit(undoing: Undoing, by: Undoer) -> Undone:
     await drop_closed_credits(uow, undoing)
     if times := [stored.done.created_at for stored in undone if stored.done]:
         await reapply_later_payments(uow, undone, min(times), undoing)
-        await require_no_exchange(uow, min(times), undoing)
+    await require_no_exchange(uow, undoing)
     await reopen_settled(uow, undoing)
     await uow.commit()
     remainders = [each for each in Remainder if undone and each in undoing.remainders]

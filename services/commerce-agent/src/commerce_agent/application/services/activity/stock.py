@@ -6,7 +6,6 @@ from decimal import Decimal
 
 from commerce_agent.application.ports.catalogue import StockUsed
 from commerce_agent.application.services.activity.undoing import Remainder, Undoing
-from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.orders import SaleEntered
 from commerce_agent.domain.entities.activity.step import CannotUndo
@@ -42,25 +41,25 @@ async def take_back_cost(uow: UnitOfWork, step: CostSet, undoing: Undoing) -> No
 
 async def restore_price(uow: UnitOfWork, step: PriceSet, undoing: Undoing) -> None:
     """Restore the price, also for the cards and orders that would still use the wrong one."""
-    history = await uow.activity.history(step.variant_id, PriceSet)
-    taps = [stored.done for stored in history if stored.step == step and stored.done]
+    product, variant = await _get_variant(uow, step)
     first = await undoing.first_of_run(step, PriceSet, lambda old, new: old.after == new.before)
     wrong = Decimal(step.after)
     right = Decimal(first.before)
-    since = taps[-1].created_at if taps and right else None
-    order_ids = await uow.orders.selling_siblings(step.variant_id, since=since) if since else ()
-    for order in (await lock_orders(uow, order_ids)).values():  # orders are locked before products
-        order.replace_listed_price(step.variant_id, exact(wrong), exact(right))
-
-    product, variant = await _get_variant(uow, step)
     if variant.price.amount == wrong:
         price = Price.of(exact(right), variant.price.currency)
         product.set_price(variant.id, price, at=await uow.now())
         await uow.flush()  # which stores the wrong price as an earlier one
     else:
         undoing.remainders.add(Remainder.PRICE_CHANGED)
-    if since:
+
+    history = await uow.activity.history(variant.id, PriceSet)
+    taps = [stored.done for stored in history if stored.step == step and stored.done]
+    if taps and right:
+        since = taps[-1].created_at
         await uow.products.replace_earlier_price(variant.id, wrong, right, since=since)
+        for order_id in await uow.orders.ids_with_sibling(variant.id, since):
+            order = await uow.orders.get(order_id)
+            order.replace_listed_price(variant.id, exact(wrong), exact(right))
 
 
 async def restore_sold_out(uow: UnitOfWork, step: SoldOutSet, undoing: Undoing) -> None:

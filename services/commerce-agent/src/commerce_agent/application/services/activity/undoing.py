@@ -13,6 +13,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.step import LaterStep, Step, StoredStep
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.payment import Payment
 from shared.kernel.errors import Detail
 
 _S = TypeVar("_S", bound=Step)
@@ -111,6 +112,13 @@ class Undoing:
             return _in_the_way(subject_id, last, message)
         unlisted = Detail("The customer, a courier or the platform has changed this since.")
         return _in_the_way(subject_id, None, message or unlisted)
+
+    async def later_use(self, receipt: Payment, *, message: str) -> LaterStep:
+        """Do as `later_step` for a receipt, whose refunds name the id that it had at the time."""
+        for payout in reversed(receipt.payouts):
+            if await self.uow.activity.standing(payout.id):
+                return await self.later_step(payout.id, message=message)
+        return await self.later_step(receipt.id, message=message)
 
     async def _standing_beside(self, step: Step) -> Sequence[StoredStep]:
         return await self.uow.activity.standing(step.subject_ids[0]) if step.subject_ids else ()

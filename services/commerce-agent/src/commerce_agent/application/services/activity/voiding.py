@@ -87,7 +87,7 @@ async def _require_voidable(uow: UnitOfWork, order: Order, undoing: Undoing) -> 
         has_refund = order.refunds.done or receipt.refund_due
         if has_refund and (receipt.balance.refunded or receipt.refund_due):
             if receipt.by_hand:
-                raise await undoing.later_step(receipt.id, message=refunded)
+                raise await undoing.later_use(receipt, message=refunded)
             raise CannotUndo("A provider has refunded money of this order, which cannot be undone.")
         if receipt.applied.get(order.id) and (receipt.courier_account_id or receipt.is_advance):
             message = Detail("The courier's money for this parcel is booked. Undo that first.")

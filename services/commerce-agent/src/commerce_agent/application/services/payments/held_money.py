@@ -91,7 +91,7 @@ async def _pay(uow: UnitOfWork, order: Order, *, actor: str, limit: int | None =
     for payment in await uow.payments.held_for(order.customer_id):
         if part := min(payment.balance.unapplied, due - applied):
             payment.apply(order.id, part, actor=actor, at=at)
-            await uow.activity.note(MoneyApplied.of(payment, order, part, after=applied))
+            await uow.activity.note(MoneyApplied.of(payment, order, part, already_applied=applied))
             await resolve_unapplied(uow, payment, at=at)
             applied += part
     if applied:

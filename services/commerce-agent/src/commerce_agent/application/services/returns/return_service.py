@@ -384,12 +384,13 @@ class ReturnService:
             )
             if draft is None:
                 raise BadReturn("This return asks for no replacement. Refund it.")
+            was_paid = order.status.is_paid
             taken = await place_replacement(
                 uow, found, order, draft, actor=actor, at=step.at, at_counter=self.at_counter
             )
             found.complete(amounts, draft.id, actor=actor, at=step.at)
             step.replacement = draft
-            step.facts = {"replacement_id": draft.id, "receipts": taken}
+            step.facts = {"replacement_id": draft.id, "receipts": taken, "was_paid": was_paid}
         return found
 
     async def refund(

@@ -83,9 +83,9 @@ class MoneyApplied(PaymentStep):
     """
 
     @classmethod
-    def of(cls, receipt: Payment, order: Order, amount: int, *, after: int = 0) -> Self:
-        """``after`` is other money that the order gets first, and has not counted yet."""
-        uncollected = min(amount, max(order.uncollected - after, 0))
+    def of(cls, receipt: Payment, order: Order, amount: int, *, already_applied: int = 0) -> Self:
+        """``already_applied`` is other money that the order gets first, and has not counted yet."""
+        uncollected = min(amount, max(order.uncollected - already_applied, 0))
         return cls(
             payment_id=receipt.id,
             order_ids=(order.id,),

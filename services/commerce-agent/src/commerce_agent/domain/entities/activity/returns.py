@@ -103,3 +103,5 @@ class ReturnReplaced(ReturnStep):
     replacement_id: OrderId | None = None
     receipts: dict[PaymentId, int] = field(default_factory=dict)
     """The money that each receipt took from the order."""
+    was_paid: bool = False
+    """The order counted as paid before it."""

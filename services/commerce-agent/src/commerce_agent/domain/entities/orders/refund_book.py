@@ -1,12 +1,13 @@
 """The list of an order's refunds and credits. `refund_shares` works out their shares."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 
 from commerce_agent.domain.entities.orders.state import OrderState
-from commerce_agent.domain.value_objects.ids import RefundId, ReturnId
+from commerce_agent.domain.value_objects.ids import LineId, RefundId, ReturnId
 from commerce_agent.domain.value_objects.pricing import Refund, Refunds, Share
+from shared.kernel.exact import Exact
 
 
 class RefundBook(OrderState):
@@ -48,9 +49,11 @@ class RefundBook(OrderState):
         self.refunds = self.refunds.without(undone, at=at)
         return undone
 
-    def undo_exchange(self, amount: int, *, at: datetime) -> None:
-        """List the last exchange that took this much money as reversed."""
+    def undo_exchange(self, amount: int, units: Mapping[LineId, Exact], *, at: datetime) -> None:
+        """List an exchange that took this much money as reversed: the last of these ``units``."""
         exchanges = [e for e in self.refunds.done if e.is_exchange and e.amount == amount]
+        by_item = {str(n): units[e.id] for n, e in enumerate(self.lines, 1) if units.get(e.id)}
+        exchanges.sort(key=lambda e: {s.item: s.units for s in e.shares if s.units} == by_item)
         self.refunds = self.refunds.without(exchanges[-1:], at=at)
 
     def drop_credits_of(self, return_ids: Collection[ReturnId]) -> None:

@@ -37,6 +37,8 @@ class Undo(Settlement):
                 setattr(self, name, getattr(before, name))
         if after.has_tracking and not before.has_tracking:
             self.tracking = ""
+        if not self.fulfilment_status.is_dispatched:  # the next courier collects all that is due
+            self.uncollected = 0
 
         if self.status.is_paid:
             self.status = self._paid_status

@@ -243,12 +243,13 @@ class SqlStock(TenantStore):
                     order, variant_id, MovementKind.CONSUMED, reserved=-wanted, on_hand=-wanted
                 )
 
-    async def put_back(self, order: Order) -> None:
+    async def put_back(self, order: Order, *, keeps_counted: bool = False) -> None:
         for (_, variant_id), wanted in await self._to_move(order):
             if moved := await self._update(_PUT_BACK, order, variant_id, wanted):
                 await self._record(order, variant_id, MovementKind.RETURNED, on_hand=wanted)
                 await self._take_back(order, moved, wanted, moved.own_cost)
-                await self._withdraw_counted(order, variant_id, wanted)
+                if not keeps_counted:
+                    await self._withdraw_counted(order, variant_id, wanted)
 
     async def already_counted(self, order: Order) -> Tally[str]:
         counted: Tally[str] = Tally()

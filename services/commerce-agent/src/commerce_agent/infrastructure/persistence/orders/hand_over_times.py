@@ -15,7 +15,7 @@ from shared.persistence.tables import domain_events
 async def read_hand_over_times(
     connection: AsyncConnection, tenant_id: TenantId, order_id: OrderId
 ) -> Sequence[datetime]:
-    """Return each time that it was shipped or delivered, oldest first, also if that was undone."""
+    """Do as `OrderRepository.hand_over_times`."""
     query = select(domain_events.c.occurred_at).where(
         domain_events.c.tenant_id == tenant_id,
         domain_events.c.order_key == str(order_id),

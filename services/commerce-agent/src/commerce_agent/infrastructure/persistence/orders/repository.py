@@ -119,12 +119,14 @@ _WRITTEN_ELSEWHERE = (
     *("derived_version", "due_date_version", "created_at", "updated_at"),
 )
 
-_SELLING_SIBLINGS = text(
+_WITH_SIBLING = text(
     """
     SELECT o.id FROM variants v
-    JOIN orders o ON o.tenant_id = :tenant AND o.confirmed_at >= :since
-    JOIN order_lines l ON l.tenant_id = :tenant AND l.order_id = o.id
-    WHERE v.tenant_id = :tenant AND v.id = :variant AND l.product_id = v.product_id
+    JOIN variants s ON s.tenant_id = :tenant AND s.product_id = v.product_id
+    JOIN order_lines l ON l.tenant_id = :tenant AND l.variant_id = s.id
+    JOIN orders o ON o.tenant_id = :tenant AND o.id = l.order_id
+    WHERE v.tenant_id = :tenant AND v.id = :variant
+      AND o.confirmed_at IS NOT NULL AND o.updated_at >= :since
     GROUP BY o.id HAVING bool_and(l.variant_id <> :variant)
     """
 )
@@ -318,15 +320,12 @@ class SqlOrderRepository(TenantStore):
         await self._connection.execute(SAVE_VERSION, values)
         return version_id
 
-    async def selling_siblings(
-        self, variant_id: VariantId, *, since: datetime
-    ) -> Sequence[OrderId]:
+    async def ids_with_sibling(self, variant_id: VariantId, since: datetime) -> Sequence[OrderId]:
         values = {"tenant": self._tenant_id, "variant": variant_id, "since": since}
-        return (await self._connection.scalars(_SELLING_SIBLINGS, values)).all()
+        return (await self._connection.scalars(_WITH_SIBLING, values)).all()
 
-    async def left_at(self, order_id: OrderId, *, since: datetime | None) -> datetime | None:
-        times = await read_hand_over_times(self._connection, self._tenant_id, order_id)
-        return next((at for at in times if since is None or at > since), None)
+    async def hand_over_times(self, order_id: OrderId) -> Sequence[datetime]:
+        return await read_hand_over_times(self._connection, self._tenant_id, order_id)
 
     async def find_version(self, version_id: UUID) -> Order | None:
         version = {"version": version_id}
