@@ -13,6 +13,13 @@ async def open_cards(shop):
     return {kind: card for kind, card, status in cards if status == "open"}
 
 
+async def close_found(shop):
+    """Close the cards that the books hold, as the worker does."""
+    async with shop.work.uow(shop.work.shop.id) as uow:
+        await close_recorded(uow, await uow.conversations.get(shop.chat.id))
+        await uow.commit()
+
+
 @pytest.mark.quick
 @pytest.mark.parametrize("way", ["confirmation", "order page"])
 async def test_a_voided_sale_takes_its_payment_with_it_and_both_cards_open(erring, way):
@@ -126,11 +133,36 @@ async def test_a_card_that_a_wrong_payment_had_closed_opens_again(erring):
     order = await erring.tab(100_000)
     card = await erring.payment(order, method="bank_transfer")
     undo = await erring.receives(order, 60_000), await erring.receives(order, 40_000)
-    async with erring.work.uow(erring.work.shop.id) as uow:
-        await close_recorded(uow, await uow.conversations.get(erring.chat.id))
-        await uow.commit()
+    await close_found(erring)
     assert ("recorded_elsewhere", None) in await erring.stored("proposals", "status, recorded_as")
 
     await erring.says(undo[1])
 
     assert await open_cards(erring) == {"payment": card}
+
+
+async def test_a_card_that_only_a_wrong_correction_had_matched_opens_again(erring):
+    card = await erring.order()
+    order = await erring.by_hand(3)
+    line = {"line_id": erring.work._items["GAMIS-M"]["variant_id"], "quantity": 2}
+    undo = await erring.called(f"/orders/{order['id']}/corrections", items=[line])
+    await close_found(erring)
+    assert await open_cards(erring) == {}
+
+    await erring.says(undo)
+
+    assert await open_cards(erring) == {"order": card}
+
+
+async def test_a_payments_card_opens_with_the_card_that_was_taken_for_another_sale(erring):
+    card = await erring.order()
+    payment = await erring.payment(card, None)
+    order = await erring.by_hand(3)
+    undo = await erring.did(f"/proposals/{card}/dismiss?same_as={order['id']}")
+    await erring.receives(order["id"], 300_000)
+    await close_found(erring)
+    assert await open_cards(erring) == {}
+
+    await erring.says(undo)
+
+    assert await open_cards(erring) == {"order": card, "payment": payment}

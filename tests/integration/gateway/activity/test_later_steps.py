@@ -17,7 +17,7 @@ async def tab(shop, units):
 async def count_shelf(shop, units):
     variant = shop.work._items["GAMIS-M"]
     shelf = {"product": variant["product_id"], f"stock-{variant['variant_id']}": units}
-    await shop.did("/products/bulk", **shelf)
+    return await shop.did("/products/bulk", **shelf)
 
 
 async def pays_debts(shop, amount):
@@ -260,3 +260,45 @@ async def test_a_debt_payment_leaves_an_order_that_only_a_mistake_made_a_debt(er
     await erring.says(undo)
 
     assert await erring.books() == [(100_000, 0), (200_000, 200_000)]
+
+
+async def test_an_order_that_loses_a_debt_payment_is_paid_by_its_own_later_surplus(erring):
+    oldest = await tab(erring, 1)
+    newer = await tab(erring, 2)
+    undo = await erring.receives(oldest, 100_000)
+    await pays_debts(erring, 100_000)
+    await erring.receives(newer, 150_000, allow_overpayment=True)
+
+    await erring.says(undo)
+
+    assert await erring.books() == [(100_000, 100_000), (200_000, 150_000)]
+
+
+async def test_a_waiver_comes_back_with_the_total_that_needed_it(erring):
+    order = await tab(erring, 2)
+    await erring.receives(order, 150_000)
+    await erring.called(f"/orders/{order}/waive", reason="langganan")
+    before = await erring.state()
+    line = {"line_id": erring.work._items["GAMIS-M"]["variant_id"], "quantity": 1}
+
+    await erring.says(await erring.called(f"/orders/{order}/corrections", items=[line]))
+
+    assert await erring.books() == [(200_000, 150_000)]
+    assert (await erring.state())["net_profit"] == before["net_profit"]
+    assert await erring.stored("orders", "status") == ["paid"]
+
+
+async def test_a_late_sale_loses_the_units_of_a_wrong_count_that_the_next_count_found(erring):
+    async def on_hand():
+        return next(row[1] for row in (await erring.state())["stock"] if row[0] == "GAMIS-M")
+
+    card = await erring.order(agreed_at=utc_now())
+    shelf = await on_hand()
+    wrong = await count_shelf(erring, shelf - 4)
+    await count_shelf(erring, shelf - 1)
+    await erring.did(f"/proposals/{card}/accept")
+    assert await on_hand() == shelf + 1
+
+    await erring.says(wrong)
+
+    assert await on_hand() == shelf - 1

@@ -361,7 +361,9 @@ async def step_in_the_way(shirts, activity_id):
     return refusal.json()["data"]["activity_id"]
 
 
-@pytest.mark.parametrize(("wanted", "ending"), [(None, "refund"), ("L", "replace")])
+@pytest.mark.parametrize(
+    ("wanted", "ending"), [(None, "refund"), (None, "close"), ("L", "replace")]
+)
 async def test_a_waiver_is_undone_after_the_return_that_it_made_worthless(shirts, wanted, ending):
     order = await shirts.sent_on_credit(M=3)
     await shirts.do(order, "waive", reason="salah")

@@ -1,11 +1,17 @@
 """Opening a proposal's card again. The caller holds its chat's lock."""
 
+from collections.abc import Iterable
 from uuid import UUID
 
 from commerce_agent.application.services.activity.undoing import Undoing
 from commerce_agent.application.services.conversations.recorded_proposals import find_in_books
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.activity.cards import CardRecorded, CardReplaced, CardStep
+from commerce_agent.domain.entities.activity.cards import (
+    CardMatched,
+    CardRecorded,
+    CardReplaced,
+    CardStep,
+)
 from commerce_agent.domain.entities.activity.step import CannotUndo
 from commerce_agent.domain.entities.proposals.content import ProposedPayment
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
@@ -22,6 +28,22 @@ async def reopen_closed(uow: UnitOfWork, step: CardStep, undoing: Undoing) -> No
         raise CannotUndo("The chat of this card has been erased.")
     if proposal.status in (ProposalStatus.DISMISSED, ProposalStatus.RECORDED_ELSEWHERE):
         proposal.reopen(at=await uow.now())
+        cards = await uow.proposals.of_conversation(
+            proposal.conversation_id, closed_since=proposal.created_at
+        )
+        await reopen_found(uow, [card for card in cards if card.pays(proposal.id)], undoing)
+
+
+async def reopen_found(uow: UnitOfWork, cards: Iterable[Proposal], undoing: Undoing) -> None:
+    """Open those of these cards that the platform has found in the books since the mistake."""
+    for card in cards:
+        is_since = card.decided_at and undoing.is_since(card.decided_at)
+        if (
+            card.was_recorded_elsewhere
+            and is_since
+            and not await uow.activity.standing(card.id, CardMatched)
+        ):
+            card.reopen(at=await uow.now())
 
 
 async def restore_replaced(uow: UnitOfWork, step: CardReplaced, undoing: Undoing) -> None:

@@ -128,6 +128,9 @@ async def _divide(
         await _take_off(uow, receipt, change, undoing)
     for receipt, change in changes:
         await _put_on(uow, receipt, change, undoing)
+    for order in movable:
+        if any(change[order.id] < 0 for _, change in changes):
+            await _apply_own_money(uow, order, receipts[0][0], undoing)
 
 
 def _can_lose_money(order: Order) -> bool:

@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from commerce_agent.application.ports.catalogue import OutOfStock
+from commerce_agent.application.services.activity.cards import reopen_found
 from commerce_agent.application.services.activity.undoing import Undoing
 from commerce_agent.application.services.orders.corrections import restore_order
 from commerce_agent.application.services.payments.applications import (
@@ -13,6 +14,7 @@ from commerce_agent.application.services.payments.applications import (
     complete_sale,
 )
 from commerce_agent.application.services.payments.corrections import entries_of
+from commerce_agent.application.services.payments.endings import end_if_settled
 from commerce_agent.application.services.payments.escalations import (
     resolve_overdue,
     resolve_unapplied,
@@ -32,6 +34,7 @@ from commerce_agent.domain.entities.activity.orders import (
 )
 from commerce_agent.domain.entities.activity.returns import (
     RefundPaid,
+    ReturnCancelled,
     ReturnRefunded,
     ReturnReplaced,
 )
@@ -104,12 +107,7 @@ async def take_back_payday(uow: UnitOfWork, step: PaydaySet, undoing: Undoing) -
 async def take_back_waiver(uow: UnitOfWork, step: RestWaived, undoing: Undoing) -> None:
     assert step.amount is not None
     order = await _get_standing(uow, step.order_id, undoing)
-    settling = (RefundPaid, ReturnRefunded, ReturnReplaced)
-    for stored in (await uow.activity.standing(order.id, *settling))[-1:]:
-        if stored.done and undoing.is_since(stored.done.created_at):
-            # The waiver has lowered what the returned goods were worth.
-            message = Detail("This order has a return. Undo that first.")
-            raise await undoing.later_step(order.id, *settling, message=message)
+    await _require_none_settled(uow, order, undoing)
     if waived := min(step.amount.amount, order.written_off_as(WriteOffKind.WAIVED)):
         await owe_again(uow, order, undoing, waived=waived)
         rebook_credits(order, await uow.returns.of_order(order.id), at=await uow.now())
@@ -144,6 +142,8 @@ async def restore_content(uow: UnitOfWork, step: SaleCorrected, undoing: Undoing
         at = await uow.now()
         await restore_order(uow, order, earlier, actor=undoing.actor)
         await uow.stock.undo_correction(order, restored_at=at)
+        await _waive_again(uow, order, earlier, undoing)
+        await reopen_found(uow, await uow.proposals.recorded_as(order.id), undoing)
 
 
 async def reinstate(uow: UnitOfWork, step: SaleCancelled, undoing: Undoing) -> None:
@@ -216,6 +216,18 @@ async def find_courier_money(uow: UnitOfWork, order: Order, undoing: Undoing) ->
     return None
 
 
+async def _require_none_settled(uow: UnitOfWork, order: Order, undoing: Undoing) -> None:
+    """Raise `LaterStep` for a later refund or ended return, whose value a waiver has lowered."""
+    arrived = {each.id for each in await uow.returns.of_order(order.id) if each.received_at}
+    kinds = (RefundPaid, ReturnRefunded, ReturnReplaced, ReturnCancelled)
+    for stored in reversed(await uow.activity.standing(order.id, *kinds)):
+        step = stored.step
+        is_settling = not isinstance(step, ReturnCancelled) or step.return_id in arrived
+        if is_settling and stored.done and undoing.is_since(stored.done.created_at):
+            message = Detail("This order has a return. Undo that first.")
+            raise await undoing.later_step(step.subject_ids[0], type(step), message=message)
+
+
 async def _get_standing(uow: UnitOfWork, order_id: OrderId, undoing: Undoing) -> Order:
     """Return an order that has not ended. Raises `LaterStep`."""
     order = await uow.orders.get(order_id)
@@ -251,6 +263,18 @@ def _has_left_unpaid(order: Order, step: StandingChanged) -> bool:
     """Check whether goods have left on the credit that a step gave."""
     has_moved = order.fulfilment_status is not step.after.fulfilment_status
     return has_moved and not (order.is_in_shop or order.status.is_paid)
+
+
+async def _waive_again(uow: UnitOfWork, order: Order, earlier: Order, undoing: Undoing) -> None:
+    """Give back the waiver that a lower total had made needless, unless it has been undone."""
+    waivers = [stored.step.amount for stored in await uow.activity.standing(order.id, RestWaived)]
+    standing = sum(amount.amount for amount in waivers if amount)
+    waived = min(standing, earlier.written_off_as(WriteOffKind.WAIVED))
+    missing = min(waived - order.written_off_as(WriteOffKind.WAIVED), order.outstanding.amount)
+    if order.is_payable and missing > 0:
+        at = await uow.now()
+        order.write_off(missing, WriteOffKind.WAIVED, reason="", actor=undoing.actor, at=at)
+        await end_if_settled(uow, order, actor=undoing.actor, at=at, by_credit=not order.paid)
 
 
 async def _restore_old_debt(

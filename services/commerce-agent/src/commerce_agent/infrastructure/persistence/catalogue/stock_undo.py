@@ -232,14 +232,21 @@ def _counted_since(
     reserved = reserved_now - sum(row.reserved for row in history)
     extra: Exact = 0
     held: Exact = 0
+    given_later = sum(row.on_hand for row in history if row.explains in ids and row.corrected_for)
     for row in history:
         reserved += row.reserved
+        if row.explains in ids and row.corrected_for and given_later:
+            given_later -= row.on_hand
         if row.id in ids and row.explains not in ids:
             extra += row.on_hand + explained[row.id]
             held += row.reserved
         elif row.id in void or row.explains:
             continue
         elif row.sets_count:
+            # A later sale keeps what an undone count gave it, if this count misses as much.
+            if given_later > 0 and row.on_hand + explained[row.id] + extra > 0:
+                extra -= given_later
+            given_later = 0
             has_paid_units = (row.set_aside or 0) > reserved
             has_left = row.id in while_shipped or (left_at and left_at <= row.created_at)
             is_in_shop = undone[0].order_id and not has_left
