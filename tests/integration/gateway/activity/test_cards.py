@@ -166,3 +166,17 @@ async def test_a_payments_card_opens_with_the_card_that_was_taken_for_another_sa
     await erring.says(undo)
 
     assert await open_cards(erring) == {"order": card, "payment": payment}
+
+
+async def test_a_card_that_closed_before_the_mistake_stays_closed(erring):
+    order = (await erring.by_hand(1))["id"]
+    await erring.payment(order, method="bank_transfer")
+    await erring.receives(order, 60_000)
+    await erring.receives(order, 40_000)
+    await close_found(erring)
+    line = {"line_id": erring.work._items["GAMIS-M"]["variant_id"], "quantity": 2}
+    await erring.called(f"/orders/{order}/corrections", items=[line])
+
+    await erring.says(await erring.receives(order, 100_000))
+
+    assert await open_cards(erring) == {}

@@ -1,6 +1,7 @@
 """A mistake is undone after later steps have built on it."""
 
 from datetime import timedelta
+from uuid import UUID
 
 import pytest
 
@@ -302,3 +303,18 @@ async def test_a_late_sale_loses_the_units_of_a_wrong_count_that_the_next_count_
     await erring.says(wrong)
 
     assert await on_hand() == shelf - 1
+
+
+async def test_an_edit_keeps_the_cost_that_an_undo_has_written_since_it_was_read(erring):
+    undo = await erring.called(
+        "/stock/receipts", items=[{"sku": "GAMIS-M", "quantity": 50, "cost": rupiah(6_000)}]
+    )
+    ids = {name: UUID(str(key)) for name, key in erring.work._items["GAMIS-M"].items()}
+
+    async with erring.work.uow(erring.work.shop.id) as uow:
+        product = await uow.products.get(ids["product_id"])
+        await erring.says(undo)
+        product.change_variant(ids["variant_id"], weight_grams=250, at=await uow.now())
+        await uow.commit()
+
+    assert [row[3] for row in (await erring.state())["stock"] if row[0] == "GAMIS-M"] == [60_000]

@@ -432,3 +432,19 @@ async def test_a_cancellation_whose_goods_are_sold_names_them(shirts):
     refusal = await shirts.http.post(url, headers=shirts.key)
 
     assert refusal.json()["detail"].startswith("Too little of M is left")
+
+
+async def test_a_later_undo_does_not_bring_back_the_cost_at_which_an_exchange_reserved(shirts):
+    order = await shirts.shipped(L=1)
+    await shirts.receive_goods(10, 20_000)
+    wrong_delivery = await shirts.last_activity()
+    made = await shirts.step(await shirts.request(order, "L", "M"), "approve")
+    await shirts.undo(wrong_delivery)
+    await shirts.placed(M=1)
+    wrong_sale = await shirts.last_activity()
+    await shirts.step(made, "cancel")
+    cost = await shirts.cost()
+
+    await shirts.undo(wrong_sale)
+
+    assert await shirts.cost() == cost

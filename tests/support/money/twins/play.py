@@ -204,8 +204,9 @@ class RacingTwins(Twins):
             for mistake in due
             for member in (0, 1)
         ]
-        outcome, *_ = await asyncio.gather(self._soon(self.erring.take(tap)), *undos)
+        outcome, *_ = await asyncio.gather(self._soon(self.erring.send(tap)), *undos)
         outcome.has_raced = True
+        await self.erring.follow_orders()
         return outcome
 
     def _soon(self, request):

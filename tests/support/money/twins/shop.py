@@ -175,6 +175,11 @@ class TwinShop:
         return next((name for name, key in self.ids.items() if key == str(record_id)), None)
 
     async def take(self, tap):
+        outcome = await self.send(tap)
+        await self.follow_orders()
+        return outcome
+
+    async def send(self, tap):
         """Send a tap as the first member, or with the shop's API key."""
         path, body = await self._with_ids(tap)
         if not path.startswith("/console"):
@@ -211,11 +216,10 @@ class TwinShop:
             outcome.refusal = outcome.refusal[:220] or "nothing changed"
         elif path == "/courier-payouts":
             self.ids[tap.made("entry_id")] = response.json()["entry_id"]
-        await self._follow_orders()
         return outcome
 
-    async def _follow_orders(self):
-        """Close the cards that the books hold, as the worker does after an order has changed."""
+    async def follow_orders(self):
+        """Close the cards that the books hold, as the worker does soon after a tap."""
         query = "SELECT DISTINCT conversation_id FROM proposals WHERE tenant_id = $1"
         for [chat_id] in await self.fetch(f"{query} AND status = 'open'"):
             async with self.uow(self.shop.id) as uow:

@@ -81,8 +81,11 @@ async def reopen_settled(uow: UnitOfWork, undoing: Undoing) -> None:
         for card in cards:
             if card.was_recorded_elsewhere and card.recorded_as is None:
                 books = await find_in_books(uow, card, conversation.customer_id)
-                is_since = undoing.since and card.decided_at and card.decided_at >= undoing.since
-                if books.order and (is_since or books.order.id in owed) and not books.is_recorded:
+                if undoing.since:
+                    is_concerned = card.decided_at and undoing.is_since(card.decided_at)
+                else:
+                    is_concerned = books.order is not None and books.order.id in owed
+                if books.order and is_concerned and not books.is_recorded:
                     await undoing.include([card.id], CardStep)
                     card.reopen(at=await uow.now())
 

@@ -133,16 +133,7 @@ class CostHistory(TenantStore):
         if (at := await self._connection.scalar(first_counted)) and at < since.at:
             since = Place(at)
 
-        taking = select(MOVEMENT.order_id).where(
-            *self._since(stock_movements, variant_id, since), MOVEMENT.kind.in_(_TAKES)
-        )
-        moves = stock_movements.alias("own").c
-        first_taken = select(func.min(func.coalesce(moves.sold_at, moves.created_at))).where(
-            moves.tenant_id == self._tenant_id,
-            moves.order_id.in_(taking),
-            moves.variant_id == variant_id,
-        )
-        if (at := await self._connection.scalar(first_taken)) and at < since.at:
+        while (at := await self._first_held(variant_id, since)) and at < since.at:
             since = Place(at)
 
         opening = select(cost_changes.c.created_at).where(
@@ -151,6 +142,23 @@ class CostHistory(TenantStore):
         )
         opened_at = await self._connection.scalar(opening)
         return Place(opened_at) if opened_at else since
+
+    async def _first_held(self, variant_id: VariantId, since: Place) -> datetime | None:
+        """Return when the orders that take units since, or the exchanges that free some, began."""
+        later = self._since(stock_movements, variant_id, since)
+        taking = select(MOVEMENT.order_id).where(*later, MOVEMENT.kind.in_(_TAKES))
+        freeing = select(MOVEMENT.order_id, MOVEMENT.return_id).where(*later, MOVEMENT.reserved < 0)
+        moves = stock_movements.alias("own").c
+        of_variant = (moves.tenant_id == self._tenant_id, moves.variant_id == variant_id)
+        first = select(func.min(func.coalesce(moves.sold_at, moves.created_at))).where(*of_variant)
+        query = select(
+            func.least(
+                first.where(moves.order_id.in_(taking)).scalar_subquery(),
+                first.where(tuple_(moves.order_id, moves.return_id).in_(freeing)).scalar_subquery(),
+            )
+        )
+        at: datetime | None = await self._connection.scalar(query)
+        return at
 
     async def _movements(self, variant_id: VariantId, since: Place) -> Sequence[Row[Any]]:
         query = select(*MOVEMENT, SETS_COUNT.label("sets_count"))

@@ -125,11 +125,19 @@ _RAISE_VERSION, _UPDATE_PRODUCTS = (
 """Writing text columns rebuilds the search vector, so they are written only when changed."""
 _ON_HAND = exact_sql("on_hand", "v")
 _RESERVED = exact_sql("reserved", "v")
+_EDITS = ", ".join(
+    # Orders and undos change the average cost without a version bump.
+    f"{name} = CASE WHEN r.sets_cost THEN r.{name} ELSE v.{name} END"
+    if name in ("cost", "exact_cost")
+    else f"{name} = r.{name}"
+    for name in _VARIANT_FIELDS
+)
+_EXTRA_COLUMNS = {"counted": "numeric", "found": "numeric", "sets_cost": "boolean"}
 _WRITE_VARIANTS = rows_statement(
     f"""
-    UPDATE variants v SET {", ".join(f"{name} = r.{name}" for name in _VARIANT_FIELDS)},
+    UPDATE variants v SET {_EDITS},
         {stored_sql("on_hand", f"{_ON_HAND} + r.found")}
-    FROM {recordset(variants, ("id", *_VARIANT_FIELDS), counted="numeric", found="numeric")}
+    FROM {recordset(variants, ("id", *_VARIANT_FIELDS), **_EXTRA_COLUMNS)}
     WHERE v.tenant_id = :tenant AND v.id = r.id
       AND (r.found = 0 OR {_ON_HAND} = r.counted AND {_RESERVED} <= r.counted + r.found)
       AND (r.pack_sku IS NULL OR {_RESERVED} = {_ON_HAND} + r.found)
@@ -359,6 +367,7 @@ class SqlProductRepository(TenantStore):
         found = {new.id: new.on_hand - old.on_hand for old, new in changed}
         rows = [
             {"id": new.id, "counted": old.on_hand, "found": found[new.id], **_variant_columns(new)}
+            | {"sets_cost": _cost(old) != _cost(new) or old.unit != new.unit}
             for old, new in changed
         ]
         values = {"tenant": self._tenant_id, "rows": rows}
