@@ -318,3 +318,29 @@ async def test_an_edit_keeps_the_cost_that_an_undo_has_written_since_it_was_read
         await uow.commit()
 
     assert [row[3] for row in (await erring.state())["stock"] if row[0] == "GAMIS-M"] == [60_000]
+
+
+async def test_an_undone_correction_takes_no_units_back_from_a_count(erring):
+    card = await erring.order(agreed_at=utc_now())
+    await erring.did(f"/proposals/{card}/accept")
+    await count_shelf(erring, 7)
+    before = await erring.state()
+    line = {"line_id": erring.work._items["GAMIS-M"]["variant_id"], "quantity": 3}
+
+    await erring.says(await erring.called(f"/orders/{card}/corrections", items=[line]))
+
+    assert (await erring.state())["stock"] == before["stock"]
+
+
+async def test_an_undo_moves_no_debt_payment_to_a_sale_that_it_had_passed_over(erring):
+    older = await erring.order()
+    await erring.did(f"/proposals/{older}/accept")
+    newer = await tab(erring, 1)
+    later_day = (utc_now() + timedelta(days=20)).isoformat()
+    undo = await erring.called(f"/orders/{newer}/collect-later", due_at=later_day)
+    await pays_debts(erring, 100_000)
+    before = await erring.books()
+
+    await erring.says(undo)
+
+    assert await erring.books() == before

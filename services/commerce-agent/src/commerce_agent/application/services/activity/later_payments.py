@@ -104,6 +104,8 @@ async def _divide(
     order_ids = {debt.id for debt in debts}.union(*(each.applied for _, each in receipts))
     await lock_orders(uow, order_ids)
     orders = by_age([await uow.orders.get(key) for key in order_ids])
+    age = {order.id: place for place, order in enumerate(orders)}
+    changed = set(undone_ids).union(*(receipt.applied for _, receipt in receipts))
     # An order that only the mistake made a debt keeps what her real debts leave over.
     payments = [receipt for _, receipt in receipts]
     orders.sort(key=lambda order: order.id in undone_ids and not _is_debt_without(order, payments))
@@ -116,7 +118,10 @@ async def _divide(
     for entered_at, receipt in receipts:
         change = Counter({order.id: -receipt.applied.get(order.id, 0) for order in movable})
         left = receipt.balance.unapplied - change.total()
+        reached = max((age[key] for key in receipt.applied), default=0)
         for order in orders:
+            if order.id not in changed and age[order.id] < reached:
+                continue  # the payment passed over it, and the mistake was not the reason
             if order.id in receipt.applied or await _was_debt(uow, order, entered_at, undoing):
                 part = min(left, due[order.id])
                 change[order.id] += part

@@ -14,6 +14,7 @@ from commerce_agent.domain.entities.order_return import Return, ReturnStatus
 from commerce_agent.domain.events.product_events import StockSet
 from commerce_agent.domain.services.catalogue.cost_replay import Loss
 from commerce_agent.domain.value_objects.ids import VariantId
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from commerce_agent.infrastructure.persistence.catalogue.cost_history import Place
 from commerce_agent.infrastructure.persistence.catalogue.stock import (
     LOCK_SUPPLY,
@@ -67,8 +68,23 @@ class UndoableStock(SqlStock):
             rows = _last_that_cancel_out(standing(movements))
             if rows and rows[0].created_at < restored_at <= rows[-1].created_at:
                 await self._undo.mark(rows)
+                await self._withdraw_given_since(order, rows[0])
                 since = movements[movements.index(rows[0]) :]
                 await self._revise_since(order, [e for e in since if e.created_at < restored_at])
+
+    async def _withdraw_given_since(self, order: Order, first: Row[Any]) -> None:
+        """Take off the counted units that only the two corrections have given an unpacked sale."""
+        if order.fulfilment_status is not FulfilmentStatus.UNFULFILLED:
+            return
+        found = await self._undo.find(
+            MOVEMENT.variant_id == first.variant_id,
+            MOVEMENT.corrected_for == order.id,
+            MOVEMENT.explains.is_not(None),
+            MOVEMENT.undoes.is_(None),
+            MOVEMENT.created_at >= first.created_at,
+        )
+        if (units := sum(row.on_hand for row in found[first.variant_id])) > 0:
+            await self._withdraw_counted(order, first.variant_id, units)
 
     async def _revise_since(self, order: Order, wrong: Sequence[Row[Any]]) -> None:
         """Correct the counts and costs since these movements of goods that stayed in the shop."""
