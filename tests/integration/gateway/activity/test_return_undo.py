@@ -448,3 +448,13 @@ async def test_a_later_undo_does_not_bring_back_the_cost_at_which_an_exchange_re
     await shirts.undo(wrong_sale)
 
     assert await shirts.cost() == cost
+
+
+async def test_a_return_takes_back_its_delivery_also_without_the_orders_events(shirts):
+    order = await shirts.sent_cod(M=2)
+    await shirts.step(await shirts.request(order, "M", None, quantity=1), "approve")
+    await shirts.db.execute("DELETE FROM domain_events WHERE tenant_id = $1", shirts.shop.id)
+
+    await shirts.undo(await shirts.last_activity())
+
+    assert (await shirts.must("GET", f"/orders/{order['id']}"))["fulfilment_status"] == "shipped"

@@ -227,8 +227,8 @@ async def _find_undone_delivery(
         step = stored.step
         effect = step.effect if isinstance(step, ReturnStep) and step.order_id == order.id else None
         if effect and effect.has_delivered and stored.done:
-            delivered_at = max(await uow.orders.hand_over_times(order.id))
-            is_undone = stored.undone and stored.undone.created_at > delivered_at
+            times = await uow.orders.hand_over_times(order.id)
+            is_undone = stored.undone and all(at < stored.undone.created_at for at in times)
             return (effect, stored.done.created_at) if is_undone else None
     return None
 

@@ -1,4 +1,4 @@
-"""Chooses the stock movements that an undo takes back, and has the costs since replayed."""
+"""The undo methods of `Stock`. Each picks the movements to reverse, and asks for new costs."""
 
 from collections.abc import Sequence
 from datetime import datetime
