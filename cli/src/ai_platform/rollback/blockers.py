@@ -29,6 +29,7 @@ from commerce_agent.domain.services.delivery.regions import official_regions
 from commerce_agent.domain.value_objects.order_status import IN_PROGRESS_STATUSES
 from commerce_agent.infrastructure.persistence.bank_lines.tables import bank_lines
 from commerce_agent.infrastructure.persistence.broadcasts.tables import broadcasts
+from commerce_agent.infrastructure.persistence.expenses.tables import supplier_entries
 from commerce_agent.infrastructure.persistence.orders.tables import (
     order_lines,
     orders,
@@ -265,4 +266,8 @@ BLOCKERS: Final = (
             "Change their subjects, unless they are closed."),
     Blocker("0199", "Orders on which a step was undone", "miscount them in the reports",
             orders.c.undo_count > 0),
+    Blocker("0200", "Entries of debts to suppliers", "neither show nor pay those debts",
+            ~supplier_entries.c.is_void),
+    Blocker("0200", "Proposed expenses, refunds and days to pay", "fail to read them",
+            proposals.c.kind.not_in(("order", "payment", "reply"))),
 )  # fmt: skip

@@ -15,6 +15,7 @@ COLUMNS = {
     "dead_letters": "queue kind key ordering_key code",
     "domain_events": "name conversation_key order_key caller_name",
     "expenses": "source category currency method account actor",
+    "supplier_entries": "category currency",
     "follow_ups": "kind reason author template",
     "former_member_names": "name",
     "import_runs": "kind pictures",

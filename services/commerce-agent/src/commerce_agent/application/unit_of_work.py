@@ -74,6 +74,7 @@ from commerce_agent.domain.repositories.proposal_repository import ProposalRepos
 from commerce_agent.domain.repositories.quick_reply_repository import QuickReplyRepository
 from commerce_agent.domain.repositories.return_repository import ReturnRepository
 from commerce_agent.domain.repositories.shipment_repository import ShipmentRepository
+from commerce_agent.domain.repositories.supplier_debt_repository import SupplierDebtRepository
 from commerce_agent.domain.repositories.tenant_repository import MemberRepository, TenantRepository
 from commerce_agent.domain.repositories.ticket_repository import (
     TicketBoardRepository,
@@ -110,6 +111,7 @@ class UnitOfWork(Protocol):
     payments: PaymentRepository
     proposals: ProposalRepository
     expenses: ExpenseRepository
+    supplier_debts: SupplierDebtRepository
     money_accounts: MoneyAccountRepository
     bank_lines: BankLineStore
     qris_settlements: QrisSettlementStore

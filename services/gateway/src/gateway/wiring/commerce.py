@@ -92,6 +92,7 @@ from commerce_agent.infrastructure.persistence.customers.queries import (
     SqlCustomerQueries,
     SqlCustomerTimeline,
 )
+from commerce_agent.infrastructure.persistence.expenses.supplier_debts import SqlSupplierDebtQueries
 from commerce_agent.infrastructure.persistence.imports import SqlImportStore
 from commerce_agent.infrastructure.persistence.knowledge.queries import SqlKnowledgeQueries
 from commerce_agent.infrastructure.persistence.knowledge.search import SqlKnowledgeIndex
@@ -222,6 +223,7 @@ def build_commerce(resources: Resources) -> CommerceServices:
             SqlReportTotals(database), SqlTenantQueries(database), products, files, utc_now
         ),
         expenses=ExpenseService(uow),
+        supplier_debts=SqlSupplierDebtQueries(database),
         courier_payouts=CourierPayoutService(uow, random.Random()),
         courier_payout_queries=SqlCourierPayoutQueries(database),
         money_accounts=MoneyAccountService(uow, SqlCashBookQueries(database)),

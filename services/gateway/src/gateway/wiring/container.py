@@ -22,6 +22,7 @@ from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.queries.receivables import ReceivableQueries
 from commerce_agent.application.queries.return_queries import ReturnQueries
 from commerce_agent.application.queries.stock_queries import StockQueries
+from commerce_agent.application.queries.supplier_debts import SupplierDebtQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.services.activity.service import UndoService
 from commerce_agent.application.services.ai_tests.ai_test_service import AiTestService
@@ -381,6 +382,7 @@ class CommerceServices:
     reports: ReportService
     cash_book: CashBookService
     expenses: ExpenseService
+    supplier_debts: SupplierDebtQueries
     courier_payouts: CourierPayoutService
     courier_payout_queries: CourierPayoutQueries
     money_accounts: MoneyAccountService

@@ -15,6 +15,7 @@ from shared.kernel.ids import TenantId
 class SubjectType(StrEnum):
     ORDER = "order"
     CUSTOMER = "customer"
+    SUPPLIER = "supplier"
     PRODUCT = "product"
     ACCOUNT = "account"
 

@@ -72,6 +72,7 @@ from commerce_agent.domain.repositories.proposal_repository import ProposalRepos
 from commerce_agent.domain.repositories.quick_reply_repository import QuickReplyRepository
 from commerce_agent.domain.repositories.return_repository import ReturnRepository
 from commerce_agent.domain.repositories.shipment_repository import ShipmentRepository
+from commerce_agent.domain.repositories.supplier_debt_repository import SupplierDebtRepository
 from commerce_agent.domain.repositories.tenant_repository import MemberRepository, TenantRepository
 from commerce_agent.domain.repositories.ticket_repository import (
     TicketBoardRepository,
@@ -124,6 +125,9 @@ from commerce_agent.infrastructure.persistence.customers.private_contacts import
 )
 from commerce_agent.infrastructure.persistence.customers.repository import SqlCustomerRepository
 from commerce_agent.infrastructure.persistence.expenses.repository import SqlExpenseRepository
+from commerce_agent.infrastructure.persistence.expenses.supplier_debts import (
+    SqlSupplierDebtRepository,
+)
 from commerce_agent.infrastructure.persistence.follow_ups.repository import SqlFollowUpRepository
 from commerce_agent.infrastructure.persistence.helpdesk.label_repository import SqlLabelRepository
 from commerce_agent.infrastructure.persistence.helpdesk.quick_reply_repository import (
@@ -233,6 +237,7 @@ class SqlUnitOfWork:
     returns: LazyStore[ReturnRepository] = tenant_store(SqlReturnRepository)
     proposals: LazyStore[ProposalRepository] = viewer_store(SqlProposalRepository)
     expenses: LazyStore[ExpenseRepository] = tenant_store(SqlExpenseRepository)
+    supplier_debts: LazyStore[SupplierDebtRepository] = tenant_store(SqlSupplierDebtRepository)
     money_accounts: LazyStore[MoneyAccountRepository] = tenant_store(SqlMoneyAccountRepository)
     bank_lines: LazyStore[BankLineStore] = tenant_store(SqlBankLineStore)
     qris_settlements: LazyStore[QrisSettlementStore] = tenant_store(SqlQrisSettlementStore)

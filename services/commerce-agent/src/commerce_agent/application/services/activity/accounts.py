@@ -1,8 +1,9 @@
-"""Undoing expenses, moves, other income, couriers' payouts and opening balances."""
+"""Undoing expenses, debts to suppliers, moves, other income, couriers' payouts and opening balances."""
 
 from dataclasses import replace
 from itertools import takewhile
 
+from commerce_agent.application.services.activity.cards import reopen_cards_of
 from commerce_agent.application.services.activity.undoing import Undoing
 from commerce_agent.application.services.courier_payouts import (
     NO_REASON,
@@ -19,6 +20,8 @@ from commerce_agent.domain.entities.activity.accounts import (
     OpeningBalanceSet,
     PayoutRecorded,
     PayoutReplaced,
+    SupplierPaid,
+    SupplierStep,
 )
 from commerce_agent.domain.entities.activity.step import CannotUndo
 from commerce_agent.domain.value_objects.payments import PaymentStatus
@@ -27,6 +30,17 @@ from shared.kernel.errors import Detail
 
 async def take_back_expense(uow: UnitOfWork, step: ExpenseRecorded, undoing: Undoing) -> None:
     await reverse_expense(uow, step.expense_id, actor=undoing.actor)
+    paid = await uow.activity.standing(step.expense_id, SupplierPaid)
+    await uow.activity.mark_undone(paid)
+    await reopen_cards_of(uow, step.expense_id, undoing)
+
+
+async def take_back_supplier_entry(uow: UnitOfWork, step: SupplierStep, undoing: Undoing) -> None:
+    await uow.supplier_debts.lock(step.supplier_id)
+    await uow.supplier_debts.void(step.entry_id)
+    if sum(entry.amount for entry in await uow.supplier_debts.entries_of(step.supplier_id)) < 0:
+        message = Detail("You have paid for this purchase since. Undo that payment first.")
+        raise await undoing.later_step(step.supplier_id, SupplierPaid, message=message)
 
 
 async def take_back_entry(uow: UnitOfWork, step: EntryStep, undoing: Undoing) -> None:

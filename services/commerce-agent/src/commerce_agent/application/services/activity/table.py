@@ -38,6 +38,9 @@ REVERSALS: Final[Mapping[type[Step], Reversal]] = {
     bank_steps.LineDismissed: Reversal(bank.restore_line, (bank_steps.LineStep,)),
     # The shop's own money
     account_steps.ExpenseRecorded: Reversal(accounts.take_back_expense),
+    account_steps.PurchaseOwed: Reversal(accounts.take_back_supplier_entry),
+    account_steps.SupplierPaid: Reversal(accounts.take_back_supplier_entry),
+    account_steps.SupplierPaydaySet: Reversal(accounts.take_back_supplier_entry),
     account_steps.MoveRecorded: Reversal(accounts.take_back_entry),
     account_steps.IncomeRecorded: Reversal(accounts.take_back_entry),
     account_steps.PayoutRecorded: Reversal(

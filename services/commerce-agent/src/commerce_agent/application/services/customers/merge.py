@@ -33,6 +33,7 @@ async def merge_customers(uow: UnitOfWork, target: Customer, source: Customer) -
     await uow.flush()
     await uow.price_lists.follow_customer(source=source.id, target=target.id)
     await uow.unmatched_proofs.follow_customer(source=source.id, target=target.id)
+    await uow.supplier_debts.follow_customer(source=source.id, target=target.id)
     await uow.tickets.follow_customer(source=source.id, target=target.id)
     await uow.broadcast_recipients.follow_customer(source=source.id, target=target.id)
     await uow.customers.count_orders([target.id])

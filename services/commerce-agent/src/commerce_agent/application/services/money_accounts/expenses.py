@@ -76,7 +76,7 @@ async def book_expense(
 async def reverse_expense(
     uow: UnitOfWork, expense_id: UUID, *, actor: str, reason: str = ""
 ) -> Expense:
-    """Take an expense back with an entry of today, and return that.
+    """Take an expense back with an entry of today, and return that. A debt that it paid is owed.
 
     Raises `ExpenseNotFound`, `ExpenseNotReversible`, `BadText`.
     """
@@ -87,6 +87,7 @@ async def reverse_expense(
     reversal = wrong.reversal(note=reason, actor=actor, at=await uow.now())
     if (added := await uow.expenses.add(reversal)) is None:
         raise ExpenseNotReversible
+    await uow.supplier_debts.void(wrong.id)
     await release_entry(uow, wrong.id)
     await uow.activity.note_undone(ExpenseRecorded.of(wrong))
     return added

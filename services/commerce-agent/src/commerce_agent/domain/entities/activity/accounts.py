@@ -110,3 +110,26 @@ class OpeningBalanceTaken(OpeningBalanceSet):
     """It was computed from the account's bank lines."""
 
     kind: ClassVar[str] = "opening_balance_taken"
+
+
+@dataclass(frozen=True, kw_only=True)
+class SupplierStep(Step):
+    entry_id: UUID
+    supplier_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class PurchaseOwed(SupplierStep):
+    kind: ClassVar[str] = "purchase_owed"
+
+
+@dataclass(frozen=True, kw_only=True)
+class SupplierPaid(SupplierStep):
+    kind: ClassVar[str] = "supplier_paid"
+
+    expense_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class SupplierPaydaySet(SupplierStep):
+    kind: ClassVar[str] = "supplier_payday_set"

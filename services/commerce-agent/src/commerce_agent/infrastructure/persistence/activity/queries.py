@@ -32,6 +32,8 @@ from shared.persistence.unit_of_work import Transaction
 _SUBJECTS: Final = text(
     """
     WITH buyers (named, id) AS (
+        SELECT id, supplier_id FROM supplier_entries WHERE tenant_id = :tenant AND id = ANY(:ids)
+        UNION ALL
         SELECT id, customer_id FROM orders WHERE tenant_id = :tenant AND id = ANY(:ids)
         UNION ALL
         SELECT id, customer_id FROM conversations WHERE tenant_id = :tenant AND id = ANY(:ids)
@@ -45,6 +47,10 @@ _SUBJECTS: Final = text(
     SELECT v.id, 'product', p.id, p.name FROM variants v
     JOIN products p ON p.tenant_id = :tenant AND p.id = v.product_id
     WHERE v.tenant_id = :tenant AND v.id = ANY(:ids)
+    UNION ALL
+    SELECT id, 'supplier', supplier_id, supplier FROM supplier_entries
+    WHERE tenant_id = :tenant AND id = ANY(:ids) AND NOT EXISTS (
+        SELECT FROM customers WHERE tenant_id = :tenant AND id = supplier_id)
     UNION ALL
     SELECT id, 'account', id, coalesce(nullif(name, ''), method) FROM money_accounts
     WHERE tenant_id = :tenant AND id = ANY(:ids)

@@ -18,10 +18,12 @@ activities = Table(
     Column("id", Uuid, nullable=False),
     Column("actor", Text, nullable=False),
     Column("actor_id", Uuid),
+    Column("batch_id", Uuid),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tenants", ondelete="CASCADE"),
     Index("ix_activities_created", "tenant_id", "created_at", "id"),
+    lookup_index("ix_activities_batch", "batch_id"),
 )
 """The append-only record of the requests that took a step or undid one."""
 

@@ -100,6 +100,9 @@ _CLEAR_FREE_TEXT: Final = """
     ), spent AS (
         UPDATE expenses SET note = ''
         WHERE tenant_id = :tenant AND order_id IN (TABLE bought) AND note <> ''
+    ), supplied AS (
+        UPDATE supplier_entries SET supplier = '', note = ''
+        WHERE tenant_id = :tenant AND supplier_id = :customer
     ), sent AS (
         UPDATE shipments SET waybill = '', routing_code = '', detail = '', version = version + 1
         WHERE tenant_id = :tenant AND order_id IN (TABLE bought)

@@ -1,4 +1,4 @@
-"""Tables for expenses, and for the members behind the cash book's earlier entries."""
+"""Tables for expenses, for debts to suppliers, and for the members behind the cash book's earlier entries."""
 
 from sqlalchemy import (
     BigInteger,
@@ -62,6 +62,28 @@ expenses = Table(
 An entry with ``payment_id`` belongs to that payment's account. The trigger ``record_member`` sets
 ``member_id``.
 """
+
+supplier_entries = Table(
+    "supplier_entries",
+    metadata,
+    tenant_id(),
+    Column("id", Uuid, nullable=False),
+    Column("supplier_id", Uuid, nullable=False),  # a debt outlasts its supplier's chat
+    Column("supplier", Text, nullable=False),
+    Column("amount", BigInteger, nullable=False),
+    Column("currency", Text, nullable=False),
+    Column("category", Text, nullable=False),
+    Column("note", Text, nullable=False),
+    Column("expense_id", Uuid),
+    Column("is_void", Boolean, nullable=False, server_default=text("false")),
+    timestamp_column("due_at"),
+    timestamp_column("happened_at", now=True),
+    PrimaryKeyConstraint("tenant_id", "id"),
+    belongs_to("tenants", ondelete="CASCADE"),
+    belongs_to("expenses", "expense_id"),
+    Index("ix_supplier_entries_supplier", "supplier_id"),
+    lookup_index("ix_supplier_entries_expense", "expense_id"),
+)
 
 former_member_names = Table(
     "former_member_names",

@@ -32,6 +32,9 @@ STEP_NAMES: Final[Mapping[type[Step], str]] = {
     bank.LineDismissed: N_("Bank line left without an order"),
     # The shop's own money
     accounts.ExpenseRecorded: N_("Expense recorded"),
+    accounts.PurchaseOwed: N_("Debt to a supplier entered"),
+    accounts.SupplierPaid: N_("Debt to a supplier paid"),
+    accounts.SupplierPaydaySet: N_("Day to pay set"),
     accounts.MoveRecorded: N_("Money moved"),
     accounts.IncomeRecorded: N_("Other income recorded"),
     accounts.PayoutRecorded: N_("Courier's payout recorded"),

@@ -1,0 +1,83 @@
+"""What the shop owes a supplier, and the entries from which that follows."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
+from datetime import datetime
+from uuid import UUID
+
+from commerce_agent.domain.entities.expense import ExpenseCategory
+from shared.kernel.errors import Conflict
+from shared.kernel.ids import new_id
+from shared.kernel.money import Money
+
+
+class NothingOwed(Conflict):
+    code = "nothing_owed"
+    message = "You owe this supplier nothing."
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SupplierEntry:
+    """A purchase on credit, a payment towards such purchases, or a new day to pay them."""
+
+    supplier_id: UUID
+    """The contact's id, if the supplier has a chat."""
+    supplier: str
+    amount: int
+    """In minor units: positive for a purchase, negative for a payment, and 0 for a new day."""
+    currency: str
+    category: ExpenseCategory
+    happened_at: datetime
+    id: UUID = field(default_factory=new_id)
+    note: str = ""
+    due_at: datetime | None = None
+    """The day to pay a purchase. Any other entry sets it for all that is owed by then."""
+    expense_id: UUID | None = None
+    """The expense that holds a payment's money."""
+
+
+@dataclass(frozen=True, slots=True)
+class SupplierDebt:
+    """All that the shop owes one supplier."""
+
+    purchases: Sequence[SupplierEntry]
+    """The unpaid ones, oldest first. Each has the amount that is left of it."""
+
+    @classmethod
+    def of(cls, entries: Sequence[SupplierEntry]) -> "SupplierDebt | None":
+        """Let one supplier's payments pay the oldest purchases. ``entries`` are oldest first."""
+        purchases: list[SupplierEntry] = []
+        for entry in entries:
+            if entry.amount > 0:
+                purchases.append(entry)
+            elif entry.due_at is not None:
+                purchases = [replace(each, due_at=entry.due_at) for each in purchases]
+
+        paid = -sum(entry.amount for entry in entries if entry.amount < 0)
+        unpaid = []
+        for purchase in purchases:
+            if purchase.amount > paid:
+                unpaid.append(replace(purchase, amount=purchase.amount - paid))
+            paid = max(paid - purchase.amount, 0)
+        return cls(unpaid) if unpaid else None
+
+    @property
+    def supplier_id(self) -> UUID:
+        return self.purchases[0].supplier_id
+
+    @property
+    def supplier(self) -> str:
+        return self.purchases[-1].supplier
+
+    @property
+    def total(self) -> Money:
+        return Money(sum(each.amount for each in self.purchases), self.purchases[0].currency)
+
+    @property
+    def due_at(self) -> datetime | None:
+        """The earliest day to pay."""
+        return min((each.due_at for each in self.purchases if each.due_at), default=None)
+
+    def fits(self, amount: int) -> bool:
+        """Check whether an amount is all of the debt, or what is left of one purchase."""
+        return amount == self.total.amount or any(each.amount == amount for each in self.purchases)
