@@ -159,7 +159,8 @@ async def test_items_are_summed_by_day_variant_and_options(
 
     today, third, fifth = await days_of(http, owner)
 
-    assert today == "Today Orders: 2. Items: 6. Gamis M × 6"
+    assert today.startswith("Today Orders: 2. Items: 6. Gamis M × 6")
+    assert today.partition("expires if it is not paid")[2].endswith("9 × Gamis M")
     assert "3 × Rasa: Cokelat 4 × Rasa: Keju" in third
     assert f"× 7 10:00 {named['number']} Ratna" in third
     assert HOSTILE not in await text_of(http, f"{PACKING}/items", owner)

@@ -21,6 +21,8 @@ class PackingFilter:
     """Due on a day after today."""
     due_day: date | None = None
     """As in `OrderFilter`."""
+    with_unpaid_sales: bool = False
+    """Adds the recorded sales that wait for their first money. They never expire."""
 
 
 class PackingGroup(StrEnum):
@@ -38,6 +40,14 @@ TODAYS_ORDERS: Final = PackingFilter(is_later=False)
 """The groups ``ready`` and ``pick_up`` together."""
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class UnrecordedSales:
+    """The places where a sale may be that is no order yet."""
+
+    proposed_orders: int
+    unread_chats: int
+
+
 class PackingQueries(Protocol):
     """The orders that are still in the shop and are paid, cash, COD or on credit.
 
@@ -52,8 +62,19 @@ class PackingQueries(Protocol):
         """List orders by their due date. Raises `BadCursor`, `BadLimit`."""
         ...
 
+    async def list_in_shop(
+        self, tenant_id: TenantId, day: date | None, *, limit: int, cursor: str | None = None
+    ) -> Page[OrderOverview]:
+        """List every order that is agreed and not handed over, whatever it waits for.
+
+        ``day`` leaves out most orders of other days, and `packing_days` the rest.
+        """
+        ...
+
+    async def count_unrecorded(self, tenant_id: TenantId) -> UnrecordedSales: ...
+
     async def count(self, tenant_id: TenantId) -> Mapping[PackingGroup, int]:
-        """Count each group's orders, up to `MAX_COUNT`."""
+        """Count each group's orders with the unpaid recorded sales, up to `MAX_COUNT`."""
         ...
 
     async def find_by_numbers(

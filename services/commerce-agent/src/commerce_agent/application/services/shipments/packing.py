@@ -9,7 +9,6 @@ from typing import Final, TypeAlias
 from commerce_agent.application.queries.order_queries import OrderOverview, OrderOverviews
 from commerce_agent.application.queries.packing_queries import (
     PACKING_GROUPS,
-    PackingFilter,
     PackingGroup,
     PackingQueries,
 )
@@ -70,13 +69,12 @@ class PackingService:
         which = PACKING_GROUPS[PackingGroup.READY]
         return await self.queries.list(tenant_id, which, limit=MAX_ORDERS)
 
-    async def waiting(self, tenant_id: TenantId, due_day: date | None) -> Page[OrderOverview]:
-        """Return the orders of every group. The result has a cursor if there are too many."""
-        which = PackingFilter(due_day=due_day)
+    async def in_shop(self, tenant_id: TenantId, day: date | None) -> Page[OrderOverview]:
+        """Return the orders for `packing_days`. The result has a cursor if there are too many."""
         found: list[OrderOverview] = []
         cursor = None
         while True:
-            page = await self.queries.list(tenant_id, which, limit=MAX_ORDERS, cursor=cursor)
+            page = await self.queries.list_in_shop(tenant_id, day, limit=MAX_ORDERS, cursor=cursor)
             found += page.data
             cursor = page.next_cursor
             if cursor is None or len(found) >= _MAX_SUMMED_ORDERS:

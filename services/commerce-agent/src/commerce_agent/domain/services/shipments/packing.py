@@ -3,6 +3,7 @@
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, tzinfo
+from enum import StrEnum
 
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.decisions import Hold
@@ -11,11 +12,13 @@ from commerce_agent.domain.entities.payment import Payment, RefundInProgress
 from commerce_agent.domain.services.orders.progress import is_refunding, stage_of
 from commerce_agent.domain.value_objects.catalogue.options import options_text
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
-from commerce_agent.domain.value_objects.ids import VariantId
+from commerce_agent.domain.value_objects.ids import OrderId, VariantId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.orders.stages import Stage
 from shared.kernel.errors import Conflict, Detail
 from shared.kernel.exact import Exact, Tally
+
+_AWAITS_MONEY = (Stage.AWAITING_PAYMENT, Stage.AWAITING_DEPOSIT, Stage.CHECKING_PROOF)
 
 
 class CancellationUnderWay(Conflict):
@@ -26,6 +29,13 @@ class CancellationUnderWay(Conflict):
 def is_packable(order: Order) -> bool:
     """Check that the order has not ended, and does not wait for its first payment."""
     return stage_of(order).goes_ahead
+
+
+def is_to_make(order: Order) -> bool:
+    """Check that the shop has to provide an order's goods, paid or not, or has done so."""
+    awaits_money = stage_of(order) in _AWAITS_MONEY
+    is_firm = order.is_on_credit or not order.kind.rules.expires
+    return is_packable(order) or (awaits_money and is_firm)
 
 
 def packing_hold(order: Order, payments: Collection[Payment]) -> Conflict | None:
@@ -102,6 +112,15 @@ def pick_list(orders: Iterable[Order]) -> list[Pick]:
     return sorted(picks, key=lambda each: (each.name.casefold(), each.sku))
 
 
+class NotCounted(StrEnum):
+    """The reason why an order of a day is not in that day's sum."""
+
+    MAY_EXPIRE = "may_expire"
+    AWAITS_APPROVAL = "awaits_approval"
+    CALLED_OFF = "called_off"
+    READY = "ready"
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PackingDay:
     """What is to be made or packed for one day."""
@@ -111,20 +130,58 @@ class PackingDay:
     """True if one of its orders is."""
     orders: Sequence[Order]
     picks: Sequence[Pick]
+    not_counted: Mapping[NotCounted, Sequence[Order]]
+    """The day's other orders."""
 
 
-def packing_days(orders: Iterable[Order], *, now: datetime, zone: tzinfo) -> list[PackingDay]:
-    """Group the orders that are still to be made or packed by their due date."""
-    by_day: dict[date, list[Order]] = {}
+def packing_days(
+    orders: Iterable[Order],
+    *,
+    now: datetime,
+    zone: tzinfo,
+    only: date | None = None,
+    called_off: Collection[OrderId] = (),
+) -> list[PackingDay]:
+    """Put each order that is not handed over on its day, in the sum or below it.
+
+    ``only`` selects a day, and today includes the days before. ``called_off`` has the sales that
+    their chat has called off, until staff decide.
+    """
+    by_day: dict[date, dict[NotCounted | None, list[Order]]] = {}
     for order in orders:
-        if stage_of(order).is_to_pack:
-            by_day.setdefault(order.work_day(now, zone), []).append(order)
-    return [
-        PackingDay(
-            day=day,
-            is_overdue=any(order.is_late(now) for order in of_day),
-            orders=of_day,
-            picks=pick_list(of_day),
+        reason = NotCounted.CALLED_OFF if order.id in called_off else _why_not_counted(order)
+        by_day.setdefault(_day_of(order, now, zone), {}).setdefault(reason, []).append(order)
+
+    today = now.astimezone(zone).date()
+    days = []
+    for day, by_reason in sorted(by_day.items()):
+        if only not in (None, day, max(day, today)):
+            continue
+        counted = by_reason.get(None, [])
+        days.append(
+            PackingDay(
+                day=day,
+                is_overdue=any(order.is_late(now) for order in counted),
+                orders=counted,
+                picks=pick_list(counted),
+                not_counted={each: by_reason[each] for each in NotCounted if each in by_reason},
+            )
         )
-        for day, of_day in sorted(by_day.items())
-    ]
+    return days
+
+
+def _why_not_counted(order: Order) -> NotCounted | None:
+    stage = stage_of(order)
+    if order.awaits_approval:
+        return NotCounted.AWAITS_APPROVAL
+    if stage is Stage.READY_FOR_PICK_UP:
+        return NotCounted.READY
+    if is_to_make(order):
+        return None
+    return NotCounted.MAY_EXPIRE if stage in _AWAITS_MONEY else NotCounted.CALLED_OFF
+
+
+def _day_of(order: Order, now: datetime, zone: tzinfo) -> date:
+    if order.is_packed and order.due_date is None:  # it has none until it is placed or paid
+        return max(order.sale_time, now).astimezone(zone).date()
+    return order.work_day(now, zone)

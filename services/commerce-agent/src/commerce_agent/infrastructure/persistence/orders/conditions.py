@@ -34,10 +34,18 @@ IS_LATER: Final = (orders.c.due_from > select(func.platform_now()).scalar_subque
 
 def is_due_on(tenant_id: TenantId | ColumnElement[Any], day: date) -> ColumnElement[bool]:
     """Match a day in the shop's time zone. Today includes what is left to send from before."""
+    start, end, is_today = day_bounds(tenant_id, day)
+    is_left = and_(is_today, TO_SEND, ~IS_LATER)
+    return and_(orders.c.due_date >= start, orders.c.due_date < end) | is_left
+
+
+def day_bounds(
+    tenant_id: TenantId | ColumnElement[Any], day: date
+) -> tuple[ColumnElement[Any], ColumnElement[Any], ColumnElement[bool]]:
+    """Return a day's start and end in the shop's time zone, and whether it is today."""
     zone = select(tenants.c.timezone).where(tenants.c.id == tenant_id).scalar_subquery()
     midnight = cast(cast(day, Date), DateTime)
     start = select(func.timezone(zone, midnight)).scalar_subquery()
     end = select(func.timezone(zone, midnight + timedelta(days=1))).scalar_subquery()
     is_today = select(cast(func.timezone(zone, func.platform_now()), Date) == day)
-    is_left = and_(is_today.scalar_subquery(), TO_SEND, ~IS_LATER)
-    return and_(orders.c.due_date >= start, orders.c.due_date < end) | is_left
+    return start, end, is_today.scalar_subquery()

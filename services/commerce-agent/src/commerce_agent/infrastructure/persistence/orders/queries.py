@@ -399,9 +399,10 @@ class SqlOrderOverviews(SqlQueries):
 async def select_by_due_date(
     connection: AsyncConnection, query: Select[Any], limit: int, cursor: str | None
 ) -> Page[RowMapping]:
-    """Read one page of placed orders, the earliest due date first."""
-    # An order that an earlier release wrote may have no due date.
-    at = func.coalesce(orders.c.due_date, orders.c.confirmed_at).label("sorted_at")
+    """Read one page of orders, the earliest due date first."""
+    # An unpaid order may have no due date, and one that awaits approval is not confirmed.
+    times = (orders.c.due_date, orders.c.confirmed_at, orders.c.created_at)
+    at = func.coalesce(*times).label("sorted_at")
     query = query.add_columns(at)
     return await select_page(connection, query, limit, cursor, at=at, id=orders.c.id)
 

@@ -19,11 +19,13 @@ from commerce_agent.domain.entities.shipment import Shipment
 from commerce_agent.domain.services.orders.due_date import needs_label
 from commerce_agent.domain.services.shipments.packing import (
     is_packable,
+    is_to_make,
     packing_days,
     packing_hold,
     pick_list,
 )
 from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.infrastructure.persistence.orders.hand_overs import SqlHandOverQueries
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done
@@ -57,7 +59,7 @@ async def packing_page(
 ) -> Response:
     tabs = packing_tabs(view.shop)
     group = group if group in tabs else PackingGroup.READY
-    which = replace(tabs[group], due_day=due)
+    which = replace(tabs[group], due_day=due, with_unpaid_sales=True)
     orders = await packing_queries.list(view.tenant_id, which, limit=_PAGE_SIZE, cursor=cursor)
     shipments = await latest_shipments(view, [each.order.id for each in orders.data])
     parcel_ids = {
@@ -77,21 +79,29 @@ async def packing_page(
         shipments=shipments,
         parcel_ids=parcel_ids,
         hold_of=packing_hold,
+        is_packable=is_packable,
         uses_preparing=await order_overviews.uses_preparing(view.tenant_id),
     )
 
 
 @router.get("/items")
 async def items_page(
-    view: CurrentView, packing: Service[PackingService], due: date | None = None
+    view: CurrentView,
+    packing: Service[PackingService],
+    hand_overs: Service[SqlHandOverQueries],
+    due: date | None = None,
 ) -> Response:
-    waiting = await packing.waiting(view.tenant_id, due)
+    in_shop = await packing.in_shop(view.tenant_id, due)
+    orders = [each.order for each in in_shop.data]
+    recorded = [order.id for order in orders if order.awaits_hand_over]
+    called_off = await hand_overs.called_off(view.tenant_id, recorded)
     return await view.page(
         "console/shipments/packing_items.html",
         due=due,
-        days=packing_days((each.order for each in waiting.data), now=utc_now(), zone=view.zone),
-        rows={each.order.id: each for each in waiting.data},
-        is_partial=waiting.next_cursor is not None,
+        days=packing_days(orders, now=utc_now(), zone=view.zone, only=due, called_off=called_off),
+        rows={each.order.id: each for each in in_shop.data},
+        is_partial=in_shop.next_cursor is not None,
+        unrecorded=await packing.queries.count_unrecorded(view.tenant_id),
         hold_of=packing_hold,
     )
 
@@ -104,12 +114,12 @@ async def pick_list_page(
     group: PackingGroup = PackingGroup.READY,
 ) -> Response:
     chosen = await packing.select(view.tenant_id, order_ids)
-    rows = [each for each in chosen if is_packable(each.order)]
+    rows = [each for each in chosen if is_to_make(each.order)]
     picks = pick_list(each.order for each in rows)
     return view.fragment(
         "console/shipments/pick_list.html",
         rows=rows,
-        left_out=[each.order for each in chosen if not is_packable(each.order)],
+        left_out=[each.order for each in chosen if not is_to_make(each.order)],
         picks=picks,
         group=group,
         hold_of=packing_hold,

@@ -1,5 +1,6 @@
 """Routes for packing: the orders that are ready, their pick list, labels and common steps."""
 
+from dataclasses import replace
 from typing import Annotated, Final, Self
 
 from fastapi import APIRouter, Depends, Query
@@ -153,12 +154,15 @@ async def list_orders_to_pack(
     group: PackingGroup = PackingGroup.READY,
     limit: common.Limit = 50,
     cursor: common.Cursor = None,
+    include_unpaid_sales: bool = False,
 ) -> PackingPage:
     """List the orders that are ready to pack, the earliest due date first.
 
     The group `later` has the parcels that are due after today, and `pick_up` all pick-ups.
+    `include_unpaid_sales` adds the recorded sales that wait for their first payment.
     """
-    page = await queries.list(tenant, _GROUPS[group], limit=limit, cursor=cursor)
+    which = replace(_GROUPS[group], with_unpaid_sales=include_unpaid_sales)
+    page = await queries.list(tenant, which, limit=limit, cursor=cursor)
     holds = [(each.order, packing_hold(each.order, each.payments)) for each in page.data]
     return PackingPage(
         data=await order_responses([order for order, hold in holds if not hold]),
