@@ -125,6 +125,8 @@ async def test_an_automatic_ticket_shows_unless_it_repeats_other_work(
     ticket = {"subject": "Cek dulu", "conversation_id": str(chat.id)}
     assert (await http.post("/v1/crm/tickets", json=ticket, headers=bearer(stall))).is_success
 
+    await gateway_db.execute("UPDATE channels SET ai_mode = 'answer' WHERE tenant_id = $1", shop.id)
+
     async def signs(opened_by):
         change = """UPDATE tickets SET opened_by = $2, system_text = '{"code": "x", "values": {}}'
                     WHERE tenant_id = $1"""

@@ -207,7 +207,10 @@ async def test_a_recorded_payment_is_no_news_to_the_member_who_took_it(platform,
     assert admin.titles == [f"Order {order['number']} is paid"]
 
 
-async def test_an_assisted_chat_alerts_only_when_it_is_overdue(platform, work):
+@pytest.mark.parametrize("is_known", [True, False])
+async def test_an_assisted_chat_alerts_only_when_a_known_contact_is_overdue(
+    platform, work, is_known
+):
     shop = work.shop
     await platform.db.execute(
         "UPDATE channels SET ai_mode = 'assist' WHERE tenant_id = $1", shop.id
@@ -216,12 +219,16 @@ async def test_an_assisted_chat_alerts_only_when_it_is_overdue(platform, work):
     body = Webhooks().message("Ready?").body
 
     await platform.http.post(shop.webhook, content=body, headers=shop.signed(body))
+    if is_known:
+        wrote = "UPDATE conversations SET staff_wrote_at = created_at WHERE tenant_id = $1"
+        await platform.db.execute(wrote, shop.id)
     await platform.work()
     assert owner.titles == []
 
     await platform.pass_time(hours=5)
     await platform.work()
-    assert sum(each.startswith("Overdue! Chats waiting") for each in owner.titles) == 1
+    titles = [each.partition(":")[0] for each in owner.titles]
+    assert titles == ["Overdue! Chats waiting for a person"] * is_known
 
 
 @pytest.mark.parametrize(

@@ -8,9 +8,11 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from commerce_agent.infrastructure.persistence.work.kinds import (
+    CHECKS,
     KEPT_MONEY,
     KINDS,
     PERSONAL_CHATS,
+    STRANGERS,
     TO_PREPARE,
 )
 from shared.kernel.clock import utc_now
@@ -74,7 +76,7 @@ async def test_badges_and_tabs_agree_with_home_for_each_member(http, work, owner
     each_once = {
         kind.english.title: 1
         for kind in KINDS
-        if kind not in (TO_PREPARE, KEPT_MONEY, PERSONAL_CHATS)
+        if kind not in (TO_PREPARE, KEPT_MONEY, PERSONAL_CHATS, CHECKS, STRANGERS)
     }
     assert await home() == each_once | {"Parcels to pack": 2}
     assert await badges(owner) == {"inbox": 5, "orders": 2, "tickets": 1, "proposals": 2}

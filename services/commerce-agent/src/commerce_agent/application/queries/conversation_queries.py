@@ -118,6 +118,8 @@ class ConversationRow:
     needs_person: bool = False
     is_test: bool = False
     is_assisted: bool = False
+    is_stranger: bool = False
+    """It is assisted, the shop has never answered it, and its contact has no order."""
     is_hand_over_unanswered: bool = False
     orders_to_fulfil: int = 0
     """The number of the customer's paid orders that have not left the shop yet."""

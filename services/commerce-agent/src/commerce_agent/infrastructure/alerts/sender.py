@@ -36,7 +36,7 @@ from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.tables import EXACT_VARIANTS
 from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from commerce_agent.infrastructure.persistence.webhooks.secrets import cipher_of
-from commerce_agent.infrastructure.persistence.work.kinds import KINDS, TICKETS
+from commerce_agent.infrastructure.persistence.work.kinds import CHECKS, KINDS, TICKETS
 from commerce_agent.infrastructure.persistence.work.queries import Condition, is_real, read_items
 from shared.alerts import MAX_ALERT_AGE, whatsapp_alert_task
 from shared.channels.addresses import of_phone
@@ -308,7 +308,7 @@ async def _write_of_work(
         customer = {"tenant": tx.tenant_id, "id": first.customer_id}
         names = (first.number, await tx.connection.scalar(_CUSTOMER_NAME, customer))
         title = f"{title}: {' '.join(filter(None, names))}".removesuffix(": ")
-        if kind is TICKETS:
+        if kind in (TICKETS, CHECKS):
             body = await _ticket_subject(tx, first.id, member.language)
     if work.is_overdue:
         title = f"{OVERDUE_MARK[member.language]} {title}"

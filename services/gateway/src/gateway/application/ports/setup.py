@@ -71,7 +71,7 @@ class SetupProgress:
     alerts: bool = False
     """An owner or admin gets alerts on a device or by WhatsApp."""
     shipping: bool = False
-    """It has chosen what delivery costs."""
+    """It has chosen what delivery costs, or agrees that in each chat."""
     alert_route: bool = True
     """An owner or admin can be told that the number is disconnected."""
 

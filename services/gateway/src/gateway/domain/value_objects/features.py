@@ -13,6 +13,8 @@ class Feature(StrEnum):
     """Assignment, "my chats", mentions, breaks, and tickets that repeat other open work."""
     META = "meta"
     """Meta's templates and rates."""
+    AI_REPLIES = "ai-replies"
+    """The AI's share of the chats, and the staff to whom it hands them over."""
     AI_TESTS = "ai-tests"
     AUDIT_LOG = "audit-log"
     BANK_FEED = "bank-feed"
@@ -35,6 +37,8 @@ class ShopFacts:
     members_with_chats: int = 1
     has_meta_number: bool = False
     has_ai_mode: bool = False
+    is_assisted: bool = False
+    """The AI answers none of its numbers and contacts."""
     used: frozenset[Feature] = frozenset()
     """The features of which the shop has a record."""
 
@@ -46,6 +50,7 @@ def hidden_features(facts: ShopFacts, with_work: Set[str] = frozenset()) -> froz
     """
     shares_chats = facts.members_with_chats > 1
     has_reason = {
+        Feature.AI_REPLIES: not facts.is_assisted,
         Feature.TEAM: shares_chats,
         Feature.NOTES: shares_chats,
         Feature.TICKETS: shares_chats,

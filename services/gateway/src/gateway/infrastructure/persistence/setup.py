@@ -15,6 +15,7 @@ from commerce_agent.domain.value_objects.order_status import EVER_PAID_STATUSES
 from commerce_agent.infrastructure.persistence.delivery import to_delivery_rules
 from commerce_agent.infrastructure.persistence.tenants.repository import insert_tenant, to_selling
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from commerce_agent.infrastructure.persistence.work.chats import IS_SHOP_ASSISTED
 from gateway.application.ports.setup import DemoParts, SetupProgress
 from gateway.domain.value_objects.features import ShopFacts, hidden_features
 from gateway.infrastructure.persistence.shop_facts import load_shop_facts
@@ -50,10 +51,11 @@ _PLAY_MONEY = f"""
               SELECT FROM channels n
               WHERE n.tenant_id = t.id AND n.is_test AND n.session <> '{PLAYGROUND_SESSION}'))))
 """  # noqa: S608 - constants
+_SHIPPING = f"t.selling, t.delivery, {IS_SHOP_ASSISTED} AS is_assisted"
 _DEMO_PARTS = text(
     f"""
     SELECT coalesce({_MODEL_PROVIDER} = 'offline', false) AS demo_model,
-           {_PLAY_MONEY} AS play_money, t.selling, t.delivery
+           {_PLAY_MONEY} AS play_money, {_SHIPPING}
     FROM tenants t WHERE t.id = :tenant
     """  # noqa: S608 - constants
 )
@@ -81,7 +83,7 @@ _PROGRESS = text(
            {HAS_ALERT_ROUTE_SQL} AS alert_route,
            EXISTS (SELECT FROM channels n WHERE n.tenant_id = t.id AND n.kind <> 'simulator'
                    AND n.active AND n.state = 'working') AS whatsapp,
-           t.selling, t.delivery
+           {_SHIPPING}
     FROM tenants t WHERE t.id = :tenant
     """  # noqa: S608 - constants
 )
@@ -165,9 +167,13 @@ class SqlSetup:
 
 
 def _flags(row: Mapping[Any, Any]) -> dict[str, bool]:
-    return {name: value for name, value in row.items() if isinstance(value, bool)}
+    flags = {name: value for name, value in row.items() if isinstance(value, bool)}
+    del flags["is_assisted"]
+    return flags
 
 
 def _has_chosen_shipping(row: Mapping[Any, Any]) -> bool:
+    if row["is_assisted"]:
+        return True  # she agrees each fee in the chat, and the AI quotes none
     basic = to_selling(row["selling"]).shipping
     return chosen_charge(to_delivery_rules(row["delivery"]), basic) is not None

@@ -10,6 +10,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from commerce_agent.application.services.tickets.ticket_service import AI
 from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
 from commerce_agent.domain.value_objects.tenants.role import PRESETS_WITHOUT_CHATS
+from commerce_agent.infrastructure.persistence.work.chats import IS_SHOP_ASSISTED
 from commerce_agent.infrastructure.persistence.work.kinds.tickets import IS_AUTOMATIC
 from gateway.domain.value_objects.features import Feature, ShopFacts
 from shared.kernel.ids import TenantId
@@ -48,6 +49,7 @@ _FACTS: Final = text(
                AS members_with_chats,
            {_has("channels", "r.kind = 'whatsapp_cloud'")} AS has_meta_number,
            {_has("channels", "r.ai_mode IS NOT NULL")} AS has_ai_mode,
+           {IS_SHOP_ASSISTED} AS is_assisted,
            ARRAY[{", ".join(_IS_USED.values())}] AS used
     FROM tenants t WHERE t.id = :tenant
     """  # noqa: S608 - constants

@@ -34,6 +34,8 @@ async def home_page(view: CurrentView) -> Response:
         values["owed"] = await owed_in_total(view)
     if shows("today", Scope.REPORTS_READ):
         values["today"] = await _today(view)
+        if view.region:
+            values["hidden"] = await view.hidden()
     if shows("setup", Scope.TENANT_WRITE) and not view.is_demo:
         values["setup"] = await view.setup.queries.progress(view.tenant_id)
     return await view.page("console/home.html", max_count=MAX_COUNT, **values)

@@ -29,7 +29,7 @@ from commerce_agent.infrastructure.persistence.conversations.filters import (
 )
 from commerce_agent.infrastructure.persistence.helpdesk.tables import drafts, notes, participants
 from commerce_agent.infrastructure.persistence.inbound import unprocessed
-from commerce_agent.infrastructure.persistence.work.kinds import KINDS, MODEL_FAILURES
+from commerce_agent.infrastructure.persistence.work.kinds import KINDS, MODEL_FAILURES, STRANGERS
 from commerce_agent.infrastructure.persistence.work.queries import SqlOpenWork
 from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.database import Database
@@ -53,7 +53,7 @@ class SqlInboxQueries(SqlQueries):
     async def needs_person(self, tenant_id: TenantId) -> int:
         """Count the conversations that wait for staff. Test chats are left out."""
         kinds = (kind for kind in KINDS if kind.badge == "inbox")
-        return sum((await self._work.count(tenant_id, *kinds)).values())
+        return sum((await self._work.count(tenant_id, *kinds, STRANGERS)).values())
 
     async def model_failures(self, tenant_id: TenantId) -> int:
         """Count those of them that wait because no model answered."""

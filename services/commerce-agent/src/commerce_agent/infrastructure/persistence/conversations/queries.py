@@ -44,6 +44,7 @@ from commerce_agent.infrastructure.persistence.turns.step_outcomes import outcom
 from commerce_agent.infrastructure.persistence.work.chats import (
     AWAITS_ANSWER,
     is_agreed_order_due,
+    is_stranger,
     needs_person,
 )
 from shared.channels.attention import Attention
@@ -127,7 +128,7 @@ _CONVERSATIONS = f"""
            k.ai_mode IS NOT DISTINCT FROM 'private' AS customer_is_private,
            c.needs_person, c.is_assisted, c.channel_id IN ({TEST_CHANNELS}) AS is_test,
            CASE WHEN {AWAITS_ANSWER} THEN c.promised_at END AS promised_at,
-           {is_agreed_order_due("c")} AS has_agreed_order,
+           {is_agreed_order_due("c")} AS has_agreed_order, {is_stranger("c")} AS is_stranger,
            coalesce(starts_with(c.owner_reason, '{HANDED_OVER}')
                     AND c.owner_since > coalesce(c.attended_at, '-infinity'), false)
                AS is_hand_over_unanswered,

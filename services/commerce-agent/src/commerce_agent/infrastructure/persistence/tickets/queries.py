@@ -3,7 +3,17 @@
 import builtins
 from typing import Any
 
-from sqlalchemy import Boolean, ColumnElement, RowMapping, Select, func, literal_column, or_, select
+from sqlalchemy import (
+    Boolean,
+    ColumnElement,
+    RowMapping,
+    Select,
+    func,
+    literal_column,
+    or_,
+    select,
+    union_all,
+)
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.application.queries.ticket_queries import TicketFilter, TicketHistoryEntry
@@ -24,7 +34,7 @@ from commerce_agent.infrastructure.persistence.tickets.tables import (
     ticket_templates,
     tickets,
 )
-from commerce_agent.infrastructure.persistence.work.kinds import TICKETS
+from commerce_agent.infrastructure.persistence.work.kinds import CHECKS, TICKETS
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.persistence.mapping import from_row
@@ -59,7 +69,8 @@ class SqlTicketQueries(SqlQueries):
         if not which.include_tests:
             wanted.append(_IS_REAL)
         if not which.include_duplicates:
-            work = TICKETS.items.with_only_columns(tickets.c.id).correlate(None)
+            ids = (kind.items.with_only_columns(tickets.c.id) for kind in (TICKETS, CHECKS))
+            work = union_all(*(each.correlate(None) for each in ids))
             is_work = tickets.c.id.in_(work.params(tenant=tenant_id))
             wanted.append(is_work | tickets.c.status.not_in(UNSOLVED))
         query = self._tickets(tenant_id, *wanted)

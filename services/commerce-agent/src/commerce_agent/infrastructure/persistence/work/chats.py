@@ -5,6 +5,8 @@
 
 from typing import Final
 
+from commerce_agent.application.ports.conversations.message_store import AUTOMATIC
+from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.infrastructure.persistence.tables import (
     HAS_AGREED_SQL,
 )
@@ -19,6 +21,29 @@ AWAITS_REPLY: Final = f"""({NEEDS_PERSON_SQL} AND personal_since IS NULL
          OR waiting_since IS NOT NULL AND (owner <> 'ai' OR trouble IS NOT NULL)))"""
 AWAITS_ANSWER: Final = f"({IS_PROMISED_SQL})"
 AGREED_ORDER_DUE_AT: Final = "agreed_at + interval '10 minutes'"
+IS_SHOP_ASSISTED: Final = f"""(CASE WHEN (
+        SELECT bool_and(number.ai_mode IS NOT DISTINCT FROM '{AiMode.ASSIST}') FROM channels number
+        WHERE number.tenant_id = :tenant AND number.active
+          AND (number.kind <> 'simulator' OR number.ai_mode = '{AiMode.ASSIST}'))
+    THEN NOT EXISTS (
+        SELECT FROM customers contact WHERE contact.tenant_id = :tenant
+          AND contact.ai_mode IN ('{AiMode.ANSWER}', '{AiMode.AFTER_HOURS}'))
+    ELSE false END)"""
+"""The shop has a number, and the AI answers none of its numbers and contacts."""
+
+
+def is_stranger(chat: str) -> str:
+    """Match an assisted chat that the shop has never answered, and whose contact has no order."""
+    return f"""({chat}.is_assisted AND {chat}.staff_wrote_at IS NULL AND {chat}.out_seq = 0
+      AND (SELECT count(*) = 0 FROM (
+        SELECT FROM messages own
+        WHERE own.tenant_id = :tenant AND own.conversation_id = {chat}.id
+          AND own.direction = 'out' AND own.content -> '{AUTOMATIC}' IS NULL
+        UNION ALL
+        SELECT FROM orders placed
+        WHERE placed.tenant_id = :tenant AND placed.customer_id = {chat}.customer_id
+          AND placed.confirmed_at IS NOT NULL
+        LIMIT 1) AS dealings))"""
 
 
 def has_deal(chat: str) -> str:

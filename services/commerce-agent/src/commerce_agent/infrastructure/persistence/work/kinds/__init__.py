@@ -15,6 +15,7 @@ from commerce_agent.infrastructure.persistence.work.kinds.chats import (
     MODEL_FAILURES,
     PERSONAL_CHATS,
     PROPOSALS,
+    STRANGERS,
 )
 from commerce_agent.infrastructure.persistence.work.kinds.money import (
     CASH,
@@ -39,7 +40,10 @@ from commerce_agent.infrastructure.persistence.work.kinds.orders import (
     TO_PREPARE,
     TODAYS_SALES,
 )
-from commerce_agent.infrastructure.persistence.work.kinds.tickets import tickets_besides
+from commerce_agent.infrastructure.persistence.work.kinds.tickets import (
+    checks_besides,
+    tickets_besides,
+)
 
 __all__ = [
     "AGREED_ORDERS",
@@ -47,6 +51,7 @@ __all__ = [
     "APPROVALS",
     "CASH",
     "CHATS",
+    "CHECKS",
     "DEALS",
     "DEBTS",
     "FAILED_BOOKINGS",
@@ -65,6 +70,7 @@ __all__ = [
     "REFUNDS",
     "REQUESTS",
     "RETURNS",
+    "STRANGERS",
     "TICKETS",
     "TODAYS_SALES",
     "TO_PREPARE",
@@ -80,8 +86,9 @@ _ABOVE_TICKETS: Final = (
 )
 _BELOW_TICKETS: Final = (
     *(PROPOSALS, HAND_OVERS, PERSONAL_CHATS),
-    *(TODAYS_SALES, LATER_ORDERS, CASH, UNPAID_SALES, KEPT_MONEY),
+    *(TODAYS_SALES, LATER_ORDERS, CASH, UNPAID_SALES, KEPT_MONEY, STRANGERS),
 )
 TICKETS: Final = tickets_besides(*_ABOVE_TICKETS, *_BELOW_TICKETS)
-KINDS: Final = (*_ABOVE_TICKETS, TICKETS, *_BELOW_TICKETS)
+CHECKS: Final = checks_besides(*_ABOVE_TICKETS, *_BELOW_TICKETS)
+KINDS: Final = (*_ABOVE_TICKETS, TICKETS, CHECKS, *_BELOW_TICKETS)
 """In the order of Home."""

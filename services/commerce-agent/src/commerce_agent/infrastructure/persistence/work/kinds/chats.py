@@ -20,6 +20,7 @@ from commerce_agent.infrastructure.persistence.work.chats import (
     AWAITS_REPLY,
     has_agreed_order,
     has_deal,
+    is_stranger,
 )
 from commerce_agent.infrastructure.persistence.work.kinds.expressions import (
     has_cause,
@@ -93,13 +94,14 @@ _HAS_MARKED_CHAT: Final = exists().where(
     conversations.c.attention.contains([Attention.CANNOT_PAY]),
 )
 
+_AWAITS_STAFF: Final = f"{AWAITS_REPLY} AND trouble IS NULL AND NOT {_HAS_DEAL}"
+_IS_STRANGER: Final = is_stranger("conversations")
+
 CHATS: Final = WorkKind(
     name="chats",
-    items=_chats(
-        f"{AWAITS_REPLY} AND trouble IS NULL AND NOT {_HAS_DEAL}", _WAITS_SINCE, Alerts.OVERDUE
-    ),
+    items=_chats(f"{_AWAITS_STAFF} AND NOT {_IS_STRANGER}", _WAITS_SINCE, Alerts.OVERDUE),
     english=Wording("Chats waiting for a person", "These customers are waiting for your reply."),
-    indonesian=Wording("Chat menunggu dibalas staf", "Pelanggan ini sedang menunggu balasan Anda."),
+    indonesian=Wording("Chat menunggu dibalas", "Pelanggan ini sedang menunggu balasan Anda."),
     icon="inbox",
     item_url="/console/inbox/{id}",
     list_url=_NEEDS_PERSON_TAB,
@@ -108,6 +110,19 @@ CHATS: Final = WorkKind(
     needs_chats=True,
     covers_tickets=has_cause("no_payment_account") & _HAS_MARKED_CHAT,
 )
+
+STRANGERS: Final = WorkKind(
+    name="strangers",
+    items=_chats(f"{_AWAITS_STAFF} AND {_IS_STRANGER}", _WAITS_SINCE, Alerts.NONE),
+    english=Wording("Chats from new numbers", "You have never answered them."),
+    indonesian=Wording("Chat dari nomor baru", "Anda belum pernah membalasnya."),
+    icon="customers",
+    item_url="/console/inbox/{id}",
+    list_url=_NEEDS_PERSON_TAB,
+    is_upcoming=True,
+    needs_chats=True,
+)
+"""Most are advertisements or notices. Her phone has shown them, and she chose not to answer."""
 
 ANSWERS: Final = WorkKind(
     name="answers",
