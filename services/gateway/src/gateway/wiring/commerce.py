@@ -38,6 +38,7 @@ from commerce_agent.application.services.orders.changes import OrderChanges
 from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
 from commerce_agent.application.services.orders.corrections import CorrectionService
 from commerce_agent.application.services.orders.deals import DealService
+from commerce_agent.application.services.orders.debt_reminders import DebtReminderService
 from commerce_agent.application.services.orders.debts import DebtService
 from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.application.services.orders.export import OrderExport
@@ -285,6 +286,7 @@ def build_commerce(resources: Resources) -> CommerceServices:
         debts=DebtService(
             SqlReceivableQueries(database), overviews, manual_payments, SqlDebtQueries(database)
         ),
+        debt_reminders=DebtReminderService(uow, SqlDebtQueries(database), overviews),
         opening_balances=OpeningBalanceService(uow),
         payment_queries=SqlPaymentQueries(database),
         payment_accounts=resources.gateways.accounts,

@@ -73,6 +73,7 @@ from commerce_agent.application.services.orders.cash_orders import CashOrderServ
 from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
 from commerce_agent.application.services.orders.corrections import CorrectionService
 from commerce_agent.application.services.orders.deals import DealService
+from commerce_agent.application.services.orders.debt_reminders import DebtReminderService
 from commerce_agent.application.services.orders.debts import DebtService
 from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.application.services.orders.export import OrderExport
@@ -372,6 +373,7 @@ class CommerceServices:
     receivables: ReceivableQueries
     debt_queries: DebtQueries
     debts: DebtService
+    debt_reminders: DebtReminderService
     opening_balances: OpeningBalanceService
     payment_queries: SqlPaymentQueries
     payment_accounts: PaymentAccountService

@@ -184,9 +184,11 @@ DEFAULT_TEMPLATES: Final[Mapping[NotificationKind, Mapping[str, str]]] = {
         "Still to pay: *{{ amount_due }}* of {{ total }}.\nDue on: {{ due_date? }}",
     },
     NotificationKind.REST_DUE: {
-        "id": "Sisa pembayaran pesanan *{{ number }}*: *{{ amount_due }}*, jatuh tempo "
-        "{{ due_date }}.\n\n{{ how_to_pay? }}",
-        "en": "The rest of order *{{ number }}*, *{{ amount_due }}*, is due on {{ due_date }}.\n\n"
+        "id": "Halo {{ name }}, izin mengingatkan pesanan *{{ number }}* ya:\n{{ items }}\n"
+        "Sisa pembayarannya *{{ amount_due }}*, jatuh tempo {{ due_date }}. Terima kasih 🙏\n\n"
+        "{{ how_to_pay? }}",
+        "en": "Hi {{ name }}, a friendly reminder of order *{{ number }}*:\n{{ items }}\n"
+        "The rest, *{{ amount_due }}*, is due on {{ due_date }}. Thank you 🙏\n\n"
         "{{ how_to_pay? }}",
     },
     NotificationKind.CHANGED: {

@@ -193,7 +193,7 @@ def instructions_text(order: Order, settings: PaymentSettings, language: str, *,
     is_apart = method.is_paid_at_hand_over and (order.is_deposit_due or order.adjustments.credit)
     lines = [payment_head(order, order.due_now, language), words["at_shop" if is_apart else method]]
     if method is PaymentMethod.BANK_TRANSFER:
-        lines += _account_lines(settings, language)
+        lines += account_lines(settings, language)
     if order.due_now.amount in coded_amounts(order):
         lines.append(words["exact"])
     if method.needs_proof:
@@ -211,7 +211,7 @@ def ways_to_pay(settings: PaymentSettings, language: str) -> Iterator[str]:
     words = _words(language)
     if PaymentMethod.BANK_TRANSFER in settings.methods:
         yield words[PaymentMethod.BANK_TRANSFER]
-        yield from _account_lines(settings, language)
+        yield from account_lines(settings, language)
     if PaymentMethod.QRIS in settings.methods:
         yield words[PaymentMethod.QRIS]
     if any(method.needs_proof for method in settings.methods):
@@ -222,7 +222,7 @@ def ways_to_pay(settings: PaymentSettings, language: str) -> Iterator[str]:
         yield words["on_request"].format(methods=either_method(by_provider, language))
 
 
-def _account_lines(settings: PaymentSettings, language: str) -> list[str]:
+def account_lines(settings: PaymentSettings, language: str) -> list[str]:
     line = _words(language)["account"]
     return [
         line.format(bank=account.bank, number=account.number, holder=account.holder)
