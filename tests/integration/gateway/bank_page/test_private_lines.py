@@ -48,7 +48,10 @@ async def test_one_tap_marks_a_line_and_changes_no_profit_and_no_account(bank):
     assert (await bank.holds("bank"), await bank.holds("cash")) == (2_450_000, 0)
     assert await bank.difference() == before
     assert (await bank.compared())["private_lines"] == rupiah(900_000)
-    assert "Matches" in await bank.page()
+    page = await bank.page()
+    assert "Matches" in page
+    parts = re.findall(r'data-part="(\w+)">\s*<span class="money">(.*?)<', page)
+    assert parts == [("private_lines", "+Rp900.000"), ("total", "Rp0")]
 
     await bank.must("POST", f"/bank-lines/{gift}/undo", {})
     assert await shown(bank) == [gift]

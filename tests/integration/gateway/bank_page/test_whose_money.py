@@ -110,6 +110,37 @@ async def test_a_line_that_names_any_other_customer_takes_a_choice(bank, name, o
 
 
 @BOTH_ORDERS
+@pytest.mark.parametrize(
+    ("payer", "other", "sender", "is_linked"),
+    [
+        ("Tika", "Putri", "KARTIKA PUTRI", True),
+        ("Bu Yanti", "Dewi", "DEWI SURYANTI", True),
+        ("Tika", "Kartika Putri", "KARTIKA PUTRI", False),
+        ("Ari", "Putri", "DARI PUTRI", False),
+        ("Siti Rahma", "Aminah", "SITI AMINAH", False),
+    ],
+)
+async def test_a_word_of_the_payers_full_name_is_not_another_customer(
+    bank, payer, other, sender, is_linked, is_line_first
+):
+    await customer(bank, other)
+    hers = await bank.placed(name=payer)
+
+    line = await line_and_receipt(bank, hers, f"CR {sender}", is_line_first=is_line_first)
+
+    assert await bank.is_explained(line) is is_linked
+
+
+@BOTH_ORDERS
+async def test_a_name_that_fits_two_payers_takes_a_choice(bank, is_line_first):
+    putris, _ = [await bank.placed(name=name) for name in ("Putri", "Tika")]
+
+    line = await line_and_receipt(bank, putris, "CR KARTIKA PUTRI", is_line_first=is_line_first)
+
+    assert not await bank.is_explained(line)
+
+
+@BOTH_ORDERS
 @pytest.mark.parametrize(("sender", "is_linked"), [("CR SARI", True), ("CR", False)])
 async def test_beside_an_equal_order_only_her_name_links(bank, sender, is_linked, is_line_first):
     hers, _ = [await bank.placed(name=name) for name in ("Sari", "Budi")]

@@ -37,6 +37,8 @@ from commerce_agent.domain.value_objects.order_status import OrderStatus
 _MAX_OF_A_KIND: Final = 10
 """Recorded, open, exact, near and hinted candidates are limited apart, so none hides another."""
 _MAX_RATED: Final = 25
+_MIN_SHORT_NAME: Final = 4
+"""Fewer letters begin or end a bank's own words by chance, as "Ari" ends "DARI"."""
 
 
 def rank(
@@ -59,10 +61,12 @@ def rank(
 
     words = sender_words(line.text, tenant)
     named = [name for name in customers if name and name <= words]
+    payers = {candidate.payer_words for candidate in found}
+    shared = {name for name in named if any(_may_be_part(name, each, words) for each in payers)}
     likeliest_first = partial(_sort_key, line)
     best = []
     for alike in kinds.values():
-        shortlist = _shortlist(line, alike, words, named, hints)
+        shortlist = _shortlist(line, alike, words, named, shared, hints)
         rated = [_rate(line, each, tenant, arrived) for each in shortlist]
         best += sorted(rated, key=likeliest_first)[:_MAX_OF_A_KIND]
 
@@ -115,7 +119,23 @@ def names_other(
     named = [name for name in customers if name and name <= words]
     if payer and payer <= words:  # "SITI AMINAH" is rather Siti Aminah than Siti
         return any(name > payer for name in named)
-    return bool(named)
+    return any(not _may_be_part(name, payer, words) for name in named)
+
+
+def _may_be_part(name: frozenset[str], payer: frozenset[str], words: set[str]) -> bool:
+    """Check whether a one-word name in a line may be a part of another payer's full name.
+
+    "KARTIKA PUTRI" has Putri's name, but its other word also has Tika's.
+    """
+    if len(name) > 1 or payer <= words:
+        return False
+    others = words - name
+    return all(any(_is_short_for(part, word) for word in others) for part in payer)
+
+
+def _is_short_for(name: str, word: str) -> bool:
+    is_part = word.startswith(name) or word.endswith(name)
+    return name == word or (is_part and len(name) >= _MIN_SHORT_NAME)
 
 
 def _shortlist(
@@ -123,12 +143,17 @@ def _shortlist(
     found: Sequence[Candidate],
     words: set[str],
     named: Sequence[frozenset[str]],
+    shared: Collection[frozenset[str]],
     hints: PayerHints | None,
 ) -> list[Candidate]:
-    """Return the candidates worth rating. A busy shop has thousands of one price."""
+    """Return the candidates worth rating. A busy shop has thousands of one price.
+
+    ``shared`` has those of the ``named`` that may be a part of another candidate's name.
+    """
 
     def is_named(candidate: Candidate) -> bool:
-        return bool(candidate.payer_words) and candidate.payer_words <= words
+        name = candidate.payer_words
+        return bool(name) and name <= words and name not in shared
 
     def is_doubted(candidate: Candidate) -> bool:
         needs_name = candidate.is_from_customer and not candidate.has_code
