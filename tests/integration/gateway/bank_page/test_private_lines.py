@@ -51,7 +51,7 @@ async def test_one_tap_marks_a_line_and_changes_no_profit_and_no_account(bank):
     page = await bank.page()
     assert "Matches" in page
     parts = re.findall(r'data-part="(\w+)">\s*<span class="money">(.*?)<', page)
-    assert parts == [("private_lines", "+Rp900.000"), ("total", "Rp0")]
+    assert parts == [("private_lines", "+Rp900.000"), ("rounding", "+Rp0,35"), ("total", "Rp0")]
 
     await bank.must("POST", f"/bank-lines/{gift}/undo", {})
     assert await shown(bank) == [gift]

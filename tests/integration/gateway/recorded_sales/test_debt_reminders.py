@@ -3,10 +3,15 @@
 import re
 from datetime import timedelta
 from html import unescape
+from uuid import UUID
 
 import pytest
 
+from commerce_agent.domain.entities.proposals.content import PaymentBasis, ProposedPayment
 from commerce_agent.domain.services.customer_texts.delivery import date_text
+from commerce_agent.domain.value_objects.payments import ManualMethod
+from shared.kernel.clock import utc_now
+from shared.kernel.money import Money
 from tests.support.gateway.console import console_member, text_of
 from tests.support.gateway.corrections import rupiah
 from tests.support.money.debts import hidden
@@ -40,12 +45,12 @@ async def test_she_changes_and_sends_one_reminder_for_all_debts(http, stall, own
     text = text_in(dialog)
     today = date_text(now, "id")
     assert text.startswith("Halo Sari, ")
-    assert "• Bon sebelumnya: Rp30.000" in text
+    assert "- Bon sebelumnya: Rp30.000" in text
     assert (
-        f"• 2 × Gamis M ({today}): sisa Rp150.000, tanggal bayar {date_text(promised, 'id')}"
+        f"- 2 × Gamis M ({today}): sisa Rp150.000, tanggal bayar {date_text(promised, 'id')}"
         in text
     )
-    assert f"• 1 × Gamis M ({today}): Rp100.000\nTotal: *Rp280.000*" in text
+    assert f"- 1 × Gamis M ({today}): Rp100.000\nTotal: *Rp280.000*" in text
     assert "a.n." in text
     assert await stall.news() == []
 
@@ -61,8 +66,6 @@ async def test_she_changes_and_sends_one_reminder_for_all_debts(http, stall, own
         ("UPDATE customers SET blocked = true", "you have blocked", False),
         ("UPDATE customers SET ai_mode = 'private', private_since = now()", "private", True),
         ("UPDATE channels SET active = false", "not connected", True),
-        ("UPDATE channels SET kind = 'whatsapp_cloud'", "last 24 hours", True),
-        ("DELETE FROM conversations", "has no chat", True),
     ],
 )
 async def test_it_says_why_it_cannot_be_sent(http, stall, owner, change, reason, has_text):
@@ -80,6 +83,28 @@ async def test_it_says_why_it_cannot_be_sent(http, stall, owner, change, reason,
     assert await stall.news() == []
 
 
+async def test_a_customer_without_a_chat_or_a_number_gets_a_text_to_copy(http, stall, owner):
+    stall.customer = UUID((await stall.must("POST", "/customers", {"name": "Tika"}))["id"])
+    await stall.recorded()
+
+    dialog = await text_of(http, address(stall), owner)
+
+    assert "has no chat" in dialog
+    assert "Copy it" in dialog
+    assert text_in(dialog).startswith("Halo Tika, ")
+
+
+async def test_metas_closed_window_is_named(http, stall, owner, shop):
+    await stall.recorded()
+    cloud = """UPDATE channels SET kind = 'whatsapp_cloud', business_account_id = '1',
+               api_key_ciphertext = 'x', verify_token_ciphertext = 'x' WHERE tenant_id = $1"""
+    await stall.db.execute(cloud, shop.id)
+    old = "UPDATE messages SET sent_at = now() - interval '2 days' WHERE conversation_id = $1"
+    await stall.db.execute(old, stall.chat)
+
+    assert "last 24 hours" in await text_of(http, address(stall), owner)
+
+
 async def test_a_stale_empty_or_unauthorised_reminder_is_not_sent(http, stall, owner, shop):
     sale = await stall.recorded()
     _, packer = await console_member(stall.db, shop, "agent", preset="packing")
@@ -93,10 +118,23 @@ async def test_a_stale_empty_or_unauthorised_reminder_is_not_sent(http, stall, o
     assert await stall.news() == []
 
 
-async def test_it_warns_of_a_chat_that_may_hold_her_payment(http, stall, owner):
-    await stall.recorded()
+@pytest.mark.parametrize("has_card", [True, False])
+async def test_it_warns_of_a_chat_that_may_hold_her_payment(http, stall, owner, has_card):
+    sale = await stall.recorded()
+    await stall.propose(stall.sale())
     assert "Look at the chat first" not in await text_of(http, address(stall), owner)
-    unread = "UPDATE conversations SET reading_due_at = now() + interval '1 hour' WHERE id = $1"
-    await stall.db.execute(unread, stall.chat)
+
+    if has_card:
+        paid = ProposedPayment(
+            order_id=UUID(sale["id"]),
+            amount=Money(100_000, "IDR"),
+            method=ManualMethod.CASH,
+            basis=PaymentBasis.STAFF,
+            paid_at=utc_now(),
+        )
+        await stall.propose(paid)
+    else:
+        unread = "UPDATE conversations SET reading_due_at = now() + '1 hour' WHERE id = $1"
+        await stall.db.execute(unread, stall.chat)
 
     assert "Look at the chat first" in await text_of(http, address(stall), owner)

@@ -219,9 +219,12 @@ async def test_an_assisted_chat_alerts_only_when_a_known_contact_is_overdue(
     body = Webhooks().message("Ready?").body
 
     await platform.http.post(shop.webhook, content=body, headers=shop.signed(body))
+    await platform.work()
     if is_known:
         wrote = "UPDATE conversations SET staff_wrote_at = created_at WHERE tenant_id = $1"
         await platform.db.execute(wrote, shop.id)
+    body = Webhooks().message("Hello?").body
+    await platform.http.post(shop.webhook, content=body, headers=shop.signed(body))
     await platform.work()
     assert owner.titles == []
 

@@ -103,4 +103,4 @@ async def _may_hold_payment(uow: UnitOfWork, conversation: Conversation | None) 
     if conversation.reading_due_at is not None:
         return True
     proposals = await uow.proposals.of_conversation(conversation.id)
-    return any(proposal.kind is ProposalKind.PAYMENT for proposal in proposals)
+    return any(proposal.content.kind is ProposalKind.PAYMENT for proposal in proposals)
