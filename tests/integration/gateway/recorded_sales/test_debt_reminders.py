@@ -131,6 +131,7 @@ async def test_it_warns_of_a_chat_that_may_hold_her_payment(http, stall, owner, 
             method=ManualMethod.CASH,
             basis=PaymentBasis.STAFF,
             paid_at=utc_now(),
+            paid_before=Money(0, "IDR"),
         )
         await stall.propose(paid)
     else:
