@@ -25,6 +25,8 @@ class Movement:
     amount: int
     day: date
     is_reversed: bool = False
+    is_undone_refund: bool = False
+    """True for a reversed refund and its reversal, which only the balances count."""
 
 
 @dataclass(eq=False)
@@ -102,8 +104,8 @@ class Accounts:
     def take_back(self, refund, today):
         """Reverse a refund. Unlike other entries, it stays in the balances of earlier days."""
         refund.is_reversed = True
-        self.book(refund.account, refund.amount, refund.day)
-        self.book(refund.account, -refund.amount, today)
+        self.book(refund.account, refund.amount, refund.day).is_undone_refund = True
+        self.book(refund.account, -refund.amount, today).is_undone_refund = True
 
     def unbooked(self, account, amount):
         """Return the transfers of an amount that the books lack."""

@@ -13,7 +13,8 @@ After every second step the test runs the money rules, and checks that no earlie
 moved. It compares totals, money, stock, net profit, best sellers and spending with a plain model,
 which prices each corrected basket on the terms of its order. Each account must equal a list of what
 came into it and left it, before and after the daily sums are refreshed, and each reported transfer
-must be stored once. At the end it takes each order's and return's next step until all have ended.
+must be stored once. The financial summary of a random period must add up, and equal the model's
+diary. At the end it takes each order's and return's next step until all have ended.
 
 ``MONEY_SEEDS=100-110`` plays other days. A failure prints the steps that led to it, and ``-rP``
 shows how often each step and case happened.
@@ -58,6 +59,7 @@ from tests.support.money.last_steps import AllSteps
 from tests.support.money.records import added
 from tests.support.money.seeds import SEEDS
 from tests.support.money.steps import WEIGHTS, ZONE, NotNow, exact_in, name_of
+from tests.support.money.summary import Diary, check_summary
 
 STEPS = 110
 STEPS_PER_CHANGE = 20
@@ -294,7 +296,7 @@ async def play(steps):
         yield
 
 
-async def check_reports(steps, period, before, settled):
+async def check_reports(steps, diary, period, before, settled):
     """Refresh the reports and return their days. Those before ``settled`` must be as ``before``."""
     shop = steps.shop
     model = steps.model
@@ -309,6 +311,7 @@ async def check_reports(steps, period, before, settled):
     check_books(days, period.last, steps, taxes, costs)
     await check_units_sold(steps, period)
     await check_unpaid_sales(shop, model, costs)
+    await check_summary(steps, diary, period, costs, random.Random(len(steps.log)))
     async with audit_connection(shop.db) as connection:
         assert await audit_database(connection, bounds=NEVER_LATE, rules=RULES) == []
     return days
@@ -321,11 +324,13 @@ async def test_money_stock_and_past_days_stay_right_whatever_happens(shop, seed)
     days = {}
     await steps.open_shop()
     model = steps.model
+    diary = Diary(model)
     first = steps.now.date()
     read_on = first
     is_read = True
     try:
         async for _ in play(steps):
+            diary.note(steps.now.date())
             await check_money(shop, model)
             await check_stock(shop, model)
             await check_bank_lines(steps)
@@ -336,9 +341,9 @@ async def test_money_stock_and_past_days_stay_right_whatever_happens(shop, seed)
             settled = today if is_read else read_on
             is_read = not is_read or today != read_on or len(steps.log) <= len(OPENING)
             if is_read:
-                days = await check_reports(steps, Period(first, today), days, settled)
+                days = await check_reports(steps, diary, Period(first, today), days, settled)
                 read_on = today
-        days = await check_reports(steps, Period(first, today), days, today)
+        days = await check_reports(steps, diary, Period(first, today), days, today)
         await check_all_has_ended(shop)
         await check_difference_to_the_bank(steps)
         print(dict(steps.cases))  # noqa: T201 - shown by -rP

@@ -141,7 +141,6 @@ async def test_profit_keeps_the_cost_of_the_day_and_a_refund_counts_on_its_own(
         {"axis": "Ukuran", "value": "M", "units": 3, "sales": idr(169_000)}
     ]
     assert "Best sellers by Ukuran" in await text_of(api.http, "/console/reports/more", owner)
-    assert "Sales of Rp65" in await text_of(api.http, "/console/reports", owner)
     reader = await a_key(gateway_db, shop, "reports:read")
     assert (await api.ask("GET", "/reports/gross-profit", None, reader)).status_code == 403
 

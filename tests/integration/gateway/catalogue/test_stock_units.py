@@ -142,7 +142,7 @@ async def test_a_top_product_names_each_unit_in_which_it_was_sold(grocery, http,
     [row] = (await grocery.api.must("GET", "/reports/top-products"))["data"]
     assert (row["units"], "unit" in row) == (5, False)
     assert row["by_unit"] == [{"unit": "dus", "quantity": 2}, {"unit": "pcs", "quantity": 3}]
-    for page in ("/console/home", "/console/reports"):
+    for page in ("/console/home", "/console/reports/more"):
         assert "2 dus + 3 pcs" in await text_of(http, page, owner), page
 
 

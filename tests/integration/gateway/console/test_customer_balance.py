@@ -61,7 +61,7 @@ async def test_she_owes_her_receivables_but_not_what_a_courier_holds(shirts, own
 
     listed = await shirts.must("GET", "/receivables")
     assert listed["total"]["amount"] - listed["held_by_couriers"]["amount"] == 450_000
-    assert re.search(r"Owes you</span><strong><span[^>]*>Rp420.000<", page)
+    assert re.search(r"Owed to you</span><strong><span[^>]*>Rp420.000<", page)
     assert re.findall(r'id="owed-([^"]+)"', page) == [late["id"], last["id"]]
     assert "Rp220.000 overdue" in page
     assert "Money that you hold, counted in the balance" in page
@@ -145,7 +145,7 @@ async def test_a_member_who_may_not_manage_orders_sees_no_debts(shirts, gateway_
     member, headers = await console_member(gateway_db, shop, "agent", preset="chat")
     await shirts.must("PATCH", f"/members/{member}", {"rights": []})
 
-    assert "Owes you" not in await text_of(shirts.http, page_of(shirts), headers)
+    assert "Owed to you" not in await text_of(shirts.http, page_of(shirts), headers)
     for url in (f"{page_of(shirts)}/balance", "/console/payments?tab=owed", "/console/price-lists"):
         assert (await shirts.http.get(url, headers=headers)).status_code == 403
 

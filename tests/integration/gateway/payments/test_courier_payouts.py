@@ -281,8 +281,7 @@ async def test_goods_that_left_unpaid_are_all_shown(http, store, owner):
     assert [(c["name"], c["parcels"], c["is_late"]) for c in found["couriers"]] == [
         ("JNE", 1, False)
     ]
-    for url in (PAGE, "/console/reports"):
-        assert re.search(r"(?s)COD on the road.{0,80}Rp312\.000", await text_of(http, url, owner))
+    assert re.search(r"(?s)COD on the road.{0,80}Rp312\.000", await text_of(http, PAGE, owner))
 
 
 async def test_a_late_payout_is_one_line_on_home_until_it_comes(http, store, owner):

@@ -160,7 +160,8 @@ async def test_the_books_agree_and_later_events_leave_a_day_as_it_was(till, http
     await till.post(f"/orders/{second}/refund", amount=1_000)
     await till.db.jump(0)
     assert "\N{MINUS SIGN}Rp1.000" in await text_of(http, "/console/home", owner)
-    assert "DP hangus" in await text_of(http, "/console/reports", owner | INDONESIAN)
+    days = f"?from={till.day(-2)}&to={till.day(0)}"
+    assert "DP hangus" in await text_of(http, f"/console/reports{days}", owner | INDONESIAN)
     await till.close(-2, 0)
 
     placed = await till.read("orders/export", -2)

@@ -1,4 +1,4 @@
-"""The first page of reports adds up, and Home counts each piece of work once."""
+"""The first page of reports reads little, and Home counts each piece of work once."""
 
 import re
 from datetime import timedelta
@@ -11,51 +11,12 @@ from tests.support.gateway.console import owner as owner
 from tests.support.gateway.shirt_shop import shirts as shirts
 
 
-def lines(page, name):
-    """Return the labels and signed amounts of a card's sum."""
-    card = page.partition(f'data-report="{name}"')[2].partition("</dl>")[0]
-    found = re.findall(r"<dt[^>]*>\s*([^<]*?)\s*</dt>\s*<dd[^>]*>\s*(.*?)\s*</dd>", card)
-    return [(k, int(re.sub(r"[Rp.]", "", v.replace("\N{MINUS SIGN}", "-")))) for k, v in found]
-
-
 async def work(shop, member):
     home = await text_of(shop.http, "/console/home", member)
     return dict(re.findall(r'id="task-(\w+)".*?class="badge \w+">(\d+)<', home, re.DOTALL))
 
 
-async def test_deposits_a_cancellation_and_an_exchange_add_up(shirts, owner):
-    await shirts.pay(await shirts.placed(M=4), 250_000, "bank_transfer", allow_partial=True)
-    for keeps, amount in ((False, 65_000), (True, 20_000)):
-        order = await shirts.placed(M=1)
-        await shirts.pay(order, amount, "bank_transfer", allow_partial=True)
-        await shirts.do(order, "cancel", keep_deposit=keeps)
-    swap = await shirts.received(await shirts.shipped(M=1), "M", "L")
-    await shirts.step(swap, "replace")
-    await shirts.refund(await shirts.paid(M=2), units=1)
-
-    page = await text_of(shirts.http, "/console/reports", owner)
-
-    assert "Paid orders: 2, on average Rp150.000" in page
-    assert lines(page, "sales") == [
-        ("Sales", 300_000),
-        ("Deposits and instalments on open orders", 250_000),
-        ("Deposits kept", 20_000),
-        ("Overpaid or cancelled", 65_000),
-        ("Refunds", -100_000),
-        ("Money received", 535_000),
-    ]
-    assert [amount for _, amount in lines(page, "cash")] == [335_000, 200_000, 535_000]
-    book = await text_of(shirts.http, "/console/payments?tab=received", owner)
-    assert re.search(r'data-key="bank_transfer">\s*Rp335.000', book)
-    assert lines(page, "gross-profit")[:2] == [("Sales", 300_000), ("Deposits kept", 20_000)]
-    *parts, profit = (amount for _, amount in lines(page, "gross-profit"))
-    assert (sum(parts), profit) == (profit, (await shirts.profits())[1])
-    assert (page.count("data-report="), ".csv" in page) == (4, False)
-
-
-async def test_an_empty_first_page_has_no_card_and_reads_no_other_report(
-    http, owner, gateway_db, shop, monkeypatch
-):
+async def test_an_empty_first_page_reads_no_other_report(http, owner, monkeypatch):
     read = []
     series = Reports._series
 
@@ -66,9 +27,8 @@ async def test_an_empty_first_page_has_no_card_and_reads_no_other_report(
     monkeypatch.setattr(Reports, "_series", spy)
     page = await text_of(http, "/console/reports", owner)
 
-    assert "data-report=" not in page
-    assert "sales" in read
-    assert not {"funnel", "outcomes", "responses", "ai_cost", "ratings"} & set(read)
+    assert "<span>Turnover</span><strong>Rp0</strong>" in page
+    assert read == []
     last = utc_now().astimezone(ZoneInfo("Asia/Jakarta")).date().replace(day=1) - timedelta(days=1)
     assert re.search(rf'from={last.replace(day=1)}&amp;to={last}"\s*>Last month', page)
 

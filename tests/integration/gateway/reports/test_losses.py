@@ -12,6 +12,7 @@ from tests.support.gateway.console import console_member, text_of
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.returns import idr
 from tests.support.gateway.shirt_shop import shirts as shirts
+from tests.support.gateway.summary import summary_of
 
 LOSSES = "/console/products/stock/losses"
 
@@ -51,8 +52,9 @@ async def test_a_stocktake_loses_missing_units_at_their_cost(shirts, owner):
         ("counted", 5),
         ("counted", 0),
     ]
-    page = await text_of(shirts.http, "/console/reports", owner)
-    assert "<dt>Goods lost in stock counts</dt><dd>\N{MINUS SIGN}Rp300.000</dd>" in page
+    assert (await summary_of(shirts.http, owner))["profit"][
+        "Goods lost in stock counts"
+    ] == -300_000
 
 
 async def test_other_changes_of_the_count_lose_nothing(shirts, owner):

@@ -13,7 +13,7 @@ from tests.support.gateway.console import owner as owner
 from tests.support.gateway.reports import at
 from tests.support.gateway.reports import books as books
 
-PAGE = "/console/reports?from=2026-03-01&to=2026-03-31"
+PAGE = "/console/reports/more?from=2026-03-01&to=2026-03-31"
 
 
 async def a_lost_chat(books, when, reason, *, item="", basket=0, answered_by="ai"):
@@ -70,11 +70,10 @@ async def test_reasons_come_with_their_chats_and_baskets(books, http, owner, age
         "boba",
     ):
         assert text in card
-    more = await text_of(http, PAGE.replace("?", "/more?"), owner)
-    assert "/console/reports/lost-sales.csv" in more
-    assert "25%" in more.partition('data-report="ai-share"')[2].partition("data-report=")[0]
+    assert "/console/reports/lost-sales.csv" in page
+    assert "25%" in page.partition('data-report="ai-share"')[2].partition("data-report=")[0]
     assert 'data-report="missed-searches"' not in page
-    download = PAGE.replace("?", "/lost-sales.csv?")
+    download = PAGE.replace("/more?", "/lost-sales.csv?")
     assert "Harga" in await text_of(http, download, owner | INDONESIAN)
     assert (await http.get(PAGE, headers=agent)).status_code == 403
 

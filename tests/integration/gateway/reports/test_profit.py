@@ -11,6 +11,7 @@ from tests.support.gateway.console import owner as owner
 from tests.support.gateway.console import text_of
 from tests.support.gateway.returns import idr
 from tests.support.gateway.shirt_shop import shirts as shirts
+from tests.support.gateway.summary import summary_of
 
 
 @pytest.mark.quick
@@ -26,10 +27,8 @@ async def test_a_cod_sale_earns_its_shipping_less_the_couriers_fee(shirts, owner
     assert await shirts.spent() == 112_000
     assert await shirts.ranking("payment-methods", "method", "sales") == [("cod", idr(96_640))]
     assert ("bank_transfer",) in await shirts.ranking("cash-book", "method")
-    page = await text_of(shirts.http, "/console/reports", owner)
-    for label, amount in (("Money received", "96.640"), ("Net profit", "36.640")):
-        assert f"<span>{label}</span><strong>Rp{amount}</strong>" in page
-    assert "Paid orders: 1, on average Rp112.000" in page
+    summary = await summary_of(shirts.http, owner)
+    assert (summary["money"]["Money in"], summary["profit"]["Net profit"]) == (96_640, 36_640)
     home = await text_of(shirts.http, "/console/home", owner)
     assert "<span>Money received</span><strong>Rp96.640</strong>" in home
     page = await text_of(shirts.http, f"/console/orders/{order['id']}", owner)
@@ -149,9 +148,7 @@ async def test_sales_that_wait_for_payment_are_lines_of_their_own(shirts, owner)
         "delivered": (1, 234_000, 92_000),
         "shipped": (1, 123_000, 52_000),
     }
-    page = await text_of(shirts.http, "/console/reports", owner)
-    assert "Delivered, not yet paid" in page
-    assert "Profit that waits: Rp92.000" in page
+    assert (await summary_of(shirts.http, owner))["profit"]["Net profit"] == 92_000 + 52_000
 
     await shirts.pay(order, 234_000)
     assert (await unpaid(shirts)).keys() == {"shipped"}
@@ -208,8 +205,7 @@ async def test_other_income_is_a_line_of_the_net_profit(shirts, owner):
 
     parts = await shirts.total("gross-profit", "income", "other_income", "net_profit")
     assert parts == (0, 150_000, 150_000)
-    page = await text_of(shirts.http, "/console/reports", owner)
-    assert "<dt>Other income</dt><dd>+Rp150.000</dd>" in page
+    assert (await summary_of(shirts.http, owner))["money"]["Other income"] == 150_000
 
 
 async def test_rent_that_is_entered_late_shows_in_its_own_month(shirts, owner):
@@ -221,8 +217,7 @@ async def test_rent_that_is_entered_late_shows_in_its_own_month(shirts, owner):
     assert await shirts.total("gross-profit", "net_profit", "late_expenses") == (-500_000, -500_000)
     then = f"?to={paid_at.date() + timedelta(days=1)}"
     assert await shirts.total(f"gross-profit{then}", "net_profit", "late_expenses") == (0, 500_000)
-    page = await text_of(shirts.http, f"/console/reports{then}", owner)
-    assert "\N{MINUS SIGN}Rp500.000" in page.partition("on the day they were paid")[2]
+    assert (await summary_of(shirts.http, owner, then))["money"]["Rent"] == 500_000
 
 
 async def test_the_order_export_names_every_payment(shirts):

@@ -59,8 +59,8 @@ async def run_timer(sale, order_id):
 async def test_every_page_shows_the_same_figure(sale, held):
     order = await sale.tab(100_000)
 
-    assert "Owes you Rp60.000" in await her_page(sale)
-    assert "Owes you Rp60.000" in await words(sale, f"/console/inbox/{sale.chat.id}")
+    assert "Owed to you Rp60.000" in await her_page(sale)
+    assert "Owed to you Rp60.000" in await words(sale, f"/console/inbox/{sale.chat.id}")
     assert "You are still owed Rp60.000" in await sale.page("/console/home")
     debtors = await sale.page("/console/payments?tab=owed")
     assert "Rp60.000" in debtors

@@ -36,8 +36,9 @@ async def listed(api, query=""):
 
 
 async def sums_shown(http, owner, customer):
-    pages = ("/console/home", UNPAID, "/console/payments", OWED, f"/console/customers/{customer}")
-    pattern = r"(?:still owed|Customers owe you|Owes you)(?:\s|<[^>]+>)*(Rp[\d.]*\d)"
+    her_page = f"/console/customers/{customer}"
+    pages = ("/console/home", UNPAID, "/console/payments", OWED, her_page, "/console/reports")
+    pattern = r"(?:still owed|Owed to you)(?:\s|<[^>]+>)*(Rp[\d.]*\d)"
     found = [re.search(pattern, await text_of(http, url, owner)) for url in pages]
     return {match and match[1] for match in found}
 
@@ -60,7 +61,6 @@ async def test_recorded_sales_are_owed_whatever_became_of_their_goods(sale, http
     assert await listed(work) == owed, "a debt is missing"
     assert await sums_shown(http, owner, sale.customer) == {"Rp600.000"}
     debts, waiting = (await sale.page(UNPAID)).split("Waiting for payment, and not owed yet")
-    assert "Has goods for Rp300.000" in debts
     assert re.findall(r'<tr id="o([^"]+)"', waiting) == [may_expire["number"]]
     assert re.search(r"Unpaid <b[^>]*>4<", debts)
     statement = await http.get(f"/console/customers/{sale.customer}/balance", headers=owner)
@@ -110,9 +110,9 @@ async def test_what_is_a_customers_debt_and_what_is_not(shirts, http, owner, gat
 
     owed = {old["id"]: 185_000, with_deposit["id"]: 150_000, taken["id"]: 100_000}
     assert list((await listed(shirts)).items()) == list(owed.items())
-    assert await sums_shown(http, owner, shirts.customer) == {"Rp405.000"}  # less her Rp30.000
+    assert await sums_shown(http, owner, shirts.customer) == {"Rp255.000"}  # less her Rp30.000
     page = await text_of(http, OWED, owner)
-    assert "Has goods for Rp255.000" in page
+    assert "Rp150.000 not handed over" in page
 
     body = {"method": "cash", "amount": idr(435_000), "all_debts": True}
     await shirts.must("POST", f"/customers/{shirts.customer}/record-payment", body)

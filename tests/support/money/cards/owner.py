@@ -59,7 +59,7 @@ class CardOwner:
         """Return what a customer's page says she owes, less her money that pays no order."""
         page = await self.phone.open(f"/console/customers/{customer.id}")
         text = label_of(page.body).replace(".", "")
-        owed = re.search(r"Owes you ?Rp(\d+)", text)
+        owed = re.search(r"Owed to you ?Rp(\d+)", text)
         held = re.search(r"You hold Rp(\d+)", text)
         return int(owed[1] if owed else 0) - int(held[1] if held else 0)
 

@@ -282,7 +282,9 @@ class TwinShop:
         for name in self.chats:
             url = f"/console/customers/{self.ids[name]}"
             page = LexborHTMLParser(await text_of(self.http, url, self.members[0]))
-            shown[name] = re.findall(r"(Owes you|You hold)\s*(Rp[\d.]*\d)", page.body.text())
+            shown[name] = re.findall(
+                r"(Owed to you|not handed over|You hold)\s*(Rp[\d.]*\d)", page.body.text()
+            )
         return shown
 
     async def _with_ids(self, tap):

@@ -55,6 +55,7 @@ from commerce_agent.application.services.payments.sandbox_page import SandboxPag
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.application.services.reports.cash_book import CashBookService
+from commerce_agent.application.services.reports.financial_summary import FinancialSummaryService
 from commerce_agent.application.services.reports.report_service import ReportService
 from commerce_agent.application.services.restore_review import RestoreReviewService
 from commerce_agent.application.services.returns.counter_returns import (
@@ -108,6 +109,7 @@ from commerce_agent.infrastructure.persistence.orders.receivables import SqlRece
 from commerce_agent.infrastructure.persistence.payments.proofs import SqlPaymentCheckQueries
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
 from commerce_agent.infrastructure.persistence.reports.cash_book import SqlCashBookQueries
+from commerce_agent.infrastructure.persistence.reports.summary import SqlSummaryQueries
 from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
 from commerce_agent.infrastructure.persistence.returns.queries import SqlReturnQueries
 from commerce_agent.infrastructure.persistence.shipments import SqlShipmentQueries
@@ -220,6 +222,9 @@ def build_commerce(resources: Resources) -> CommerceServices:
         pictures=ProductImageService(resources.media, product_service),
         catalogue_sheets=catalogue_sheets,
         customer_queries=customers,
+        financial_summaries=FinancialSummaryService(
+            SqlSummaryQueries(database), SqlSupplierDebtQueries(database)
+        ),
         reports=ReportService(
             SqlReportTotals(database), SqlTenantQueries(database), products, files, utc_now
         ),

@@ -97,6 +97,7 @@ from commerce_agent.application.services.proposals.service import ProposalServic
 from commerce_agent.application.services.proposals.simulated_owner import SimulatedOwner
 from commerce_agent.application.services.quick_reply_service import QuickReplyService
 from commerce_agent.application.services.reports.cash_book import CashBookService
+from commerce_agent.application.services.reports.financial_summary import FinancialSummaryService
 from commerce_agent.application.services.reports.report_service import ReportService
 from commerce_agent.application.services.restore_review import RestoreReviewService
 from commerce_agent.application.services.returns.counter_returns import (
@@ -382,6 +383,7 @@ class CommerceServices:
     feed_webhook: FeedWebhook
     sandbox_page: SandboxPage
     reports: ReportService
+    financial_summaries: FinancialSummaryService
     cash_book: CashBookService
     expenses: ExpenseService
     supplier_debts: SupplierDebtQueries

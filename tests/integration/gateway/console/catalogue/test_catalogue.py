@@ -171,8 +171,7 @@ async def test_reports_and_the_profile_show_a_sale(http, books, owner):
     march = "?from=2026-03-01&to=2026-03-31"
 
     page = (await http.get(f"/console/reports{march}", headers=owner)).text
-    assert "<strong>Rp145.000</strong>" in page
-    assert "\N{MINUS SIGN}Rp5.000" in page
+    assert "<span>Money out</span><strong>Rp5.000</strong>" in page
     more = (await http.get(f"/console/reports/more{march}", headers=owner)).text
     assert "The AI found no good answer" in more
     for address in set(re.findall(r'href="(/console/reports/(?!lost)[\w-]+\.csv[^"]+)"', more)):

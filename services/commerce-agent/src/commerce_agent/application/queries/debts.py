@@ -28,10 +28,18 @@ class Debt:
     has_goods: bool
     has_waiting_proof: bool
     is_opening_balance: bool
+    has_left: bool = True
+    """False for an order that is yet to be shipped or handed over."""
 
     @property
     def uncovered(self) -> Money:
         return Money(self.amount.amount - self.covered.amount, self.amount.currency)
+
+
+def due_for_later(debts: Sequence[Debt]) -> int:
+    """Return what is due for goods that have not left. Held money covers the others first."""
+    uncovered = sum(debt.uncovered.amount for debt in debts)
+    return min(uncovered, sum(debt.amount.amount for debt in debts if not debt.has_left))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -45,6 +53,8 @@ class Debtor:
     """The oldest first."""
     unapplied: Money
     """Their money that pays no order. It lowers `balance`, but not `total`."""
+    for_later: int = 0
+    """The part of `balance`, in minor units, for orders that are yet to be handed over."""
 
     @property
     def is_walk_in(self) -> bool:
@@ -97,6 +107,13 @@ class DebtSums:
     total: Money
     overdue: Money
     with_goods: Money
+    for_later: int = 0
+    """The part of `total`, in minor units, for orders that are yet to be handed over."""
+
+    @property
+    def owed(self) -> Money:
+        """What the console calls "Owed to you": the debts for goods that have left."""
+        return Money(self.total.amount - self.for_later, self.total.currency)
 
 
 class DebtQueries(Protocol):

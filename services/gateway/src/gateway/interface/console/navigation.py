@@ -354,7 +354,12 @@ MENU: Final = (
         feature=Feature.BROADCASTS,
     ),
     _section("tickets", N_("Tickets"), Scope.TICKETS_READ, feature=Feature.TICKETS),
-    _section("reports", N_("Reports"), Scope.REPORTS_READ),
+    _section(
+        "reports",
+        N_("Reports"),
+        Scope.REPORTS_READ,
+        about=N_("Turnover, profit and loss, and the month's financial summary"),
+    ),
     _AI,
     _section(
         "settings",

@@ -7,8 +7,8 @@ from datetime import date, timedelta
 from typing import Annotated, Any, Final
 
 from fastapi import Query, Response
+from fastapi.responses import RedirectResponse
 
-from commerce_agent.application.ports.cash_book import CashBookFilter
 from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.queries.conversation_queries import (
     ConversationFilter,
@@ -16,6 +16,10 @@ from commerce_agent.application.queries.conversation_queries import (
 )
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from commerce_agent.application.services.reports.chat_rows import LostSalesRow
+from commerce_agent.application.services.reports.financial_summary import (
+    FinancialSummary,
+    FinancialSummaryService,
+)
 from commerce_agent.application.services.reports.lost_sales import LostReason
 from commerce_agent.application.services.reports.report_service import Reports, ReportService
 from commerce_agent.domain.value_objects.reports.period import BadPeriod, Interval, Period
@@ -24,6 +28,8 @@ from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.console.downloads import TranslatedFiles
 from gateway.interface.console.routing import console_router
+from gateway.interface.console.summary.pdf import sheet_pdf
+from gateway.interface.console.summary.sheet import sheet_of
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.controllers.crm.reports.report_controller import REPORTS, download
 from gateway.interface.http.audit_actor import audit_export
@@ -37,40 +43,53 @@ router = console_router("/console/reports", Scope.REPORTS_READ)
 FirstDay = Annotated[str, Query(alias="from")]
 LastDay = Annotated[str, Query(alias="to")]
 
-_MAIN: Final = (
-    "sales",
-    "charges",
-    "gross-profit",
-    "unpaid-sales",
-    "top-products",
-    "lost-sales",
-    "missed-searches",
-)
-# "costs" has the AI's cost
-_NOT_UNDER_MORE: Final = ("lost-sales", "missed-searches", "unpaid-sales", "ai-cost")
+# The summary has the profit and the debts, and "costs" has the AI's cost.
+_NOT_UNDER_MORE: Final = ("gross-profit", "unpaid-sales", "ai-cost")
 _MAX_EXPORTED_ROWS: Final = 200
 _REFRESH_SECONDS: Final = 5.0
+_OFFERED_MONTHS: Final = 12
 
 
 @router.get("")
-async def reports_page(view: CurrentView, first: FirstDay = "", last: LastDay = "") -> Response:
-    values = await _read(view, view.reports, first, last, _MAIN)
-    reports = values["reports"]
-    period = reports.period
-    book = await view.cash_book.open(view.tenant_id, period.first, period.last, CashBookFilter())
-    lost = values["lost_sales"].rows
-    missed = values["missed_searches"].rows
-    demand = Counter({(row.reason, item): n for row in lost for item, n in row.asked_for.items()})
-    demand |= Counter({(LostReason.NOT_SOLD_HERE, row.query): row.searches for row in missed})
-    return await view.page(
-        "console/reports/overview.html",
-        unmet_demand=demand.most_common(),
-        lost_chats=await _chats_of(view, lost),
-        cash=await book.totals(),
-        before=(await reports.previous.sales()).total,
-        owed=await view.receivables.list(view.tenant_id, limit=1),
-        **values,
+async def reports_page(
+    view: CurrentView,
+    summaries: Service[FinancialSummaryService],
+    first: FirstDay = "",
+    last: LastDay = "",
+) -> Response:
+    values = await _read(view, view.reports, first, last, ())
+    values |= {"sheet": None, "without_cost": ()}
+    if values["reports"].is_complete:
+        summary = await _summary(view, summaries, values["reports"])
+        values["sheet"] = sheet_of(summary)
+        values["without_cost"] = summary.costs.without_cost if summary.costs else ()
+    return await view.page("console/reports/summary.html", **values)
+
+
+@router.get("/summary.pdf")
+async def summary_pdf(
+    view: CurrentView,
+    summaries: Service[FinancialSummaryService],
+    first: FirstDay = "",
+    last: LastDay = "",
+) -> Response:
+    reports = await _open(view, view.reports, first, last)
+    if not reports.is_complete:  # the page says why there is no summary yet
+        return RedirectResponse(f"/console/reports?{view.request.url.query}", 303)
+    sheet = sheet_of(await _summary(view, summaries, reports))
+    await audit_export(view.request, view.caller, view.tenant_id, ExportKind.REPORT, "summary")
+    name = f"{reports.shop.slug}-{reports.period.first}-{reports.period.last}.pdf"
+    return Response(
+        sheet_pdf(sheet, shop=reports.shop.name, title=_("Financial summary")),
+        media_type="application/pdf",
+        headers={"content-disposition": f'attachment; filename="{name}"'},
     )
+
+
+async def _summary(
+    view: View, summaries: FinancialSummaryService, reports: Reports
+) -> FinancialSummary:
+    return await summaries.read(reports, with_costs=view.caller.may(Scope.PRODUCTS_WRITE))
 
 
 async def _chats_of(
@@ -91,8 +110,16 @@ async def more_reports_page(
 ) -> Response:
     values = await _read(view, service, first, last, REPORTS.keys() - _NOT_UNDER_MORE)
     month_costs = (await values["reports"].this_month.costs()).total
+    lost = values["lost_sales"].rows
+    missed = values["missed_searches"].rows
+    demand = Counter({(row.reason, item): n for row in lost for item, n in row.asked_for.items()})
+    demand |= Counter({(LostReason.NOT_SOLD_HERE, row.query): row.searches for row in missed})
     return await view.page(
-        "console/reports/page.html", month_costs=month_costs, has_downloads=True, **values
+        "console/reports/page.html",
+        month_costs=month_costs,
+        unmet_demand=demand.most_common(),
+        lost_chats=await _chats_of(view, lost),
+        **values,
     )
 
 
@@ -120,7 +147,12 @@ async def _read(
         problem = error_message(error)
         reports = await _open(view, service, "", "")
     reports = reports.by(_readable_interval(reports.period))
-    return {"reports": reports, "problem": problem, "presets": _presets(reports.today)} | {
+    choices = {
+        "presets": _presets(reports.today),
+        "months": _months_before(reports.today),
+        "by_month": Interval.MONTH,
+    }
+    return {"reports": reports, "problem": problem, **choices} | {
         name.replace("-", "_"): await REPORTS[name].read(reports)
         for name in names
         if view.caller.may(REPORTS[name].scope)
@@ -128,14 +160,22 @@ async def _read(
 
 
 def _presets(today: date) -> list[tuple[str, Period]]:
-    month_end = today.replace(day=1) - timedelta(days=1)
     return [
+        (_("This month"), Period(today.replace(day=1), today)),
+        (_("Last month"), _months_before(today)[0]),
         (_("Today"), Period(today, today)),
         (_("7 days"), Period(today - timedelta(days=6), today)),
-        (_("30 days"), Period(today - timedelta(days=29), today)),
-        (_("This month"), Period(today.replace(day=1), today)),
-        (_("Last month"), Period(month_end.replace(day=1), month_end)),
+        (_("This year"), Period(today.replace(month=1, day=1), today)),
     ]
+
+
+def _months_before(day: date) -> list[Period]:
+    """List the latest months that have ended, the newest first."""
+    months = []
+    for _month in range(_OFFERED_MONTHS):
+        day = day.replace(day=1) - timedelta(days=1)
+        months.append(Period(day.replace(day=1), day))
+    return months
 
 
 async def _open(
@@ -145,6 +185,8 @@ async def _open(
         days = [date.fromisoformat(text) if text else None for text in (first, last)]
     except ValueError as error:
         raise BadPeriod from error
+    if not any(days):
+        days[0] = service.now().astimezone(view.zone).date().replace(day=1)
     return await service.open(view.tenant_id, *days, limit=limit, refresh_seconds=_REFRESH_SECONDS)
 
 

@@ -85,14 +85,6 @@ def interval_name(start: date, interval: Interval) -> str:
     return str(format_date(start, "MMM y", locale=current_language.get().value))
 
 
-def change_since(now: float, before: float) -> str:
-    """Compare a figure with the period before; empty if there is nothing to compare with."""
-    if before <= 0:
-        return ""
-    change = format_percent(now / before - 1, "+#,##0%;-#,##0%", current_language.get().value)
-    return _("%(change)s on the period before", change=change)
-
-
 def hand_over_reason(reason: str) -> str:
     """Put a reason into words. It is a code of the platform, or the model's own text."""
     if reason.startswith(("llm_", "model_")) and reason != "llm_budget_spent":
@@ -130,9 +122,7 @@ FILTERS: Final = {
         percent,
         time_taken,
         interval_name,
-        change_since,
         hand_over_reason,
         lost_reason,
-        unpaid_stage,
     )
 }

@@ -64,6 +64,7 @@ from gateway.interface.controllers.crm.reports import (
     expense_controller,
     money_account_controller,
     report_controller,
+    summary_controller,
 )
 from gateway.interface.controllers.crm.setup import (
     ai_test_controller,
@@ -120,6 +121,7 @@ CRM_ROUTERS = tuple(
         notification_controller,
         whatsapp_template_controller,
         report_controller,
+        summary_controller,
         cash_book_controller,
         expense_controller,
         activity_controller,

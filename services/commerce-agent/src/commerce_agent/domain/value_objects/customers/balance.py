@@ -21,7 +21,7 @@ class OwedOrder:
     is_overdue: bool
     has_waiting_proof: bool
     is_opening_balance: bool = False
-    has_goods: bool = False
+    has_left: bool = True
 
     @property
     def is_met_by_held(self) -> bool:
@@ -41,11 +41,18 @@ class CustomerBalance:
     """The oldest first."""
     held: Money
     """The customer's money that pays no order yet."""
+    for_later: int = 0
+    """The part of `owed`, in minor units, for orders that are yet to be handed over."""
 
     @property
     def owed(self) -> Money:
         """What the customer owes after `held`."""
         return Money(max(self._net, 0), self.currency)
+
+    @property
+    def for_goods(self) -> Money:
+        """The part of `owed` for goods that have left."""
+        return Money(self.owed.amount - self.for_later, self.currency)
 
     @property
     def credit(self) -> Money:

@@ -18,7 +18,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.queries.debts import Debt, Debtor, DebtSums
+from commerce_agent.application.queries.debts import Debt, Debtor, DebtSums, due_for_later
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId
@@ -26,6 +26,7 @@ from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.orders.debt_rule import IS_DEBT, OLDEST_FIRST
+from commerce_agent.infrastructure.persistence.orders.departures import LEFT_AT
 from commerce_agent.infrastructure.persistence.orders.held_money import (
     covers,
     is_met_by_held,
@@ -57,20 +58,27 @@ class SqlDebtQueries(SqlQueries):
             cover = covers(tenant_id)
             debts = orders.outerjoin(cover, cover.c.id == orders.c.id)
             due = due - func.coalesce(cover.c.covered, 0)
-        query = select(
-            func.count(_BUYER.distinct()).label("debtors"),
+        # As `due_for_later`.
+        for_later = func.least(_sum(due), _sum(orders.c.outstanding, LEFT_AT.is_(None)))
+        each = select(
             _sum(due).label("total"),
             _sum(due, is_overdue(tenant_id)).label("overdue"),
             _sum(due, _HAS_GOODS).label("with_goods"),
-            select(tenants.c.currency).where(tenants.c.id == tenant_id).label("currency"),
+            for_later.label("for_later"),
         )
-        query = query.select_from(debts).where(_debts_of(tenant_id), due > 0)
+        buyers = each.select_from(debts).where(_debts_of(tenant_id)).group_by(_BUYER).subquery()
+        query = select(
+            func.count().label("debtors"),
+            *(_sum(column).label(column.name) for column in buyers.c),
+            select(tenants.c.currency).where(tenants.c.id == tenant_id).label("currency"),
+        ).where(buyers.c.total > 0)
         row = (await self._execute(tenant_id, query)).one()
         return DebtSums(
             count=row.debtors,
             total=Money(row.total, row.currency),
             overdue=Money(row.overdue, row.currency),
             with_goods=Money(row.with_goods, row.currency),
+            for_later=row.for_later,
         )
 
     async def list(
@@ -151,6 +159,7 @@ async def _read_debtors(
                 customer_phone=person.phone,
                 debts=own,
                 unapplied=Money(held[person.id], currency),
+                for_later=due_for_later(own),
             )
             debtors.append(debtor)
     return debtors
@@ -168,6 +177,7 @@ async def _read_debts(
             orders.c.confirmed_at.label("placed_at"),
             is_overdue(tenant_id).is_(True).label("is_overdue"),
             _HAS_GOODS.label("has_goods"),
+            LEFT_AT.is_not(None).label("has_left"),
             orders.c.proof_at.is_not(None).label("has_waiting_proof"),
         )
         .where(_debts_of(tenant_id), orders.c.customer_id.in_(customer_ids))

@@ -67,6 +67,25 @@ $$;
 CREATE TRIGGER orders_follow_status BEFORE UPDATE OF status ON orders
 FOR EACH ROW EXECUTE FUNCTION orders_follow_status();
 
+-- Store when the goods were marked as shipped or handed over. An undo clears it. Its name makes it
+-- run after orders_follow_status.
+CREATE FUNCTION mark_departure() RETURNS trigger
+LANGUAGE plpgsql AS $$
+BEGIN
+    IF NEW.fulfilment_status IN ('unfulfilled', 'processing')
+       OR NEW.fulfilment_status = 'shipped' AND NEW.delivery ->> 'method' = 'pick_up' THEN
+        NEW.marked_left_at := NULL;
+    ELSE
+        NEW.marked_left_at := coalesce(OLD.marked_left_at, platform_now());
+    END IF;
+    RETURN NEW;
+END
+$$;
+
+CREATE TRIGGER orders_mark_departure BEFORE UPDATE ON orders
+FOR EACH ROW WHEN (OLD.fulfilment_status <> NEW.fulfilment_status)
+EXECUTE FUNCTION mark_departure();
+
 -- Check at commit that an order's subtotal is the sum of its lines, which separate statements
 -- write.
 CREATE FUNCTION orders_add_up() RETURNS trigger

@@ -115,7 +115,7 @@ _LOCK_TOTALS = text(
 ).bindparams(bindparam("tenant", type_=Text))
 _NEEDS_PROOF = orders.c.payment_method.in_([m.value for m in PaymentMethod if m.needs_proof])
 _WRITTEN_ELSEWHERE = (
-    *("customer_id", "currency", "paid", "earlier_bills"),
+    *("customer_id", "currency", "paid", "earlier_bills", "marked_left_at"),
     *("derived_version", "due_date_version", "created_at", "updated_at"),
 )
 

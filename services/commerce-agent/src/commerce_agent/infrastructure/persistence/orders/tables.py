@@ -116,6 +116,7 @@ orders = Table(
     timestamp_column("hand_over_proposed_at"),
     Column("hand_over_message_id", UUID),
     timestamp_column("hand_over_declined_at"),
+    timestamp_column("marked_left_at"),
     timestamp_column("due_date"),
     timestamp_column("due_from"),
     timestamp_column("overdue_at"),
@@ -226,6 +227,7 @@ orders = Table(
 
 ``asked_in`` is the reply that asks the customer to confirm the recap. Only the ledger's trigger
 writes ``paid``. Only the reports read ``earlier_bills``: what was sold before each correction.
+The trigger ``mark_departure`` writes ``marked_left_at``, which `LEFT_AT` reads.
 The columns from ``due_now`` to ``derived_version`` come from `derived_values`.
 ``due_date``, ``due_from`` and ``overdue_at`` hold the `DueDate`. They have a version of their own,
 because release 0.4.0 advances ``derived_version`` without writing them.

@@ -79,6 +79,11 @@ POSTINGS: Final = f"""
 """  # noqa: S608 - constants
 """``moved_at`` is when the money moved. A reversal has its receipt's time: the money never came."""
 
+FIRST_REFUND_AT: Final = """(
+    SELECT min(created_at) FROM ledger_entries WHERE tenant_id = :tenant AND refund_id = e.refund_id
+)"""
+"""When the refund of entry ``e`` was paid. Its reversal counts then too, so that they cancel."""
+
 EXPENSES: Final = f"""
     SELECT * FROM (
         SELECT e.id, e.payment_id, -e.amount AS amount, e.currency, e.created_at AS recorded_at,

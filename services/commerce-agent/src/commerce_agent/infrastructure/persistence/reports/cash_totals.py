@@ -5,7 +5,7 @@ that from ``cash_totals`` and the rest from the entries, so it is exact without 
 """
 
 from datetime import date, datetime, time, timedelta
-from typing import Final
+from typing import Final, NamedTuple
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
@@ -18,6 +18,7 @@ from commerce_agent.application.ports.cash_book import (
     CashBookFilter,
     CashSum,
 )
+from commerce_agent.application.queries.tenant_queries import TenantRow
 from commerce_agent.application.services.reports.figures import Amount
 from commerce_agent.domain.entities.money_account import MoneyAccount
 from commerce_agent.domain.value_objects.reports.period import Period
@@ -30,6 +31,7 @@ from commerce_agent.infrastructure.persistence.reports.cash_entries import (
     CHANGES_BALANCE,
     END_OF_TIME,
     EXPENSES,
+    FIRST_REFUND_AT,
     MATCHES,
     OWN_ENTRIES,
     POSTINGS,
@@ -83,6 +85,31 @@ _BALANCES: Final = text(
     """  # noqa: S608 - constants
 )
 
+_MOVEMENTS: Final = text(
+    f"""
+    SELECT money_account_id, kind, category, moved_day > :last, CAST(sum(amount) AS bigint) FROM (
+        SELECT money_account_id, kind, category, source, currency, moved_day, amount
+        FROM cash_totals
+        WHERE tenant_id = :tenant AND day >= CAST(:first AS date) - 1 AND day < :unstored
+        UNION ALL
+        SELECT money_account_id, kind, category, source, currency,
+               CAST(moved_at AT TIME ZONE :zone AS date), amount FROM ({_ENTRIES}) entries
+        UNION ALL
+        SELECT money_account_id, kind, NULL, NULL, posting.currency,
+               CAST(side.at AT TIME ZONE :zone AS date), side.sign * posting.amount
+        FROM (
+            SELECT id, {FIRST_REFUND_AT} AS first_at, created_at FROM ledger_entries e
+            WHERE tenant_id = :tenant AND refund_id IS NOT NULL AND account = 'refunded' OFFSET 0
+        ) refund, LATERAL (
+            SELECT * FROM ({POSTINGS.replace(":start", "refund.created_at")}) postings
+            WHERE id = refund.id AND refund.created_at > refund.first_at OFFSET 0
+        ) posting, LATERAL (VALUES (refund.created_at, -1), (refund.first_at, 1)) side (at, sign)
+    ) parts WHERE moved_day >= :first AND currency = :currency AND {CHANGES_BALANCE}
+    GROUP BY 1, 2, 3, 4
+    """  # noqa: S608 - constants
+)
+"""The last part moves a refund's reversal to the day of the refund."""
+
 _TAKE_CHANGES: Final = text(
     """
     WITH taken AS (DELETE FROM cash_changes WHERE tenant_id = :tenant RETURNING since)
@@ -98,6 +125,17 @@ _STORE: Final = text(
     FROM ({_ENTRIES}) entries GROUP BY {_KEY}, category, source, moved_day
     """  # noqa: S608 - constants
 )
+
+
+class Movement(NamedTuple):
+    """A sum of entries that changed an account's balance."""
+
+    money_account_id: UUID | None
+    kind: str
+    category: str | None
+    is_later: bool
+    """True if the money moved after the period."""
+    amount: int
 
 
 async def store_cash_totals(connection: AsyncConnection, tenant_id: TenantId) -> None:
@@ -169,6 +207,21 @@ async def read_balances(
         accounts=tuple(map(balance, accounts)),
         without_account=Amount(gains.get(None, 0), shop.currency),
     )
+
+
+async def read_movements(
+    connection: AsyncConnection, shop: TenantRow, period: Period
+) -> list[Movement]:
+    """Return the money that has moved since a period began. A reversal has its entry's day."""
+    unstored = await _first_unstored_day(connection, shop.id, shop.timezone)
+    values = all_entries(shop.id, _start_of(unstored, shop.timezone)) | {
+        "zone": shop.timezone,
+        "currency": shop.currency,
+        "unstored": unstored,
+        "first": period.first,
+        "last": period.last,
+    }
+    return [Movement(*row) for row in await connection.execute(_MOVEMENTS, values)]
 
 
 async def _first_unstored_day(connection: AsyncConnection, tenant_id: TenantId, zone: str) -> date:

@@ -13,6 +13,7 @@ from commerce_agent.infrastructure.persistence.follow_ups.queries import FOLLOW_
 from commerce_agent.infrastructure.persistence.orders.sale_kinds import counts_as_sale_sql
 from commerce_agent.infrastructure.persistence.reports.order_facts import ORDER_FIGURES
 from commerce_agent.infrastructure.persistence.reports.return_facts import RETURN_FIGURES
+from commerce_agent.infrastructure.persistence.reports.summary_facts import SUMMARY_FIGURES
 from commerce_agent.infrastructure.persistence.tables import MET_SILENCE_SQL
 from commerce_agent.infrastructure.persistence.turns.step_outcomes import (
     IS_EMPTY_SEARCH,
@@ -130,11 +131,13 @@ THOUSANDTHS: Final = "_thousandths"
 """Totals are whole numbers. A quantity's decimals are kept under its metric with this ending."""
 
 FACTS: Final = f"""
-    {ORDER_FIGURES}, {_ACTIVITY}, {_CHATS}, {FOLLOW_UP_FIGURES}, {RETURN_FIGURES}, facts AS (
+    {ORDER_FIGURES}, {_ACTIVITY}, {_CHATS}, {FOLLOW_UP_FIGURES}, {RETURN_FIGURES},
+    {SUMMARY_FIGURES}, facts AS (
         SELECT id, day, jsonb_agg(jsonb_build_array(part.metric, key, part.value)) AS figures FROM (
             SELECT id, CAST(at AT TIME ZONE :zone AS date) AS day, metric, key, sum(value) AS value
             FROM (TABLE order_figures UNION ALL TABLE chat_figures
-                  UNION ALL TABLE follow_up_figures UNION ALL TABLE return_figures) figures
+                  UNION ALL TABLE follow_up_figures UNION ALL TABLE return_figures
+                  UNION ALL TABLE summary_figures) figures
             WHERE value <> 0 AND (metric, key) <> ('missed_searches', '') GROUP BY 1, 2, 3, 4
         ) summed, LATERAL (
             SELECT metric, trunc(value)

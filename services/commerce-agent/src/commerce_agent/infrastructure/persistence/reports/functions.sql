@@ -112,6 +112,27 @@ FOR EACH ROW WHEN ((OLD.status, OLD.customer_id, OLD.confirmed_at)
                    IS DISTINCT FROM (NEW.status, NEW.customer_id, NEW.confirmed_at))
 EXECUTE FUNCTION report_order();
 
+-- The financial summary also follows an order's bill and goods while its status stays.
+CREATE FUNCTION report_bill() RETURNS trigger
+LANGUAGE plpgsql AS $$
+BEGIN
+    INSERT INTO report_changes (tenant_id, subject_id, since)
+    VALUES (NEW.tenant_id, NEW.id, timestamptz 'epoch');
+    RETURN NULL;
+END
+$$;
+
+CREATE TRIGGER report_bill AFTER UPDATE ON orders
+FOR EACH ROW WHEN (OLD.confirmed_at IS NOT NULL AND OLD.status = NEW.status AND (
+    OLD.total, OLD.outstanding, OLD.refunds, OLD.write_offs, OLD.fulfilment_status, OLD.delivery,
+    OLD.ready_at, OLD.tracking, OLD.hand_over_declined_at, OLD.payment_method, OLD.collect_later,
+    OLD.is_test
+) IS DISTINCT FROM (
+    NEW.total, NEW.outstanding, NEW.refunds, NEW.write_offs, NEW.fulfilment_status, NEW.delivery,
+    NEW.ready_at, NEW.tracking, NEW.hand_over_declined_at, NEW.payment_method, NEW.collect_later,
+    NEW.is_test
+)) EXECUTE FUNCTION report_bill();
+
 CREATE FUNCTION report_ledger() RETURNS trigger
 LANGUAGE plpgsql AS $$
 BEGIN

@@ -43,6 +43,16 @@ IS_CORRECTED: Final = """
 """
 """Whether payment ``p`` was reversed only to be entered again with other details."""
 
+ENTRIES_OF_ORDER: Final = """
+    SELECT own.* FROM payments p, LATERAL (
+        SELECT * FROM ledger_entries WHERE tenant_id = :tenant AND payment_id = p.id
+          AND order_id IS NULL AND account IN ('allocated', 'unapplied', 'borne') OFFSET 0) own
+    WHERE p.tenant_id = :tenant AND p.order_id = o.id
+    UNION ALL
+    SELECT * FROM ledger_entries WHERE tenant_id = :tenant AND order_id = o.id OFFSET 0
+"""
+"""The ledger's entries that belong to order ``o``."""
+
 _MOVES = f"""
     moves AS MATERIALIZED (
         SELECT o.id, e.currency, -e.amount AS amount, e.account = 'borne' AS is_borne,
@@ -61,15 +71,7 @@ _MOVES = f"""
                     -- a correction's two entries cancel out, so that it is no sale
                     WHEN {IS_CORRECTED} THEN 'sales'
                     ELSE 'reversals' END AS metric
-        FROM sold o, LATERAL (
-            SELECT own.* FROM payments p, LATERAL (
-                SELECT * FROM ledger_entries WHERE tenant_id = :tenant AND payment_id = p.id
-                  AND order_id IS NULL AND account IN ('allocated', 'unapplied', 'borne')
-                OFFSET 0) own
-            WHERE p.tenant_id = :tenant AND p.order_id = o.id
-            UNION ALL
-            SELECT * FROM ledger_entries WHERE tenant_id = :tenant AND order_id = o.id OFFSET 0
-        ) e, LATERAL (
+        FROM sold o, LATERAL ({ENTRIES_OF_ORDER}) e, LATERAL (
             SELECT account, created_at FROM ledger_entries
             WHERE tenant_id = :tenant AND posting_id = e.posting_id AND id <> e.id LIMIT 1
         ) side, LATERAL (

@@ -133,12 +133,15 @@ report_facts = Table(
     Column("day", Date, nullable=False),
     Column("figures", JSONB, nullable=False),
     Column("is_outdated", Boolean, nullable=False, server_default=text("true")),
+    Column("lacks_summary", Boolean, nullable=False, server_default=text("true")),
     PrimaryKeyConstraint("tenant_id", "subject_id", "day"),
+    Index("ix_report_facts_lacking", "tenant_id", postgresql_where=text("lacks_summary")),
     Index("ix_report_facts_outdated", "tenant_id", postgresql_where=text("is_outdated")),
 )
 """What one order or conversation adds to a day's totals, as ``[metric, key, value]`` triples.
 
 A row ``is_outdated`` if a service of release 0.3 wrote it during an upgrade, by its own rules.
+It ``lacks_summary`` if a release up to 0.7 wrote it, without the figures of `summary_facts`.
 """
 
 report_totals = Table(

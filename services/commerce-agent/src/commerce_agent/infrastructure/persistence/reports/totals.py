@@ -55,16 +55,21 @@ _LOCK_RETRY_SECONDS: Final = 0.05
 _HAS_CHANGES = text(
     "SELECT EXISTS (SELECT FROM report_changes WHERE tenant_id = :tenant)"
     " OR EXISTS (SELECT FROM report_facts WHERE tenant_id = :tenant AND is_outdated)"
+    " OR EXISTS (SELECT FROM report_facts WHERE tenant_id = :tenant AND lacks_summary)"
 )
 _QUEUE_OUTDATED = text(
     """
     WITH outdated AS (
-        UPDATE report_facts SET is_outdated = false WHERE tenant_id = :tenant AND is_outdated
-        RETURNING subject_id
+        UPDATE report_facts SET is_outdated = false, lacks_summary = false
+        WHERE tenant_id = :tenant AND (is_outdated OR lacks_summary) RETURNING subject_id
     )
     INSERT INTO report_changes (tenant_id, subject_id, since)
     SELECT DISTINCT o.tenant_id, o.id, timestamptz 'epoch' FROM outdated, LATERAL (
         SELECT tenant_id, id FROM orders WHERE tenant_id = :tenant AND id = subject_id OFFSET 0) o
+    UNION ALL
+    -- an earlier release stores no facts of an unpaid old debt
+    SELECT tenant_id, id, 'epoch' FROM orders WHERE tenant_id = :tenant AND outstanding > 0
+      AND is_opening_balance AND EXISTS (SELECT FROM outdated)
     """
 )
 # The lock lets one refresh run per shop.
@@ -114,8 +119,8 @@ _SUBTRACT_OLD_FACTS = text(
 _ADD_NEW_FACTS = text(
     f"""
     WITH {CHANGED}, {FACTS}, new AS (
-        INSERT INTO report_facts (tenant_id, subject_id, day, figures, is_outdated)
-        SELECT :tenant, id, day, figures, false FROM facts RETURNING day, figures
+        INSERT INTO report_facts (tenant_id, subject_id, day, figures, is_outdated, lacks_summary)
+        SELECT :tenant, id, day, figures, false, false FROM facts RETURNING day, figures
     ) {_ADD_TO_TOTALS.format(facts="new", sign="")}
     """  # noqa: S608 - constants
 )
@@ -123,16 +128,17 @@ _ADD_NEW_FACTS = text(
 _ADD_ANONYMOUS_FACTS = text(
     f"""
     WITH {CHANGED}, {FACTS}, new AS (
-        INSERT INTO report_facts (tenant_id, subject_id, day, figures, is_outdated)
+        INSERT INTO report_facts (tenant_id, subject_id, day, figures, is_outdated, lacks_summary)
         SELECT :tenant, gen_random_uuid(), day, jsonb_agg(CASE figure ->> 0
-                   WHEN 'hand_overs' THEN jsonb_set(figure, '{{1}}', '""') ELSE figure END), false
+                   WHEN 'hand_overs' THEN jsonb_set(figure, '{{1}}', '""') ELSE figure END),
+               false, false
         FROM facts, jsonb_array_elements(figures) AS figure
         WHERE figure ->> 0 <> 'missed_searches' GROUP BY day RETURNING day, figures
     ) {_ADD_TO_TOTALS.format(facts="new", sign="")}
     """  # noqa: S608 - constants
 )
 _DELETE_EMPTY_TOTALS = text("DELETE FROM report_totals WHERE tenant_id = :tenant AND value = 0")
-_TOTALS_OF_PERIOD: Final = """
+TOTALS_OF_PERIOD: Final = """
     (VALUES ('day', CAST(:first AS date), CAST(:months_from AS date)),
             ('month', :months_from, :months_until),
             ('day', :months_until, :until)) part (span, first_day, until), LATERAL (
@@ -143,15 +149,15 @@ _TOTALS_OF_PERIOD: Final = """
 # The keys are a subquery, which is hashed. A cached plan would search an array anew for each row.
 _BY_KEY = text(
     f"""
-    SELECT key, sum(value)::bigint AS value FROM {_TOTALS_OF_PERIOD.format(metric=":metric")}
+    SELECT key, sum(value)::bigint AS value FROM {TOTALS_OF_PERIOD.format(metric=":metric")}
     WHERE CAST(:keys AS text[]) IS NULL OR key IN (SELECT unnest(CAST(:keys AS text[])))
     GROUP BY key HAVING sum(value) <> 0 ORDER BY value DESC, key LIMIT :limit
     """  # noqa: S608 - constants
 )
-_STEPS_OF_PERIOD: Final = f"""(
+STEPS_OF_PERIOD: Final = f"""(
     SELECT key, value / parts AS value
     FROM (VALUES ('', 1.0), ('{THOUSANDTHS}', 1000.0)) ending (text, parts),
-         {_TOTALS_OF_PERIOD.format(metric="CAST(:metric AS text) || ending.text")}) t
+         {TOTALS_OF_PERIOD.format(metric="CAST(:metric AS text) || ending.text")}) t
 """  # noqa: S608 - constants
 """The totals of a metric that counts steps, with their decimals."""
 _UNITS_BY_KEY = text(
@@ -159,7 +165,7 @@ _UNITS_BY_KEY = text(
     SELECT key, sum(value * ({MAX_STEPS} / steps))::bigint AS value FROM (
         SELECT split_part(key, '/', 1) AS key, sum(value) AS value,
                coalesce(nullif(split_part(key, '/', 2), '')::int, 1) AS steps
-        FROM {_STEPS_OF_PERIOD}
+        FROM {STEPS_OF_PERIOD}
         WHERE CAST(:keys AS text[]) IS NULL
            OR split_part(key, '/', 1) IN (SELECT unnest(CAST(:keys AS text[])))
         GROUP BY t.key HAVING sum(value) <> 0) stepped
@@ -171,9 +177,9 @@ _BY_AXIS = text(
     f"""
     WITH sold AS (
         SELECT key::uuid AS id, sum(steps) AS steps, sum(sales) AS sales FROM (
-            SELECT key, value, 0 FROM {_STEPS_OF_PERIOD}
+            SELECT key, value, 0 FROM {STEPS_OF_PERIOD}
             UNION ALL
-            SELECT key, 0, value FROM {_TOTALS_OF_PERIOD.format(metric="'variant_sales'")}
+            SELECT key, 0, value FROM {TOTALS_OF_PERIOD.format(metric="'variant_sales'")}
         ) totals (key, steps, sales) GROUP BY key
     ), summed AS (
         SELECT min(min(a.key)) OVER axis AS axis, min(a.value) AS value,
@@ -332,7 +338,7 @@ class SqlReportTotals(SqlQueries):
         limit: int,
         keys: Sequence[str] | None = None,
     ) -> dict[str, int]:
-        values = _parts(period) | {
+        values = period_parts(period) | {
             "tenant": tenant_id,
             "metric": metric,
             "keys": keys,
@@ -352,13 +358,13 @@ class SqlReportTotals(SqlQueries):
     ) -> dict[str, Decimal]:
         values = {"tenant": tenant_id, "metric": metric, "keys": keys, "limit": limit}
         async with Transaction(self._database, tenant_id) as tx:
-            rows = await tx.connection.execute(_UNITS_BY_KEY, _parts(period) | values)
+            rows = await tx.connection.execute(_UNITS_BY_KEY, period_parts(period) | values)
         return {key: Decimal(value) / MAX_STEPS for key, value in rows if value}
 
     async def by_axis(
         self, tenant_id: TenantId, period: Period, *, limit: int
     ) -> Sequence[AxisTotal]:
-        values = _parts(period) | {"tenant": tenant_id, "limit": limit}
+        values = period_parts(period) | {"tenant": tenant_id, "limit": limit}
         values["metric"] = Metric.VARIANT_UNITS
         async with Transaction(self._database, tenant_id) as tx:
             return [AxisTotal(*row) for row in await tx.connection.execute(_BY_AXIS, values)]
@@ -419,8 +425,8 @@ async def _refresh_batch(connection: AsyncConnection, tenant_id: TenantId) -> in
     return int(batch.taken)
 
 
-def _parts(period: Period) -> dict[str, object]:
-    """Return the parameters of `_TOTALS_OF_PERIOD`."""
+def period_parts(period: Period) -> dict[str, object]:
+    """Return the parameters of `TOTALS_OF_PERIOD`."""
     until = period.last + timedelta(days=1)
     start, end = _whole_months(period.first, until)
     return {"first": period.first, "months_from": start, "months_until": end, "until": until}

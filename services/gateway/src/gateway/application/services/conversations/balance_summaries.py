@@ -6,7 +6,7 @@ from hashlib import sha256
 from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.queries.conversation_queries import ConversationQueries
 from commerce_agent.application.queries.customer_queries import CustomerQueries, CustomerRow
-from commerce_agent.application.queries.debts import Debt, DebtQueries
+from commerce_agent.application.queries.debts import Debt, DebtQueries, due_for_later
 from commerce_agent.application.queries.order_queries import OrderOverviews
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
@@ -76,7 +76,9 @@ class BalanceSummaries:
         currency = customer.total_spent.currency
         payments = await self.debts.held_for(tenant_id, customer.id)
         held = Money(sum(payment.balance.unapplied for payment in payments), currency)
-        return CustomerBalance(currency=currency, orders=orders, held=held)
+        return CustomerBalance(
+            currency=currency, orders=orders, held=held, for_later=due_for_later(debts)
+        )
 
     async def write(self, tenant_id: TenantId, customer_id: CustomerId) -> BalanceSummary:
         """Write the summary in the customer's language.
@@ -168,7 +170,7 @@ def _owed_order(debt: Debt, order: Order) -> OwedOrder:
         due_at=debt.due_at,
         covered=debt.covered,
         is_overdue=debt.is_overdue and debt.uncovered.amount > 0,
-        has_goods=debt.has_goods,
+        has_left=debt.has_left,
         has_waiting_proof=debt.has_waiting_proof,
         is_opening_balance=debt.is_opening_balance,
     )
