@@ -61,7 +61,7 @@ async def test_she_owes_her_receivables_but_not_what_a_courier_holds(shirts, own
 
     listed = await shirts.must("GET", "/receivables")
     assert listed["total"]["amount"] - listed["held_by_couriers"]["amount"] == 450_000
-    assert re.search(r"Owed to you</span><strong><span[^>]*>Rp420.000<", page)
+    assert "Due on orders not handed over</span><strong>Rp420.000<" in page
     assert re.findall(r'id="owed-([^"]+)"', page) == [late["id"], last["id"]]
     assert "Rp220.000 overdue" in page
     assert "Money that you hold, counted in the balance" in page

@@ -96,4 +96,4 @@ async def test_a_packer_is_not_shown_what_the_shop_is_owed(http, orders_api, gat
     assert (await http.get("/console/payments?tab=owed", headers=packer)).status_code == 403
     for url in ("/console/payments", "/console/orders?tab=unpaid"):
         assert "tab=owed" not in await text_of(http, url, packer)
-        assert "You are still owed" in await text_of(http, url, cashier)
+        assert "Due on orders not handed over" in await text_of(http, url, cashier)

@@ -53,7 +53,7 @@ async def test_a_cake_goes_from_its_deposit_to_the_cash_book(gateway_db, orders_
 
         await page.goto(f"{url}/console/orders")
         await page.get_by_role("link", name="Unpaid").click()
-        await page.get_by_role("link", name="still owed Rp140.000").click()
+        await page.get_by_role("link", name="not handed over: Rp140.000").click()
         await shows("#payments .debtors", "Rp140.000")
         await page.locator("#payments .row-link").click()
         await page.locator("[id^=owed-] .row-link").click()
