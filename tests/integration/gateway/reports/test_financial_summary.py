@@ -195,7 +195,7 @@ async def test_a_first_cost_applies_to_the_earlier_sales(shirts, http, owner, ga
     )
     await shirts.shipped(R=4)
     assert "profit" not in await summary_of(http, owner)
-    assert "such as Risol" in await text_of(http, "/console/reports", owner)
+    assert "such as of Risol" in await text_of(http, "/console/reports", owner)
 
     path = f"/products/{shirts.product['id']}/variants/{shirts.variant('R')}"
     for cost in (60_000, 6_000):  # a typing error, and its correction

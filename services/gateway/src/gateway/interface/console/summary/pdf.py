@@ -39,10 +39,10 @@ def sheet_pdf(sheet: Sheet, *, shop: str, title: str) -> bytes:
     height = min(_MAX_LINE_HEIGHT, (_TOP_OF_COLUMNS - _MARGIN) / rows)
     for place, column in enumerate(sheet.columns):
         drawn += _column(sheet, column, _MARGIN + place * (_COLUMN + _GAP), height)
-    return _document(b"\n".join(drawn))
+    return _document("\n".join(drawn))
 
 
-def _column(sheet: Sheet, sections: Sequence[Section], x: float, height: float) -> Iterator[bytes]:
+def _column(sheet: Sheet, sections: Sequence[Section], x: float, height: float) -> Iterator[str]:
     y: float = _TOP_OF_COLUMNS
     for section in sections:
         yield _text(x, y, _fitted(section.title, _COLUMN, 11, is_bold=True), 11, is_bold=True)
@@ -53,7 +53,7 @@ def _column(sheet: Sheet, sections: Sequence[Section], x: float, height: float) 
         y -= 2 * height
 
 
-def _line(line: Line, amount: str, x: float, y: float) -> Iterator[bytes]:
+def _line(line: Line, amount: str, x: float, y: float) -> Iterator[str]:
     is_bold = line.kind == "sum"
     is_detail = line.kind == "detail"
     size = _SIZE - 1 if is_detail else _SIZE
@@ -84,30 +84,32 @@ def _fitted(text: str, width: float, size: float, *, is_bold: bool) -> str:
     return shown
 
 
-def _text(x: float, y: float, text: str, size: float, *, is_bold: bool = False) -> bytes:
+def _text(x: float, y: float, text: str, size: float, *, is_bold: bool = False) -> str:
     letters = _printable(text).encode(_ENCODING).hex()
-    return f"BT /F{int(is_bold)} {size} Tf {x:.1f} {y:.1f} Td <{letters}> Tj ET".encode()
+    return f"BT /F{int(is_bold)} {size} Tf {x:.1f} {y:.1f} Td <{letters}> Tj ET"
 
 
-def _rule(x: float, y: float, thickness: float) -> bytes:
-    return f"{thickness} w {x:.1f} {y:.1f} m {x + _COLUMN:.1f} {y:.1f} l S".encode()
+def _rule(x: float, y: float, thickness: float) -> str:
+    return f"{thickness} w {x:.1f} {y:.1f} m {x + _COLUMN:.1f} {y:.1f} l S"
 
 
-def _document(content: bytes) -> bytes:
-    font = b"<< /Type /Font /Subtype /Type1 /BaseFont /%s /Encoding /WinAnsiEncoding >>"
+def _document(content: str) -> bytes:
+    """Wrap the drawing commands. All is ASCII, so a length in letters is one in bytes."""
+    font = "<< /Type /Font /Subtype /Type1 /BaseFont /{} /Encoding /WinAnsiEncoding >>"
     objects = [
-        b"<< /Type /Catalog /Pages 2 0 R >>",
-        b"<< /Type /Pages /Kids [3 0 R] /Count 1 >>",
-        b"<< /Type /Page /Parent 2 0 R /MediaBox [0 0 %d %d] /Contents 4 0 R"
-        b" /Resources << /Font << /F0 5 0 R /F1 6 0 R >> >> >>" % (_WIDTH, _HEIGHT),
-        b"<< /Length %d >>\nstream\n%s\nendstream" % (len(content), content),
-        font % b"Helvetica",
-        font % b"Helvetica-Bold",
+        "<< /Type /Catalog /Pages 2 0 R >>",
+        "<< /Type /Pages /Kids [3 0 R] /Count 1 >>",
+        f"<< /Type /Page /Parent 2 0 R /MediaBox [0 0 {_WIDTH} {_HEIGHT}] /Contents 4 0 R"
+        " /Resources << /Font << /F0 5 0 R /F1 6 0 R >> >> >>",
+        f"<< /Length {len(content)} >>\nstream\n{content}\nendstream",
+        font.format("Helvetica"),
+        font.format("Helvetica-Bold"),
     ]
-    body = b"%PDF-1.4\n"
-    index = b"xref\n0 %d\n0000000000 65535 f \n" % (len(objects) + 1)
+    size = len(objects) + 1
+    body = "%PDF-1.4\n"
+    index = f"xref\n0 {size}\n0000000000 65535 f \n"
     for number, each in enumerate(objects, start=1):
-        index += b"%010d 00000 n \n" % len(body)
-        body += b"%d 0 obj\n%s\nendobj\n" % (number, each)
-    trailer = b"trailer\n<< /Size %d /Root 1 0 R >>\nstartxref\n%d\n%%%%EOF\n"
-    return body + index + trailer % (len(objects) + 1, len(body))
+        index += f"{len(body):010} 00000 n \n"
+        body += f"{number} 0 obj\n{each}\nendobj\n"
+    trailer = f"trailer\n<< /Size {size} /Root 1 0 R >>\nstartxref\n{len(body)}\n%%EOF\n"
+    return (body + index + trailer).encode("ascii")
