@@ -5,11 +5,13 @@ a change is attributed to the platform itself.
 """
 
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, replace
 from enum import StrEnum
 from uuid import UUID
+
+from shared.kernel.ids import new_id
 
 
 class ActorKind(StrEnum):
@@ -39,6 +41,8 @@ class AuditActor:
     """The client's IPv4 address or IPv6 network."""
     request_id: UUID | None = None
     """Identifies a request of a member or an API key, whose steps are undone together."""
+    batch_id: UUID | None = None
+    """The id of the whole request, if ``request_id`` is that of a part which is undone alone."""
 
 
 AUDIT_ACTOR: ContextVar[AuditActor | None] = ContextVar("audit_actor", default=None)
@@ -66,3 +70,9 @@ def acting_as(actor: AuditActor) -> Iterator[None]:
         yield
     finally:
         AUDIT_ACTOR.reset(token)
+
+
+def as_part_of_batch() -> AbstractContextManager[None]:
+    """Let the steps of a block be an activity of their own, within the current request's batch."""
+    actor = current_actor()
+    return acting_as(replace(actor, request_id=new_id(), batch_id=actor.request_id))

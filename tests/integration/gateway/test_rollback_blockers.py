@@ -4,6 +4,7 @@ import json
 from datetime import timedelta
 from functools import partial
 from pathlib import Path
+from uuid import UUID
 
 import pytest
 
@@ -65,6 +66,28 @@ async def test_a_warning_of_money_counted_twice_blocks(store, blockers, gateway_
     )
 
     assert await blockers("0194") == {"Tickets about money that may be counted twice"}
+
+
+async def test_a_debt_to_a_supplier_and_a_further_kind_of_proposal_block(
+    store, blockers, gateway_db
+):
+    bought = "(tenant_id, id, supplier_id, supplier, amount, currency, category, note)"
+    await gateway_db.execute(
+        f"INSERT INTO supplier_entries {bought} VALUES ($1, $2, $2, 'Aan', 1, 'IDR', 'other', '')",
+        *(store.shop.id, new_id()),
+    )
+    customer = await store.must("POST", "/customers", {"name": "Aan"})
+    place = (gateway_db, store.shop.id, store.shop.channel_id, UUID(customer["id"]))
+    await gateway_db.execute(
+        "INSERT INTO proposals (tenant_id, id, conversation_id, kind, status, content, quoted_ids)"
+        " VALUES ($1, $2, $3, 'expense', 'open', '{}', '{}')",
+        *(store.shop.id, new_id(), (await rows.a_conversation(*place)).id),
+    )
+
+    assert await blockers("0194") == {
+        "Entries of debts to suppliers",
+        "Proposed expenses, refunds and days to pay",
+    }
 
 
 async def test_an_undone_step_blocks(store, blockers):

@@ -13,7 +13,7 @@ RULES = (
             LEFT JOIN orders o ON o.tenant_id = p.tenant_id AND o.id = p.id AND NOT o.is_voided
             LEFT JOIN payments r ON r.tenant_id = p.tenant_id AND r.id = p.recorded_as
                  AND p.status <> 'recorded_elsewhere'
-            WHERE p.tenant_id = ANY(:tenants) AND p.kind <> 'reply'
+            WHERE p.tenant_id = ANY(:tenants) AND p.kind IN ('order', 'payment')
               AND (p.status IN ('accepted', 'edited')) <> (coalesce(o.id, r.id) IS NOT NULL)
             """,
     ),

@@ -25,6 +25,9 @@ from sqlalchemy import (
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB, JSONPATH
 
 from commerce_agent.domain.entities.conversation import ASSISTED
+from commerce_agent.domain.entities.proposals.content import (
+    FURTHER_KINDS,
+)
 from commerce_agent.domain.services.delivery.regions import official_regions
 from commerce_agent.domain.value_objects.order_status import IN_PROGRESS_STATUSES
 from commerce_agent.infrastructure.persistence.bank_lines.tables import bank_lines
@@ -269,5 +272,5 @@ BLOCKERS: Final = (
     Blocker("0200", "Entries of debts to suppliers", "neither show nor pay those debts",
             ~supplier_entries.c.is_void),
     Blocker("0200", "Proposed expenses, refunds and days to pay", "fail to read them",
-            proposals.c.kind.not_in(("order", "payment", "reply"))),
+            proposals.c.kind.in_(FURTHER_KINDS)),
 )  # fmt: skip

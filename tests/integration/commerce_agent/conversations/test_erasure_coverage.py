@@ -213,6 +213,8 @@ class Shop:
         await self.new("shipments", order_id=order, grams=1, units=1, **parcel)
         spent = {"source": "manual", "source_id": order, "position": 0, "category": "other"}
         await self.new("expenses", order_id=order, amount=1, currency="IDR", note=word, **spent)
+        bought = {"supplier": word, "note": word, "amount": 1, "category": "other"}
+        await self.new("supplier_entries", supplier_id=customer, currency="IDR", **bought)
         reports = json.dumps([{"text": word}])
         await a_stored_line(self.db, self.id, text=word, reports=reports, receipt=payment)
         return order, payment

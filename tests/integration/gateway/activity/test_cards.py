@@ -103,13 +103,13 @@ async def test_one_sale_of_an_evenings_hand_over_is_voided_and_the_others_are_un
         await erring.did(f"/proposals/{sales[-1]}/accept", distinct_from=sales[:-1])
     await erring.receives(sales[1], 300_000)
     before = await erring.state()
-    undo = await erring.did("/proposals/hand-overs", listed=sales, ticked=sales)
-    assert "Goods handed over (3)" in await erring.page("/console/activity")
+    undo = await erring.did("/proposals/batch", listed=sales, ticked=sales)
+    assert (await erring.page("/console/activity")).count("Undo: Goods handed over") == 3
 
     assert await erring.says(undo) == "Undone."
     assert await erring.state() == before
 
-    undo = await erring.did("/proposals/hand-overs", listed=sales, ticked=sales)
+    undo = await erring.did("/proposals/batch", listed=sales, ticked=sales)
     await erring.says(f"/activity/orders/{sales[0]}/void")
     assert await erring.says(undo) == "Undone."
     assert await erring.stored("orders", "status") == ["cancelled", "paid", "confirmed"]

@@ -52,7 +52,7 @@ async def test_every_kind_of_step_is_made_by_mistake(shops, seed):
     """
     twins = Twins(*shops, seed, delays=[0])
     twins.weights |= {"sent_cod": 12, "goods_come_back": 12, "request_return": 12}
-    twins.weights |= {"proof_arrives": 6, "questions_arrive": 6}
+    twins.weights |= {"proof_arrives": 6, "questions_arrive": 6, "chat_shows_purchases": 6}
     for name in RARELY_THERE:
         await twins.true_step(name)
 

@@ -109,7 +109,7 @@ class RecordingShop(RefundingShop):
 
     async def tap_list(self, member, form=None):
         form = form or await self.evening_form(member)
-        address = "/console/proposals/hand-overs"
+        address = "/console/proposals/batch"
         response = await self.api.http.post(address, data=form, headers=member)
         assert response.is_success, response.text
         return unquote(response.headers["x-done"])

@@ -76,7 +76,8 @@ async def test_one_tap_closes_paid_and_unpaid_sales_without_a_message(http, stal
     assert await stall.news() == []
     assert not await stall.db.fetch("SELECT FROM follow_ups WHERE tenant_id = $1", stall.shop.id)
     assert not (await stall.order(sales[0]))["is_silent"]
-    assert "Nothing to record" in await text_of(http, PAGE, owner)
+    page = await text_of(http, PAGE, owner)
+    assert ("Do the customers have these?" in page, "Just recorded" in page) == (False, True)
     # Only the day that she named has passed.
     assert lines_of(await text_of(http, "/console/home", owner))["Overdue payments"] == 1
 
@@ -242,7 +243,7 @@ async def test_an_agent_closes_only_what_gives_no_credit(http, stall):
     unpaid = await past_sale(stall)
 
     forged = {"ticked": [unpaid["id"]]}
-    response = await http.post(f"{PAGE}/hand-overs", data=forged, headers=agent)
+    response = await http.post(f"{PAGE}/batch", data=forged, headers=agent)
     await stall.tap_list(agent)
 
     assert response.status_code == 403

@@ -51,6 +51,7 @@ async def test_a_refused_tap_leaves_no_banner_on_other_pages(sale, gateway_db):
             await route.continue_()
 
         await page.route("**/accept*", record_first)
+        await page.locator(".card-line summary").click()
         await page.get_by_role("button", name="Record", exact=True).click()
         await expect(page.locator("#toast.bad")).to_be_visible()
         # Her next change answers before this toast's time is up.

@@ -562,7 +562,7 @@ async def test_a_question_names_her_own_words_and_what_a_no_leaves(sale):
     payment = await sale.payment(await sale.order(), 88_000, **fields)
     page = await sale.page()
     assert "You wrote that money came" in page
-    assert "If not, record the order on its card" in page
+    assert "If it has come, the order is recorded too." in page
 
     await press(sale, payment, "No, it has not come")
     assert await sale.stored("proposals", "status") == ["open", "dismissed"]

@@ -1,5 +1,6 @@
 """One chat whose proposals the owner decides in the console."""
 
+import re
 from datetime import timedelta
 from urllib.parse import unquote
 from uuid import UUID
@@ -55,6 +56,27 @@ class Sale:
             **{"paid_at": self.paid_at} | fields,
         )
         return await self.work.propose(self.chat, content, quoted_ids)
+
+    async def further(self, kind, **fields):
+        """Propose an expense, a refund or a day to pay. A whole number is an amount."""
+        values = {key: rp(each) if type(each) is int else each for key, each in fields.items()}
+        if "method" in values:
+            values["method"] = ManualMethod(values["method"])
+        return await self.work.propose(self.chat, kind(**{"at": self.paid_at} | values))
+
+    async def lines(self):
+        """Return the keys of the page's lines."""
+        html = (await self.http.get(PAGE, headers=self.owner)).text
+        return re.findall(r'name="line"\s+value="(.*?)"', html)
+
+    async def post(self, path, **form):
+        """Return the confirmation's text and the address of its Undo."""
+        response = await self.http.post(path, data=form, headers=self.owner)
+        assert "x-done" in response.headers, response.text
+        return unquote(response.headers["x-done"]), response.headers.get("x-undo")
+
+    async def record_all(self, **form):
+        return await self.post(f"{PAGE}/batch", **{"line": await self.lines()} | form)
 
     async def by_hand(self, quantity=2):
         items = [self.work._items["GAMIS-M"] | {"quantity": quantity}]

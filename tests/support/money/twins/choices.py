@@ -10,9 +10,12 @@ from zoneinfo import ZoneInfo
 
 from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
 from commerce_agent.domain.entities.proposals.content import (
+    ProposedExpense,
     ProposedLine,
     ProposedOrder,
+    ProposedPayday,
     ProposedPayment,
+    ProposedRefund,
 )
 from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.value_objects.delivery import PICK_UP
@@ -125,11 +128,11 @@ class Choices:
     async def tick_hand_over(self):
         order = await self._order(TO_HAND_OVER)
         ticked = {"listed": order and order["name"], "ticked_again": order and order["name"]}
-        return order and [Tap("/console/proposals/hand-overs", ticked)]
+        return order and [Tap("/console/proposals/batch", ticked)]
 
     async def untick_hand_over(self):
         order = await self._order(TO_HAND_OVER)
-        return order and [Tap("/console/proposals/hand-overs", {"listed": order["name"]})]
+        return order and [Tap("/console/proposals/batch", {"listed": order["name"]})]
 
     async def give_credit(self):
         due_at = utc_now() + timedelta(days=self.rng.randint(3, 30))
@@ -299,7 +302,51 @@ class Choices:
 
         return [Event(f"{card} pays {amount} for {order['name']}", read)]
 
+    async def chat_shows_purchases(self):
+        """A new supplier is paid in part, and then agrees to another day."""
+        name = f"Koh{len(self.shop.chats)}"
+        total = self._money()["amount"]
+        paid = Money(total // 3 + 1, "IDR")
+        bought = ProposedExpense(
+            at=utc_now(), total=Money(total, "IDR"), paid=paid, method=ManualMethod.CASH
+        )
+        later = ProposedExpense(at=utc_now(), pay_by=utc_now() + timedelta(days=9))
+        cards = {self._card_name(): bought, self._card_name(): later}
+
+        async def read(shop):
+            await shop.add_customer(name)
+            for card, content in cards.items():
+                await _propose(shop, f"<{name}>", card, content)
+
+        return [Event(f"{name} sells for {total}", read)]
+
+    async def chat_shows_refund(self):
+        order = await self._order(f"{UNPAID} AND {IN_SHOP} AND paid > 0")
+        amount = order and Money(order["paid"], "IDR")
+        return self._further(order, partial(ProposedRefund, amount=amount, cancels=True))
+
+    async def chat_shows_payday(self):
+        pay_by = utc_now() + timedelta(days=self.rng.randint(3, 30))
+        order = await self._order(f"{UNPAID} AND collect_later")
+        return self._further(order, partial(ProposedPayday, pay_by=pay_by))
+
+    def _further(self, order, kind):
+        customer = order and self.shop.name_of(order["customer_id"])
+        card = self._card_name()
+
+        async def read(shop):
+            content = kind(at=utc_now(), order_id=UUID(await shop.id_of(order["name"])))
+            await _propose(shop, customer, card, content)
+
+        return customer and [Event(f"{card} is a {kind.func.kind} for {order['name']}", read)]
+
     # Cards
+
+    async def record_purchases(self):
+        first = await self._card("kind = 'expense' AND content ? 'total'")
+        theirs = f"conversation_id = '{first and first['conversation_id']}'"
+        later = first and await self._card(f"{theirs} AND content ? 'pay_by'")
+        return later and [Tap(f"/console/proposals/{e['name']}/accept") for e in (first, later)]
 
     async def record_card(self):
         card = await self._card("true")

@@ -18,6 +18,7 @@ _WEIGHTS = {
     "counter_sale": 3,
     "typed_order": 4,
     "chat_shows_sale": 3,
+    "chat_shows_purchases": 2,
     "record_card": 4,
     "pay": 2,
     "instalment": 2,

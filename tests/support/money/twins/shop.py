@@ -261,6 +261,9 @@ class TwinShop:
         for card, order in (await self.cards()).items():
             state = "open for a paid order" if order and order.status.is_paid else "open"
             books[f"{state} {self.name_of(card.quoted_ids[0])}"] += 1
+        async with self.uow(self.shop.id) as uow:
+            for debt in await uow.supplier_debts.owed():
+                books[f"owed to {debt.supplier}"] = (debt.total, debt.due_at)
         for account in (await must("GET", "/money-accounts"))["data"]:
             if balance := account["balance"]["amount"]:
                 books[f"account {account['kind']} {account['name']}"] = balance

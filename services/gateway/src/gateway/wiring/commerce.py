@@ -196,7 +196,9 @@ def build_commerce(resources: Resources) -> CommerceServices:
     couriers = HttpCourierGateways.of(resources.settings)
     database.on_close(couriers.aclose)
     bank_comparisons = BankComparisonService(
-        SqlBankComparisonQueries(database), MoneyAccountService(uow, SqlCashBookQueries(database))
+        SqlBankComparisonQueries(database),
+        MoneyAccountService(uow, SqlCashBookQueries(database)),
+        SqlSupplierDebtQueries(database),
     )
     bank_lines = BankLineService(uow, random.Random())
     moota = MootaClient.of(resources.settings)

@@ -12,6 +12,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.content import ProposalContent
 from commerce_agent.domain.entities.proposals.proposal import Proposal
+from commerce_agent.domain.entities.supplier_debt import SupplierDebt
 from commerce_agent.domain.services.proposals.transcript import (
     LineFile,
     TranscriptLine,
@@ -54,11 +55,13 @@ class ChatToRead:
     unanswered: Sequence[CustomerMessageStep]
     transcript: Sequence[TranscriptLine]
     proposals: Sequence[Proposal]
-    """The orders and payments that are open, or that staff have dealt with."""
+    """The proposals that are open, or that staff have dealt with."""
     orders: Sequence[Order] = ()
     """The customer's latest recorded orders, and the older ones that are unpaid."""
     receipts: Sequence[Payment] = ()
     """The money that was booked for these orders in the days of the transcript."""
+    supplier_debt: SupplierDebt | None = None
+    """What the shop owes the contact."""
     unseen_ids: Set[UUID] = frozenset()
     """The proposals that code has made for this reading. The model may drop them."""
     basket: Order | None = None

@@ -51,6 +51,7 @@ class ActivityFilter:
     customer_id: UUID | None = None
     """Only what concerns this customer, or one of their orders or chats."""
     only_undos: bool = False
+    only_batches: bool = False
 
 
 class ActivityQueries(Protocol):
@@ -74,4 +75,8 @@ class ActivityQueries(Protocol):
 
     async def has_steps(self, tenant_id: TenantId, activity_id: UUID) -> bool:
         """Check whether a request has committed anything that can be undone."""
+        ...
+
+    async def standing_parts(self, tenant_id: TenantId, batch_id: UUID) -> Sequence[UUID]:
+        """Return a batch's activities that have a step which is not undone, the newest first."""
         ...

@@ -8,6 +8,11 @@ from commerce_agent.application.services.money_accounts.expenses import (
     book_expense,
     reverse_expense,
 )
+from commerce_agent.application.services.money_accounts.supplier_debts import (
+    book_supplier_payment,
+    owe_purchase,
+    require_debt,
+)
 from commerce_agent.application.services.payments.receipts import BadReceipt, find_account
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.expense import (
@@ -16,16 +21,19 @@ from commerce_agent.domain.entities.expense import (
     ExpenseCategory,
     ExpenseSource,
 )
+from commerce_agent.domain.entities.supplier_debt import SupplierDebt, SupplierEntry
 from commerce_agent.domain.events.payment_events import PaymentReceived, PaymentReversed
 from commerce_agent.domain.value_objects.ids import MoneyAccountId, OrderId
 from commerce_agent.domain.value_objects.payments import ManualMethod
-from shared.kernel.ids import TenantId
+from commerce_agent.domain.value_objects.text import optional_line
+from shared.kernel import limits
+from shared.kernel.ids import TenantId, new_id
 from shared.kernel.money import Money
 
 
 @dataclass(frozen=True, slots=True)
 class ExpenseService:
-    """Records and reverses the expenses that staff enter."""
+    """Records and reverses the expenses that staff enter, and what the shop owes for them."""
 
     uow: UnitOfWorkFactory
 
@@ -65,6 +73,63 @@ class ExpenseService:
             )
             await uow.commit()
         return expense
+
+    async def owe(
+        self,
+        tenant_id: TenantId,
+        amount: Money,
+        *,
+        supplier: str,
+        category: ExpenseCategory,
+        note: str = "",
+        bought_at: datetime | None = None,
+        due_at: datetime | None = None,
+    ) -> None:
+        """Enter an unpaid purchase. It joins the debt to a supplier of that name, if there is one.
+
+        Raises `BadExpense`, `BadText`.
+        """
+        name = optional_line(supplier, field="supplier", longest=limits.NAME)
+        async with self.uow(tenant_id) as uow:
+            debts = await uow.supplier_debts.owed()
+            known = (debt for debt in debts if debt.supplier.casefold() == name.casefold())
+            purchase = SupplierEntry(
+                supplier_id=next((debt.supplier_id for debt in known), new_id()),
+                supplier=name,
+                amount=amount.amount,
+                currency=amount.currency,
+                category=category,
+                note=note,
+                happened_at=bought_at or await uow.now(),
+                due_at=due_at,
+            )
+            await owe_purchase(uow, purchase)
+            await uow.commit()
+
+    async def debt_to(self, tenant_id: TenantId, supplier_id: UUID) -> SupplierDebt:
+        """Raises `NothingOwed`."""
+        async with self.uow(tenant_id) as uow:
+            return await require_debt(uow, supplier_id)
+
+    async def pay_supplier(
+        self,
+        tenant_id: TenantId,
+        supplier_id: UUID,
+        amount: Money,
+        *,
+        money_account_id: MoneyAccountId,
+        paid_at: datetime | None = None,
+        actor: str,
+    ) -> None:
+        """Raises `NothingOwed`, `BadExpense`, `MoneyAccountNotFound`."""
+        async with self.uow(tenant_id) as uow:
+            debt = await require_debt(uow, supplier_id)
+            if amount.amount > debt.total.amount:
+                raise BadExpense("This is more than you owe this supplier.", field="amount")
+            await book_supplier_payment(
+                uow, debt, amount, money_account_id=money_account_id, paid_at=paid_at, actor=actor
+            )
+            await uow.commit()
 
     async def get(self, tenant_id: TenantId, expense_id: UUID) -> Expense:
         """Raises `ExpenseNotFound`."""

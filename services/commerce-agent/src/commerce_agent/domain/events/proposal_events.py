@@ -44,3 +44,15 @@ class ProposalAsked(ProposalCreated):
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ProposalAnswered(ProposalClosed):
     name: ClassVar[str] = "proposal.answered"
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class FurtherProposalCreated(ProposalCreated):
+    """An expense, a refund or a day to pay. These have their own events, as questions do."""
+
+    name: ClassVar[str] = "proposal.further_created"
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class FurtherProposalClosed(ProposalClosed):
+    name: ClassVar[str] = "proposal.further_closed"

@@ -5,11 +5,13 @@ from datetime import datetime
 from typing import Protocol
 from uuid import UUID
 
+from commerce_agent.domain.entities.expense import Expense
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ProposalId, VariantId
 from shared.kernel.ids import ConversationId
+from shared.kernel.money import Money
 
 
 class ProposalRepository(Protocol):
@@ -75,6 +77,15 @@ class ProposalRepository(Protocol):
         self, variant_id: VariantId, start: datetime, end: datetime
     ) -> Sequence[Order]:
         """Read the sales of a variant that have no customer, as `orders_since` does."""
+        ...
+
+    async def expenses_of(
+        self, amount: Money, start: datetime, end: datetime, *, supplier_id: UUID
+    ) -> Sequence[Expense]:
+        """Read the standing expenses of an amount that staff have entered for these days.
+
+        Those that stand for a proposal, or pay another supplier, are left out.
+        """
         ...
 
     async def has_booked(self, receipt: Payment) -> bool:

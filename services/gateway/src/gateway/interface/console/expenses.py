@@ -1,5 +1,8 @@
 """Entering and reversing an expense, from the cash book."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
+from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
@@ -13,6 +16,7 @@ from commerce_agent.application.services.money_accounts.service import MoneyAcco
 from commerce_agent.application.services.reports.figures import Amount
 from commerce_agent.domain.entities.activity.accounts import ExpenseRecorded
 from commerce_agent.domain.entities.expense import BadExpense, ExpenseCategory
+from commerce_agent.domain.value_objects.delivery import END_OF_DAY
 from commerce_agent.domain.value_objects.ids import MoneyAccountId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from gateway.crm.dependencies import Service
@@ -21,7 +25,7 @@ from gateway.interface.console.activity.routes import undo_entry
 from gateway.interface.console.forms import FieldError, done, parse_money
 from gateway.interface.console.orders.recording import DatedForm
 from gateway.interface.console.routing import console_router
-from gateway.interface.console.view import CurrentView
+from gateway.interface.console.view import CurrentView, View
 from gateway.interface.controllers.crm.reports.expense_controller import (
     categories_for,
     get_reversible,
@@ -43,6 +47,19 @@ class ExpenseForm(DatedForm):
     money_account_id: MoneyAccountId | None = None
     note: str = Field(default="", max_length=limits.PAYMENT_NOTE)
     order: str = Field(default="", max_length=limits.NAME)
+    supplier: str = Field(default="", max_length=limits.NAME)
+    """Set if it is not paid yet."""
+    due: date | None = None
+
+
+@contextmanager
+def expense_errors() -> Iterator[None]:
+    """Show a `BadExpense` beside its field."""
+    try:
+        yield
+    except BadExpense as error:
+        field = str(error.data["field"]).removesuffix("_id")
+        raise FieldError(field, error_message(error)) from error
 
 
 @router.get("/new")
@@ -65,12 +82,14 @@ async def record_expense(
     packing: Service[PackingQueries],
 ) -> Response:
     require_may_spend(view.caller, form.category, form.method, form.money_account_id)
+    if form.supplier.strip() or form.due:
+        return await _record_unpaid(view, form, expenses)
     order_id = None
     if form.order:
         if not (found := await packing.find_by_numbers(view.tenant_id, [form.order.upper()], [])):
             raise FieldError("order", _("No order has this number."))
         order_id = found[0][0]
-    try:
+    with expense_errors():
         await expenses.record(
             view.tenant_id,
             parse_money("amount", form.amount, view.shop.currency),
@@ -83,10 +102,26 @@ async def record_expense(
             money_account_id=form.money_account_id,
             paid_at=form.moment(view, unless=utc_now()),
         )
-    except BadExpense as error:
-        field = str(error.data["field"]).removesuffix("_id")
-        raise FieldError(field, error_message(error)) from error
     return done(_("The expense is recorded."))
+
+
+async def _record_unpaid(view: View, form: ExpenseForm, expenses: ExpenseService) -> Response:
+    view.require(Scope.PAYMENTS_RECORD)
+    if not form.supplier.strip():
+        raise FieldError("supplier", _("Enter whom you owe it."))
+    if form.order:
+        raise FieldError("order", _("Only a paid expense can belong to an order."))
+    with expense_errors():
+        await expenses.owe(
+            view.tenant_id,
+            parse_money("amount", form.amount, view.shop.currency),
+            supplier=form.supplier,
+            category=form.category,
+            note=form.note,
+            bought_at=form.moment(view, unless=utc_now()),
+            due_at=datetime.combine(form.due, END_OF_DAY, view.zone) if form.due else None,
+        )
+    return done(_("Your debt is recorded."))
 
 
 @router.get("/{expense_id:uuid}")

@@ -14,6 +14,10 @@ async def offer_undo(request: Request, *, session: ConsoleSession, handle: Handl
     activity_id = current_actor().request_id
     activity = get_container(request).activity_queries
     is_confirmation = response.headers.get("x-done")
-    if activity_id and is_confirmation and await activity.has_steps(session.tenant_id, activity_id):
+    if not (activity_id and is_confirmation):
+        return response
+    if await activity.has_steps(session.tenant_id, activity_id):
         response.headers["x-undo"] = f"/console/activity/{activity_id}/undo"
+    elif await activity.standing_parts(session.tenant_id, activity_id):
+        response.headers["x-undo"] = f"/console/activity/batches/{activity_id}/undo"
     return response

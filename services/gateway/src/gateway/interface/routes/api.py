@@ -47,11 +47,12 @@ from gateway.interface.console.money import (
     courier_payouts,
     private_lines,
     statements,
+    suppliers,
 )
 from gateway.interface.console.orders import cod_refund, refund_items
 from gateway.interface.console.orders import routers as order_routers
 from gateway.interface.console.pricing import order_adjustments, rates, tax
-from gateway.interface.console.proposals import hand_overs, personal_chats, unread_files
+from gateway.interface.console.proposals import batch, further, personal_chats, unread_files
 from gateway.interface.console.proposals import routes as proposal_routes
 from gateway.interface.console.proposals import targets as proposal_targets
 from gateway.interface.console.returns import routers as return_routers
@@ -166,6 +167,7 @@ def include_routes(app: FastAPI) -> None:
         cash_book.router,
         activity.router,
         expenses.router,
+        suppliers.router,
         money_accounts.router,
         statements.router,
         courier_payouts.router,
@@ -202,7 +204,8 @@ def include_routes(app: FastAPI) -> None:
         vouchers.router,
         proposal_routes.router,
         proposal_targets.router,
-        hand_overs.router,
+        batch.router,
+        further.router,
         personal_chats.router,
         unread_files.router,
         price_lists.router,

@@ -1,4 +1,4 @@
-"""Undoing expenses, debts to suppliers, moves, other income, couriers' payouts and opening balances."""
+"""Undoing the steps that book the shop's own money, and its debts to suppliers."""
 
 from dataclasses import replace
 from itertools import takewhile

@@ -19,7 +19,10 @@ from commerce_agent.domain.value_objects.ids import OrderId
 
 
 async def reopen_recorded(uow: UnitOfWork, step: CardRecorded, undoing: Undoing) -> None:
-    """Do nothing: the card opens with the undo of its sale or payment, in the same activity."""
+    """Open a further kind of card. The others open with the undo of their sale or payment."""
+    proposal = await uow.proposals.find(step.proposal_id)
+    if proposal and proposal.is_further and not proposal.is_open:
+        proposal.reopen(at=await uow.now())
 
 
 async def reopen_closed(uow: UnitOfWork, step: CardStep, undoing: Undoing) -> None:

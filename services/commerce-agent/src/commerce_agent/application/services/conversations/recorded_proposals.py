@@ -1,12 +1,13 @@
 """Compares a chat's proposals with the books, so that no sale or money is recorded twice."""
 
 from collections.abc import Iterable, Mapping, Sequence, Set
-from dataclasses import dataclass
 from datetime import datetime
 from typing import Final
 from uuid import UUID
 
 from commerce_agent.application.ports.conversations.message_store import MessageResolution
+from commerce_agent.application.services.conversations.in_books import InBooks
+from commerce_agent.application.services.conversations.recorded_further import find_further
 from commerce_agent.application.services.conversations.waiting import settle_waiting
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.cards import (
@@ -17,8 +18,8 @@ from commerce_agent.domain.entities.activity.cards import (
 )
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.content import (
+    FurtherContent,
     ProposalKind,
     ProposedOrder,
     ProposedPayment,
@@ -30,9 +31,8 @@ from commerce_agent.domain.entities.proposals.proposal import (
     ProposalStatus,
 )
 from commerce_agent.domain.events.proposal_events import ProposalClosed, ProposalCreated
-from commerce_agent.domain.services.bank_lines.candidates import SEARCHED_WITHIN, Candidate
+from commerce_agent.domain.services.bank_lines.candidates import SEARCHED_WITHIN
 from commerce_agent.domain.services.proposals.same_money import (
-    SameReceipts,
     find_same_money,
     is_entry_of,
     is_settled,
@@ -50,37 +50,6 @@ _CARD_STEPS: Final[Mapping[ProposalStatus, type[CardStep]]] = {
 }
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class InBooks:
-    """The records that match one proposal."""
-
-    is_recorded: bool = False
-    recorded_as: UUID | None = None
-    similar: Sequence[Order | Payment] = ()
-    """The orders or receipts that may be the same. Only staff can tell."""
-    order: Order | None = None
-    """The order of a payment, once it is recorded."""
-    debts: Sequence[Order] = ()
-    """The orders that a payment's customer has yet to pay, oldest first."""
-    same: Sequence[SameReceipts] = ()
-    """Those of a payment's ``similar`` receipts that can be all of it."""
-    candidates: Sequence[Candidate] = ()
-    """Other customers' unpaid orders and open proposals that a payment may be for."""
-    payer_id: CustomerId | None = None
-    """The customer whom staff have chosen for a payment. ``order`` and ``debts`` are then hers."""
-
-    @property
-    def named_dues(self) -> list[Order]:
-        """A payment's order, if it can still be paid."""
-        return [self.order] if self.order and self.order.is_payable else []
-
-    @property
-    def parts(self) -> list[Order | Payment]:
-        """A payment's ``similar`` receipts that are too small to be the same money."""
-        whole = {receipt.id for each in self.same for receipt in each.receipts}
-        return [each for each in self.similar if each.id not in whole]
-
-
 async def find_in_books(uow: UnitOfWork, proposal: Proposal, customer_id: CustomerId) -> InBooks:
     """Look a proposal up. An order or a receipt stands for only one proposal of a chat."""
     content = proposal.content
@@ -89,6 +58,8 @@ async def find_in_books(uow: UnitOfWork, proposal: Proposal, customer_id: Custom
     recorded = await uow.proposals.recorded_ids(proposal.conversation_id)
     if isinstance(content, ProposedOrder):
         return await _find_order(uow, content, customer_id, taken=set(recorded.values()))
+    if isinstance(content, FurtherContent):
+        return await find_further(uow, content, customer_id, taken=recorded.values())
     return await _find_money(uow, proposal, content, customer_id, recorded)
 
 
@@ -109,7 +80,7 @@ async def check_new_proposals(uow: UnitOfWork, events: Sequence[ProposalCreated]
 
 
 async def note_decided_card(uow: UnitOfWork, event: ProposalClosed) -> None:
-    """Note the decision on an order's or a payment's card, so that it can be undone."""
+    """Note the decision on a card, so that it can be undone."""
     proposal = await uow.proposals.get(event.proposal_id)
     content = proposal.content
     kind = _CARD_STEPS.get(proposal.status)
@@ -152,7 +123,7 @@ async def _quotes_all_waiting(uow: UnitOfWork, proposal: Proposal) -> bool:
 
 
 def in_recording_order(proposals: Iterable[Proposal]) -> list[Proposal]:
-    """Sort orders before payments and replies, each by their time in the chat."""
+    """Sort orders before payments, and those before the rest, each by their time in the chat."""
 
     def position(proposal: Proposal) -> tuple[object, ...]:
         match proposal.content:
@@ -160,7 +131,9 @@ def in_recording_order(proposals: Iterable[Proposal]) -> list[Proposal]:
                 return 0, agreed_at
             case ProposedPayment(order_id=order_id, amount=amount, paid_at=paid_at):
                 return 1, order_id is None, amount is None, paid_at
-        return 2, proposal.created_at
+            case FurtherContent(at=at):
+                return 2, at
+        return 3, proposal.created_at
 
     return sorted(proposals, key=position)
 

@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import datetime
 from uuid import UUID
 
-from commerce_agent.application.services.money_accounts.expenses import check_amount
+from commerce_agent.application.services.money_accounts.expenses import book_expense, check_amount
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.accounts import (
     PurchaseOwed,
@@ -13,6 +13,7 @@ from commerce_agent.domain.entities.activity.accounts import (
 )
 from commerce_agent.domain.entities.expense import BadExpense, Expense
 from commerce_agent.domain.entities.supplier_debt import NothingOwed, SupplierDebt, SupplierEntry
+from commerce_agent.domain.value_objects.ids import MoneyAccountId
 from commerce_agent.domain.value_objects.payments import check_paid_at
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits
@@ -41,6 +42,30 @@ async def owe_purchase(uow: UnitOfWork, purchase: SupplierEntry) -> None:
     await uow.supplier_debts.add(replace(purchase, note=note))
     step = PurchaseOwed(entry_id=purchase.id, supplier_id=purchase.supplier_id, amount=amount)
     await uow.activity.note(step)
+
+
+async def book_supplier_payment(
+    uow: UnitOfWork,
+    debt: SupplierDebt,
+    amount: Money,
+    *,
+    money_account_id: MoneyAccountId,
+    paid_at: datetime | None,
+    actor: str,
+) -> Expense:
+    """Book an expense that pays a locked debt, in the category of its oldest purchase."""
+    oldest = debt.purchases[0]
+    expense = await book_expense(
+        uow,
+        amount,
+        category=oldest.category,
+        note=oldest.note,
+        money_account_id=money_account_id,
+        paid_at=paid_at,
+        actor=actor,
+    )
+    await pay_debt(uow, debt, expense)
+    return expense
 
 
 async def pay_debt(

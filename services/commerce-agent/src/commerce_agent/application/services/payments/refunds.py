@@ -5,6 +5,7 @@ Each function runs in the caller's transaction. `outcomes.refund` books a part o
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import datetime
 
 from commerce_agent.application.services.bank_lines.links.entries import link_refund
 from commerce_agent.application.services.payments.applications import (
@@ -61,6 +62,8 @@ class RefundRequest:
     """The shop's account that it left, by number or bank."""
     return_id: ReturnId | None = None
     """The return that it completes."""
+    paid_at: datetime | None = None
+    """When staff sent their part, if not now."""
 
     def __post_init__(self) -> None:
         reason = optional_line(self.reason, field="reason", longest=limits.REASON)
@@ -312,6 +315,7 @@ async def _pay_out(
                 id=refund_id,
                 amount=part,
                 at=at,
+                paid_at=request.paid_at,
                 actor=request.actor,
                 method=method,
                 paid_from=paid_from,

@@ -4,9 +4,7 @@ from collections.abc import Callable, Collection
 from dataclasses import dataclass, replace
 from uuid import UUID
 
-from commerce_agent.application.services.conversations.recorded_proposals import (
-    InBooks,
-)
+from commerce_agent.application.services.conversations.in_books import InBooks
 from commerce_agent.application.services.proposals.payments import (
     answer_plan,
     choose_plan,
@@ -14,6 +12,7 @@ from commerce_agent.application.services.proposals.payments import (
 from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
 from commerce_agent.application.services.proposals.targets import NO_TARGET, PaymentTarget
 from commerce_agent.domain.entities.proposals.content import (
+    AnyFurther,
     ProposedPayment,
 )
 from commerce_agent.domain.entities.proposals.proposal import (
@@ -40,7 +39,9 @@ class Acceptance:
     distinct_from: Collection[UUID] = ()
     """The similar orders or receipts that they say are something else."""
     method: ManualMethod | None = None
-    """For a payment whose chat does not name one."""
+    """For money whose chat does not name one. Without it, a purchase that may be paid is owed."""
+    edited: AnyFurther | None = None
+    """An expense, a refund or a day to pay as staff have corrected it."""
     paid_into: str | None = None
     notify: bool = False
     closes_proofs: bool = False

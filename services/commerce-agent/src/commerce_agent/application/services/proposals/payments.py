@@ -3,8 +3,9 @@
 import random
 from collections.abc import Sequence
 from dataclasses import replace
+from datetime import datetime
 
-from commerce_agent.application.services.conversations.recorded_proposals import InBooks
+from commerce_agent.application.services.conversations.in_books import InBooks
 from commerce_agent.application.services.orders.opening_balances import add_money_holder
 from commerce_agent.application.services.orders.steps import noting
 from commerce_agent.application.services.payments.applications import lock_orders
@@ -40,6 +41,7 @@ from commerce_agent.domain.services.proposals.payment_plans import (
     PaymentUse,
     amount_to_book,
     plan_payment,
+    with_earlier_payday,
     with_payday,
 )
 from commerce_agent.domain.services.proposals.plan_answers import CardAnswer, with_answer
@@ -130,22 +132,28 @@ def require_same_dues(books: InBooks, *, seen: InBooks) -> None:
 async def set_payday(
     uow: UnitOfWork, plan: PaymentPlan, old_debt_id: OrderId | None, *, actor: str
 ) -> None:
-    """Move the day to pay of what a plan leaves due. It lets no goods leave unpaid."""
+    """Move the day to pay of what a plan leaves due."""
     if plan.pay_by is None:
         return
     order_ids = [order.id for order in plan.postponed]
     if old_debt_id is not None and plan.rest:
         order_ids.append(old_debt_id)
+    await move_payday(uow, order_ids, plan.pay_by, actor=actor)
 
+
+async def move_payday(
+    uow: UnitOfWork, order_ids: Sequence[OrderId], pay_by: datetime, *, actor: str
+) -> None:
+    """Give unpaid orders a day to pay. It lets no goods leave unpaid."""
     at = await uow.now()
     orders = await lock_orders(uow, order_ids)
     for order in orders.values():
         await resolve_overdue(uow, order, at=at)
         async with noting(uow, order, PaydaySet):
             if order.collect_later:
-                order.allow_collect_later(at=at, due_at=plan.pay_by, actor=actor)
+                order.allow_collect_later(at=at, due_at=pay_by, actor=actor)
             else:
-                order.keep_payment_deadline(plan.pay_by)
+                order.keep_payment_deadline(pay_by)
         await process_rest(uow, order, at=at)
 
 
@@ -220,6 +228,8 @@ def _planned(review: ProposalReview, proposed: ProposedPayment) -> ProposalRevie
         plans = [with_payday(plan, proposed.pay_by, books.order, books.debts)]
     else:
         raise BadReceipt("The order takes all of this money.", field="old_debt")
+    if review.counts_held:  # for a program, a day to pay only gets later
+        plans = [with_earlier_payday(plan, proposed.pay_by) for plan in plans]
     return replace(
         review, order=books.order, total=amount, plans=plans, held_shares=shares, problem=None
     )

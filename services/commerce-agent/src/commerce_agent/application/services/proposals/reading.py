@@ -55,6 +55,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.content import ProposalKind
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
+from commerce_agent.domain.entities.supplier_debt import SupplierDebt
 from commerce_agent.domain.entities.ticket import INCOMPLETE_TICKET, PLATFORM, TicketDraft
 from commerce_agent.domain.services.ai_modes import has_simulated_owner
 from commerce_agent.domain.value_objects.ai_mode import AiMode
@@ -230,6 +231,7 @@ class ReadingService:
             transcript=transcript,
             proposals=still_counting(proposals, transcript, turn.asked),
             basket=await uow.orders.find(turn.asked.question.order_id) if turn.asked else None,
+            supplier_debt=SupplierDebt.of(await uow.supplier_debts.entries_of(customer.id)),
             may_reply=must_reply or (is_with_staff and bool(snapshot.waiting)),
             must_reply=must_reply,
             drafts_reply=bool(claim.payload.get("drafts_reply", True)),

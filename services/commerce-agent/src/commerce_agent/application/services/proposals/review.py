@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
 
-from commerce_agent.application.services.conversations.recorded_proposals import InBooks
+from commerce_agent.application.services.conversations.in_books import InBooks
 from commerce_agent.application.services.orders.shortages import Shortage
 from commerce_agent.application.services.proposals.orders import (
     Difference,
@@ -14,7 +14,11 @@ from commerce_agent.application.services.proposals.orders import (
 )
 from commerce_agent.application.services.proposals.targets import PaymentTarget
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.proposals.content import ProposedOrder, ProposedPayment
+from commerce_agent.domain.entities.proposals.content import (
+    ProposedOrder,
+    ProposedPayment,
+    ProposedRefund,
+)
 from commerce_agent.domain.entities.proposals.proposal import (
     Proposal,
     ProposalOutdated,
@@ -52,6 +56,9 @@ class ProposalReview:
 
     proposal: Proposal
     customer_id: CustomerId
+    currency: str
+    is_assisted: bool = False
+    """True if the owner answers its chat herself."""
     reading_due_at: datetime | None
     """Set while the chat has messages that may change the proposal."""
     books: InBooks
@@ -126,6 +133,15 @@ class ProposalReview:
         others = [order for order in self.books.debts if order.id not in paid]
         others = left_after_held(others, self.held.covered)
         return outstanding_of(others) if paid and others else None
+
+    @property
+    def kept_by_refund(self) -> Money | None:
+        """What a refund that cancels an order leaves of that order's money."""
+        content = self.proposal.content
+        if not (isinstance(content, ProposedRefund) and self.books.is_cancelled_by(content)):
+            return None
+        kept = self.books.refundable - self.total.amount if self.total else 0
+        return Money(kept, self.currency) if kept > 0 else None
 
     @property
     def sets_prices(self) -> bool:

@@ -6,6 +6,7 @@ from typing import Final
 
 from commerce_agent.application.services.bank_lines.links.candidates import find_lines_for_proposal
 from commerce_agent.application.services.conversations.recorded_proposals import (
+    find_in_books,
     in_recording_order,
 )
 from commerce_agent.application.services.orders.recorded_sales import EarlierPrices
@@ -13,6 +14,7 @@ from commerce_agent.application.services.orders.shortages import counted_goods, 
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.application.services.payments.held_money import read_held
 from commerce_agent.application.services.payments.receipts import BadReceipt
+from commerce_agent.application.services.proposals.further_reviews import review_further
 from commerce_agent.application.services.proposals.orders import (
     differences,
     new_order,
@@ -23,7 +25,12 @@ from commerce_agent.application.services.proposals.targets import NO_TARGET, Pay
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.proposals.content import ProposedOrder, ProposedPayment
+from commerce_agent.domain.entities.proposals.content import (
+    AnyFurther,
+    FurtherContent,
+    ProposedOrder,
+    ProposedPayment,
+)
 from commerce_agent.domain.entities.proposals.proposal import (
     ProposalOutdated,
 )
@@ -60,6 +67,7 @@ class ProposalReviews:
         questions: bool = True,
         shop_wide: bool = True,
         counts_held: bool = False,
+        further_kinds: bool = False,
     ) -> list[ProposalReview]:
         """Review a chat's open proposals, in the order in which staff record them.
 
@@ -71,9 +79,12 @@ class ProposalReviews:
             conversation = await uow.conversations.find(conversation_id)
             if conversation is None:
                 return []
+            currency = (await uow.tenants.get(tenant_id)).currency
             unpriced = [
                 ProposalReview(
                     proposal=proposal,
+                    currency=currency,
+                    is_assisted=conversation.is_assisted,
                     corrects_stock=corrects_stock,
                     counts_held=counts_held,
                     customer_id=conversation.customer_id,
@@ -85,6 +96,7 @@ class ProposalReviews:
                     await uow.proposals.of_conversation(conversation_id)
                 )
                 if questions or not proposal.needs_questions
+                if further_kinds or not proposal.is_further
             ]
             unpriced = [await _with_held(uow, review) for review in unpriced]
         reviews: list[ProposalReview] = []
@@ -94,6 +106,8 @@ class ProposalReviews:
                     reviews.append(await self._review_order(review, content))
                 case ProposedPayment():
                     reviews.append(review_payment(review, content, reviews, may_spread=questions))
+                case FurtherContent():
+                    reviews.append(review_further(review, content, reviews))
                 case _:
                     reviews.append(review)
         return reviews
@@ -110,6 +124,13 @@ class ProposalReviews:
             books = await look_up(uow, proposal, review.customer_id, target, amount=amount)
             review = await _with_held(uow, replace(review, books=books, target=target))
         return replan(review, proposed, amount)
+
+    async def as_edited(self, review: ProposalReview, edited: AnyFurther) -> ProposalReview:
+        """Review an expense, a refund or a day to pay again, as staff have corrected it."""
+        proposal = replace(review.proposal, content=edited)
+        async with self.uow(proposal.tenant_id) as uow:
+            books = await find_in_books(uow, proposal, review.customer_id)
+        return review_further(replace(review, proposal=proposal, books=books), edited, ())
 
     async def fitting_lines(self, review: ProposalReview) -> list[BankLine]:
         """Return the bank lines that may be a proposed payment's money, the likeliest first."""

@@ -18,6 +18,7 @@ from commerce_agent.application.services.proposals.acceptance import (
     as_chosen,
 )
 from commerce_agent.application.services.proposals.dismissal import answers_proofs, dismiss_proposal
+from commerce_agent.application.services.proposals.further_booking import book_further
 from commerce_agent.application.services.proposals.locks import (
     lock_current,
     lock_editable,
@@ -88,6 +89,7 @@ class ProposalService:
             questions=questions,
             shop_wide=shop_wide,
             counts_held=counts_held,
+            further_kinds=True,
         )
         for review in reviews:
             if review.proposal.id == proposal_id:
@@ -97,7 +99,7 @@ class ProposalService:
     async def accept(
         self, tenant_id: TenantId, proposal_id: ProposalId, acceptance: Acceptance
     ) -> Proposal:
-        """Place the order, book the payment or send the reply, and close the proposal with it.
+        """Record what is proposed, or send the reply, and close the proposal with it.
 
         Raises:
             ProposalNotFound, ProposalOutdated, ProposalDecided: it is not open, or not current.
@@ -116,6 +118,8 @@ class ProposalService:
         )
         if acceptance.target and (acceptance.target != NO_TARGET or acceptance.amount):
             review = await self.reviews.with_target(review, acceptance.target, acceptance.amount)
+        if acceptance.edited:
+            review = await self.reviews.as_edited(review, acceptance.edited)
         review = as_chosen(review, acceptance)
         content = review.proposal.content
         method = acceptance.method_of(content) if isinstance(content, ProposedPayment) else None
@@ -135,6 +139,10 @@ class ProposalService:
                 return await booking.book(review, content, method, acceptance)
             case ProposedReply():
                 return await self._send(review.proposal, content, acceptance)
+        async with self.uow(tenant_id) as uow:
+            proposal = await book_further(uow, review, acceptance)
+            await uow.commit()
+        return proposal
 
     async def mark_files_checked(
         self, tenant_id: TenantId, conversation_id: ConversationId, *, until: datetime

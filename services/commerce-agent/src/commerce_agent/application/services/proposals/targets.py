@@ -5,8 +5,8 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from commerce_agent.application.services.bank_lines.links.candidates import find_for_report
+from commerce_agent.application.services.conversations.in_books import InBooks
 from commerce_agent.application.services.conversations.recorded_proposals import (
-    InBooks,
     find_in_books,
 )
 from commerce_agent.application.services.payments.receipts import BadReceipt

@@ -75,6 +75,8 @@ class Tap:
     actor_id: UUID | None
     """The member or API key."""
     created_at: datetime
+    batch_id: UUID | None = None
+    """The request, if it made several activities."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

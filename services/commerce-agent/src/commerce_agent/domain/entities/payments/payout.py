@@ -36,6 +36,8 @@ class Payout:
     amount: int
     at: datetime
     actor: str
+    paid_at: datetime | None = None
+    """When the money left, if that was before ``at``."""
     method: ManualMethod | None = None
     """``None`` if the money left the way that its receipt came."""
     paid_from: str | None = None

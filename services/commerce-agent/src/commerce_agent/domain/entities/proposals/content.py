@@ -1,11 +1,12 @@
-"""A proposal's content: an order, a payment or a reply, as the chat gives it."""
+"""The content of each kind of proposal, as the chat gives it."""
 
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
-from typing import ClassVar, TypeAlias
+from typing import ClassVar, Final, TypeAlias
 from uuid import UUID
 
+from commerce_agent.domain.entities.expense import ExpenseCategory
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.delivery import Delivery
@@ -21,6 +22,13 @@ class ProposalKind(StrEnum):
     ORDER = "order"
     PAYMENT = "payment"
     REPLY = "reply"
+    EXPENSE = "expense"
+    REFUND = "refund"
+    PAYDAY = "payday"
+
+
+FURTHER_KINDS: Final = (ProposalKind.EXPENSE, ProposalKind.REFUND, ProposalKind.PAYDAY)
+"""Those of `FurtherContent`."""
 
 
 class PaymentBasis(StrEnum):
@@ -148,4 +156,91 @@ class ProposedReply:
     text: str
 
 
-ProposalContent: TypeAlias = ProposedOrder | ProposedPayment | ProposedReply
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FurtherContent:
+    """An expense, a refund or a day to pay.
+
+    Programs get these only when they ask, because an older one may accept all that it sees.
+    """
+
+    at: datetime
+    """The time of its last message."""
+    is_unsure: bool = False
+    """True if the chat lacks staff's word for it, or its amount. Staff are asked."""
+    is_called_off: bool = False
+    """True if only the contact has taken it back. Staff are asked."""
+
+    @property
+    def is_question(self) -> bool:
+        return self.is_unsure or self.is_called_off
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ProposedExpense(FurtherContent):
+    """The shop's purchase from the chat's contact, its payment, or a new day to pay for it."""
+
+    kind: ClassVar = ProposalKind.EXPENSE
+
+    goods: str = ""
+    category: ExpenseCategory = ExpenseCategory.STOCK_PURCHASE
+    total: Money | None = None
+    """The price of a new purchase. ``None`` if this is only about what the shop owes already."""
+    paid: Money | None = None
+    """It pays the new purchase first, and then earlier ones."""
+    method: ManualMethod | None = None
+    on_credit: bool = False
+    pay_by: datetime | None = None
+
+    @property
+    def amount(self) -> Money | None:
+        return self.total or self.paid
+
+    @property
+    def may_be_paid(self) -> bool:
+        """True for a purchase of which the chat does not say whether it is paid."""
+        return self.total is not None and not (self.paid or self.on_credit or self.pay_by)
+
+    @property
+    def rest(self) -> int:
+        """What it adds to the shop's debt. Negative if it pays earlier purchases."""
+        return (self.total.amount if self.total else 0) - (self.paid.amount if self.paid else 0)
+
+    @property
+    def left(self) -> Money | None:
+        """What stays unpaid of a new purchase."""
+        return Money(self.rest, self.total.currency) if self.total and self.rest > 0 else None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ProposedRefund(FurtherContent):
+    """Money that staff have sent back to the customer."""
+
+    kind: ClassVar = ProposalKind.REFUND
+
+    order_id: OrderId | None = None
+    """A recorded order. ``None`` for money that the shop holds beside her orders."""
+    amount: Money | None = None
+    """``None`` for all of it."""
+    method: ManualMethod | None = None
+    """``None`` for the way that the money came."""
+    cancels: bool = False
+    """True if the chat has called the order off."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ProposedPayday(FurtherContent):
+    """The day on which the customer has promised to pay."""
+
+    kind: ClassVar = ProposalKind.PAYDAY
+
+    pay_by: datetime
+    order_id: OrderId | None = None
+    """A recorded order. ``None`` for all that she owes."""
+
+    @property
+    def amount(self) -> None:
+        return None
+
+
+AnyFurther: TypeAlias = ProposedExpense | ProposedRefund | ProposedPayday
+ProposalContent: TypeAlias = ProposedOrder | ProposedPayment | ProposedReply | AnyFurther

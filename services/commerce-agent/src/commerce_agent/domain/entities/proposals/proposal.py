@@ -7,12 +7,16 @@ from typing import Any, Final, Self
 from uuid import UUID
 
 from commerce_agent.domain.entities.proposals.content import (
+    FURTHER_KINDS,
+    FurtherContent,
     ProposalContent,
     ProposedOrder,
     ProposedPayment,
     ProposedReply,
 )
 from commerce_agent.domain.events.proposal_events import (
+    FurtherProposalClosed,
+    FurtherProposalCreated,
     ProposalAnswered,
     ProposalAsked,
     ProposalClosed,
@@ -68,6 +72,11 @@ class AmountUnknown(Conflict):
     message = "The chat does not say how much it was. Enter the amount."
 
 
+class NothingToRefund(Conflict):
+    code = "nothing_to_refund"
+    message = "Your books do not hold this much of the customer's money. Record her payment first."
+
+
 class ProposalAsks(Conflict):
     code = "proposal_asks"
     message = "This proposal is a question. Set questions to true to answer it."
@@ -87,7 +96,7 @@ class ProposalStatus(StrEnum):
 
 @dataclass(eq=False, kw_only=True)
 class Proposal(Aggregate):
-    """An order, a payment or a reply. Change it only under its conversation's lock.
+    """Something to record or to send. Change it only under its conversation's lock.
 
     Its content never changes, so its id identifies what staff saw.
     """
@@ -125,6 +134,9 @@ class Proposal(Aggregate):
             quoted_ids=quoted_ids,
             created_at=at,
         )
+        if proposal.is_further:
+            proposal._record(FurtherProposalCreated(**proposal._event_fields(at)))
+            return proposal
         if proposal.asks:
             proposal._record(ProposalAsked(**proposal._event_fields(at)))
         if not proposal.needs_questions:
@@ -140,6 +152,10 @@ class Proposal(Aggregate):
         return self.status is ProposalStatus.RECORDED_ELSEWHERE
 
     @property
+    def is_further(self) -> bool:
+        return self.content.kind in FURTHER_KINDS
+
+    @property
     def asks(self) -> bool:
         """True if staff must say whether money came or what it is for, or whether a sale holds."""
         content = self.content
@@ -147,6 +163,8 @@ class Proposal(Aggregate):
             return content.is_called_off or content.is_unconfirmed
         if isinstance(content, ProposedReply):
             return False
+        if isinstance(content, FurtherContent):
+            return content.is_called_off
         return content.is_question or content.order_id is None
 
     @property
@@ -163,7 +181,8 @@ class Proposal(Aggregate):
     @property
     def source_ids(self) -> tuple[UUID, ...]:
         """The messages against which staff check its amounts."""
-        return () if isinstance(self.content, ProposedReply) else self.content.source_ids
+        content = self.content
+        return content.source_ids if isinstance(content, ProposedOrder | ProposedPayment) else ()
 
     def sets_total_of(self, order_id: UUID | None) -> bool:
         """Check for a proposed order that has this id, or that changes this order."""
@@ -213,6 +232,9 @@ class Proposal(Aggregate):
         self.status = status
         self.decided_at = at
         self.recorded_as = recorded_as
+        if self.is_further:
+            self._record(FurtherProposalClosed(**self._event_fields(at), actor=actor))
+            return
         if self.asks:
             self._record(ProposalAnswered(**self._event_fields(at), actor=actor))
         if not self.needs_questions:

@@ -23,6 +23,8 @@ class LineAction(StrEnum):
     """Book the suggested move."""
     ASK_PAYOUT = "ask_payout"
     ASK_ACCOUNT = "ask_account"
+    SUPPLIER = "supplier"
+    """Pay a debt to a supplier that has its amount."""
     PRIVATE = "private"
 
 

@@ -83,6 +83,16 @@ def with_payday(
     return replace(plan, pay_by=pay_by, postponed=postponed) if postponed else plan
 
 
+def with_earlier_payday(plan: PaymentPlan, pay_by: datetime | None) -> PaymentPlan:
+    """Let the day hold for the order whose rest stays due, also if that was due later."""
+    if pay_by is None or not (plan.rest and plan.orders) or plan.old_debt:
+        return plan
+    order = plan.orders[-1]
+    if order.due_at is None or order.due_at <= pay_by:
+        return plan
+    return replace(plan, pay_by=pay_by, postponed=[*plan.postponed, order])
+
+
 def orders_to_pay(
     amount: int, named: Order | None, debts: Sequence[Order], method: ManualMethod | None
 ) -> list[Order]:

@@ -81,6 +81,44 @@ class PaymentArguments(ToolArguments):
     another: Annotated[bool, Field(description="Further money, after a payment in <books>")] = False
 
 
+_WayOut = Literal["cash", "bank_transfer"] | None
+
+
+class PurchaseArguments(ToolArguments):
+    messages: _Messages
+    goods: Annotated[str, Field(max_length=limits.NAME)] = ""
+    category: Literal[
+        "stock_purchase",
+        "packaging",
+        "shipping",
+        "wages",
+        "rent",
+        "utilities",
+        "advertising",
+        "other",
+    ] = "stock_purchase"
+    total: Annotated[Amount, Field(description="Leave out if <books> has the purchase")] = None
+    paid: Annotated[Amount, Field(description="What staff have paid now")] = None
+    method: _WayOut = None
+    on_credit: Annotated[bool, Field(description="Staff will pay later")] = False
+    pay_by: Annotated[str | None, Field(description="YYYY-MM-DD")] = None
+    replaces: Annotated[str | None, Field(description="An open purchase's id in <books>")] = None
+
+
+class RefundArguments(ToolArguments):
+    messages: _Messages
+    order: Annotated[str | None, Field(description="Its id in <books>")] = None
+    amount: Amount = None
+    method: _WayOut = None
+    cancels: Annotated[bool, Field(description="That order is called off")] = False
+
+
+class PaydayArguments(ToolArguments):
+    messages: _Messages
+    order: Annotated[str | None, Field(description="Leave out for all that they owe")] = None
+    pay_by: Annotated[str, Field(description="YYYY-MM-DD")]
+
+
 class EntryArguments(ToolArguments):
     id: Annotated[str, Field(description="In <books>")]
     messages: _Messages
@@ -104,6 +142,9 @@ class EndingArguments(ToolArguments):
 class ProposeArguments(ToolArguments):
     orders: Annotated[list[OrderArguments], Field(max_length=limits.AGENT_PROPOSALS)] = []
     payments: Annotated[list[PaymentArguments], Field(max_length=limits.AGENT_PROPOSALS)] = []
+    purchases: Annotated[list[PurchaseArguments], Field(max_length=limits.AGENT_PROPOSALS)] = []
+    refunds: Annotated[list[RefundArguments], Field(max_length=limits.AGENT_PROPOSALS)] = []
+    paydays: Annotated[list[PaydayArguments], Field(max_length=limits.AGENT_PROPOSALS)] = []
     withdraw: list[Annotated[Withdrawal, BeforeValidator(_from_id)]] = []
     handed_over: Annotated[
         list[EntryArguments], Field(description="Recorded orders whose goods the customer has now")

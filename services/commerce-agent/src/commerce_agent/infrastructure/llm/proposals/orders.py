@@ -203,7 +203,7 @@ def _as_change(content: ProposedOrder, changed: Order | Proposal) -> ProposedOrd
         except Conflict as error:
             raise Unfounded(
                 "Only staff can change that order. Propose only added items."
-                " Give a later day as pay_by of a payment, if there is one."
+                " Give a day to pay in paydays."
             ) from error
         return replace(content, replaces=changed.id)
     assert isinstance(changed.content, ProposedOrder)

@@ -16,10 +16,14 @@ from commerce_agent.application.services.turns.journal_view import exchanges
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.content import (
+    AnyFurther,
+    FurtherContent,
     ProposalContent,
+    ProposedExpense,
     ProposedLine,
     ProposedOrder,
     ProposedPayment,
+    ProposedRefund,
 )
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
 from commerce_agent.domain.services.proposals.transcript import Lines
@@ -67,7 +71,14 @@ options, without a search. Give an item by `name` only if the shop does not list
 8. Leave out what the chat does not say. Count "tomorrow" from the day of its message.
 9. A reply is a short message that staff could send as their own. State only what this text, \
 <shop_data>, staff or a tool says. Name the product with its price. Promise nothing, \
-and confirm no order or payment."""
+and confirm no order or payment.
+10. Where the shop is the buyer, of goods or a service for its trade, give a purchase once its \
+price is agreed, and never an order or payment. Paying for an earlier one is a purchase too, \
+without total.
+11. A refund is the customer's money that staff have already sent back. If <books> lacks that \
+money, give its payment too.
+12. A payday is the day on which the customer promises to pay a recorded order, if no payment or \
+order of this call carries that day."""
 _ENDING_RULES: Final = """\
 You check a WhatsApp chat that this shop's AI ("automatic") has answered. The AI may have promised \
 goods without placing an order: only what <books> has is ordered. Read <chat>, and call propose. \
@@ -180,6 +191,13 @@ def _books(chat: ChatToRead) -> Iterator[str]:
         given = {name: value for name, value in entry.items() if value}
         yield neutralize(as_result({"id": ids[key]} | given))
 
+    if debt := chat.supplier_debt:
+        owed = {
+            "shop_owes": _money(chat, debt.total),
+            "for": [each.note for each in debt.purchases],
+        }
+        yield neutralize(as_result(owed))
+
     proposed_ids = {proposal.recorded_as for proposal in chat.proposals}
     for receipt in chat.receipts:
         if receipt.id not in proposed_ids:
@@ -215,9 +233,27 @@ def _proposal(chat: ChatToRead, proposal: Proposal) -> dict[str, Any]:
         entry["deposit"] = _money(chat, content.deposit)
         entry["handed_over"] = content.is_handed_over
         entry["pay_by"] = content.pay_by and _time(chat, content.pay_by)
+    elif isinstance(content, FurtherContent):
+        entry |= _further(chat, content)
     entry["asks"] = proposal.is_open and _question(content)
     entry["proposed"] = proposal.is_open and _time(chat, proposal.created_at)
     return entry
+
+
+def _further(chat: ChatToRead, content: AnyFurther) -> dict[str, Any]:
+    if isinstance(content, ProposedExpense):
+        return {
+            "purchase": content.goods or True,
+            "total": _money(chat, content.total),
+            "paid": _money(chat, content.paid),
+            "method": content.method,
+            "on_credit": content.on_credit,
+            "pay_by": content.pay_by and _time(chat, content.pay_by),
+        }
+    order = {"for": book_ids(chat).get(content.order_id) if content.order_id else None}
+    if isinstance(content, ProposedRefund):
+        return {"refund": _money(chat, content.amount) or "all"} | order
+    return {"payday": _time(chat, content.pay_by)} | order
 
 
 def _question(content: ProposalContent) -> str:

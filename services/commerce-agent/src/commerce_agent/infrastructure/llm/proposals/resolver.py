@@ -11,9 +11,11 @@ from commerce_agent.application.ports.readings import ChatToRead, Reading
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.proposals.content import (
+    AnyFurther,
     PaymentBasis,
     ProposedOrder,
     ProposedPayment,
+    ProposedRefund,
 )
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
 from commerce_agent.domain.services.proposals.changes import (
@@ -34,6 +36,7 @@ from commerce_agent.domain.services.proposals.evidence import (
     with_claims,
     without_closing_lines,
 )
+from commerce_agent.domain.services.proposals.further import find_renewed
 from commerce_agent.domain.services.proposals.payments import (
     repeats_payment,
     weigh_payment,
@@ -51,6 +54,7 @@ from commerce_agent.infrastructure.llm.proposals.arguments import (
     ProposeArguments,
     Withdrawal,
 )
+from commerce_agent.infrastructure.llm.proposals.further import FurtherReader
 from commerce_agent.infrastructure.llm.proposals.orders import OrderReader, local_time
 from commerce_agent.infrastructure.llm.proposals.prompt import book_ids, numbered
 from shared.kernel.errors import Conflict, Invalid, NotFound
@@ -84,19 +88,61 @@ class Resolver:
         for number, payment in enumerate(arguments.payments, 1):
             with self._noting(f"payment {number}", is_entry=True):
                 self._payment(payment)
+        self._resolve_further(arguments)
         for withdrawal in arguments.withdraw:
             with self._noting("withdraw"):
                 self._withdraw(withdrawal)
         for hand_over in arguments.handed_over:
             with self._noting("handed_over"):
                 self._hand_over(hand_over)
+        has_trade = arguments.orders or arguments.payments or arguments.purchases
         return Reading(
             proposals=self._proposals,
             withdrawn=self._withdrawn,
             handed_over=self._handed_over,
             cancelled=self._cancelled,
             is_incomplete=self._is_incomplete,
-            is_personal=arguments.personal and not (arguments.orders or arguments.payments),
+            is_personal=arguments.personal and not has_trade,
+        )
+
+    def _resolve_further(self, arguments: ProposeArguments) -> None:
+        reader = FurtherReader(self.chat, self.context)
+        withdrawn = {withdrawal.id for withdrawal in arguments.withdraw}
+        for number, purchase in enumerate(arguments.purchases, 1):
+            with self._noting(f"purchase {number}", is_entry=True):
+                quoted = self._current(purchase.messages)
+                self._add_further(reader.expense(purchase, quoted), quoted, purchase.replaces)
+        for number, given in enumerate(arguments.refunds, 1):
+            with self._noting(f"refund {number}", is_entry=True):
+                quoted = self._current(given.messages)
+                refund = given.model_copy(
+                    update={"cancels": given.cancels or given.order in withdrawn}
+                )
+                order = self._entry(refund.order) if refund.order else None
+                self._add_further(reader.refund(refund, quoted, order), quoted)
+        for number, payday in enumerate(arguments.paydays, 1):
+            with self._noting(f"payday {number}", is_entry=True):
+                quoted = self._current(payday.messages)
+                order = self._entry(payday.order) if payday.order else None
+                self._add_further(reader.payday(payday, quoted, order), quoted)
+
+    def _add_further(self, content: AnyFurther, quoted: Lines, replaces: str | None = None) -> None:
+        earlier = self._entries().get(replaces or "")
+        if not (isinstance(earlier, Proposal) and earlier.content.kind is content.kind):
+            standing = [each for each in self.chat.proposals if each.id not in self._withdrawn]
+            earlier = find_renewed(content, quoted, standing)
+        if earlier is None:
+            self._add(content, quoted)
+        else:
+            more_ids = [line.id for line in quoted]
+            self._replace(earlier, successor(earlier, content, more_ids, at=self.chat.turn.now))
+
+    def _is_cancelled_by_refund(self, order: Order) -> bool:
+        standing = (each for each in self.chat.proposals if each.id not in self._withdrawn)
+        contents = (each.content for each in (*standing, *self._proposals) if each.is_open)
+        return any(
+            isinstance(each, ProposedRefund) and each.cancels and each.order_id == order.id
+            for each in contents
         )
 
     @contextmanager
@@ -157,11 +203,7 @@ class Resolver:
         return None
 
     def _payment(self, given: PaymentArguments) -> None:
-        quoted = [line for line in self._quoted(given.messages) if line.by != "automatic"]
-        if not quoted:
-            raise Unfounded("It quotes no message of staff or the customer.")
-        require_current(quoted[-1:])
-
+        quoted = self._current(given.messages)
         order = self._paid_order(given.order)
         recorded = order if isinstance(order, Order) else None
         reported = ProposedPayment(
@@ -268,7 +310,7 @@ class Resolver:
     def _withdraw(self, given: Withdrawal) -> None:
         entry = self._entry(given.id)
         if isinstance(entry, Order):
-            if entry.status not in ENDED_UNPAID_STATUSES:
+            if not (entry.status in ENDED_UNPAID_STATUSES or self._is_cancelled_by_refund(entry)):
                 self._cancelled.append(entry)
             return
         if entry.id in self._withdrawn or entry in self._proposals:
@@ -305,7 +347,7 @@ class Resolver:
             self._replace(proposal, question)
         return question
 
-    def _add(self, content: ProposedOrder | ProposedPayment, lines: Lines) -> Proposal:
+    def _add(self, content: ProposedOrder | ProposedPayment | AnyFurther, lines: Lines) -> Proposal:
         proposal = self.chat.proposal(content, [line.id for line in lines])
         self._proposals.append(proposal)
         return proposal
@@ -318,6 +360,14 @@ class Resolver:
         quoted = numbered(self.chat.transcript, numbers)
         if not quoted:
             raise Unfounded("The chat has no such messages.")
+        return quoted
+
+    def _current(self, numbers: Sequence[int]) -> Lines:
+        """Return the quoted messages of people. They must end after the number was linked."""
+        quoted = [line for line in self._quoted(numbers) if line.by != "automatic"]
+        if not quoted:
+            raise Unfounded("It quotes no message of staff or the customer.")
+        require_current(quoted[-1:])
         return quoted
 
     def _entries(self) -> dict[str, Order | Proposal]:

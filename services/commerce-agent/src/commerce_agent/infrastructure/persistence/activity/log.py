@@ -156,7 +156,11 @@ class SqlActivityLog(TenantStore):
         """Store the request's activity, unless an earlier step has, and return its id."""
         actor = self._actor
         statement = insert(activities).values(
-            tenant_id=self._tenant_id, id=actor.request_id, actor=actor.name, actor_id=actor.id
+            tenant_id=self._tenant_id,
+            id=actor.request_id,
+            actor=actor.name,
+            actor_id=actor.id,
+            batch_id=actor.batch_id,
         )
         await self._connection.execute(statement.on_conflict_do_nothing())
         return actor.request_id

@@ -90,6 +90,16 @@ class SqlActivityQueries(SqlQueries):
         steps = select(activity_steps.c.id).filter_by(tenant_id=tenant_id, activity_id=activity_id)
         return (await self._execute(tenant_id, steps.limit(1))).first() is not None
 
+    async def standing_parts(self, tenant_id: TenantId, batch_id: UUID) -> Sequence[UUID]:
+        steps = activity_steps.c
+        query = (
+            select(activities.c.id)
+            .filter_by(tenant_id=tenant_id, batch_id=batch_id)
+            .where(exists().where(steps.activity_id == activities.c.id, steps.undone_by.is_(None)))
+            .order_by(activities.c.created_at.desc(), activities.c.id.desc())
+        )
+        return (await self._execute(tenant_id, query)).scalars().all()
+
 
 def _select(tenant_id: TenantId, viewer: Undoer) -> Select[Any]:
     query = select(activities).filter_by(tenant_id=tenant_id)
@@ -102,6 +112,8 @@ def _filtered(query: Select[Any], tenant_id: TenantId, wanted: ActivityFilter) -
         query = query.where(activities.c.created_at >= wanted.since)
     if wanted.until is not None:
         query = query.where(activities.c.created_at < wanted.until)
+    if wanted.only_batches:
+        query = query.where(activities.c.batch_id.is_not(None))
     if wanted.only_undos:
         query = query.where(exists().where(steps.undone_by == activities.c.id))
     if wanted.subject_id is not None:

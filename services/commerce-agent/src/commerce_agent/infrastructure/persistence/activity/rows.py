@@ -17,7 +17,7 @@ from shared.kernel.ids import TenantId
 
 _DONE = activities.alias("done")
 _UNDONE = activities.alias("undone")
-_TAP_COLUMNS = ("id", "actor", "actor_id", "created_at")
+_TAP_COLUMNS = ("id", "actor", "actor_id", "created_at", "batch_id")
 
 
 @cache

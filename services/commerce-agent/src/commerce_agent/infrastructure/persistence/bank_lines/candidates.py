@@ -32,6 +32,9 @@ from commerce_agent.domain.entities.bank_line import BankLine, LinkKind
 from commerce_agent.domain.entities.money_account import AccountKind
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.entities.proposals.content import (
+    FURTHER_KINDS,
+)
 from commerce_agent.domain.services.bank_lines.candidates import (
     OpenOrder,
     PaidByLine,
@@ -324,6 +327,7 @@ class SqlBankMatchStore(TenantStore):
         query = select(proposals, chat.customer_id, self._name_of(chat.customer_id)).where(
             proposals.c.tenant_id == self._tenant_id,
             text(IS_WORK),
+            proposals.c.kind.not_in(FURTHER_KINDS),
             chat.tenant_id == self._tenant_id,
             chat.id == proposals.c.conversation_id,
             chat.channel_id.in_(real_channels),

@@ -38,14 +38,14 @@ class SqlExpenseRepository(TenantStore):
         added = await self._connection.execute(
             statement.on_conflict_do_nothing().returning(expenses)
         )
-        return next(map(_to_expense, added.mappings()), None)
+        return next(map(to_expense, added.mappings()), None)
 
     async def _select(self, **values: object) -> list[Expense]:
         query = select(expenses).filter_by(tenant_id=self._tenant_id, **values)
-        return [*map(_to_expense, (await self._connection.execute(query)).mappings())]
+        return [*map(to_expense, (await self._connection.execute(query)).mappings())]
 
 
-def _to_expense(row: RowMapping) -> Expense:
+def to_expense(row: RowMapping) -> Expense:
     return from_row(
         Expense, row, source=ExpenseSource(row["source"]), category=ExpenseCategory(row["category"])
     )

@@ -1,4 +1,4 @@
-"""Tables for expenses, for debts to suppliers, and for the members behind the cash book's earlier entries."""
+"""Tables for expenses, debts to suppliers, and the members behind earlier cash book entries."""
 
 from sqlalchemy import (
     BigInteger,

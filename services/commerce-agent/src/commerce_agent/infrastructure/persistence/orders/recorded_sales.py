@@ -1,9 +1,24 @@
 """SQL conditions that say whether the day of a recorded sale has come or passed."""
 
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Final
 
-from sqlalchemy import DateTime, Text, Time, and_, case, cast, exists, func, or_, select, text
+from sqlalchemy import (
+    ColumnElement,
+    DateTime,
+    Text,
+    Time,
+    and_,
+    case,
+    cast,
+    exists,
+    func,
+    literal_column,
+    or_,
+    select,
+    text,
+    true,
+)
 
 from commerce_agent.domain.entities.ticket import CALLED_OFF_TICKET
 from commerce_agent.domain.value_objects.delivery import END_OF_DAY
@@ -12,6 +27,7 @@ from commerce_agent.domain.value_objects.ticket_status import UNSOLVED
 from commerce_agent.infrastructure.persistence.orders.conditions import IS_CONFIRMED
 from commerce_agent.infrastructure.persistence.orders.sale_kinds import IS_PACKED, of_kind
 from commerce_agent.infrastructure.persistence.orders.tables import IS_UNDELIVERED, orders
+from commerce_agent.infrastructure.persistence.proposals.tables import proposals
 from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from shared.channels.waiting_sql import HAS_WAITING_REQUEST
 from shared.persistence.tables import tenants
@@ -30,14 +46,26 @@ _SCHEDULED_FOR: Final = cast(orders.c.delivery["scheduled_for"].astext, DateTime
 SALE_TIME: Final = func.coalesce(_SCHEDULED_FOR, orders.c.ready_at, orders.c.confirmed_at)
 """As `Order.sale_time`."""
 _DAY_START: Final = func.date_trunc("day", SALE_TIME, _ZONE, type_=DateTime(timezone=True))
-_HAS_HOUR: Final = cast(func.timezone(_ZONE, _SCHEDULED_FOR), Time) != END_OF_DAY
-_PASSED_AT: Final = case(
-    (_HAS_HOUR, func.greatest(_SCHEDULED_FOR, _DAY_START + _EVENING)),
-    # What is agreed in the evening often leaves on the next day.
-    (orders.c.confirmed_at > _DAY_START + _EVENING, _DAY_START + timedelta(days=1)),
-    else_=_DAY_START + _EVENING,
-)
-"""When a sale is listed: on the evening of its day, but not before an hour that was agreed."""
+
+
+def passed_at(
+    sale_time: ColumnElement[datetime],
+    scheduled_for: ColumnElement[datetime],
+    agreed_at: ColumnElement[datetime],
+    zone: ColumnElement[str],
+) -> ColumnElement[datetime]:
+    """Return when a sale is listed: on the evening of its day, but not before an agreed hour."""
+    day_start = func.date_trunc("day", sale_time, zone, type_=DateTime(timezone=True))
+    has_hour = cast(func.timezone(zone, scheduled_for), Time) != END_OF_DAY
+    return case(
+        (has_hour, func.greatest(scheduled_for, day_start + _EVENING)),
+        # What is agreed in the evening often leaves on the next day.
+        (agreed_at > day_start + _EVENING, day_start + timedelta(days=1)),
+        else_=day_start + _EVENING,
+    )
+
+
+_PASSED_AT: Final = passed_at(SALE_TIME, _SCHEDULED_FOR, orders.c.confirmed_at, _ZONE)
 
 _AWAITS_HAND_OVER: Final = and_(
     of_kind(lambda kind: kind is SaleKind.RECORDED),
@@ -46,7 +74,19 @@ _AWAITS_HAND_OVER: Final = and_(
     text(f"({HAS_WAITING_REQUEST}) is not true"),  # staff decide that first
 )
 IS_PROPOSED: Final = orders.c.hand_over_proposed_at.is_not(None)
-IS_CALLED_OFF_IN_CHAT: Final = (
+HAS_REFUND_CARD: Final = (
+    exists()
+    .where(
+        proposals.c.tenant_id == orders.c.tenant_id,
+        proposals.c.status == literal_column("'open'"),
+        proposals.c.content.contains(
+            func.jsonb_build_object("order_id", orders.c.id, "cancels", true())
+        ),
+    )
+    .correlate(orders)
+)
+"""An order whose refund's card will cancel it."""
+IS_CALLED_OFF_IN_CHAT: Final = HAS_REFUND_CARD | (
     exists()
     .where(
         tickets.c.tenant_id == orders.c.tenant_id,

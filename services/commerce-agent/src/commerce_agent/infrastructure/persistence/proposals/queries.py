@@ -9,7 +9,10 @@ from uuid import UUID
 from sqlalchemy import RowMapping, exists, false, func, select, text, union_all
 
 from commerce_agent.application.queries.page import Page
-from commerce_agent.domain.entities.proposals.content import ProposalKind
+from commerce_agent.domain.entities.proposals.content import (
+    FURTHER_KINDS,
+    ProposalKind,
+)
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
 from commerce_agent.domain.services.text.message_text import transcript_of
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
@@ -109,6 +112,7 @@ class SqlProposalQueries(SqlQueries):
         status: ProposalStatus = ProposalStatus.OPEN,
         conversation_id: ConversationId | None = None,
         questions: bool = True,
+        further_kinds: bool = False,
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[Proposal]:
@@ -116,6 +120,8 @@ class SqlProposalQueries(SqlQueries):
         query = select(proposals).filter_by(tenant_id=tenant_id, status=status.value)
         if conversation_id is not None:
             query = query.filter_by(conversation_id=conversation_id)
+        if not further_kinds:
+            query = query.where(proposals.c.kind.not_in(FURTHER_KINDS))
         if not questions:
             query = query.where(~NEEDS_QUESTIONS)
         query = query.where(self._visibility.allows(proposals))
@@ -125,7 +131,7 @@ class SqlProposalQueries(SqlQueries):
     async def chats_with_work(
         self, tenant_id: TenantId, *, limit: int, cursor: str | None = None
     ) -> Page[ConversationId]:
-        """List the chats with an open order or payment. A decision moves none of them."""
+        """List the chats with something to record. A decision moves none of them."""
         chat = proposals.c.conversation_id
         query = select(chat).filter_by(tenant_id=tenant_id).distinct()
         query = query.where(text(IS_WORK), self._visibility.allows(proposals))

@@ -10,6 +10,7 @@ from pydantic import TypeAdapter
 from sqlalchemy import ColumnElement, RowMapping, Select, Uuid, any_, cast, exists, func, select
 from sqlalchemy.ext.asyncio import AsyncConnection
 
+from commerce_agent.domain.entities.expense import Expense, ExpenseSource
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.content import ProposalContent, ProposalKind
@@ -33,6 +34,8 @@ from commerce_agent.infrastructure.persistence.base.repository import (
     OneRowRepository,
 )
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
+from commerce_agent.infrastructure.persistence.expenses.repository import to_expense
+from commerce_agent.infrastructure.persistence.expenses.tables import expenses, supplier_entries
 from commerce_agent.infrastructure.persistence.orders.conditions import IS_CONFIRMED
 from commerce_agent.infrastructure.persistence.orders.debt_rule import IS_DEBT
 from commerce_agent.infrastructure.persistence.orders.repository import (
@@ -51,6 +54,7 @@ from commerce_agent.infrastructure.persistence.proposals.tables import (
 )
 from commerce_agent.infrastructure.persistence.tables import conversations
 from shared.kernel.ids import ConversationId, TenantId
+from shared.kernel.money import Money
 from shared.persistence.mapping import from_row, to_row
 
 _RECORDED: Final = (
@@ -169,6 +173,28 @@ class SqlProposalRepository(OneRowRepository[Proposal]):
         return await self._sales(
             orders.c.customer_id == WALK_IN, orders.c.created_at.between(start, end), has_variant
         )
+
+    async def expenses_of(
+        self, amount: Money, start: datetime, end: datetime, *, supplier_id: UUID
+    ) -> Sequence[Expense]:
+        own = {"tenant_id": self._tenant_id}
+        reversals = expenses.alias("reversals")
+        uses = (
+            select(reversals).filter_by(**own, source_id=expenses.c.id, position=1),
+            select(proposals).filter_by(**own, recorded_as=expenses.c.id),
+            select(supplier_entries)
+            .filter_by(**own, expense_id=expenses.c.id, is_void=False)
+            .where(supplier_entries.c.supplier_id != supplier_id),
+        )
+        paid_at = func.coalesce(expenses.c.paid_at, expenses.c.created_at)
+        query = (
+            select(expenses)
+            .filter_by(**own, source=ExpenseSource.MANUAL, is_move_fee=False, amount=amount.amount)
+            .where(expenses.c.created_at >= start, paid_at.between(start, end))
+            .where(*(~use.exists() for use in uses))
+            .order_by(paid_at)
+        )
+        return list(map(to_expense, (await self._connection.execute(query)).mappings()))
 
     async def _sales(self, *where: ColumnElement[bool]) -> list[Order]:
         query = self._placed().where(orders.c.status != OrderStatus.CANCELLED, *where)

@@ -14,6 +14,11 @@ def require_may_decide(caller: Caller, proposal: Proposal) -> None:
             caller.require(Scope.ORDERS_WRITE)
         case ProposalKind.PAYMENT:
             caller.require_may_collect(Right.TAKE_CASH)
+        case ProposalKind.EXPENSE | ProposalKind.PAYDAY:
+            caller.require(Scope.PAYMENTS_RECORD)
+        case ProposalKind.REFUND:
+            caller.require(Scope.ORDERS_WRITE)
+            caller.require_right(Right.REFUND)
         case ProposalKind.REPLY:
             caller.require(Scope.CONVERSATIONS_WRITE)
 

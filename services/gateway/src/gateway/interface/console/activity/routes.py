@@ -13,6 +13,7 @@ from commerce_agent.application.queries.activity_queries import (
     ActivityRow,
 )
 from commerce_agent.application.services.activity.service import Undone, UndoService
+from commerce_agent.application.services.activity.undoing import Remainder
 from commerce_agent.domain.entities.activity.step import LaterStep, Step
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId, RefundId, ReturnId
 from gateway.crm.dependencies import Service
@@ -25,7 +26,9 @@ from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
 from gateway.interface.schemas.common import Cursor
 from shared.kernel import limits
+from shared.kernel.audit_actor import as_part_of_batch
 from shared.kernel.clock import utc_now
+from shared.kernel.errors import Conflict, DomainError, Forbidden
 
 router = console_router("/console/activity", Scope.ORDERS_READ)
 
@@ -48,7 +51,7 @@ async def activity_page(
     page = await activity.list(
         view.tenant_id, view.caller.undoer, wanted, limit=_PAGE_SIZE, cursor=cursor
     )
-    values = _list_values(view, page.data)
+    values = list_values(view, page.data)
     return await view.page("console/activity/page.html", page=page, wanted=wanted, **values)
 
 
@@ -60,7 +63,7 @@ async def one_activity_page(
     ids = list(dict.fromkeys([activity_id, *earlier]))
     rows = [await activity.get(view.tenant_id, view.caller.undoer, each) for each in ids]
     queries = {each: _earlier_query(ids[place:]) for place, each in enumerate(ids, 1)}
-    return await view.page("console/activity/one.html", queries=queries, **_list_values(view, rows))
+    return await view.page("console/activity/one.html", queries=queries, **list_values(view, rows))
 
 
 @router.post("/{activity_id:uuid}/undo")
@@ -75,6 +78,37 @@ async def undo(
     # The later step's page would offer to undo the whole of a bulk step.
     waiting = () if about else (activity_id, *earlier)
     return await _confirm(view, attempt, _("Undone."), waiting)
+
+
+@router.post("/batches/{batch_id:uuid}/undo")
+async def undo_batch(
+    view: CurrentView,
+    batch_id: UUID,
+    service: Service[UndoService],
+    activity: Service[ActivityQueries],
+) -> Response:
+    """Take back each activity of a batch that can be, and say why the others stay."""
+    parts = await activity.standing_parts(view.tenant_id, batch_id)
+    remainders: list[Remainder] = []
+    refusals: list[DomainError] = []
+    for part in parts:
+        try:
+            with as_part_of_batch():
+                undone = await service.undo(view.tenant_id, part, view.caller.undoer)
+            remainders += undone.remainders
+        except (Conflict, Forbidden) as error:
+            refusals.append(error)
+    if not parts:
+        return done(_("This was undone already."))
+    if len(refusals) == len(parts) and isinstance(refusals[0], Forbidden):
+        raise refusals[0]
+
+    sentences = (
+        [_("Undone.")] if not refusals else [_("Not undone: %(count)s.", count=len(refusals))]
+    )
+    sentences += map(error_message, refusals)
+    sentences += (_(REMAINDERS[each]) for each in remainders)
+    return done(" ".join(dict.fromkeys(sentences)))
 
 
 @router.post("/orders/{order_id:uuid}/void")
@@ -116,7 +150,8 @@ async def take_back_return_step(
     return await _confirm(view, attempt, _("Undone."))
 
 
-def _list_values(view: View, rows: Sequence[ActivityRow]) -> dict[str, Any]:
+def list_values(view: View, rows: Sequence[ActivityRow]) -> dict[str, Any]:
+    """Return what ``activity/_list.html`` needs."""
     days: dict[object, list[ActivityRow]] = {}
     for row in rows:
         days.setdefault(row.tap.created_at.astimezone(view.zone).date(), []).append(row)

@@ -178,6 +178,7 @@ async def _describe(
         "lines": page,
         "candidates": offers.candidates,
         "moves": offers.moves,
+        "debts_paid_by": offers.debts_paid_by,
         "actions": {line.id: offers.first_action(line) for line in page.data},
         "paid_orders": await comparisons.queries.paid_orders(view.tenant_id, explained),
         "couriers_hold_money": offers.couriers_hold_money,

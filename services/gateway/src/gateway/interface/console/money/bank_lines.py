@@ -11,6 +11,7 @@ from pydantic import Field
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.queries.bank_comparisons import BankComparisonQueries
 from commerce_agent.application.queries.order_queries import OrderFilter, OrderOverviews
+from commerce_agent.application.queries.supplier_debts import SupplierDebtQueries
 from commerce_agent.application.services.activity.service import UndoService
 from commerce_agent.application.services.bank_lines.matching.bookings import BankLineBookings
 from commerce_agent.application.services.bank_lines.matching.comparisons import (
@@ -239,8 +240,23 @@ def _receipt_of(line: BankLine, **answers: Any) -> RecordForm:
 
 
 @router.get("/expense")
-async def expense_dialog(view: CurrentView, line: Line) -> Response:
-    return view.fragment("console/money/bank/expense.html", line=line, categories=ExpenseCategory)
+async def expense_dialog(
+    view: CurrentView, line: Line, debts: Service[SupplierDebtQueries]
+) -> Response:
+    return view.fragment(
+        "console/money/bank/expense.html",
+        line=line,
+        categories=ExpenseCategory,
+        supplier_debts=await debts.owed(view.tenant_id),
+    )
+
+
+@router.post("/suppliers/{supplier_id:uuid}")
+async def pay_supplier(
+    view: CurrentView, line: Line, supplier_id: UUID, bookings: Bookings
+) -> Response:
+    await bookings.pay_supplier(view.tenant_id, line.id, supplier_id, actor=view.caller.name)
+    return done(_("The payment is recorded."))
 
 
 @router.post("/expense")

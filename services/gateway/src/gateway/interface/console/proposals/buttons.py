@@ -4,7 +4,11 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 
 from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
-from commerce_agent.domain.entities.proposals.content import ProposedOrder, ProposedPayment
+from commerce_agent.domain.entities.proposals.content import (
+    ProposedExpense,
+    ProposedOrder,
+    ProposedPayment,
+)
 from commerce_agent.domain.services.payments.rounding import is_rounding
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from gateway.application.services.conversations.proposal_rights import (
@@ -17,7 +21,7 @@ from shared.kernel.errors import Forbidden
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AcceptButton:
-    """One way to accept. Only a payment has a method, and only a transfer an account."""
+    """One way to accept. Only money has a method, and only a transfer an account."""
 
     review: ProposalReview
     terms: OtherTerms | None = None
@@ -61,6 +65,9 @@ def _buttons(
     content = review.proposal.content
     if isinstance(content, ProposedPayment):
         return _payment_buttons(review, content, reviews, accounts)
+    if isinstance(content, ProposedExpense):
+        ways = _ways_out(content, accounts)
+        return [AcceptButton(review=review, method=method, account=name) for method, name in ways]
     if not isinstance(content, ProposedOrder):
         return [AcceptButton(review=review)]
 
@@ -104,11 +111,35 @@ def _payment_buttons(
     return list(filter(None, both))
 
 
+def has_one_way(review: ProposalReview, accounts: Sequence[str]) -> bool:
+    """Check that the chat and the shop's accounts leave no choice of how its money moved."""
+    content = review.proposal.content
+    if isinstance(content, ProposedExpense):
+        return len(_ways_out(content, accounts)) == 1
+    return not isinstance(content, ProposedPayment) or len(_ways_to_pay(content, accounts)) == 1
+
+
+def _ways_out(
+    proposed: ProposedExpense, accounts: Sequence[str]
+) -> list[tuple[ManualMethod | None, str]]:
+    """List how the shop may have paid. A way without a method is that it has not."""
+    usual = [ManualMethod.CASH, ManualMethod.BANK_TRANSFER]
+    ways = _ways([proposed.method] if proposed.method else usual, accounts)
+    if proposed.paid:
+        return [*ways]
+    return [*ways, (None, "")] if proposed.may_be_paid else [(None, "")]
+
+
 def _ways_to_pay(
     proposed: ProposedPayment, accounts: Sequence[str]
 ) -> list[tuple[ManualMethod, str]]:
+    return _ways([proposed.method] if proposed.method else list(ManualMethod), accounts)
+
+
+def _ways(
+    methods: Sequence[ManualMethod], accounts: Sequence[str]
+) -> list[tuple[ManualMethod, str]]:
     ways: list[tuple[ManualMethod, str]] = []
-    methods = [proposed.method] if proposed.method else list(ManualMethod)
     for method in methods:
         if method is ManualMethod.BANK_TRANSFER and len(accounts) > 1:
             ways += [(method, account) for account in accounts]

@@ -29,7 +29,12 @@ from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.delivery.warnings import warning_texts
 from gateway.interface.console.orders.balances import held_money, usable_credit
 from gateway.interface.console.orders.recording import account_names
-from gateway.interface.console.proposals.buttons import AcceptButton, accept_buttons, may_decide
+from gateway.interface.console.proposals.buttons import (
+    AcceptButton,
+    accept_buttons,
+    has_one_way,
+    may_decide,
+)
 from gateway.interface.console.view import View
 from gateway.interface.i18n.errors import error_message
 from shared.kernel.clock import utc_now
@@ -50,6 +55,9 @@ class ProposalCard:
     """Those of its chat, on the chat's first card."""
     buttons: Sequence[AcceptButton]
     """Those that can be used now, and that the member has the rights for."""
+    has_one_way: bool
+    is_with_order: bool
+    """True for a payment that its order's first button records too."""
     may_decide: bool
     held: Money | None
     """What the shop holds beyond the customer's debts, if the member may use it for this order."""
@@ -119,11 +127,13 @@ class ProposalCard:
 
 async def load_cards(view: View, conversation_id: ConversationId) -> list[ProposalCard]:
     """Load the cards of a chat's open proposals."""
-    listed = await view.proposal_queries.list(view.tenant_id, conversation_id=conversation_id)
+    listed = await view.proposal_queries.list(
+        view.tenant_id, conversation_id=conversation_id, further_kinds=True
+    )
     if not listed.data:
         return []
     reviews = await view.proposals.reviews.of_chat(
-        view.tenant_id, conversation_id, corrects_stock=True, counts_held=True
+        view.tenant_id, conversation_id, corrects_stock=True, counts_held=True, further_kinds=True
     )
     quotes = await view.proposal_queries.quotes(view.tenant_id, listed.data)
     unread_files = await view.proposal_queries.unread_files(
@@ -132,7 +142,7 @@ async def load_cards(view: View, conversation_id: ConversationId) -> list[Propos
     accounts = await account_names(view)
     sees_bank = view.caller.may(Scope.BANK_READ)
     held: Money | None = None
-    cards = []
+    cards: list[ProposalCard] = []
     for review in reviews:
         content = review.proposal.content
         may_use_held = isinstance(content, ProposedOrder) and not (content.replaces or held)
@@ -153,6 +163,8 @@ async def load_cards(view: View, conversation_id: ConversationId) -> list[Propos
             sources=[quotes[key] for key in source_ids if key in quotes],
             unread_files=unread_files,
             buttons=buttons,
+            has_one_way=has_one_way(review, accounts),
+            is_with_order=any(each.buttons[0].payment is review for each in cards if each.buttons),
             held=own_held,
             also_held=await held_money(view, review.customer_id) if review.plans else None,
             may_decide=may_decide(view.caller, review),

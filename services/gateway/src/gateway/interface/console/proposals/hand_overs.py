@@ -1,10 +1,9 @@
 """The list of recorded sales on ``/console/proposals`` that one tap marks as handed over."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Annotated
 
-from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.queries.order_queries import OrderOverview
@@ -19,24 +18,21 @@ from commerce_agent.infrastructure.persistence.proposals.queries import (
     QuotedMessage,
     SqlProposalQueries,
 )
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.forms import FormModel, done
-from gateway.interface.console.routing import console_router
-from gateway.interface.console.view import CurrentView, View
+from gateway.interface.console.forms import FormModel
+from gateway.interface.console.view import View
 from gateway.interface.i18n.translations import _
+from shared.kernel.audit_actor import as_part_of_batch
 
-router = console_router("/console/proposals/hand-overs", Scope.ORDERS_FULFIL)
-
-_Ids = Annotated[list[OrderId], Field(max_length=MAX_LISTED)]
+SaleIds = Annotated[list[OrderId], Field(max_length=MAX_LISTED)]
 
 
 class HandOverForm(FormModel):
-    listed: _Ids = []
+    listed: SaleIds = []
     """The sales that the page had ticked."""
-    ticked: _Ids = []
+    ticked: SaleIds = []
     """Those of them that are still ticked."""
-    ticked_again: _Ids = []
+    ticked_again: SaleIds = []
     """Sales that the page showed unticked. An older page cannot close those."""
 
 
@@ -47,6 +43,16 @@ class HandOverRow:
     is_called_off: bool
     may_close: bool
     may_cancel: bool
+
+
+@dataclass(frozen=True, slots=True)
+class Ticks:
+    """What a member has said about the listed sales."""
+
+    to_close: list[Order] = field(default_factory=list)
+    to_keep: list[Order] = field(default_factory=list)
+    called_off: list[Order] = field(default_factory=list)
+    """Those that stay undecided, because the chat has called them off since."""
 
 
 async def load_hand_overs(
@@ -78,38 +84,52 @@ async def load_hand_overs(
     ]
 
 
-@router.post("")
-async def close_hand_overs(
-    view: CurrentView,
-    queries: Service[SqlHandOverQueries],
-    hand_overs: Service[HandOverService],
-    form: Annotated[HandOverForm, Form()],
-) -> Response:
+def may_hand_over_unpaid(view: View) -> bool:
+    return view.caller.may(Scope.ORDERS_FULFIL) and view.caller.may(Scope.PAYMENTS_RECORD)
+
+
+async def read_ticks(view: View, queries: SqlHandOverQueries, form: HandOverForm) -> Ticks:
+    """Compare the form with the list as it is now. Raises `ScopeMissing`."""
+    ticks = Ticks()
     shown = {*form.listed, *form.ticked, *form.ticked_again}
+    if not shown:
+        return ticks
+    view.require(Scope.ORDERS_FULFIL)
     sales = await queries.list(view.tenant_id, among=shown)
     called_off = await queries.called_off(view.tenant_id, shown)
-    undecided = []
-    to_close = []
-    to_keep = []
     for order in (sale.order for sale in sales):
         is_ticked = order.id in form.ticked and not order.is_hand_over_declined
         if order.id in called_off and order.id not in form.ticked_again:
-            undecided.append(order)  # the page is older than the chat's message
+            ticks.called_off.append(order)  # the page is older than the chat's message
         elif is_ticked or order.id in form.ticked_again:
-            to_close.append(order)
+            ticks.to_close.append(order)
         elif order.id in form.listed and not order.is_hand_over_declined:
-            to_keep.append(order)
-    if any(order.hand_over_gives_credit for order in to_close):
+            ticks.to_keep.append(order)
+    if any(order.hand_over_gives_credit for order in ticks.to_close):
         view.require(Scope.PAYMENTS_RECORD)
+    return ticks
 
-    await hand_overs.decline(view.tenant_id, [order.id for order in to_keep])
-    result = await hand_overs.confirm(
-        view.tenant_id, [order.id for order in to_close], actor=view.caller.name
+
+async def close_hand_overs(view: View, hand_overs: HandOverService, ticks: Ticks) -> list[str]:
+    """Decide each sale as a part of the request's batch, and return what staff are told."""
+    for order in ticks.to_keep:
+        with as_part_of_batch():
+            await hand_overs.decline(view.tenant_id, [order.id])
+    results = []
+    for order in ticks.to_close:
+        with as_part_of_batch():
+            results.append(
+                await hand_overs.confirm(view.tenant_id, [order.id], actor=view.caller.name)
+            )
+    total = HandOvers(
+        closed=[order for result in results for order in result.closed],
+        counted=[order for result in results for order in result.counted],
+        refused=[order for result in results for order in result.refused],
     )
-    return done(_summary(result, kept=len(to_keep), called_off=undecided))
+    return _summary(total, kept=len(ticks.to_keep), called_off=ticks.called_off)
 
 
-def _summary(result: HandOvers, *, kept: int, called_off: Sequence[Order]) -> str:
+def _summary(result: HandOvers, *, kept: int, called_off: Sequence[Order]) -> list[str]:
     sentences = []
     if result.closed:
         sentences.append(_("Handed over: %(count)s.", count=len(result.closed)))
@@ -126,7 +146,7 @@ def _summary(result: HandOvers, *, kept: int, called_off: Sequence[Order]) -> st
     if result.refused:
         numbers = _numbers(result.refused)
         sentences.append(_("Not changed: %(numbers)s. Open it to see why.", numbers=numbers))
-    return " ".join(sentences) or _("Nothing was changed.")
+    return sentences
 
 
 def _numbers(orders: Sequence[Order]) -> str:

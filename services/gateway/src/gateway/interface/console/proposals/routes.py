@@ -1,4 +1,4 @@
-"""``/console/proposals``: the orders and payments that wait to be recorded, and the decisions."""
+"""``/console/proposals``: what waits to be recorded, and the decisions."""
 
 from dataclasses import replace
 from functools import partial
@@ -8,6 +8,7 @@ from uuid import UUID
 from fastapi import Form, Response
 from pydantic import Field
 
+from commerce_agent.application.queries.activity_queries import ActivityQueries
 from commerce_agent.application.queries.customer_queries import CustomerQueries
 from commerce_agent.application.services.proposals.acceptance import Acceptance
 from commerce_agent.application.services.proposals.requests import ReadingRequests
@@ -37,6 +38,7 @@ from gateway.application.services.conversations.proposal_rights import (
 )
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.activity.routes import list_values
 from gateway.interface.console.forms import done
 from gateway.interface.console.orders.recording import (
     RecordForm,
@@ -51,8 +53,10 @@ from gateway.interface.console.orders.shortages import (
     not_saved_text,
     stock_errors,
 )
+from gateway.interface.console.proposals.batch import due_for_hand_over, last_batch
 from gateway.interface.console.proposals.cards import load_cards, load_chosen_card
 from gateway.interface.console.proposals.hand_overs import load_hand_overs
+from gateway.interface.console.proposals.lines import CardLine, sort_cards
 from gateway.interface.console.proposals.personal_chats import MAX_PERSONAL_CHATS
 from gateway.interface.console.proposals.targets import TargetFields, card_dialog
 from gateway.interface.console.routing import console_router
@@ -68,7 +72,7 @@ from shared.kernel.ids import ConversationId
 
 router = console_router("/console/proposals", Scope.CONVERSATIONS_WRITE)
 
-_CHATS_PER_PAGE: Final = 10
+_CHATS_PER_PAGE: Final = 50
 
 
 class AcceptForm(ShortageFields, TargetFields):
@@ -99,6 +103,7 @@ async def proposals_page(
     personal_chats: Service[SqlPersonalChatQueries],
     readings: Service[ReadingRequests],
     setup: Service[SetupServices],
+    activity: Service[ActivityQueries],
     cursor: Cursor = None,
 ) -> Response:
     if view.region is None:  # a tab that is left open starts no readings
@@ -106,14 +111,24 @@ async def proposals_page(
     personal = await personal_chats.list(view.tenant_id, limit=MAX_PERSONAL_CHATS)
     page = await queries.chats_with_work(view.tenant_id, limit=_CHATS_PER_PAGE, cursor=cursor)
     chats = []
+    lines: list[tuple[str, CardLine]] = []
     for conversation_id in () if view.region in ("reading", "personal") else page.data:
         if cards := await load_cards(view, conversation_id):
             customer = await customers.get(view.tenant_id, cards[0].review.customer_id)
-            chats.append((conversation_id, customer, cards))
+            name = str(customer.name or customer.phone or _("Customer without a name"))
+            plain, others = sort_cards(cards)
+            lines += ((name, line) for line in plain)
+            if others:
+                chats.append((conversation_id, name, others))
+    recorded = await last_batch(view, activity) if view.caller.may(Scope.ORDERS_READ) else []
     return await view.page(
         "console/proposals/page.html",
         page=page,
         chats=chats,
+        lines=lines,
+        due_ids=await due_for_hand_over(view, hand_overs, [line for _name, line in lines]),
+        recorded=recorded,
+        **list_values(view, recorded),
         personal_chats=personal.data,
         hand_overs=await load_hand_overs(view, hand_overs, queries),
         unread_files=await queries.unread_files(view.tenant_id),
@@ -203,7 +218,7 @@ async def accept_proposal(
         ProposalKind.ORDER: _("The order is recorded."),
         ProposalKind.PAYMENT: _("The payment is recorded."),
     }
-    return done(messages.get(proposal.content.kind, ""))
+    return done(_("Recorded.") if proposal.is_further else messages.get(proposal.content.kind, ""))
 
 
 @router.post("/{proposal_id:uuid}/dismiss")

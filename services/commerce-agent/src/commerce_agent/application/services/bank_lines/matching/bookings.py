@@ -23,6 +23,10 @@ from commerce_agent.application.services.money_accounts.expenses import (
     book_expense,
     reverse_expense,
 )
+from commerce_agent.application.services.money_accounts.supplier_debts import (
+    book_supplier_payment,
+    require_debt,
+)
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.bank_line import BadLink, BankLine, LineLink, LinkKind
 from commerce_agent.domain.entities.expense import ExpenseCategory
@@ -70,6 +74,25 @@ class BankLineBookings:
                 money_account_id=MoneyAccountId(line.account_id),
                 paid_at=line.paid_at,
                 note=note,
+                actor=actor,
+            )
+            await _link(uow, line_id, LinkKind.EXPENSE, expense.id, actor)
+            await uow.commit()
+
+    async def pay_supplier(
+        self, tenant_id: TenantId, line_id: UUID, supplier_id: UUID, *, actor: str
+    ) -> None:
+        """Raises `NothingOwed`, and `BadLink` for money that came in."""
+        line = await self._unexplained(tenant_id, line_id)
+        if line.is_credit:
+            raise BadLink("Only money that went out can be an expense.")
+        async with self.uow(tenant_id) as uow:
+            expense = await book_supplier_payment(
+                uow,
+                await require_debt(uow, supplier_id),
+                _unsigned(line),
+                money_account_id=MoneyAccountId(line.account_id),
+                paid_at=line.paid_at,
                 actor=actor,
             )
             await _link(uow, line_id, LinkKind.EXPENSE, expense.id, actor)

@@ -6,11 +6,13 @@ from uuid import UUID
 
 from commerce_agent.application.ports.cash_book import Balances
 from commerce_agent.application.queries.bank_comparisons import BankComparisonQueries
+from commerce_agent.application.queries.supplier_debts import SupplierDebtQueries
 from commerce_agent.application.services.bank_lines.matching.service import BankLineService
 from commerce_agent.application.services.money_accounts.service import MoneyAccountService
 from commerce_agent.domain.entities.activity.accounts import OpeningBalanceTaken
 from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.entities.money_account import AccountKind
+from commerce_agent.domain.entities.supplier_debt import SupplierDebt
 from commerce_agent.domain.services.bank_lines.actions import LineAction, first_action
 from commerce_agent.domain.services.bank_lines.candidates import Candidate
 from commerce_agent.domain.services.bank_lines.moves import SuggestedMove, suggest_move
@@ -29,6 +31,7 @@ class NoBankBalance(Conflict):
 class BankComparisonService:
     queries: BankComparisonQueries
     accounts: MoneyAccountService
+    supplier_debts: SupplierDebtQueries
 
     async def take_opening_balance(self, tenant_id: TenantId, account_id: MoneyAccountId) -> None:
         """Set the opening balance that leaves no remainder. A repeat changes nothing.
@@ -66,14 +69,21 @@ class Offers:
     moves: Mapping[UUID, SuggestedMove | None]
     couriers_hold_money: bool
     """Also while parcels are on the road: a payout can be the first news of their delivery."""
+    supplier_debts: Sequence[SupplierDebt]
+
+    def debts_paid_by(self, line: BankLine) -> list[SupplierDebt]:
+        """Return the debts to suppliers that have the amount of a debit."""
+        return [debt for debt in self.supplier_debts if debt.fits(-line.whole_amount)]
 
     def first_action(self, line: BankLine) -> LineAction:
-        return first_action(
+        action = first_action(
             line,
             self.candidates[line.id],
             self.moves.get(line.id),
             couriers_hold_money=self.couriers_hold_money,
         )
+        may_pay_debt = action is LineAction.PRIVATE and self.debts_paid_by(line)
+        return LineAction.SUPPLIER if may_pay_debt else action
 
 
 async def find_offers(
@@ -88,5 +98,6 @@ async def find_offers(
     return Offers(
         candidates=await service.candidates(tenant_id, lines),
         moves=await comparisons.suggest_moves(tenant_id, lines, balances),
+        supplier_debts=await comparisons.supplier_debts.owed(tenant_id),
         couriers_hold_money=is_held or await comparisons.queries.has_parcels_on_the_road(tenant_id),
     )

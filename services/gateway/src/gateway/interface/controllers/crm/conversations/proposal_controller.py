@@ -1,4 +1,4 @@
-"""Routes for the orders, payments and replies that the agent proposes to staff."""
+"""Routes for what the agent proposes to staff."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
@@ -16,11 +16,15 @@ from commerce_agent.application.services.proposals.review import OtherTerms, Pro
 from commerce_agent.application.services.proposals.service import ProposalService
 from commerce_agent.application.services.proposals.targets import NO_TARGET, PaymentTarget
 from commerce_agent.application.services.tenants import TenantService
+from commerce_agent.domain.entities.expense import ExpenseCategory
 from commerce_agent.domain.entities.proposals.content import (
+    FurtherContent,
     PaymentBasis,
     ProposalKind,
+    ProposedExpense,
     ProposedOrder,
     ProposedPayment,
+    ProposedRefund,
     ProposedReply,
 )
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
@@ -78,6 +82,23 @@ _SHOP_WIDE: Final = (
     "Treat payments as the console does, which includes `questions`. Money without an order is"
     " compared with the whole shop's books. By default it is kept for its customer."
 )
+
+
+_FURTHER_KINDS: Final = (
+    "Include the kinds `expense`, `refund` and `payday`. This also sets `questions`."
+)
+
+
+class ProposedExpenseResponse(ResponseBody):
+    """The shop's purchase from the chat's contact, or its payment for an earlier one."""
+
+    goods: str
+    category: ExpenseCategory
+    total: MoneyAmount | None = Field(description="The price of a new purchase.")
+    paid: MoneyAmount | None
+    may_be_paid: bool = Field(
+        description="The chat does not say. Accept it with a `method` if it is, or else it is owed."
+    )
 
 
 class ProposalLineResponse(LineResponse):
@@ -157,7 +178,7 @@ class ProposalReviewResponse(ResponseBody):
 
 
 class ProposalResponse(ResponseBody):
-    """An order, a payment or a reply that the agent has read in a chat."""
+    """Something to record or to send that the agent has read in a chat."""
 
     id: UUID = Field(description="An order that is made from it gets the same id.")
     conversation_id: UUID
@@ -165,14 +186,17 @@ class ProposalResponse(ResponseBody):
     status: ProposalStatus
     quoted_ids: list[UUID] = Field(description="The messages that it rests on.")
     text: str | None = Field(description="A reply's text.")
-    order_id: UUID | None = Field(description="A payment's recorded or proposed order.")
-    method: ManualMethod | None = Field(description="A payment's method, if the chat names it.")
+    order_id: UUID | None = Field(description="The recorded or proposed order that it concerns.")
+    method: ManualMethod | None = Field(description="How its money moved, if the chat says.")
     basis: PaymentBasis | None = Field(description="Whose words a payment rests on.")
-    pay_by: datetime | None = Field(description="The agreed day for what a payment leaves due.")
+    pay_by: datetime | None = Field(description="The agreed day for what stays due.")
     claimed_pay_by: datetime | None = Field(description="That day on the `claimed` terms.")
     old_debt_total: MoneyAmount | None = Field(description="An old debt that it pays in part.")
     is_called_off: bool = Field(description="True if only the customer has taken it back.")
     is_unconfirmed: bool = Field(description="True for an order that the AI failed to place.")
+    expense: ProposedExpenseResponse | None
+    cancels: bool = Field(description="True for a refund that also cancels its order.")
+    is_unsure: bool = Field(description="True for a further kind that staff should check.")
     recorded_as: UUID | None = Field(description="Its payment, or an order with another id.")
     review: ProposalReviewResponse | None = Field(description="Null once it is closed.")
     created_at: datetime
@@ -182,15 +206,19 @@ class ProposalResponse(ResponseBody):
     def of(cls, proposal: Proposal, review: ProposalReviewResponse | None = None) -> Self:
         content = proposal.content
         payment = content if isinstance(content, ProposedPayment) else None
+        expense = content if isinstance(content, ProposedExpense) else None
         return from_attributes(
             cls,
             proposal,
+            expense=expense and from_attributes(ProposedExpenseResponse, expense),
+            cancels=isinstance(content, ProposedRefund) and content.cancels,
+            is_unsure=isinstance(content, FurtherContent) and content.is_unsure,
             kind=content.kind,
             text=content.text if isinstance(content, ProposedReply) else None,
-            order_id=payment.order_id if payment else None,
-            method=payment.method if payment else None,
+            order_id=getattr(content, "order_id", None),
+            method=getattr(content, "method", None),
             basis=payment.basis if payment else None,
-            pay_by=payment.pay_by if payment else None,
+            pay_by=getattr(content, "pay_by", None),
             claimed_pay_by=payment.claimed_pay_by if payment else None,
             old_debt_total=payment.old_debt_total if payment else None,
             is_called_off=not isinstance(content, ProposedReply) and content.is_called_off,
@@ -270,6 +298,7 @@ async def list_proposals(
     conversation_id: ConversationId | None = None,
     questions: Annotated[bool, Query(description=_QUESTIONS)] = False,
     shop_wide: Annotated[bool, Query(description=_SHOP_WIDE)] = False,
+    further_kinds: Annotated[bool, Query(description=_FURTHER_KINDS)] = False,
     limit: Limit = 20,
     cursor: Cursor = None,
 ) -> PageOf[ProposalResponse]:
@@ -279,7 +308,7 @@ async def list_proposals(
     Listing the open proposals starts them, so ask again shortly.
     """
     caller.require(Scope.ORDERS_READ)
-    questions = questions or shop_wide
+    questions = questions or shop_wide or further_kinds
     if status is ProposalStatus.OPEN:
         await readings.read_when_quiet(tenant, conversation_id)
     page = await queries.list(
@@ -287,6 +316,7 @@ async def list_proposals(
         status=status,
         conversation_id=conversation_id,
         questions=questions,
+        further_kinds=further_kinds,
         limit=limit,
         cursor=cursor,
     )
@@ -297,7 +327,7 @@ async def list_proposals(
         review.proposal.id: ProposalReviewResponse.of(review, quotes, unread)
         for chat in chats
         for review in await proposals.reviews.of_chat(
-            tenant, chat, questions=questions, shop_wide=shop_wide
+            tenant, chat, questions=questions, shop_wide=shop_wide, further_kinds=further_kinds
         )
     }
     return page_of(page, lambda proposal: ProposalResponse.of(proposal, reviews.get(proposal.id)))
@@ -312,7 +342,7 @@ async def accept_proposal(
     proposals: Service[ProposalService],
     readings: Service[ReadingRequests],
 ) -> ProposalResponse:
-    """Place the order, record the payment or send the reply. This also needs that action's scope.
+    """Record what is proposed, or send the reply. This also needs that action's scope.
 
     Returns 409 `proposal_outdated`, `proposal_decided`, `proposal_recorded`, `proposal_waits`,
     `proposal_total_changed`, `possible_duplicate`, `proposal_asks` or `amount_unknown`, and the

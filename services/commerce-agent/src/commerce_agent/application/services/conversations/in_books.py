@@ -1,0 +1,64 @@
+"""The result of comparing a proposal with the books."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from uuid import UUID
+
+from commerce_agent.domain.entities.expense import Expense
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.entities.proposals.content import ProposedRefund
+from commerce_agent.domain.entities.supplier_debt import SupplierDebt
+from commerce_agent.domain.services.bank_lines.candidates import Candidate
+from commerce_agent.domain.services.proposals.same_money import (
+    SameReceipts,
+)
+from commerce_agent.domain.value_objects.ids import CustomerId
+from commerce_agent.domain.value_objects.order_status import IN_PROGRESS_STATUSES
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class InBooks:
+    """The records that match one proposal."""
+
+    is_recorded: bool = False
+    recorded_as: UUID | None = None
+    similar: Sequence[Order | Payment | Expense] = ()
+    """The orders, receipts or expenses that may be the same. Only staff can tell."""
+    order: Order | None = None
+    """The order of a payment or a refund, once it is recorded."""
+    debts: Sequence[Order] = ()
+    """The orders that a payment's customer has yet to pay, oldest first."""
+    same: Sequence[SameReceipts] = ()
+    """Those of a payment's ``similar`` receipts that can be all of it."""
+    candidates: Sequence[Candidate] = ()
+    """Other customers' unpaid orders and open proposals that a payment may be for."""
+    payer_id: CustomerId | None = None
+    """The customer whom staff have chosen for a payment. ``order`` and ``debts`` are then hers."""
+
+    supplier_debt: SupplierDebt | None = None
+    """What the shop owes the contact of an expense."""
+    unapplied: int = 0
+    """The money of a refund's customer that pays no order."""
+
+    @property
+    def refundable(self) -> int:
+        """What a refund without an amount returns: its order's money, or else the unapplied."""
+        return (self.order.gross_paid if self.order else 0) or self.unapplied
+
+    def is_cancelled_by(self, refund: ProposedRefund) -> bool:
+        """Check that a refund calls off an order which is still under way and in the shop."""
+        order = self.order
+        is_open = order is not None and order.status in IN_PROGRESS_STATUSES and order.is_in_shop
+        return refund.cancels and is_open
+
+    @property
+    def named_dues(self) -> list[Order]:
+        """A payment's order, if it can still be paid."""
+        return [self.order] if self.order and self.order.is_payable else []
+
+    @property
+    def parts(self) -> list[Order | Payment | Expense]:
+        """A payment's ``similar`` receipts that are too small to be the same money."""
+        whole = {receipt.id for each in self.same for receipt in each.receipts}
+        return [each for each in self.similar if each.id not in whole]

@@ -1,0 +1,78 @@
+"""Compares a proposed expense, refund or day to pay with the books."""
+
+from collections.abc import Collection
+from datetime import timedelta
+from typing import Final
+from uuid import UUID
+
+from commerce_agent.application.services.conversations.in_books import InBooks
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.proposals.content import (
+    FurtherContent,
+    ProposedExpense,
+    ProposedPayday,
+    ProposedRefund,
+)
+from commerce_agent.domain.entities.proposals.proposal import SAME_OCCASION
+from commerce_agent.domain.entities.supplier_debt import SupplierDebt
+from commerce_agent.domain.value_objects.ids import CustomerId
+from commerce_agent.domain.value_objects.payments import EARLIEST_PAYMENT
+
+_SAME_EXPENSE_WITHIN: Final = timedelta(days=3)
+"""A bank line can have the date of the next working day."""
+
+
+async def find_further(
+    uow: UnitOfWork, content: FurtherContent, customer_id: CustomerId, *, taken: Collection[UUID]
+) -> InBooks:
+    """Look it up. The records that are ``taken`` stand for the chat's other proposals."""
+    if isinstance(content, ProposedExpense):
+        return await _find_expense(uow, content, customer_id)
+    if isinstance(content, ProposedRefund):
+        return await _find_refund(uow, content, customer_id, taken)
+    assert isinstance(content, ProposedPayday)
+    return await _find_payday(uow, content, customer_id)
+
+
+async def _find_expense(uow: UnitOfWork, proposed: ProposedExpense, supplier_id: UUID) -> InBooks:
+    debt = SupplierDebt.of(await uow.supplier_debts.entries_of(supplier_id))
+    amount = proposed.paid or proposed.total
+    if amount is None:
+        return InBooks(supplier_debt=debt)
+    start = proposed.at - _SAME_EXPENSE_WITHIN
+    end = proposed.at + _SAME_EXPENSE_WITHIN
+    similar = await uow.proposals.expenses_of(amount, start, end, supplier_id=supplier_id)
+    return InBooks(similar=similar, supplier_debt=debt)
+
+
+async def _find_refund(
+    uow: UnitOfWork, proposed: ProposedRefund, customer_id: CustomerId, taken: Collection[UUID]
+) -> InBooks:
+    order = await uow.proposals.current_order(proposed.order_id) if proposed.order_id else None
+    receipts = await uow.proposals.receipts_since(customer_id, EARLIEST_PAYMENT, order_id=None)
+    books = InBooks(order=order, unapplied=sum(each.balance.unapplied for each in receipts))
+
+    refunds: dict[UUID, int] = {}
+    for payout in (payout for receipt in receipts for payout in receipt.payouts):
+        is_since = payout.at >= proposed.at - SAME_OCCASION
+        if is_since and payout.reversed_at is None and payout.id not in taken:
+            refunds[payout.id] = refunds.get(payout.id, 0) + payout.amount
+    for refund_id, amount in refunds.items():
+        is_same = amount == proposed.amount.amount if proposed.amount else not books.refundable
+        if is_same and not books.is_cancelled_by(proposed):
+            return InBooks(is_recorded=True, recorded_as=refund_id, order=order)
+    return books
+
+
+async def _find_payday(
+    uow: UnitOfWork, proposed: ProposedPayday, customer_id: CustomerId
+) -> InBooks:
+    if proposed.order_id is None:
+        debts = await uow.proposals.debts_of(customer_id, with_awaited=False)
+        is_settled = False  # her order may still be a card
+    else:
+        order = await uow.proposals.current_order(proposed.order_id)
+        debts = [order] if order and order.is_payable else []
+        is_settled = order is not None and not debts
+    has_day = bool(debts) and all(debt.due_at == proposed.pay_by for debt in debts)
+    return InBooks(is_recorded=is_settled or has_day, debts=debts)

@@ -1,0 +1,167 @@
+"""``/console/proposals/batch``: the one tap that records all ticked lines and hand-overs."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import timedelta
+from functools import partial
+from typing import Annotated, Final
+from uuid import UUID
+
+from fastapi import Form, Response
+from pydantic import Field, StringConstraints
+
+from commerce_agent.application.queries.activity_queries import (
+    ActivityFilter,
+    ActivityQueries,
+    ActivityRow,
+)
+from commerce_agent.application.queries.page import MAX_PAGE_SIZE
+from commerce_agent.application.services.orders.hand_overs import HandOverService
+from commerce_agent.application.services.proposals.acceptance import Acceptance
+from commerce_agent.domain.entities.proposals.content import ProposedOrder
+from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.tenants.role import Right
+from commerce_agent.infrastructure.persistence.orders.hand_overs import SqlHandOverQueries
+from gateway.application.services.conversations.proposal_rights import require_may_accept
+from gateway.crm.dependencies import Service
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import done
+from gateway.interface.console.proposals.buttons import AcceptButton
+from gateway.interface.console.proposals.cards import load_cards
+from gateway.interface.console.proposals.hand_overs import (
+    HandOverForm,
+    SaleIds,
+    close_hand_overs,
+    may_hand_over_unpaid,
+    read_ticks,
+)
+from gateway.interface.console.proposals.lines import CardLine, sort_cards
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView, View
+from gateway.interface.i18n.translations import _
+from shared.kernel import limits
+from shared.kernel.audit_actor import as_part_of_batch
+from shared.kernel.clock import utc_now
+from shared.kernel.errors import Conflict, Forbidden, Invalid, NotFound
+from shared.kernel.ids import ConversationId
+
+router = console_router("/console/proposals/batch", Scope.CONVERSATIONS_WRITE)
+
+_MAX_LINES: Final = 500
+_SHOWN_FOR: Final = timedelta(hours=12)
+"""How long the page lists the last batch. The activity keeps it."""
+_Key = Annotated[
+    str,
+    StringConstraints(
+        pattern=r"^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}_", max_length=limits.NAME
+    ),
+]
+
+
+class BatchForm(HandOverForm):
+    line: list[_Key] = Field(default=[], max_length=_MAX_LINES)
+    """The `CardLine.key` of each ticked line, in the page's order."""
+    due: SaleIds = []
+    """The lines' sales that the page showed as handed over."""
+    handed_over: SaleIds = []
+    """Those of them that are still ticked as that."""
+
+
+@router.post("")
+async def record_batch(
+    view: CurrentView,
+    form: Annotated[BatchForm, Form()],
+    queries: Service[SqlHandOverQueries],
+    hand_overs: Service[HandOverService],
+) -> Response:
+    """Record each line as an activity of its own. One that has changed stays on the page."""
+    ticks = await read_ticks(view, queries, form)
+    if form.due or form.handed_over:
+        view.require(Scope.ORDERS_FULFIL)
+        view.require(Scope.PAYMENTS_RECORD)
+    recorder = _Recorder(view, form, hand_overs)
+    results = []
+    for key in dict.fromkeys(form.line):
+        with as_part_of_batch():
+            results.append(await recorder.record(key))
+
+    sentences = []
+    if recorded := results.count(True):
+        sentences.append(_("Recorded: %(count)s.", count=recorded))
+    if left := results.count(False):
+        sentences.append(_("Not recorded: %(count)s. Check what is left.", count=left))
+    sentences += await close_hand_overs(view, hand_overs, ticks)
+    return done(" ".join(sentences) or _("Nothing was changed."))
+
+
+@dataclass(frozen=True, slots=True)
+class _Recorder:
+    view: View
+    form: BatchForm
+    hand_overs: HandOverService
+
+    async def record(self, key: str) -> bool:
+        """Record a line if it is still plain and as the member saw it."""
+        chat_id = ConversationId(UUID(key.partition("_")[0]))
+        lines, _cards = sort_cards(await load_cards(self.view, chat_id))
+        line = next((each for each in lines if each.key == key), None)
+        if line is None or line.button is None:
+            return False
+        try:
+            await self._accept(line.button)
+        except (Conflict, Forbidden, Invalid, NotFound):  # its card says why
+            return False
+        await self._hand_over(OrderId(line.id))
+        return True
+
+    async def _accept(self, button: AcceptButton) -> None:
+        view = self.view
+        total = button.review.total
+        acceptance = Acceptance(
+            actor=view.caller.name,
+            authorize=partial(require_may_accept, view.caller),
+            member_id=view.caller.member_id,
+            expected_total=total.amount if total else None,
+            closes_proofs=view.caller.has_right(Right.CHECK_PROOFS),
+            terms=button.terms,
+            method=button.method,
+            paid_into=button.account or None,
+            counts_held=True,
+        )
+        await view.proposals.accept(view.tenant_id, button.review.proposal.id, acceptance)
+        if button.payment is not None:
+            of_payment = replace(acceptance, expected_total=None, terms=None)
+            await view.proposals.accept(view.tenant_id, button.payment.proposal.id, of_payment)
+
+    async def _hand_over(self, order_id: OrderId) -> None:
+        tenant_id = self.view.tenant_id
+        if order_id in self.form.handed_over:
+            await self.hand_overs.confirm(tenant_id, [order_id], actor=self.view.caller.name)
+        elif order_id in self.form.due:
+            await self.hand_overs.decline(tenant_id, [order_id])
+
+
+async def due_for_hand_over(
+    view: View, queries: SqlHandOverQueries, lines: Sequence[CardLine]
+) -> set[UUID]:
+    """Return the lines' sales whose day has passed, which the tap also marks as handed over."""
+    if not may_hand_over_unpaid(view):
+        return set()
+    due = set[UUID]()
+    for line in lines:
+        proposed = line.review.proposal.content
+        order = line.review.order
+        if not isinstance(proposed, ProposedOrder) or proposed.is_handed_over or order is None:
+            continue
+        if await queries.has_day_passed(view.tenant_id, order, agreed_at=proposed.agreed_at):
+            due.add(line.id)
+    return due
+
+
+async def last_batch(view: View, activity: ActivityQueries) -> list[ActivityRow]:
+    """Return what the latest tap of this evening has recorded."""
+    wanted = ActivityFilter(since=utc_now() - _SHOWN_FOR, only_batches=True)
+    page = await activity.list(view.tenant_id, view.caller.undoer, wanted, limit=MAX_PAGE_SIZE)
+    rows = [row for row in page.data if row.steps]
+    batch = [row for row in rows if row.tap.batch_id == rows[0].tap.batch_id]
+    return batch if any(row.is_standing for row in batch) else []

@@ -1,0 +1,147 @@
+"""The plain cards of an evening are lines, which one tap records and Undo takes back."""
+
+import re
+from datetime import timedelta
+
+import pytest
+from playwright.async_api import expect
+
+from commerce_agent.domain.entities.proposals.content import PaymentBasis, ProposedExpense
+from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
+from shared.kernel.clock import utc_now
+from tests.support import rows
+from tests.support.browser import open_browser
+from tests.support.commerce.own_number.cards import PAGE, Sale, rp
+from tests.support.commerce.own_number.cards import sale as sale
+from tests.support.console import PHONE, page_problems
+from tests.support.gateway.console import owner as owner
+from tests.support.gateway.served import served
+
+EARLIER = timedelta(days=2)
+
+
+async def other_chat(sale, name="Bu Lastri"):
+    customer = (await sale.work.must("POST", "/customers", {"name": name}))["id"]
+    chat = await sale.work.chat({"customer_id": customer})
+    await rows.an_inbound(sale.work.db, chat)
+    return Sale(sale.http, sale.work, sale.owner, chat, customer)
+
+
+@pytest.mark.quick
+async def test_one_tap_records_all_lines_and_undo_takes_back_one_or_all(sale):
+    debtor = await other_chat(sale)
+    await debtor.payment(await debtor.tab(90_000), 40_000)
+    order = await sale.order()
+    await sale.payment(order, 50_000)
+    await sale.payment(order, 150_000, method="bank_transfer")
+    assert "Gamis" in await sale.page()
+    keys = await sale.lines()
+
+    said, undo_all = await sale.record_all()
+    assert said == "Recorded: 3."
+    assert sorted(await sale.books()) == [(90_000, 40_000), (200_000, 200_000)]
+    assert (await sale.record_all(line=keys))[0] == "Not recorded: 3. Check what is left."
+
+    html = (await sale.http.get(PAGE, headers=sale.owner)).text
+    [own] = [row for row in html.split("<li ")[1:] if "Rp40.000" in row and "activity-" in row]
+    await sale.post(re.search(r'hx-post="(.*?)"', own)[1])
+    assert sorted(await sale.books()) == [(90_000, 0), (200_000, 200_000)]
+
+    assert (await sale.post(undo_all))[0] == "Undone."
+    assert sorted(await sale.stored("orders", "status")) == ["cancelled", "confirmed"]
+    assert len(await sale.lines()) == 3
+    assert (await sale.post(undo_all))[0] == "This was undone already."
+
+
+@pytest.mark.parametrize(
+    "fields",
+    [
+        {"basis": PaymentBasis.CUSTOMER},
+        {"method": None},
+        {"amount": 250_000},
+        {"amount": 88_000},
+        {"claimed_pay_by": utc_now() + timedelta(days=9), "amount": 10_000},
+    ],
+)
+async def test_a_payment_that_asks_is_never_recorded_with_the_rest(sale, fields):
+    payment = await sale.payment(await sale.tab(90_000), **fields)
+    assert await sale.lines() == []
+
+    forged = f"{sale.chat.id}_{payment}__{fields.get('amount', 90_000)}"
+    assert (await sale.record_all(line=[forged]))[0].startswith("Not recorded: 1.")
+    assert await sale.books() == [(90_000, 0)]
+
+
+@pytest.mark.parametrize(
+    ("fields", "totals"),
+    [
+        ({"price": rp(101_000), "stated_total": rp(200_000)}, [200_000]),
+        ({"stated_total": rp(150_000)}, []),
+        ({"has_unclear_amount": True}, []),
+        ({"is_called_off": True}, []),
+        ({"quantity": 51}, []),
+    ],
+)
+async def test_a_rounded_total_is_plain_and_a_warning_is_not(sale, fields, totals):
+    await sale.order(**fields)
+    await sale.record_all()
+    assert await sale.stored("orders", "total") == totals
+
+
+async def test_a_line_whose_sum_has_changed_stays(sale):
+    await sale.payment(await sale.tab(90_000))
+    keys = await sale.lines()
+    await sale.pay_on_her_page(30_000, "bank_transfer")
+
+    assert (await sale.record_all(line=keys))[0].startswith("Not recorded: 1.")
+    assert await sale.books() == [(90_000, 30_000)]
+
+
+@pytest.mark.parametrize(("is_ticked", "status"), [(True, "delivered"), (False, "unfulfilled")])
+async def test_the_same_tap_hands_over_what_is_not_for_a_later_day(sale, is_ticked, status):
+    today = await sale.order(agreed_at=utc_now() - EARLIER)
+    later = Delivery(method=DeliveryMethod.PICK_UP, scheduled_for=utc_now() + EARLIER)
+    await (await other_chat(sale)).order(delivery=later, agreed_at=utc_now() - EARLIER)
+    html = (await sale.http.get(PAGE, headers=sale.owner)).text
+    due = re.findall(r'name="due"\s+value="(.*?)"', html)
+    assert due == [str(today)]
+
+    await sale.record_all(due=due, handed_over=due if is_ticked else [])
+
+    assert await sale.stored("orders", "fulfilment_status") == [status, "unfulfilled"]
+    assert ("You still had it" in await sale.page()) != is_ticked
+
+
+async def test_a_chat_that_she_answers_herself_has_no_box_to_notify(sale):
+    await sale.order()
+    assert "Send the customer updates" in await sale.page()
+    await sale.work.db.execute(
+        "UPDATE conversations SET is_assisted = true WHERE id = $1", sale.chat.id
+    )
+    assert "Send the customer updates" not in await sale.page()
+
+
+@pytest.mark.browser
+async def test_she_unticks_one_line_opens_another_and_records_the_rest(sale, gateway_db):
+    await sale.payment(await sale.order(agreed_at=utc_now() - EARLIER))
+    await (await other_chat(sale)).order(quantity=1)
+    supplier = await other_chat(sale, "Ko Aan")
+    await supplier.further(ProposedExpense, goods="tepung", total=660_000, on_credit=True)
+    await (await other_chat(sale, "Pak Ujang")).further(ProposedExpense, goods="dus", total=60_000)
+    async with open_browser() as browser, served(gateway_db) as url:
+        context = await browser.new_context(viewport=PHONE, locale="en", service_workers="block")
+        token = sale.owner["cookie"].partition("=")[2]
+        await context.add_cookies([{"name": "session", "value": token, "url": url}])
+        page = await context.new_page()
+        await page.goto(url + PAGE)
+        await page.get_by_label("Bu Lastri: Order").uncheck()
+        await page.locator(".card-line summary").first.click()
+        await expect(page.get_by_role("button", name="Record with its payment")).to_be_visible()
+        assert await page_problems(page) == []
+
+        await page.get_by_role("button", name="Record all that is ticked").click()
+
+        await expect(page.get_by_role("button", name="Undo all")).to_be_visible()
+        await expect(page.get_by_label("Bu Lastri: Order")).not_to_be_checked()
+    assert await sale.stored("orders", "status") == ["delivered"]
+    assert await sale.stored("supplier_entries", "amount") == [660_000]
