@@ -26,6 +26,7 @@ def test_no_text_has_two_different_translations():
         (r"templat(nya)?", "template"),
         (r"ponsel(nya)?|handphone", "HP"),
         (r"kunci API", "API key"),
+        (r"belum (di|ter)?bayar", "belum lunas"),
     ],
 )
 def test_each_thing_has_one_word(rejected, word):

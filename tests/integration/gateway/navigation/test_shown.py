@@ -16,7 +16,7 @@ NAV = re.compile(r'<nav class="(?:nav|tabs|views)[^>]*aria-label="(.*?)"(.*?)</n
 FILTERS = ("Period", "Customer's language")
 """These rows look like tabs, but choose the dates or the language of the same page."""
 NOT_COUNTED = re.compile(
-    r"^(?!/console/|/docs)|/(new|import|export|cloud|test)\b|\.csv|[0-9a-f-]{36}|from=setup"
+    r"^(?!/console/|/docs)|/(new|import|export|cloud|test)\b|\.(csv|pdf)|[0-9a-f-]{36}|from=setup"
 )
 """Other sites, forms that add a record, downloads, single records and steps of the checklist."""
 

@@ -13,14 +13,17 @@ from commerce_agent.application.services.orders.hand_overs import HandOverServic
 from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.orders.recorded_sales import RecordedSale
 from commerce_agent.application.services.orders.staff_orders import NewOrder, StaffOrderService
+from commerce_agent.domain.entities.expense import ExpenseCategory
+from commerce_agent.domain.entities.supplier_debt import SupplierEntry
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from shared.kernel.ids import new_id
 from shared.persistence.database import open_database
 from tests.support.gateway.app import a_customer, a_key
 from tests.support.gateway.console import INDONESIAN, text_of
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.reports import at
-from tests.support.gateway.returns import idr
+from tests.support.gateway.returns import HOME, idr
 from tests.support.gateway.shirt_shop import shirts as shirts
 from tests.support.gateway.summary import summary_of
 from tests.support.money.debts import old_debt, tab
@@ -227,7 +230,7 @@ async def test_facts_of_an_earlier_release_are_counted_again(shirts, http, owner
 
 async def test_the_pdf_is_one_page_with_the_same_figures(shirts, record, http, owner):
     await shirts.db.freeze(at("02-20 10:00"))
-    for number in range(10):
+    for number in range(14):
         name = f"Bu (Siti) \\ 🌸 {'Nurhaliza ' * 7}{number}"
         customer = await a_customer(shirts.db, shirts.shop, name, f"+62812000001{number:02}")
         await record(1, "02-20 09:00", customer=customer)
@@ -238,8 +241,8 @@ async def test_the_pdf_is_one_page_with_the_same_figures(shirts, record, http, o
         [page] = pdf.pages
         text = page.extract_text()
     assert "Laporan keuangan: Februari 2026" in text
-    assert "Piutang Rp1.000.000" in text
-    assert text.count("Bu (Siti) \\ Nurhaliza") == 8
+    assert "Piutang Rp1.400.000" in text
+    assert text.count("Bu (Siti) \\ Nurhaliza") == 12
     assert (await summary_of(http, owner, FEBRUARY))["owed"]["and 2 more"] == 200_000
 
 
@@ -247,3 +250,65 @@ async def test_the_pdf_is_one_page_with_the_same_figures(shirts, record, http, o
 async def test_the_search_finds_the_page(http, owner, words):
     page = await text_of(http, f"/console/search?q={words}", owner)
     assert 'href="/console/reports"' in page.partition("<main")[2]
+
+
+async def test_goods_that_she_still_had_count_when_they_leave(shirts, record, uow, http, owner):
+    await shirts.db.freeze(at("02-27 20:00"))
+    sale = await record(1, "02-27 09:00")
+    assert (await summary_of(http, owner, FEBRUARY))["sales"]["Turnover"] == 100_000
+
+    await HandOverService(uow).decline(shirts.shop.id, [sale["id"]])
+    await shirts.db.freeze(at("03-02 10:00"))
+    await HandOverService(uow).confirm(shirts.shop.id, [sale["id"]], actor="Ani")
+
+    months = [await summary_of(http, owner, month) for month in (FEBRUARY, MARCH)]
+    assert [each["sales"]["Turnover"] for each in months] == [0, 100_000]
+
+
+async def test_held_money_lowers_only_the_debt_of_its_own_month(shirts, http, owner):
+    await shirts.db.freeze(at("02-20 10:00"))
+    await tab(shirts)
+    await shirts.db.freeze(at("03-02 10:00"))
+    await shirts.pay(await shirts.shipped(L=1), 40_000, "bank_transfer", as_unapplied=True)
+
+    months = [await summary_of(http, owner, month) for month in (FEBRUARY, MARCH)]
+
+    assert [each["owed"]["Sari"] for each in months] == [100_000, 60_000]
+
+
+async def test_a_supplier_is_owed_until_the_day_of_the_payment(shirts, uow, http, owner):
+    supplier_id = new_id()
+    async with uow(shirts.shop.id) as work:
+        for amount, day in ((660_000, "02-25 08:00"), (-500_000, "03-03 08:00")):
+            entry = SupplierEntry(
+                supplier_id=supplier_id,
+                supplier="Ko Aliong",
+                amount=amount,
+                currency="IDR",
+                category=ExpenseCategory.STOCK_PURCHASE,
+                happened_at=at(day),
+            )
+            await work.supplier_debts.add(entry)
+        await work.commit()
+
+    months = [await summary_of(http, owner, month) for month in (FEBRUARY, MARCH)]
+
+    assert [each["owing"]["Ko Aliong"] for each in months] == [660_000, 160_000]
+
+
+async def test_a_custom_line_is_turnover_but_no_profit(shirts, http, owner):
+    shirt = {"product_id": shirts.product["id"], "variant_id": shirts.variant("M"), "quantity": 1}
+    new = {
+        "customer_id": shirts.customer,
+        "items": [shirt],
+        "custom_items": [{"name": "Tumpeng", "unit_price": idr(250_000)}],
+        "delivery": HOME,
+    }
+    order = await shirts.must("POST", "/orders/place", new)
+    await shirts.pay(order, 350_000)
+    await shirts.do(order, "ship")
+
+    profit = (await summary_of(http, owner))["profit"]
+
+    assert (profit["Turnover"], profit["Profit without those items"]) == (350_000, 40_000)
+    assert "Net profit" not in profit

@@ -21,7 +21,7 @@ from commerce_agent.domain.value_objects.reports.period import Period
 
 log = structlog.get_logger()
 
-MAX_DEBTORS: Final = 8
+MAX_DEBTORS: Final = 12
 """As many as fit on the sheet."""
 _MAX_READS: Final = 3
 _REFRESH_SECONDS: Final = 5.0

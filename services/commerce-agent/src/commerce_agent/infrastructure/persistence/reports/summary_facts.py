@@ -131,7 +131,8 @@ _STEPS: Final = f"""
         SELECT o.id, coalesce((
                    SELECT {_PAID_AT} FROM expenses x, LATERAL (
                        SELECT paid_at, created_at FROM payments
-                       WHERE tenant_id = :tenant AND id = x.payment_id OFFSET 0) p
+                       WHERE tenant_id = :tenant AND id = x.payment_id AND account_id IS NULL
+                       OFFSET 0) p
                    WHERE x.tenant_id = :tenant AND x.source_id = o.id AND x.source = w.kind
                      AND x.position = w.place), w.at), 'withheld', -w.amount
         FROM booked o, {_WRITE_OFFS} WHERE w.kind = 'collection_fee'
