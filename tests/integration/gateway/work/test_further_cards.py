@@ -2,6 +2,7 @@
 
 import re
 from datetime import timedelta
+from zoneinfo import ZoneInfo
 
 import pytest
 
@@ -182,6 +183,23 @@ async def test_a_refund_closes_its_order_without_a_ticket(sale, paid, status):
 
     await sale.post(undo)
     assert (await sale.books(), len(await sale.lines())) == ([(200_000, paid)], 1)
+
+
+async def test_a_refund_and_a_purchase_count_on_the_day_of_their_message(sale, work):
+    then = utc_now() - timedelta(days=2)
+    order = await sale.order(agreed_at=then - timedelta(days=1))
+    await sale.payment(order, 150_000, paid_at=then - timedelta(days=1))
+    await sale.record_all()
+    await sale.further(ProposedRefund, order_id=order, amount=150_000, cancels=True, at=then)
+    await sale.further(ProposedExpense, total=90_000, paid=40_000, method="cash", at=then)
+    await sale.record_all()
+
+    day = then.astimezone(ZoneInfo("Asia/Jakarta")).date()
+    summary = await work.must("GET", f"/reports/summary?from={day}&to={day}")
+    figures = {name: summary[name]["amount"] for name in ("refunded", "left", "owed_to_suppliers")}
+    assert figures == {"refunded": 150_000, "left": -190_000, "owed_to_suppliers": 50_000}
+    closing = {name: each["amount"] for name, each in summary["closing"].items()}
+    assert closing == {"owed": 0, "deposits": 0, "with_couriers": 0, "accounts": -40_000}
 
 
 async def test_a_refund_that_keeps_a_part_of_the_deposit_says_so(sale):

@@ -21,6 +21,7 @@ HIDDEN = """
     payment_accounts payment_events payment_proofs payments price_list_customers proposals
     push_subscriptions queue_messages reply_corrections returns sale_entries sandbox_payments
     second_factors sends shipments simulator_customers simulator_messages stock_movements
+    supplier_entries
     tenants ticket_boards ticket_comments ticket_events ticket_numbers tickets turn_steps turns
     unmatched_proofs voucher_misses vouchers whatsapp_templates
 """

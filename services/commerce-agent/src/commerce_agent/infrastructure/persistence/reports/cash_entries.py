@@ -79,9 +79,13 @@ POSTINGS: Final = f"""
 """  # noqa: S608 - constants
 """``moved_at`` is when the money moved. A reversal has its receipt's time: the money never came."""
 
-FIRST_REFUND_AT: Final = """(
+FIRST_REFUND_AT: Final = """coalesce((
+    SELECT min(payout.paid_at) FROM payments receipt,
+        jsonb_to_recordset(receipt.payouts) payout (id uuid, paid_at timestamptz)
+    WHERE receipt.tenant_id = :tenant AND receipt.id = e.payment_id AND payout.id = e.refund_id
+), (
     SELECT min(created_at) FROM ledger_entries WHERE tenant_id = :tenant AND refund_id = e.refund_id
-)"""
+))"""
 """When the refund of entry ``e`` was paid. Its reversal counts then too, so that they cancel."""
 
 EXPENSES: Final = f"""

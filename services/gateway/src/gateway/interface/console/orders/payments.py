@@ -10,7 +10,6 @@ from starlette.responses import HTMLResponse, Response
 from commerce_agent.application.ports.payments.gateway import AccountRefused, ProviderRefused
 from commerce_agent.application.queries.order_queries import OrderFilter
 from commerce_agent.application.queries.page import Page
-from commerce_agent.application.queries.supplier_debts import SupplierDebtQueries
 from commerce_agent.application.queries.ticket_queries import TicketFilter
 from commerce_agent.application.services.payments.escalations import OPENED_BY, issue_of
 from commerce_agent.domain.entities.payment import BadRefund, Payment
@@ -23,7 +22,6 @@ from commerce_agent.infrastructure.persistence.work.kinds import (
     REFUNDS,
     TRANSFERS,
 )
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.value_objects.features import Feature
 from gateway.interface.console.cash_book import account_values, cash_book_values
@@ -74,7 +72,6 @@ class RefundForm(RefundWayForm):
 @router.get("")
 async def payments_page(
     view: CurrentView,
-    suppliers: Service[SupplierDebtQueries],
     tab: Literal["open", "check", "owed", "received", "accounts", "reconciliation"] | None = None,
     cursor: str | None = None,
     overdue: bool = False,
@@ -90,7 +87,7 @@ async def payments_page(
         view.caller.require_right(Right.MANAGE_ORDERS)
         values = await _who_owes(view, cursor, overdue_only=overdue)
         may_pay = view.caller.may(Scope.PAYMENTS_RECORD)
-        values["supplier_debts"] = await suppliers.owed(tenant_id) if may_pay else ()
+        values["supplier_debts"] = await view.supplier_debts.owed(tenant_id) if may_pay else ()
     elif tab == "received":
         values = await cash_book_values(view, cursor)
         values["has_compared"] = bool((await compared(limit=1)).data)
