@@ -41,7 +41,11 @@ class Diary:
     def sold(self):
         """A parcel that came back undelivered was no sale."""
         left = (each for each in self.model.sales if each in self.days)
-        return [each for each in left if each.state != "cancelled" or each.entries]
+        return [
+            each
+            for each in left
+            if each.state != "cancelled" or each.entries or any(p.arrived for p in each.parcels)
+        ]
 
     def turnover(self, until):
         """Return the sales less returns, and what the order's end may have taken off as well."""

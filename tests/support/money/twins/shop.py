@@ -275,6 +275,8 @@ class TwinShop:
             books[f"{level['sku']} cost"] = level["cost"]
         total = (await must("GET", "/reports/gross-profit"))["total"]
         books |= {name: total[name]["amount"] for name in ("cost", "gross_profit", "net_profit")}
+        summary = await must("GET", "/reports/summary")
+        books |= {f"summary {name}": summary[name] for name in ("turnover", "left", "closing")}
         for line in (await must("GET", "/bank-lines?limit=100"))["data"]:
             books[f"line {line['text']}"] = (line["is_explained"], line["is_private"])
         return books
