@@ -11,7 +11,39 @@ _ANY_ORDER = (
     "::test_cards_lines_and_cash_count_once_in_any_order"
 )
 
+_FURTHER = "tests/integration/gateway/work/test_further_cards.py"
+
 PROPOSALS = (
+    Mutant(
+        name="question-is-a-line",
+        breaks="the evening's one tap books money that only the customer claims",
+        file="services/gateway/src/gateway/interface/console/proposals/lines.py",
+        old="if content.is_question or not card.has_one_way:",
+        new="if not card.has_one_way:",
+        tests=(
+            "tests/integration/gateway/work/test_evening_lines.py"
+            "::test_a_payment_that_asks_is_never_recorded_with_the_rest",
+        ),
+        says="assert",
+    ),
+    Mutant(
+        name="reversed-expense-still-pays-supplier",
+        breaks="a debt to a supplier stays paid after its expense is reversed",
+        file=f"{AGENT}/application/services/money_accounts/expenses.py",
+        old="    await uow.supplier_debts.void(wrong.id)\n",
+        new="",
+        tests=(f"{_FURTHER}::test_a_debt_is_entered_and_paid_by_hand",),
+        says="assert",
+    ),
+    Mutant(
+        name="purchase-money-pays-old-debt-too",
+        breaks="money for a purchase that is paid at once also lowers the earlier debt",
+        file=f"{AGENT}/application/services/proposals/expenses.py",
+        old="at_once = 0 if is_owed else purchase.amount",
+        new="at_once = 0",
+        tests=(f"{_FURTHER}::test_her_money_pays_the_purchase_and_then_her_debt",),
+        says="assert",
+    ),
     Mutant(
         name="photo-grants-a-claim",
         breaks="the shop's photo backs a price that only the customer names",

@@ -5,6 +5,7 @@ from urllib.parse import urldefrag, urljoin
 
 import pytest
 
+from commerce_agent.infrastructure.persistence.work.kinds import KINDS
 from gateway.interface.console.guide_contents import FOLDER, TOPICS, guide_pages
 from tests.support.gateway.console import BROWSER, INDONESIAN, text_of
 from tests.support.gateway.console import agent as agent
@@ -25,6 +26,7 @@ def test_every_file_is_a_page_and_in_the_contents():
 @pytest.mark.parametrize("path", PAGES, ids=lambda path: path.stem)
 def test_bold_words_are_the_consoles_own_and_no_route_is_named(path):
     labels = {text for files in translations().values() for text in files.values()}
+    labels |= {kind.indonesian.title for kind in KINDS}
     text = path.read_text()
     assert set(re.findall(r"\*\*(.+?)\*\*", text)) - labels <= {"WhatsApp"}
     assert not re.search(r"/v1|/console|`", text)

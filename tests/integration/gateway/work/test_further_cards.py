@@ -6,6 +6,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
+from commerce_agent.application.services.tickets.called_off import report_called_off
+from commerce_agent.domain.entities.expense import ExpenseCategory
 from commerce_agent.domain.entities.proposals.content import (
     ProposedExpense,
     ProposedPayday,
@@ -17,7 +19,7 @@ from tests.support.commerce.own_number.cards import PAGE
 from tests.support.commerce.own_number.cards import sale as sale
 from tests.support.gateway.console import console_member, field_errors
 from tests.support.gateway.console import owner as owner
-from tests.support.gateway.work import ACCOUNT
+from tests.support.gateway.work import ACCOUNT, lines_of
 
 OWED = "/console/payments?tab=owed"
 FRIDAY = (utc_now() + timedelta(days=4)).replace(microsecond=0)
@@ -53,7 +55,6 @@ async def with_deposit(sale, amount=150_000):
         ({"total": 90_000, "paid": 40_000}, [710_000], 40_000),
         ({"total": 90_000, "paid": 750_000}, [], 750_000),
         ({"paid": 160_000}, [500_000], 160_000),
-        ({"paid": 700_000}, [], 700_000),
     ],
 )
 async def test_her_money_pays_the_purchase_and_then_her_debt(sale, fields, debts, paid):
@@ -114,6 +115,34 @@ async def test_money_that_she_has_entered_by_hand_counts_once_and_pays_the_debt(
 
     await sale.post(f"/console/expenses/{expense}/undo")
     assert (await owed(sale), await spent(sale), len(await sale.lines())) == ([660_000], 0, 1)
+
+
+async def test_a_payment_of_what_she_has_recorded_as_paid_asks(sale):
+    await sale.tap(await sale.further(ProposedExpense, total=660_000), method=TRANSFER)
+    card = await sale.further(ProposedExpense, paid=660_000, method=TRANSFER)
+    assert (await sale.lines(), await sale.tap(card)) == ([], "possible_duplicate")
+
+    form = {"paid": "660.000", "way": TRANSFER}
+    asked = await sale.http.post(f"{PAGE}/{card}/edit", data=form, headers=sale.owner)
+    assert ("Is it the same?" in asked.text, await spent(sale)) == (True, 660_000)
+
+
+async def test_a_purchase_that_she_may_have_entered_by_hand_warns(sale):
+    await sale.post("/console/expenses", amount="660.000", category="other", supplier="Aan")
+    await sale.further(ProposedExpense, total=660_000, on_credit=True)
+    assert (await sale.lines(), "such a debt to Aan" in await sale.page()) == ([], True)
+
+
+async def test_one_payment_is_an_expense_in_each_category_that_it_pays(sale):
+    await on_credit(sale, 900_000)
+    await sale.further(
+        ProposedExpense, total=100_000, on_credit=True, category=ExpenseCategory.PACKAGING
+    )
+    await sale.further(ProposedExpense, paid=950_000, method="cash", at=utc_now())
+    await sale.record_all()
+    booked = await sale.stored("expenses", "category, amount")
+    assert booked == [("stock_purchase", 900_000), ("packaging", 50_000)]
+    assert await owed(sale) == [50_000]
 
 
 async def test_she_corrects_a_misread_purchase(sale):
@@ -202,6 +231,27 @@ async def test_a_refund_and_a_purchase_count_on_the_day_of_their_message(sale, w
     assert closing == {"owed": 0, "deposits": 0, "with_couriers": 0, "accounts": -40_000}
 
 
+@pytest.mark.parametrize(("cancels", "refunded"), [(True, 220_000), (False, 20_000)])
+async def test_a_refund_of_all_is_the_surplus_unless_the_order_ends(sale, cancels, refunded):
+    order = await sale.order()
+    payment = await sale.payment(order, 220_000, TRANSFER)
+    card = await sale.further(ProposedRefund, order_id=order, cancels=cancels)
+    assert [await sale.tap(each) for each in (order, payment, card)] == ["done"] * 3
+    assert await sale.stored("payments", "refunded") == [refunded]
+
+
+async def test_a_called_off_order_waits_for_her_again_if_she_dismisses_its_refund(sale, work):
+    order = await with_deposit(sale)
+    async with work.uow(work.shop.id) as uow:
+        await report_called_off(uow, await uow.orders.get(order))
+        await uow.commit()
+    card = await sale.further(ProposedRefund, order_id=order, cancels=True)
+    assert lines_of(await sale.page("/console/home")) == {"Sales to record": 1}
+
+    await sale.tap(card, "dismiss")
+    assert "Called off in the chat" in await sale.page()
+
+
 async def test_a_refund_that_keeps_a_part_of_the_deposit_says_so(sale):
     order = await with_deposit(sale)
     card = await sale.further(ProposedRefund, order_id=order, amount=100_000, cancels=True)
@@ -226,9 +276,12 @@ async def test_a_refund_after_the_cancellation_returns_the_held_money_once(sale)
 async def test_a_refund_that_she_has_recorded_closes_its_card(sale):
     order = await with_deposit(sale, 200_000)
     [payment] = await sale.stored("payments", "id")
-    await sale.post(f"/console/payments/{payment}/refund", amount="20.000", by_hand=True)
+    _, undo = await sale.post(f"/console/payments/{payment}/refund", amount="20.000", by_hand=True)
     await sale.further(ProposedRefund, order_id=order, amount=20_000)
     assert (await sale.stored("proposals", "status"))[-1] == "recorded_elsewhere"
+
+    await sale.post(undo)
+    assert (await sale.stored("proposals", "status"))[-1] == "open"
 
 
 @pytest.mark.parametrize("names_order", [True, False])
@@ -256,7 +309,9 @@ async def test_a_program_gets_the_further_kinds_only_when_it_asks(sale, work):
 
     [listed] = (await work.must("GET", "/proposals?further_kinds=true"))["data"]
     assert (listed["kind"], listed["expense"]["may_be_paid"]) == ("expense", True)
-    await work.must("POST", f"/proposals/{card}/accept", {"method": "cash"})
+    for action in ("accept", "dismiss"):
+        assert (await work.api.ask("POST", f"/proposals/{card}/{action}", {})).status_code == 409
+    await work.must("POST", f"/proposals/{card}/accept", {"method": "cash", "further_kinds": True})
     assert await spent(sale) == 660_000
 
 

@@ -78,6 +78,16 @@ class SupplierDebt:
         """The earliest day to pay."""
         return min((each.due_at for each in self.purchases if each.due_at), default=None)
 
+    def shares(self, amount: int) -> list[SupplierEntry]:
+        """Return the oldest purchase of each category, with the sum that an amount pays there."""
+        shares: dict[ExpenseCategory, SupplierEntry] = {}
+        for purchase in self.purchases:
+            if part := min(amount, purchase.amount):
+                share = shares.get(purchase.category, replace(purchase, amount=0))
+                shares[purchase.category] = replace(share, amount=share.amount + part)
+                amount -= part
+        return list(shares.values())
+
     def fits(self, amount: int) -> bool:
         """Check whether an amount is all of the debt, or what is left of one purchase."""
         return amount == self.total.amount or any(each.amount == amount for each in self.purchases)

@@ -80,11 +80,17 @@ class ProposalRepository(Protocol):
         ...
 
     async def expenses_of(
-        self, amount: Money, start: datetime, end: datetime, *, supplier_id: UUID
+        self,
+        amount: Money,
+        start: datetime,
+        end: datetime,
+        *,
+        supplier_id: UUID,
+        with_proposed: bool,
     ) -> Sequence[Expense]:
         """Read the standing expenses of an amount that staff have entered for these days.
 
-        Those that stand for a proposal, or pay another supplier, are left out.
+        Those that pay another supplier are left out, and by default those of a proposal.
         """
         ...
 

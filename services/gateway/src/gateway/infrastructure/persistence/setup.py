@@ -21,6 +21,7 @@ from gateway.domain.value_objects.features import ShopFacts, hidden_features
 from gateway.infrastructure.persistence.shop_facts import load_shop_facts
 from gateway.infrastructure.persistence.tables import saved_recovery_keys
 from shared.health.alert_routes import HAS_ALERT_ROUTE_SQL
+from shared.kernel.audit_actor import is_in_console
 from shared.kernel.demo import SELF_TEST_SHOP
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, SystemRole, system_transaction
@@ -173,7 +174,7 @@ def _flags(row: Mapping[Any, Any]) -> dict[str, bool]:
 
 
 def _has_chosen_shipping(row: Mapping[Any, Any]) -> bool:
-    if row["is_assisted"]:
+    if row["is_assisted"] and is_in_console():
         return True  # she agrees each fee in the chat, and the AI quotes none
     basic = to_selling(row["selling"]).shipping
     return chosen_charge(to_delivery_rules(row["delivery"]), basic) is not None

@@ -6,6 +6,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Final
 
+from commerce_agent.application.services.activity.cards import reopen_cards_of
 from commerce_agent.application.services.activity.orders import (
     find_courier_money,
     owe_again,
@@ -81,6 +82,7 @@ async def take_back_refund(uow: UnitOfWork, step: RefundPaid, undoing: Undoing) 
     payment = (await entries_of(uow, step.payment_id))[-1]
     if find_payout(payment, step.refund_id).reversed_at is None:
         await reverse_refund(uow, payment, step.refund_id, reason="", actor=undoing.actor)
+    await reopen_cards_of(uow, step.refund_id, undoing)
 
 
 async def withdraw_request(uow: UnitOfWork, step: ReturnRequested, undoing: Undoing) -> None:

@@ -7,8 +7,11 @@ from uuid import UUID
 from commerce_agent.domain.entities.expense import Expense
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.entities.proposals.content import ProposedRefund
-from commerce_agent.domain.entities.supplier_debt import SupplierDebt
+from commerce_agent.domain.entities.proposals.content import (
+    ProposedExpense,
+    ProposedRefund,
+)
+from commerce_agent.domain.entities.supplier_debt import SupplierDebt, SupplierEntry
 from commerce_agent.domain.services.bank_lines.candidates import Candidate
 from commerce_agent.domain.services.proposals.same_money import (
     SameReceipts,
@@ -40,11 +43,20 @@ class InBooks:
     """What the shop owes the contact of an expense."""
     unapplied: int = 0
     """The money of a refund's customer that pays no order."""
+    order_money: int = 0
+    """All that a refund's order holds, with a surplus that came for it."""
+    similar_purchases: Sequence[SupplierEntry] = ()
+    """The debts that staff have entered by hand, and that may be for a proposed purchase."""
 
-    @property
-    def refundable(self) -> int:
-        """What a refund without an amount returns: its order's money, or else the unapplied."""
-        return (self.order.gross_paid if self.order else 0) or self.unapplied
+    def refundable(self, refund: ProposedRefund) -> int:
+        """Return what a refund without an amount is: a called-off order's money, or a surplus."""
+        if refund.cancels:
+            return self.order_money or self.unapplied
+        return self.unapplied or self.order_money
+
+    def exceeds_debt(self, expense: ProposedExpense) -> bool:
+        """Check for money that neither its own purchase nor the shop's debt explains."""
+        return -expense.rest > (self.supplier_debt.total.amount if self.supplier_debt else 0)
 
     def is_cancelled_by(self, refund: ProposedRefund) -> bool:
         """Check that a refund calls off an order which is still under way and in the shop."""

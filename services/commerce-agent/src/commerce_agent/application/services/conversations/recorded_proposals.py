@@ -59,7 +59,7 @@ async def find_in_books(uow: UnitOfWork, proposal: Proposal, customer_id: Custom
     if isinstance(content, ProposedOrder):
         return await _find_order(uow, content, customer_id, taken=set(recorded.values()))
     if isinstance(content, FurtherContent):
-        return await find_further(uow, content, customer_id, taken=recorded.values())
+        return await find_further(uow, content, customer_id, recorded)
     return await _find_money(uow, proposal, content, customer_id, recorded)
 
 

@@ -59,6 +59,7 @@ class DebtReminderService:
         require_real_customer(customer_id)
         all_debts = await self.debts.of_customer(tenant_id, customer_id)
         debts = [debt for debt in all_debts if debt.uncovered.amount]
+        debts = [debt for debt in debts if debt.has_left or debt.is_overdue] or debts
         if not debts:
             raise NothingToPay("This customer has no debt to pay.")
         overviews = await self.orders.get_many(tenant_id, [debt.order_id for debt in debts])

@@ -6,7 +6,7 @@ from uuid import UUID
 from commerce_agent.application.services.conversations.recorded_proposals import (
     close_recorded,
 )
-from commerce_agent.application.services.proposals.expenses import follow_expense
+from commerce_agent.application.services.proposals.expenses import match_expense
 from commerce_agent.application.services.proposals.targets import PaymentTarget, look_up
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.cards import CardReplaced
@@ -45,7 +45,7 @@ async def dismiss_proposal(
         offered -= {each.id for each in books.parts}
     if isinstance(proposal.content, ProposedExpense) and same_as and same_as in offered:
         expense = await uow.expenses.get(same_as)
-        record_id = await follow_expense(uow, proposal.content, conversation.customer_id, expense)
+        record_id = await match_expense(uow, proposal.content, conversation.customer_id, expense)
         proposal.close(ProposalStatus.RECORDED_ELSEWHERE, at=at, recorded_as=record_id)
     elif books.is_recorded or same_as in offered:
         proposal.close(

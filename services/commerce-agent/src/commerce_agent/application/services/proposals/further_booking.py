@@ -59,10 +59,16 @@ async def _book(uow: UnitOfWork, review: ProposalReview, acceptance: Acceptance)
             uow, chosen, customer_id, paid_from=acceptance.paid_into, actor=actor
         )
     if isinstance(content, ProposedRefund):
-        if review.total is None or books.refundable != review.books.refundable:
+        if review.total is None or books.refundable(content) != review.books.refundable(content):
             raise ProposalTotalChanged
         return await book_proposed_refund(
-            uow, content, books, customer_id, amount=review.total.amount, actor=actor
+            uow,
+            content,
+            books,
+            customer_id,
+            amount=review.total.amount,
+            paid_from=acceptance.paid_into,
+            actor=actor,
         )
     assert isinstance(content, ProposedPayday)
     await move_payday(uow, [debt.id for debt in books.debts], content.pay_by, actor=actor)

@@ -34,11 +34,11 @@ def review_further(
         elif total is None and books.supplier_debt is None:
             problem = NothingOwed()
     elif isinstance(content, ProposedRefund):
-        total = content.amount or Money(books.refundable, review.currency)
+        total = content.amount or Money(books.refundable(content), review.currency)
         if any(isinstance(each, ProposedPayment) for each in waiting):
             problem = ProposalWaits("Record the earlier payment first.")
             total = content.amount
-        elif not 0 < total.amount <= max(books.refundable, books.unapplied):
+        elif not 0 < total.amount <= max(books.order_money, books.unapplied):
             problem = NothingToRefund()
     elif any(isinstance(each, ProposedOrder) for each in waiting):
         problem = ProposalWaits()

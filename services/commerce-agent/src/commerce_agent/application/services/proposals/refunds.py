@@ -13,7 +13,6 @@ from commerce_agent.application.services.payments.refunds import (
     refund_order,
     refund_receipt,
 )
-from commerce_agent.application.services.tickets.called_off import report_called_off
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import CancellationRequest, Order
 from commerce_agent.domain.entities.payment import Payment
@@ -37,6 +36,7 @@ async def book_proposed_refund(
     customer_id: CustomerId,
     *,
     amount: int,
+    paid_from: str | None,
     actor: str,
 ) -> UUID:
     """Book it, and return the refund's id. Raises `NothingToRefund`, and as `refund_order` does."""
@@ -45,6 +45,7 @@ async def book_proposed_refund(
         amount=amount,
         by_hand=True,
         method=proposed.method,
+        paid_from=paid_from,
         paid_at=min(proposed.at, await uow.now()),
     )
     order = books.order and await uow.orders.get(books.order.id)
@@ -73,11 +74,10 @@ async def _refund_held(
 
 
 async def _end(uow: UnitOfWork, order: Order, *, actor: str) -> None:
-    """Cancel an order, whose other money the shop keeps. Staff are told of one that has to stay."""
+    """Cancel an order, whose other money the shop keeps. One that has to stay keeps its ticket."""
     if order.status not in IN_PROGRESS_STATUSES:
         return
     if order.status.is_paid or await open_payment(uow, order):
-        await report_called_off(uow, order)
         return
     at = await uow.now()
     await note_cancellation(uow, order)

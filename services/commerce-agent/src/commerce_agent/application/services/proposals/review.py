@@ -140,7 +140,7 @@ class ProposalReview:
         content = self.proposal.content
         if not (isinstance(content, ProposedRefund) and self.books.is_cancelled_by(content)):
             return None
-        kept = self.books.refundable - self.total.amount if self.total else 0
+        kept = self.books.order_money - self.total.amount if self.total else 0
         return Money(kept, self.currency) if kept > 0 else None
 
     @property

@@ -218,7 +218,7 @@ class ProposedRefund(FurtherContent):
     kind: ClassVar = ProposalKind.REFUND
 
     order_id: OrderId | None = None
-    """A recorded order. ``None`` for money that the shop holds beside her orders."""
+    """A recorded or proposed order. ``None`` for money that the shop holds beside her orders."""
     amount: Money | None = None
     """``None`` for all of it."""
     method: ManualMethod | None = None

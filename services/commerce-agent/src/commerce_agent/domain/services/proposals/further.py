@@ -37,9 +37,12 @@ def weigh_expense(
 def weigh_refund(
     refund: ProposedRefund, quoted: Lines, transcript: Lines, *, paid: Money | None
 ) -> ProposedRefund:
-    """Make it a question unless staff wrote it, with its amount or for all that was ``paid``."""
+    """Make it a question unless staff wrote it, and its amount is typed, ``paid`` or all."""
     is_stated = any(line.has_words for line in of_staff(quoted))
-    has_amount = refund.amount == paid or _is_typed(refund.amount, of_staff(transcript))
+    if refund.amount is None:
+        has_amount = refund.cancels or refund.order_id is None
+    else:
+        has_amount = refund.amount == paid or _is_typed(refund.amount, of_staff(transcript))
     return replace(refund, is_unsure=not (is_stated and has_amount))
 
 

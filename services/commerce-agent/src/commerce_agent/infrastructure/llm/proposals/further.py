@@ -20,6 +20,7 @@ from commerce_agent.domain.services.proposals.further import (
     weigh_refund,
 )
 from commerce_agent.domain.services.proposals.transcript import Lines
+from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.infrastructure.llm.proposals.arguments import (
     PaydayArguments,
@@ -59,10 +60,10 @@ class FurtherReader:
         recorded = order if isinstance(order, Order) else None
         refund = ProposedRefund(
             at=quoted[-1].at,
-            order_id=recorded.id if recorded else None,
+            order_id=OrderId(order.id) if order else None,
             amount=to_money(self.context, given.amount or None),
             method=ManualMethod(given.method) if given.method else None,
-            cancels=given.cancels and recorded is not None,
+            cancels=given.cancels and order is not None,
         )
         paid = recorded.amount_paid if recorded else None
         return weigh_refund(refund, quoted, self.chat.transcript, paid=paid)

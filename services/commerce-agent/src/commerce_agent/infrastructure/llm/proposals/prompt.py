@@ -19,6 +19,7 @@ from commerce_agent.domain.entities.proposals.content import (
     AnyFurther,
     FurtherContent,
     ProposalContent,
+    ProposalKind,
     ProposedExpense,
     ProposedLine,
     ProposedOrder,
@@ -197,6 +198,10 @@ def _books(chat: ChatToRead) -> Iterator[str]:
             "for": [each.note for each in debt.purchases],
         }
         yield neutralize(as_result(owed))
+    elif any(
+        each.content.kind is ProposalKind.EXPENSE and each.recorded_as for each in chat.proposals
+    ):
+        yield as_result({"shop_owes": "nothing for its recorded purchases"})
 
     proposed_ids = {proposal.recorded_as for proposal in chat.proposals}
     for receipt in chat.receipts:

@@ -15,7 +15,6 @@ from commerce_agent.domain.entities.proposals.content import (
     PaymentBasis,
     ProposedOrder,
     ProposedPayment,
-    ProposedRefund,
 )
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
 from commerce_agent.domain.services.proposals.changes import (
@@ -45,7 +44,7 @@ from commerce_agent.domain.services.proposals.payments import (
 from commerce_agent.domain.services.proposals.rests import with_old_debt, with_payday
 from commerce_agent.domain.services.proposals.transcript import Lines, TranscriptLine
 from commerce_agent.domain.value_objects.ids import OrderId, ProposalId
-from commerce_agent.domain.value_objects.order_status import ENDED_UNPAID_STATUSES
+from commerce_agent.domain.value_objects.order_status import ENDED_UNPAID_STATUSES, OrderStatus
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.infrastructure.llm.proposals.arguments import (
     EntryArguments,
@@ -120,6 +119,8 @@ class Resolver:
                 )
                 order = self._entry(refund.order) if refund.order else None
                 self._add_further(reader.refund(refund, quoted, order), quoted)
+                if refund.cancels and isinstance(order, Order):
+                    self._cancel(order)
         for number, payday in enumerate(arguments.paydays, 1):
             with self._noting(f"payday {number}", is_entry=True):
                 quoted = self._current(payday.messages)
@@ -136,14 +137,6 @@ class Resolver:
         else:
             more_ids = [line.id for line in quoted]
             self._replace(earlier, successor(earlier, content, more_ids, at=self.chat.turn.now))
-
-    def _is_cancelled_by_refund(self, order: Order) -> bool:
-        standing = (each for each in self.chat.proposals if each.id not in self._withdrawn)
-        contents = (each.content for each in (*standing, *self._proposals) if each.is_open)
-        return any(
-            isinstance(each, ProposedRefund) and each.cancels and each.order_id == order.id
-            for each in contents
-        )
 
     @contextmanager
     def _noting(self, name: str, *, is_entry: bool = False) -> Iterator[None]:
@@ -310,8 +303,7 @@ class Resolver:
     def _withdraw(self, given: Withdrawal) -> None:
         entry = self._entry(given.id)
         if isinstance(entry, Order):
-            if not (entry.status in ENDED_UNPAID_STATUSES or self._is_cancelled_by_refund(entry)):
-                self._cancelled.append(entry)
+            self._cancel(entry)
             return
         if entry.id in self._withdrawn or entry in self._proposals:
             return
@@ -325,6 +317,11 @@ class Resolver:
             self._call_off(entry, quoted)
         else:
             raise Unfounded("Give the messages that call it off.")
+
+    def _cancel(self, order: Order) -> None:
+        has_ended = order.status in (*ENDED_UNPAID_STATUSES, OrderStatus.REFUNDED)
+        if not has_ended and order not in self._cancelled:
+            self._cancelled.append(order)
 
     def _hand_over(self, given: EntryArguments) -> None:
         order = self._entry(given.id)

@@ -12,7 +12,6 @@ from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.orders.queries import overviews_of
 from commerce_agent.infrastructure.persistence.orders.recorded_sales import (
-    HAS_REFUND_CARD,
     IS_CALLED_OFF_IN_CHAT,
     IS_LISTED,
     IS_PROPOSED,
@@ -37,7 +36,7 @@ class SqlHandOverQueries(SqlQueries):
         Those that a chat has called off come first, and those that staff still have come last.
         """
         is_kept = orders.c.hand_over_declined_at.is_not(None) & ~IS_PROPOSED
-        query = select(orders).where(orders.c.tenant_id == tenant_id, IS_LISTED, ~HAS_REFUND_CARD)
+        query = select(orders).where(orders.c.tenant_id == tenant_id, IS_LISTED)
         if among is not None:
             query = query.where(orders.c.id.in_(among))
         query = query.order_by(~IS_CALLED_OFF_IN_CHAT, is_kept, SALE_TIME, orders.c.id)

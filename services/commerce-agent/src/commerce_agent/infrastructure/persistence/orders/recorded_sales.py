@@ -13,11 +13,9 @@ from sqlalchemy import (
     cast,
     exists,
     func,
-    literal_column,
     or_,
     select,
     text,
-    true,
 )
 
 from commerce_agent.domain.entities.ticket import CALLED_OFF_TICKET
@@ -27,7 +25,7 @@ from commerce_agent.domain.value_objects.ticket_status import UNSOLVED
 from commerce_agent.infrastructure.persistence.orders.conditions import IS_CONFIRMED
 from commerce_agent.infrastructure.persistence.orders.sale_kinds import IS_PACKED, of_kind
 from commerce_agent.infrastructure.persistence.orders.tables import IS_UNDELIVERED, orders
-from commerce_agent.infrastructure.persistence.proposals.tables import proposals
+from commerce_agent.infrastructure.persistence.proposals.tables import CANCELS_ORDER, proposals
 from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from shared.channels.waiting_sql import HAS_WAITING_REQUEST
 from shared.persistence.tables import tenants
@@ -74,19 +72,17 @@ _AWAITS_HAND_OVER: Final = and_(
     text(f"({HAS_WAITING_REQUEST}) is not true"),  # staff decide that first
 )
 IS_PROPOSED: Final = orders.c.hand_over_proposed_at.is_not(None)
-HAS_REFUND_CARD: Final = (
+_HAS_REFUND_CARD: Final = (
     exists()
     .where(
         proposals.c.tenant_id == orders.c.tenant_id,
-        proposals.c.status == literal_column("'open'"),
-        proposals.c.content.contains(
-            func.jsonb_build_object("order_id", orders.c.id, "cancels", true())
-        ),
+        CANCELS_ORDER,
+        proposals.c.content["order_id"].astext == cast(orders.c.id, Text),
     )
     .correlate(orders)
 )
 """An order whose refund's card will cancel it."""
-IS_CALLED_OFF_IN_CHAT: Final = HAS_REFUND_CARD | (
+IS_CALLED_OFF_IN_CHAT: Final = _HAS_REFUND_CARD | (
     exists()
     .where(
         tickets.c.tenant_id == orders.c.tenant_id,
@@ -97,7 +93,11 @@ IS_CALLED_OFF_IN_CHAT: Final = HAS_REFUND_CARD | (
 )
 """An order that its chat has called off, until staff decide."""
 _IS_LISTED_BY_READING: Final = IS_PROPOSED | IS_CALLED_OFF_IN_CHAT
-IS_LISTED: Final = _AWAITS_HAND_OVER & or_(_IS_LISTED_BY_READING, ~IS_PACKED & (_PASSED_AT <= _NOW))
+IS_LISTED: Final = and_(
+    _AWAITS_HAND_OVER,
+    ~_HAS_REFUND_CARD,
+    or_(_IS_LISTED_BY_READING, ~IS_PACKED & (_PASSED_AT <= _NOW)),
+)
 """A sale that a reading has proposed or called off, or whose day has passed without packing."""
 IS_FOR_TODAY: Final = and_(
     _AWAITS_HAND_OVER, ~_IS_LISTED_BY_READING, ~IS_PACKED, _DAY_START <= _NOW, _PASSED_AT > _NOW

@@ -175,17 +175,24 @@ class SqlProposalRepository(OneRowRepository[Proposal]):
         )
 
     async def expenses_of(
-        self, amount: Money, start: datetime, end: datetime, *, supplier_id: UUID
+        self,
+        amount: Money,
+        start: datetime,
+        end: datetime,
+        *,
+        supplier_id: UUID,
+        with_proposed: bool,
     ) -> Sequence[Expense]:
         own = {"tenant_id": self._tenant_id}
         reversals = expenses.alias("reversals")
-        uses = (
+        uses = [
             select(reversals).filter_by(**own, source_id=expenses.c.id, position=1),
-            select(proposals).filter_by(**own, recorded_as=expenses.c.id),
             select(supplier_entries)
             .filter_by(**own, expense_id=expenses.c.id, is_void=False)
             .where(supplier_entries.c.supplier_id != supplier_id),
-        )
+        ]
+        if not with_proposed:
+            uses.append(select(proposals).filter_by(**own, recorded_as=expenses.c.id))
         paid_at = func.coalesce(expenses.c.paid_at, expenses.c.created_at)
         query = (
             select(expenses)

@@ -74,6 +74,8 @@ file_readings = Table(
 
 _CONTENT = proposals.c.content
 IS_UNCONFIRMED = _CONTENT.contains({"is_unconfirmed": True})
+CANCELS_ORDER = _CONTENT.contains({"cancels": True}) & text("proposals.status = 'open'")
+"""An open refund that calls its order off."""
 ASKS = (
     _CONTENT.contains(NO_BOOKABLE_ORDER)
     | _CONTENT.contains({"is_called_off": True})

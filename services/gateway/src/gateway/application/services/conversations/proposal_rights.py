@@ -34,7 +34,8 @@ def require_may_accept(caller: Caller, review: ProposalReview, method: ManualMet
     )
     plan = review.plans[0] if review.plans else None
     changes_debts = plan is not None and (plan.old_debt or plan.pay_by or plan.lowers_bill)
-    if gives_credit or changes_debts or (method is not None and not method.is_taken_at_counter):
+    is_off_counter = method is not None and not method.is_taken_at_counter
+    if gives_credit or changes_debts or is_off_counter or review.kept_by_refund:
         caller.require(Scope.PAYMENTS_RECORD)
     if plan is not None and not review.pays_only_its_order:
         caller.require_right(Right.MANAGE_ORDERS)

@@ -8,6 +8,7 @@ from commerce_agent.domain.entities.proposals.content import (
     ProposedExpense,
     ProposedOrder,
     ProposedPayment,
+    ProposedRefund,
 )
 from commerce_agent.domain.services.payments.rounding import is_rounding
 from commerce_agent.domain.value_objects.payments import ManualMethod
@@ -65,7 +66,7 @@ def _buttons(
     content = review.proposal.content
     if isinstance(content, ProposedPayment):
         return _payment_buttons(review, content, reviews, accounts)
-    if isinstance(content, ProposedExpense):
+    if isinstance(content, ProposedExpense | ProposedRefund):
         ways = _ways_out(content, accounts)
         return [AcceptButton(review=review, method=method, account=name) for method, name in ways]
     if not isinstance(content, ProposedOrder):
@@ -114,15 +115,17 @@ def _payment_buttons(
 def has_one_way(review: ProposalReview, accounts: Sequence[str]) -> bool:
     """Check that the chat and the shop's accounts leave no choice of how its money moved."""
     content = review.proposal.content
-    if isinstance(content, ProposedExpense):
+    if isinstance(content, ProposedExpense | ProposedRefund):
         return len(_ways_out(content, accounts)) == 1
     return not isinstance(content, ProposedPayment) or len(_ways_to_pay(content, accounts)) == 1
 
 
 def _ways_out(
-    proposed: ProposedExpense, accounts: Sequence[str]
+    proposed: ProposedExpense | ProposedRefund, accounts: Sequence[str]
 ) -> list[tuple[ManualMethod | None, str]]:
-    """List how the shop may have paid. A way without a method is that it has not."""
+    """List how the shop may have paid. Without a method, a purchase is owed."""
+    if isinstance(proposed, ProposedRefund):
+        return [*_ways([proposed.method], accounts)] if proposed.method else [(None, "")]
     usual = [ManualMethod.CASH, ManualMethod.BANK_TRANSFER]
     ways = _ways([proposed.method] if proposed.method else usual, accounts)
     if proposed.paid:

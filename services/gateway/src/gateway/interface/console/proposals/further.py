@@ -4,11 +4,13 @@ from dataclasses import replace
 from datetime import date, datetime
 from functools import partial
 from typing import Annotated
+from uuid import UUID
 
 from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.services.proposals.acceptance import Acceptance
+from commerce_agent.application.services.proposals.review import ProposalReview
 from commerce_agent.application.services.proposals.service import ProposalService
 from commerce_agent.domain.entities.expense import ExpenseCategory
 from commerce_agent.domain.entities.proposals.content import (
@@ -47,6 +49,7 @@ class FurtherForm(FormModel):
     category: ExpenseCategory = ExpenseCategory.STOCK_PURCHASE
     pay_by: date | None = None
     cancels: bool = False
+    distinct_from: list[UUID] = []
 
     @property
     def account(self) -> str | None:
@@ -67,9 +70,18 @@ async def edit_dialog(
     require_may_decide(view.caller, review.proposal)
     if not review.proposal.is_further:
         raise ProposalNotFound
+    content = review.proposal.content
+    has_moved = isinstance(content, ProposedRefund) or (
+        isinstance(content, ProposedExpense) and content.paid
+    )
+    return await _dialog(view, review, way=getattr(content, "method", None) if has_moved else None)
+
+
+async def _dialog(view: View, review: ProposalReview, *, way: str | None) -> Response:
     return view.fragment(
         "console/proposals/edit.html",
         review=review,
+        chosen_way=way,
         categories=ExpenseCategory,
         accounts=await account_names(view),
     )
@@ -83,14 +95,19 @@ async def record_edited(
     proposals: Service[ProposalService],
 ) -> Response:
     review = await proposals.review(view.tenant_id, proposal_id)
+    require_may_decide(view.caller, review.proposal)
     if isinstance(review.problem, ProposalWaits):
         raise review.problem
+    edited = _edited(view, review.proposal.content, form)
+    review = await proposals.reviews.as_edited(review, edited)
+    if any(each.id not in form.distinct_from for each in review.books.similar):
+        return await _dialog(view, review, way=form.way)
     acceptance = Acceptance(
         actor=view.caller.name,
         authorize=partial(require_may_accept, view.caller),
-        edited=_edited(view, review.proposal.content, form),
+        edited=edited,
         paid_into=form.account,
-        distinct_from=[each.id for each in review.books.similar],
+        distinct_from=form.distinct_from,
     )
     await proposals.accept(view.tenant_id, proposal_id, acceptance)
     return done(_("Recorded."))
@@ -106,6 +123,8 @@ def _edited(view: View, content: object, form: FurtherForm) -> AnyFurther:
                 raise FieldError("total", _("Enter more than zero."))
             if paid and form.method is None:
                 raise FieldError("way", _("Choose how you paid."))
+            if form.method and not paid:
+                raise FieldError("paid", _("Enter more than zero."))
             return replace(
                 content,
                 goods=form.goods,

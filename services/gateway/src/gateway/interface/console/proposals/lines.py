@@ -8,9 +8,9 @@ from commerce_agent.application.services.proposals.review import OtherTerms, Pro
 from commerce_agent.domain.entities.proposals.content import (
     FurtherContent,
     ProposalKind,
+    ProposedExpense,
     ProposedOrder,
     ProposedPayment,
-    ProposedRefund,
 )
 from commerce_agent.domain.services.payments.differences import Answer
 from commerce_agent.domain.services.payments.rounding import is_rounding
@@ -85,7 +85,10 @@ def _is_plain(card: ProposalCard) -> bool:
         return False
     if isinstance(content, ProposedPayment):
         return _is_plain_payment(card, content)
-    return not (isinstance(content, ProposedRefund) and card.review.kept_by_refund)
+    books = card.review.books
+    if isinstance(content, ProposedExpense):
+        return not (books.similar_purchases or (card.buttons and books.exceeds_debt(content)))
+    return not card.review.kept_by_refund
 
 
 def _is_plain_sale(card: ProposalCard, proposed: ProposedOrder) -> bool:

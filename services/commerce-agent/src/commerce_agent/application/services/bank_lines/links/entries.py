@@ -73,13 +73,15 @@ async def link_refund(uow: UnitOfWork, receipts: Sequence[Payment], refund_id: U
     Its parts may leave by different ways, and a line has only those of its own account.
     """
     sent = Counter[tuple[str, str]]()
+    paid_at = None
     for receipt in (each for each in receipts if not each.is_simulated):
         for part in (each for each in receipt.payouts if each.id == refund_id):
             account = receipt.paid_into if part.paid_from is None else part.paid_from
             sent[part.method or receipt.method, account] += part.amount
+            paid_at = part.paid_at
 
     for (method, account), amount in sent.items():
-        new = await _new_entry(uow, refund_id, LinkKind.REFUND, -amount, None)
+        new = await _new_entry(uow, refund_id, LinkKind.REFUND, -amount, paid_at)
         if line := await _lock_line(uow, new, method, account):
             await _link(uow, line, new.kind, new.ids)
             return

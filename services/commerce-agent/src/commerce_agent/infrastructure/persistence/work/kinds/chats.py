@@ -5,13 +5,18 @@ from typing import Any, Final
 
 from sqlalchemy import ColumnElement, Select, case, exists, func, literal_column, select, text
 
+from commerce_agent.domain.entities.ticket import CALLED_OFF_TICKET
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus, Owner
 from commerce_agent.domain.value_objects.tenants.role import Right
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.conversations.trial import TEST_CHANNELS
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.proposals.personal_chats import HAS_NEW_MESSAGES
-from commerce_agent.infrastructure.persistence.proposals.tables import IS_WORK, proposals
+from commerce_agent.infrastructure.persistence.proposals.tables import (
+    CANCELS_ORDER,
+    IS_WORK,
+    proposals,
+)
 from commerce_agent.infrastructure.persistence.tables import conversations
 from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from commerce_agent.infrastructure.persistence.work.chats import (
@@ -193,9 +198,11 @@ PROPOSALS: Final = WorkKind(
         .scalar_subquery(),
         alerts=Alerts.DAILY,
     ),
-    english=Wording("Sales to record", "Orders and payments that the AI read in your chats."),
+    english=Wording(
+        "Sales to record", "Sales, payments and purchases that the AI read in your chats."
+    ),
     indonesian=Wording(
-        "Penjualan perlu dicatat", "Pesanan dan pembayaran yang dibaca AI dari chat Anda."
+        "Penjualan perlu dicatat", "Pesanan, pembayaran, dan belanja yang dibaca AI dari chat Anda."
     ),
     icon="proposals",
     item_url="/console/proposals",
@@ -203,6 +210,11 @@ PROPOSALS: Final = WorkKind(
     badge="proposals",
     right=Right.MANAGE_ORDERS,
     needs_chats=True,
+    covers_tickets=tickets.c.source_key.in_(
+        select(CALLED_OFF_TICKET + proposals.c.content["order_id"].astext).where(
+            proposals.c.tenant_id == TENANT, CANCELS_ORDER
+        )
+    ),
     keeps_customer_waiting=False,
 )
 

@@ -27,7 +27,7 @@ from commerce_agent.domain.entities.proposals.content import (
     ProposedRefund,
     ProposedReply,
 )
-from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
+from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalAsks, ProposalStatus
 from commerce_agent.domain.services.bank_lines.candidates import Candidate
 from commerce_agent.domain.services.proposals.payment_plans import PaymentUse
 from commerce_agent.domain.value_objects.ids import ProposalId
@@ -85,7 +85,7 @@ _SHOP_WIDE: Final = (
 
 
 _FURTHER_KINDS: Final = (
-    "Include the kinds `expense`, `refund` and `payday`. This also sets `questions`."
+    "Take the kinds `expense`, `refund` and `payday`. This also sets `questions`."
 )
 
 
@@ -218,7 +218,7 @@ class ProposalResponse(ResponseBody):
             order_id=getattr(content, "order_id", None),
             method=getattr(content, "method", None),
             basis=payment.basis if payment else None,
-            pay_by=getattr(content, "pay_by", None),
+            pay_by=None if isinstance(content, ProposedOrder) else getattr(content, "pay_by", None),
             claimed_pay_by=payment.claimed_pay_by if payment else None,
             old_debt_total=payment.old_debt_total if payment else None,
             is_called_off=not isinstance(content, ProposedReply) and content.is_called_off,
@@ -266,6 +266,7 @@ class AcceptProposalBody(RequestBody):
     questions: bool = Field(default=False, description=_QUESTIONS)
     use: PaymentUse | None = Field(default=None, description="One of `review.uses`.")
     shop_wide: bool = Field(default=False, description=_SHOP_WIDE)
+    further_kinds: bool = Field(default=False, description=_FURTHER_KINDS)
     target: PaymentTargetBody | None = Field(
         default=None, description="What a payment is for, if not as in its chat. Sets `shop_wide`."
     )
@@ -281,6 +282,7 @@ class DismissProposalBody(RequestBody):
     shop_wide: bool = Field(
         default=False, description="`same_as` may be another customer's, but none of `part_ids`."
     )
+    further_kinds: bool = Field(default=False, description=_FURTHER_KINDS)
 
 
 class ProposalSettingsBody(RequestBody):
@@ -348,15 +350,16 @@ async def accept_proposal(
     `proposal_total_changed`, `possible_duplicate`, `proposal_asks` or `amount_unknown`, and the
     errors of that action.
     """
+    _require_opt_in(await proposals.get(tenant, proposal_id), further_kinds=body.further_kinds)
     await readings.renew(tenant, proposal_id)
     target = NO_TARGET if body.shop_wide else None
     if body.target is not None:
         target = body.target.to_target()
     acceptance = body.build(
         Acceptance,
-        but=("shop_wide",),
+        but=("shop_wide", "further_kinds"),
         target=target,
-        questions=body.questions or target is not None,
+        questions=body.questions or body.further_kinds or target is not None,
         actor=caller.name,
         member_id=caller.member_id,
         authorize=partial(require_may_accept, caller),
@@ -376,7 +379,9 @@ async def dismiss_proposal(
 
     An order's proposed payments end with it, or go to the order `same_as`.
     """
-    require_may_decide(caller, await proposals.get(tenant, proposal_id))
+    proposal = await proposals.get(tenant, proposal_id)
+    require_may_decide(caller, proposal)
+    _require_opt_in(proposal, further_kinds=body.further_kinds)
     dismissed = await proposals.dismiss(
         tenant,
         proposal_id,
@@ -385,6 +390,12 @@ async def dismiss_proposal(
         target=NO_TARGET if body.shop_wide else None,
     )
     return ProposalResponse.of(dismissed)
+
+
+def _require_opt_in(proposal: Proposal, *, further_kinds: bool) -> None:
+    """Refuse a program that has learned a further kind's id only from a webhook for all events."""
+    if proposal.is_further and not further_kinds:
+        raise ProposalAsks("Set further_kinds to true to decide an expense, a refund or a payday.")
 
 
 @router.get("/proposal-settings")
