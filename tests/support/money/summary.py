@@ -2,10 +2,12 @@
 
 from collections import Counter
 from datetime import date, timedelta
+from types import SimpleNamespace
 
 from commerce_agent.application.queries.tenant_queries import TenantRow
-from commerce_agent.application.services.reports.financial_summary import FinancialSummary
+from commerce_agent.application.services.reports.financial_summary import FinancialSummaryService
 from commerce_agent.domain.value_objects.reports.period import Period
+from commerce_agent.infrastructure.persistence.expenses.supplier_debts import SqlSupplierDebtQueries
 from commerce_agent.infrastructure.persistence.orders.debts import SqlDebtQueries
 from commerce_agent.infrastructure.persistence.reports.summary import SqlSummaryQueries
 from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
@@ -86,15 +88,10 @@ class Diary:
 
 
 async def read_summary(steps, shop: TenantRow, period):
-    queries = SqlSummaryQueries(steps.shop.database)
-    return FinancialSummary(
-        period=period,
-        today=steps.now.date(),
-        currency="IDR",
-        sums=await queries.sums(shop, period, max_debtors=50),
-        suppliers=(),
-        costs=await queries.costs(shop, period),
-    )
+    database = steps.shop.database
+    service = FinancialSummaryService(SqlSummaryQueries(database), SqlSupplierDebtQueries(database))
+    reports = SimpleNamespace(shop=shop, period=period, today=steps.now.date(), is_complete=False)
+    return await service.read(reports, with_costs=True)
 
 
 async def check_summary(steps, diary, whole, costs, rng):
@@ -110,7 +107,10 @@ async def check_summary(steps, diary, whole, costs, rng):
         found = {name_of(each.account): each.amount for each in sums.accounts}
         assert found == diary.accounts(period.last), summary
         assert sums.opening.accounts == sum(diary.accounts(before).values()), summary
-        assert sum(each.amount for each in sums.debtors) == sums.closing.owed
+        named = sum(each.amount for each in sums.debtors)
+        assert named == sums.closing.owed or sums.debtor_count > len(sums.debtors)
+        owed = sum(each.amount for each in summary.suppliers)
+        assert owed == steps.model.owed_to_supplier(period.last), summary
         others = [e for e in steps.model.others if before < e.movements[0].day <= period.last]
         assert sums.other_income == sum(e.profit for e in others if e.kind == "income"), summary
 

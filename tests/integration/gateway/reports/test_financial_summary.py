@@ -13,6 +13,7 @@ from commerce_agent.application.services.orders.hand_overs import HandOverServic
 from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.orders.recorded_sales import RecordedSale
 from commerce_agent.application.services.orders.staff_orders import NewOrder, StaffOrderService
+from commerce_agent.application.services.reports.financial_summary import FinancialSummary
 from commerce_agent.domain.entities.expense import ExpenseCategory
 from commerce_agent.domain.entities.supplier_debt import SupplierEntry
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
@@ -312,3 +313,26 @@ async def test_a_custom_line_is_turnover_but_no_profit(shirts, http, owner):
 
     assert (profit["Turnover"], profit["Profit without those items"]) == (350_000, 40_000)
     assert "Net profit" not in profit
+
+
+async def test_rent_that_is_owed_lowers_the_profit_and_not_what_is_left(shirts, http, owner):
+    shirt = {"product_id": shirts.product["id"], "variant_id": shirts.variant("M"), "quantity": 1}
+    new = {"customer_id": shirts.customer, "items": [shirt], "delivery": HOME}
+    order = await shirts.must("POST", "/orders/place", new)
+    await shirts.pay(order, 100_000)
+    await shirts.do(order, "ship")
+    form = {"amount": "15.000", "category": "rent", "supplier": "Bu Haji"}
+    await http.post("/console/expenses", data=form, headers=owner)
+
+    summary = await summary_of(http, owner)
+
+    assert (summary["profit"]["Net profit"], summary["money"]["What is left"]) == (25_000, 100_000)
+
+
+async def test_figures_that_do_not_add_up_are_not_shown(shirts, http, owner, monkeypatch):
+    monkeypatch.setattr(FinancialSummary, "adds_up", False)
+
+    assert await summary_of(http, owner) == {}
+    assert "do not add up" in await text_of(http, "/console/reports", owner)
+    assert (await http.get("/console/reports/summary.pdf", headers=owner)).status_code == 303
+    assert (await shirts.must("GET", "/reports/summary"))["is_complete"] is False

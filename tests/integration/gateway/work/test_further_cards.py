@@ -310,7 +310,8 @@ async def test_a_program_gets_the_further_kinds_only_when_it_asks(sale, work):
     [listed] = (await work.must("GET", "/proposals?further_kinds=true"))["data"]
     assert (listed["kind"], listed["expense"]["may_be_paid"]) == ("expense", True)
     for action in ("accept", "dismiss"):
-        assert (await work.api.ask("POST", f"/proposals/{card}/{action}", {})).status_code == 409
+        with pytest.raises(AssertionError, match="proposal_asks"):
+            await work.must("POST", f"/proposals/{card}/{action}", {})
     await work.must("POST", f"/proposals/{card}/accept", {"method": "cash", "further_kinds": True})
     assert await spent(sale) == 660_000
 

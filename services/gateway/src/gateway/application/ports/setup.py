@@ -120,4 +120,8 @@ class SetupQueries(Protocol):
         """Name the optional features that the shop has not started, as the menu names them."""
         ...
 
-    async def progress(self, tenant_id: TenantId) -> SetupProgress: ...
+    async def progress(
+        self, tenant_id: TenantId, *, counts_agreed_fees: bool = True
+    ) -> SetupProgress:
+        """With ``counts_agreed_fees``, an owner who answers all chats needs no shipping fee."""
+        ...

@@ -21,7 +21,6 @@ from gateway.domain.value_objects.features import ShopFacts, hidden_features
 from gateway.infrastructure.persistence.shop_facts import load_shop_facts
 from gateway.infrastructure.persistence.tables import saved_recovery_keys
 from shared.health.alert_routes import HAS_ALERT_ROUTE_SQL
-from shared.kernel.audit_actor import is_in_console
 from shared.kernel.demo import SELF_TEST_SHOP
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, SystemRole, system_transaction
@@ -53,6 +52,7 @@ _PLAY_MONEY = f"""
               WHERE n.tenant_id = t.id AND n.is_test AND n.session <> '{PLAYGROUND_SESSION}'))))
 """  # noqa: S608 - constants
 _SHIPPING = f"t.selling, t.delivery, {IS_SHOP_ASSISTED} AS is_assisted"
+"""An owner who answers all chats agrees each fee there, and the AI quotes none."""
 _DEMO_PARTS = text(
     f"""
     SELECT coalesce({_MODEL_PROVIDER} = 'offline', false) AS demo_model,
@@ -151,7 +151,8 @@ class SqlSetup:
     async def demo_parts(self, tenant_id: TenantId) -> DemoParts:
         async with Transaction(self._database, tenant_id) as tx:
             row = (await tx.connection.execute(_DEMO_PARTS, {"tenant": tenant_id})).mappings().one()
-        return DemoParts(**_flags(row), free_delivery=not _has_chosen_shipping(row))
+        has_fees = row["is_assisted"] or _has_chosen_shipping(row)
+        return DemoParts(**_flags(row), free_delivery=not has_fees)
 
     async def shop_facts(self, tenant_id: TenantId) -> ShopFacts:
         async with Transaction(self._database, tenant_id) as tx:
@@ -160,11 +161,14 @@ class SqlSetup:
     async def unused_features(self, tenant_id: TenantId) -> frozenset[str]:
         return hidden_features(await self.shop_facts(tenant_id))
 
-    async def progress(self, tenant_id: TenantId) -> SetupProgress:
+    async def progress(
+        self, tenant_id: TenantId, *, counts_agreed_fees: bool = True
+    ) -> SetupProgress:
         values = {"tenant": tenant_id, "sends_email": self._sends_email}
         async with Transaction(self._database, tenant_id) as tx:
             row = (await tx.connection.execute(_PROGRESS, values)).mappings().one()
-        return SetupProgress(**_flags(row), shipping=_has_chosen_shipping(row))
+        shipping = (counts_agreed_fees and row["is_assisted"]) or _has_chosen_shipping(row)
+        return SetupProgress(**_flags(row), shipping=shipping)
 
 
 def _flags(row: Mapping[Any, Any]) -> dict[str, bool]:
@@ -174,7 +178,5 @@ def _flags(row: Mapping[Any, Any]) -> dict[str, bool]:
 
 
 def _has_chosen_shipping(row: Mapping[Any, Any]) -> bool:
-    if row["is_assisted"] and is_in_console():
-        return True  # she agrees each fee in the chat, and the AI quotes none
     basic = to_selling(row["selling"]).shipping
     return chosen_charge(to_delivery_rules(row["delivery"]), basic) is not None

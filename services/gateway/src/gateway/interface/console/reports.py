@@ -51,19 +51,15 @@ _OFFERED_MONTHS: Final = 12
 
 
 @router.get("")
-async def reports_page(
-    view: CurrentView,
-    summaries: Service[FinancialSummaryService],
-    first: FirstDay = "",
-    last: LastDay = "",
-) -> Response:
+async def reports_page(view: CurrentView, first: FirstDay = "", last: LastDay = "") -> Response:
     values = await _read(view, view.reports, first, last, ())
-    values |= {"sheet": None, "without_cost": ()}
-    if values["reports"].is_complete:
-        summary = await _summary(view, summaries, values["reports"])
-        values["sheet"] = sheet_of(summary)
-        values["without_cost"] = summary.costs.without_cost if summary.costs else ()
-    return await view.page("console/reports/summary.html", **values)
+    summary = await _summary(view, view.financial_summaries, values["reports"])
+    return await view.page(
+        "console/reports/summary.html",
+        sheet=summary and sheet_of(summary),
+        without_cost=summary.costs.without_cost if summary and summary.costs else (),
+        **values,
+    )
 
 
 @router.get("/summary.pdf")
@@ -74,9 +70,10 @@ async def summary_pdf(
     last: LastDay = "",
 ) -> Response:
     reports = await _open(view, view.reports, first, last)
-    if not reports.is_complete:  # the page says why there is no summary yet
+    summary = await _summary(view, summaries, reports)
+    if summary is None:  # the page says why
         return RedirectResponse(f"/console/reports?{view.request.url.query}", 303)
-    sheet = sheet_of(await _summary(view, summaries, reports))
+    sheet = sheet_of(summary)
     await audit_export(view.request, view.caller, view.tenant_id, ExportKind.REPORT, "summary")
     name = f"{reports.shop.slug}-{reports.period.first}-{reports.period.last}.pdf"
     return Response(
@@ -88,8 +85,12 @@ async def summary_pdf(
 
 async def _summary(
     view: View, summaries: FinancialSummaryService, reports: Reports
-) -> FinancialSummary:
-    return await summaries.read(reports, with_costs=view.caller.may(Scope.PRODUCTS_WRITE))
+) -> FinancialSummary | None:
+    """Return ``None`` if its figures are known to be wrong."""
+    if not reports.is_complete:
+        return None
+    summary = await summaries.read(reports, with_costs=view.caller.may(Scope.PRODUCTS_WRITE))
+    return summary if summary.adds_up else None
 
 
 async def _chats_of(

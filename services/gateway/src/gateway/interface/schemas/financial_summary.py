@@ -30,7 +30,9 @@ class FinancialSummaryResponse(BaseModel):
 
     first: date = Field(serialization_alias="from")
     last: date = Field(serialization_alias="to")
-    is_complete: bool = Field(description="False while older orders are still being counted.")
+    is_complete: bool = Field(
+        description="False while older orders are being counted, or if the figures do not add up."
+    )
     turnover: Amount = Field(description="The totals of the orders that left, less returns.")
     year_turnover: Amount = Field(description="`turnover` from 1 January until `to`.")
     waived: Amount
@@ -59,7 +61,7 @@ class FinancialSummaryResponse(BaseModel):
         return cls(
             first=summary.period.first,
             last=summary.period.last,
-            is_complete=is_complete,
+            is_complete=is_complete and summary.adds_up,
             turnover=money(summary.turnover),
             year_turnover=money(summary.year_turnover),
             waived=money(sums.flows.waived),

@@ -17,6 +17,7 @@ from commerce_agent.application.ports.financial_summary import (
 from commerce_agent.application.queries.supplier_debts import SupplierDebtQueries
 from commerce_agent.application.services.reports.report_service import Reports
 from commerce_agent.domain.entities.expense import ExpenseCategory
+from commerce_agent.domain.entities.supplier_debt import SupplierDebt
 from commerce_agent.domain.value_objects.reports.period import Period
 
 log = structlog.get_logger()
@@ -37,6 +38,8 @@ class FinancialSummary:
     sums: SummarySums
     suppliers: Sequence[NamedAmount]
     """What the shop owed at the period's end, the largest debt first."""
+    costs_on_credit: int = 0
+    """By how much its debts for running costs rose. Those lower the profit when they arise."""
     costs: SummaryCosts | None
     """``None`` for a reader who may not see costs."""
 
@@ -69,7 +72,8 @@ class FinancialSummary:
     @property
     def running_costs(self) -> int:
         spent = self.sums.expenses.items()
-        return self.sums.flows.withheld + sum(n for kind, n in spent if kind.lowers_profit)
+        paid = sum(n for kind, n in spent if kind.lowers_profit)
+        return self.sums.flows.withheld + paid + self.costs_on_credit
 
     @property
     def cost_of_goods(self) -> int | None:
@@ -134,6 +138,8 @@ class FinancialSummaryService:
         sums = await self.queries.sums(shop, period, max_debtors=MAX_DEBTORS)
         end = datetime.combine(period.last, time.max, ZoneInfo(shop.timezone))
         debts = await self.supplier_debts.owed(shop.id, at=end)
+        start = datetime.combine(period.first, time.min, end.tzinfo)
+        earlier = await self.supplier_debts.owed(shop.id, at=start - time.resolution)
         suppliers = [NamedAmount(debt.supplier, debt.total.amount) for debt in debts]
         return FinancialSummary(
             period=period,
@@ -141,5 +147,11 @@ class FinancialSummaryService:
             currency=shop.currency,
             sums=sums,
             suppliers=sorted(suppliers, key=lambda each: -each.amount),
+            costs_on_credit=_running_costs(debts) - _running_costs(earlier),
             costs=await self.queries.costs(shop, period) if with_costs else None,
         )
+
+
+def _running_costs(debts: Sequence[SupplierDebt]) -> int:
+    purchases = (purchase for debt in debts for purchase in debt.purchases)
+    return sum(each.amount for each in purchases if each.category.lowers_profit)

@@ -48,7 +48,9 @@ async def get_setup(tenant: Reader, setup: Service[SetupServices]) -> SetupRespo
     account, or offers only pick-up. To choose free delivery, send `"shipping": {"flat_fee": 0}` to
     `PUT …/selling`; a body without `shipping` makes the step open again.
     """
-    return SetupResponse.model_validate(await setup.queries.progress(tenant))
+    return SetupResponse.model_validate(
+        await setup.queries.progress(tenant, counts_agreed_fees=False)
+    )
 
 
 @router.post("/setup/address-check")
