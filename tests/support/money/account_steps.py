@@ -50,39 +50,6 @@ class AccountSteps(ReturnSteps):
         profit = 0 if category in NO_COST_OF_TRADE else -amount
         self.add_other(expense.id, "expense", movements, spent=amount, profit=profit)
 
-    @step(1)
-    async def deal_with_supplier(self):
-        """Take stock on credit, or pay some of what is owed."""
-        service = ExpenseService(self.uow)
-        today = self.clock().date()
-        owed = self.model.owed_to_supplier(today)
-        if not owed or self.any_of(True, False):
-            amount = self.part_of(300_000)
-            category = ExpenseCategory.STOCK_PURCHASE
-            await service.owe(
-                self.tenant,
-                idr(amount),
-                supplier="Ko Aan",
-                category=category,
-                bought_at=self.clock(),
-            )
-            self.model.purchases.append((today, amount))
-            return
-        amount = self.any_of(owed, self.rng.randint(1, owed))
-        async with self.uow(self.tenant) as uow:
-            debt = (await uow.supplier_debts.owed())[0]
-        amount = min(amount, debt.total.amount)
-        [expense] = await service.pay_supplier(
-            self.tenant,
-            debt.supplier_id,
-            idr(amount),
-            money_account_id=await self.account_id(DRAWER),
-            paid_at=self.clock(),
-            actor="Dewi",
-        )
-        self.add_other(expense.id, "expense", [self.moved(DRAWER, -amount, on=today)], spent=amount)
-        self.model.others[-1].pays_supplier = True
-
     @step(2)
     async def move_money(self):
         source, target = self.note(self.rng.sample(OWN_ACCOUNTS, 2))

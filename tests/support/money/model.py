@@ -30,8 +30,6 @@ class Model:
     courier_payouts: list = field(default_factory=list)
     others: list = field(default_factory=list)
     """The expenses, moves and other income that staff entered."""
-    purchases: list = field(default_factory=list)
-    """The day and the amount of each purchase on credit."""
     delivered: list = field(default_factory=list)
     """The delivered orders, the earliest first."""
     accounts: Accounts = field(default_factory=Accounts)
@@ -39,11 +37,6 @@ class Model:
     """The units of each SKU that counts have lost and not found, and their cost."""
     cash: Counter = field(default_factory=Counter)
     """Today's cash book, by kind of entry and method."""
-
-    def owed_to_supplier(self, day):
-        payments = (other.movements[0] for other in self.others if other.pays_supplier)
-        paid = sum(-each.amount for each in payments if each.day <= day)
-        return sum(amount for bought_on, amount in self.purchases if bought_on <= day) - paid
 
     def terms_on(self, day):
         offers = {sku: price for sku, (price, last) in self.offers.items() if day <= last}

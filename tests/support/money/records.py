@@ -288,7 +288,6 @@ class OtherMoney:
     movements: list
     spent: int
     profit: int
-    pays_supplier: bool = False
 
     def __repr__(self):
         return f"{self.kind}:{self.movements[0].amount}"

@@ -22,8 +22,9 @@ DAY = timedelta(days=1)
 class Diary:
     """The days on which the model's goods left and its bills were lowered."""
 
-    def __init__(self, model):
+    def __init__(self, model, supplier):
         self.model = model
+        self.supplier = supplier
         self.days = {}
 
     def note(self, today):
@@ -110,7 +111,7 @@ async def check_summary(steps, diary, whole, costs, rng):
         named = sum(each.amount for each in sums.debtors)
         assert named == sums.closing.owed or sums.debtor_count > len(sums.debtors)
         owed = sum(each.amount for each in summary.suppliers)
-        assert owed == steps.model.owed_to_supplier(period.last), summary
+        assert owed == diary.supplier.owed(period.last), summary
         others = [e for e in steps.model.others if before < e.movements[0].day <= period.last]
         assert sums.other_income == sum(e.profit for e in others if e.kind == "income"), summary
 

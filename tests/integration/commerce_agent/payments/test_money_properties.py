@@ -60,6 +60,7 @@ from tests.support.money.records import added
 from tests.support.money.seeds import SEEDS
 from tests.support.money.steps import WEIGHTS, ZONE, NotNow, exact_in, name_of
 from tests.support.money.summary import Diary, check_summary
+from tests.support.money.supplier import Supplier
 
 STEPS = 110
 STEPS_PER_CHANGE = 20
@@ -324,13 +325,14 @@ async def test_money_stock_and_past_days_stay_right_whatever_happens(shop, seed)
     days = {}
     await steps.open_shop()
     model = steps.model
-    diary = Diary(model)
+    diary = Diary(model, Supplier(steps, seed))
     first = steps.now.date()
     read_on = first
     is_read = True
     try:
         async for _ in play(steps):
             diary.note(steps.now.date())
+            await diary.supplier.may_deal()
             await check_money(shop, model)
             await check_stock(shop, model)
             await check_bank_lines(steps)

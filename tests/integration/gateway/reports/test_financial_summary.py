@@ -336,3 +336,14 @@ async def test_figures_that_do_not_add_up_are_not_shown(shirts, http, owner, mon
     assert "do not add up" in await text_of(http, "/console/reports", owner)
     assert (await http.get("/console/reports/summary.pdf", headers=owner)).status_code == 303
     assert (await shirts.must("GET", "/reports/summary"))["is_complete"] is False
+
+
+@pytest.mark.parametrize("restock", [True, False])
+async def test_the_kept_deposit_of_a_parcel_that_came_back_is_no_turnover(shirts, restock):
+    order = await shirts.sent_cod(M=1)
+    await shirts.pay(order, 30_000, allow_partial=True)
+    await shirts.do(order, "return", restock=restock, keep_deposit=True)
+
+    summary = await shirts.must("GET", "/reports/summary")
+
+    assert (summary["turnover"]["amount"], summary["kept_deposits"]["amount"]) == (0, 30_000)

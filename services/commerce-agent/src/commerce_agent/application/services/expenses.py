@@ -122,7 +122,7 @@ class ExpenseService:
         money_account_id: MoneyAccountId,
         paid_at: datetime | None = None,
         actor: str,
-    ) -> list[Expense]:
+    ) -> None:
         """Raises `NothingOwed`, `BadExpense`, `MoneyAccountNotFound`."""
         async with self.uow(tenant_id) as uow:
             debt = await require_debt(uow, supplier_id)
@@ -132,11 +132,8 @@ class ExpenseService:
             book = partial(
                 book_expense, uow, money_account_id=money_account_id, paid_at=paid_at, actor=actor
             )
-            expenses = await book_supplier_payment(
-                uow, debt, amount, book, purchase=debt.purchases[0]
-            )
+            await book_supplier_payment(uow, debt, amount, book, purchase=debt.purchases[0])
             await uow.commit()
-        return expenses
 
     async def get(self, tenant_id: TenantId, expense_id: UUID) -> Expense:
         """Raises `ExpenseNotFound`."""

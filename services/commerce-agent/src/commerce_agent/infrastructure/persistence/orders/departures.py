@@ -22,8 +22,10 @@ _AWAITS_PICK_UP: Final = and_(
     orders.c.delivery["method"].astext.is_not_distinct_from(DeliveryMethod.PICK_UP.value),
 )
 _IS_MARKED: Final = HAS_LEFT & ~_AWAITS_PICK_UP
+_STANDING: Final = "!exists(@.is_undone) && (exists(@.return_id) || !exists(@.is_credit))"
+"""A credit without a return is for goods that were lost on their way back."""
 _HAS_RETURNS: Final = func.jsonb_path_exists(
-    orders.c.refunds, literal_column("'$.done[*] ? (!exists(@.is_undone))'"), type_=Boolean
+    orders.c.refunds, literal_column(f"'$.done[*] ? ({_STANDING})'"), type_=Boolean
 )
 _NEVER_ARRIVED: Final = (orders.c.status == OrderStatus.CANCELLED) & ~(_IS_MARKED & _HAS_RETURNS)
 """A cancelled order, unless its customer had the goods and a return took them off her bill."""
