@@ -96,6 +96,24 @@ async def test_undoing_a_change_puts_the_original_back_with_its_deposit(erring):
     assert (await erring.books())[-1] == (300_000, 50_000)
 
 
+async def test_a_payment_card_returns_with_the_sale_that_was_paid_otherwise(erring):
+    order = await erring.order()
+    await erring.payment(order)
+    await erring.did(f"/proposals/{order}/accept")
+    await erring.receives(order, 150_000)
+    await erring.receives(order, 50_000)
+    await erring.run_tasks()
+    assert (await erring.stored("proposals", "status, recorded_as"))[1] == (
+        "recorded_elsewhere",
+        None,
+    )
+
+    await erring.says(f"/activity/orders/{order}/void")
+
+    assert set(await open_cards(erring)) == {"order", "payment"}
+    assert "It is recorded with the order." in await erring.page()
+
+
 async def test_one_sale_of_an_evenings_hand_over_is_voided_and_the_others_are_undone(erring):
     sales = []
     for days in (2, 3, 4):

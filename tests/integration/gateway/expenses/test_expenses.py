@@ -201,7 +201,7 @@ async def test_the_console_enters_shows_downloads_and_reverses_an_expense(store,
         "SELECT id FROM expenses WHERE tenant_id = $1", store.shop.id
     )
     page = await text_of(http, f"{PAGE}&member={member}", owner)
-    assert all(text in page for text in ("&lt;b&gt;ojek", order["number"], "Left after expenses"))
+    assert all(text in page for text in ("&lt;b&gt;ojek", order["number"], "Net of the cash book"))
     sheet = await text_of(http, "/console/payments/cash-book", owner | INDONESIAN)
     [row] = csv.DictReader(sheet.splitlines())
     assert {"-9000", "Pengeluaran", "Ongkir", "<b>ojek</b>"} <= set(row.values())

@@ -46,10 +46,7 @@ async def test_she_changes_and_sends_one_reminder_for_all_debts(http, stall, own
     today = date_text(now, "id")
     assert text.startswith("Halo Sari, ")
     assert "- Bon sebelumnya: Rp30.000" in text
-    assert (
-        f"- 2 × Gamis M ({today}): sisa Rp150.000, tanggal bayar {date_text(promised, 'id')}"
-        in text
-    )
+    assert f"- 2 × Gamis M ({today}): sisa Rp150.000\n" in text
     assert f"- 1 × Gamis M ({today}): Rp100.000\nTotal: *Rp280.000*" in text
     assert "a.n." in text
     assert await stall.news() == []

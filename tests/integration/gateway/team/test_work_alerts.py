@@ -166,9 +166,9 @@ async def test_proposals_alert_once_each_evening(platform, work, quiet_from, hou
         return owner.titles
 
     assert await titles_after(0.5) == []
-    assert await titles_after(0.5) == ["Sales to record (2)"]
-    assert await titles_after(12) == ["Sales to record (2)"]
-    assert await titles_after(12) == ["Sales to record (2)", "Sales to record (4)"]
+    assert await titles_after(0.5) == ["Entries to record (2)"]
+    assert await titles_after(12) == ["Entries to record (2)"]
+    assert await titles_after(12) == ["Entries to record (2)", "Entries to record (4)"]
 
 
 async def test_a_recorded_proposal_alerts_only_the_other_members(platform, work):
@@ -239,7 +239,7 @@ async def test_an_assisted_chat_alerts_only_when_a_known_contact_is_overdue(
     [
         ("-1 minute", False, []),
         ("1 minute", False, ["Chats that look personal (1)"]),
-        ("1 minute", True, ["Sales to record (1)"]),
+        ("1 minute", True, ["Entries to record (1)"]),
     ],
 )
 async def test_a_paused_chats_news_share_the_evening_alert(

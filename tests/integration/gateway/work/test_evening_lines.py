@@ -112,6 +112,19 @@ async def test_the_same_tap_hands_over_what_is_not_for_a_later_day(sale, is_tick
     assert ("You still had it" in await sale.page()) != is_ticked
 
 
+async def test_a_sale_whose_day_is_open_stays_with_her_and_is_no_debt(sale):
+    await sale.order(agreed_at=utc_now() - EARLIER, has_open_day=True, note="kabari dulu")
+    page = await sale.page()
+    assert "Its day is not fixed yet · kabari dulu" in page
+    assert 'name="due"' not in page
+
+    await sale.record_all()
+
+    assert "You still had it" in await sale.page()
+    closing = (await sale.work.must("GET", "/reports/summary"))["closing"]
+    assert closing["owed"]["amount"] == 0
+
+
 async def test_a_chat_that_she_answers_herself_has_no_box_to_notify(sale):
     await sale.order()
     assert "Send the customer updates" in await sale.page()

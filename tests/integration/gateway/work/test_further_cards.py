@@ -246,7 +246,7 @@ async def test_a_called_off_order_waits_for_her_again_if_she_dismisses_its_refun
         await report_called_off(uow, await uow.orders.get(order))
         await uow.commit()
     card = await sale.further(ProposedRefund, order_id=order, cancels=True)
-    assert lines_of(await sale.page("/console/home")) == {"Sales to record": 1}
+    assert lines_of(await sale.page("/console/home")) == {"Entries to record": 1}
 
     await sale.tap(card, "dismiss")
     assert "Called off in the chat" in await sale.page()

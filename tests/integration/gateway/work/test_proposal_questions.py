@@ -355,7 +355,7 @@ async def test_a_receipt_with_a_card_is_work_only_once(sale, work, has_order, ac
     assert "Payments to check" in lines_of(await sale.page("/console/home"))
     fields = {"basis": PaymentBasis.ANSWERED, "quoted_ids": tuple(quoted)}
     question = await sale.payment(order, 200_000, "bank_transfer", **fields)
-    assert lines_of(await sale.page("/console/home")) == {"Sales to record": 1}
+    assert lines_of(await sale.page("/console/home")) == {"Entries to record": 1}
 
     assert await sale.tap(question, action) == "done"
     await sale.run_tasks()

@@ -31,7 +31,7 @@ async def test_two_taps_record_an_order_and_its_payment_once_and_silently(sale):
     assert "gamis 2 ya bu" in page
     assert "Rp90.000 as agreed, usually Rp100.000" in page
     assert "the chat says Rp185.000, but the prices give Rp180.000" in page
-    assert lines_of(await sale.page("/console/home")) == {"Sales to record": 2}
+    assert lines_of(await sale.page("/console/home")) == {"Entries to record": 2}
     assert await sale.tap(payment) == "proposal_waits"
 
     for proposal in (order, payment):

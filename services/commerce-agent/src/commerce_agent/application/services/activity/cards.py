@@ -16,6 +16,7 @@ from commerce_agent.domain.entities.activity.step import CannotUndo
 from commerce_agent.domain.entities.proposals.content import ProposedPayment
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
 from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.payments import EARLIEST_PAYMENT
 
 
 async def reopen_recorded(uow: UnitOfWork, step: CardRecorded, undoing: Undoing) -> None:
@@ -91,6 +92,20 @@ async def reopen_settled(uow: UnitOfWork, undoing: Undoing) -> None:
                 if books.order and is_concerned and not books.is_recorded:
                     await undoing.include([card.id], CardStep)
                     card.reopen(at=await uow.now())
+
+
+async def reopen_paid_by(uow: UnitOfWork, order_id: OrderId, undoing: Undoing) -> list[Proposal]:
+    """Open the payment cards that closed only because a sale which is now void was paid."""
+    settled = [
+        card
+        for conversation in undoing.conversations
+        for card in await uow.proposals.of_conversation(
+            conversation.id, closed_since=EARLIEST_PAYMENT
+        )
+        if card.pays(order_id) and card.was_recorded_elsewhere and card.recorded_as is None
+    ]
+    await reopen_found(uow, settled, undoing)
+    return [card for card in settled if card.is_open]
 
 
 async def detach_payments(uow: UnitOfWork, order_id: OrderId, cards: list[Proposal]) -> None:

@@ -1,6 +1,10 @@
 """Voiding a sale that was entered by mistake. The caller holds its lock."""
 
-from commerce_agent.application.services.activity.cards import detach_payments, reopen_cards_of
+from commerce_agent.application.services.activity.cards import (
+    detach_payments,
+    reopen_cards_of,
+    reopen_paid_by,
+)
 from commerce_agent.application.services.activity.orders import require_no_returns
 from commerce_agent.application.services.activity.payments import reverse_entered
 from commerce_agent.application.services.activity.undoing import Remainder, Undoing
@@ -51,6 +55,7 @@ async def void_sale(uow: UnitOfWork, order: Order, undoing: Undoing) -> None:
     await undoing.include([order.id], OrderStep)
 
     payment_cards = await _reverse_own_receipts(uow, order, undoing)
+    payment_cards += await reopen_paid_by(uow, order.id, undoing)
     await undoing.take_back(await uow.activity.standing(order.id, ExpenseRecorded))
     replacing = await uow.activity.standing(order.replaces, SaleCancelled) if order.replaces else ()
     remainders = await _release_other_money(uow, order, undoing)

@@ -87,7 +87,12 @@ async def pay_debt(uow: UnitOfWork, debt: SupplierDebt, expense: Expense, amount
     """Let an amount of an expense pay a locked debt."""
     payment = _entry(debt, -amount, at=expense.paid_at or expense.created_at)
     await uow.supplier_debts.add(replace(payment, expense_id=expense.id))
-    step = SupplierPaid(entry_id=payment.id, supplier_id=debt.supplier_id, expense_id=expense.id)
+    step = SupplierPaid(
+        entry_id=payment.id,
+        supplier_id=debt.supplier_id,
+        expense_id=expense.id,
+        amount=Money(amount, expense.currency),
+    )
     await uow.activity.note(step)
 
 

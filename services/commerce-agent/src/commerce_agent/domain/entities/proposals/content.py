@@ -86,6 +86,8 @@ class ProposedOrder:
     """True if the customer may get the goods before paying."""
     pay_by: datetime | None = None
     is_handed_over: bool = False
+    has_open_day: bool = False
+    """True if the goods leave later, on a day that is not yet agreed."""
     note: str = ""
     replaces: OrderId | None = None
     """The recorded, unpaid order that this one changes."""

@@ -27,7 +27,6 @@ _TEXTS: Final = {
         "old": "- Bon sebelumnya: {amount}",
         "more_goods": "dan lainnya",
         "more_debts": "- {count} pesanan lainnya: {amount}",
-        "due": ", tanggal bayar {day}",
         "total": "Total: *{amount}*",
         "transfer": "Bisa transfer ke:",
         "closing": "Kalau sudah dibayar, kabari saja ya. Terima kasih 🙏",
@@ -39,7 +38,6 @@ _TEXTS: Final = {
         "old": "- Earlier balance: {amount}",
         "more_goods": "and more",
         "more_debts": "- Further orders ({count}): {amount}",
-        "due": ", to pay by {day}",
         "total": "Total: *{amount}*",
         "transfer": "You can transfer it to:",
         "closing": "If you have paid already, just let us know. Thank you 🙏",
@@ -71,6 +69,7 @@ def debt_reminder_text(
 
 
 def _debt_line(order: Order, due: Money, language: str, zone: tzinfo) -> str:
+    """Name a debt without its day to pay, which may be the shop's default that she never heard."""
     words = _TEXTS[language]
     goods = [line_text(line, language) for line in order.refunds.remaining(order.lines)]
     if len(goods) > _MAX_LINES:
@@ -79,11 +78,8 @@ def _debt_line(order: Order, due: Money, language: str, zone: tzinfo) -> str:
         template = words["old"]
     else:
         template = words["debt" if due == order.total else "rest"]
-    text = template.format(
+    return template.format(
         goods=", ".join(goods) or order.number,
         day=date_text(order.sale_time.astimezone(zone), language),
         amount=format_money(due, language),
     )
-    if order.due_at is None:
-        return text
-    return text + words["due"].format(day=date_text(order.due_at.astimezone(zone), language))

@@ -106,9 +106,8 @@ def require_current(decisive: Lines) -> None:
 def require_sale(quoted: Lines, earlier: Sequence[Proposal], *, is_change: bool) -> None:
     """Raise `Unfounded` unless staff took part, and no earlier order has used these messages."""
     if not of_staff(quoted):
-        raise NothingNew(
-            "It quotes no message of staff. The customer's words alone are not enough."
-        )
+        refusal = Unfounded if any(line.may_be_staffs for line in quoted) else NothingNew
+        raise refusal("It quotes no message of staff. The customer's words alone are not enough.")
     require_current(quoted)
     require_unused(quoted, earlier, is_change=is_change)
 

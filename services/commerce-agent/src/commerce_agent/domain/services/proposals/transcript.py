@@ -57,6 +57,8 @@ class TranscriptLine:
     is_only_file: bool = False
     """True for a file without a caption or a transcript. Its text only describes it."""
     is_broadcast: bool = False
+    may_be_staffs: bool = False
+    """True if it counts as the phone's greeting, which can be a wrong guess."""
     is_earlier: bool = False
     """True if it is from before the number was linked."""
     is_deleted: bool = False

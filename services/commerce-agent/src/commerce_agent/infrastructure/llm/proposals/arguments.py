@@ -39,6 +39,7 @@ class OrderArguments(DealAmounts):
     ] = "pick_up"
     address: Annotated[str, Field(max_length=limits.ADDRESS)] = ""
     time: _Time = None
+    day_open: Annotated[bool, Field(description="For a later day that is not yet fixed")] = False
     total: Annotated[Amount, Field(description="If the chat names it, with shipping")] = None
     voucher: Annotated[str | None, Field(max_length=limits.VOUCHER_CODE)] = None
     payment: Literal["cash", "bank_transfer", "qris"] | None = None

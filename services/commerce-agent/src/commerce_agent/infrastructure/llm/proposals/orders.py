@@ -113,6 +113,7 @@ class OrderReader:
             on_credit=given.on_credit,
             pay_by=local_time(context, given.pay_by),
             is_handed_over=given.handed_over,
+            has_open_day=given.day_open and not (given.handed_over or given.time),
             note=given.note,
         )
         basket = self.chat.basket

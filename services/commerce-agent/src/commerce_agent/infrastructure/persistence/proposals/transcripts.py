@@ -95,6 +95,7 @@ def _message_line(row: RowMapping, target: str | None) -> TranscriptLine:
         choice_id=content.get("row_id"),
         location=location,
         has_file=row["content_type"] in FILE_TYPES,
+        may_be_staffs=AUTOMATIC in content,
         is_broadcast=BROADCAST_LIST in content,
         is_earlier=EARLIER in content,
         is_deleted=row["revoked_at"] is not None,

@@ -151,7 +151,9 @@ async def due_for_hand_over(
     for line in lines:
         proposed = line.review.proposal.content
         order = line.review.order
-        if not isinstance(proposed, ProposedOrder) or proposed.is_handed_over or order is None:
+        if not isinstance(proposed, ProposedOrder) or order is None:
+            continue
+        if proposed.is_handed_over or proposed.has_open_day:
             continue
         if await queries.has_day_passed(view.tenant_id, order, agreed_at=proposed.agreed_at):
             due.add(line.id)

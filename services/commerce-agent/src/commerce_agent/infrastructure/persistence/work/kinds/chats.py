@@ -199,10 +199,10 @@ PROPOSALS: Final = WorkKind(
         alerts=Alerts.DAILY,
     ),
     english=Wording(
-        "Sales to record", "Sales, payments and purchases that the AI read in your chats."
+        "Entries to record", "Sales, payments and purchases that the AI read in your chats."
     ),
     indonesian=Wording(
-        "Penjualan perlu dicatat", "Pesanan, pembayaran, dan belanja yang dibaca AI dari chat Anda."
+        "Usulan perlu dicatat", "Pesanan, pembayaran, dan belanja yang dibaca AI dari chat Anda."
     ),
     icon="proposals",
     item_url="/console/proposals",

@@ -349,7 +349,7 @@ CASH: Final = WorkKind(
     ),
     english=Wording("Cash still to collect", "Shipped or ready for pick-up, and not paid yet."),
     indonesian=Wording(
-        "Uang tunai yang belum diterima", "Sudah dikirim atau siap diambil, tetapi belum dibayar."
+        "Uang tunai yang belum diterima", "Sudah dikirim atau siap diambil, tetapi belum lunas."
     ),
     icon="payment-methods",
     item_url="/console/orders/{id}",
@@ -373,7 +373,7 @@ UNPAID_SALES: Final = WorkKind(
     ),
     english=Wording("Recorded sales not paid yet", "They keep their stock until you cancel them."),
     indonesian=Wording(
-        "Penjualan tercatat yang belum dibayar", "Stoknya ditahan sampai Anda membatalkannya."
+        "Penjualan tercatat yang belum lunas", "Stoknya ditahan sampai Anda membatalkannya."
     ),
     icon="orders",
     item_url="/console/orders/{id}",
