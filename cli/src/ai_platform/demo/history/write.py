@@ -8,7 +8,7 @@ from typing import Final
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import Table, text
+from sqlalchemy import Table, text, update
 
 from ai_platform.demo.history.broadcasts import Broadcasts, subscribe_most
 from ai_platform.demo.history.chats import Chats
@@ -37,6 +37,7 @@ from commerce_agent.infrastructure.persistence.base.bulk import (
 from commerce_agent.infrastructure.persistence.conversations.repository import (
     SqlConversationRepository,
 )
+from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.tables import conversations, customers
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import ChannelId, TenantId
@@ -82,6 +83,7 @@ async def write_history(database: Database, tenant_id: TenantId, channel_id: Cha
 
         sales = Sales(uow, tenant, rng)
         await sales.write(visits)
+        await _backdate_departures(uow)
         await uow.customers.count_orders(customer.id for customer in first_visits)
 
         repository = SqlConversationRepository(uow.tx.connection, tenant_id)
@@ -180,6 +182,14 @@ async def _escalate_surplus(uow: _BackdatedUnitOfWork, payments: Mapping[Order, 
                 received=Money(payment.balance.captured, order.currency),
                 refund=Money(payment.balance.unapplied, order.currency),
             )
+
+
+async def _backdate_departures(uow: SqlUnitOfWork) -> None:
+    """Let goods leave on the day of their sale. A trigger has given all of them the present."""
+    await uow.flush()
+    gone = update(orders).filter_by(tenant_id=uow.tx.tenant_id)
+    gone = gone.where(orders.c.marked_left_at.is_not(None))
+    await uow.tx.connection.execute(gone.values(marked_left_at=orders.c.confirmed_at))
 
 
 async def _backdate(uow: SqlUnitOfWork, table: Table, created: Mapping[UUID, datetime]) -> None:
