@@ -133,15 +133,17 @@ async def test_a_purchase_that_she_may_have_entered_by_hand_warns(sale):
     assert (await sale.lines(), "such a debt to Aan" in await sale.page()) == ([], True)
 
 
-async def test_one_payment_is_an_expense_in_each_category_that_it_pays(sale):
+async def test_one_payment_counts_in_each_category_that_it_pays(sale):
     await on_credit(sale, 900_000)
     await sale.further(
         ProposedExpense, total=100_000, on_credit=True, category=ExpenseCategory.PACKAGING
     )
     await sale.further(ProposedExpense, paid=950_000, method="cash", at=utc_now())
     await sale.record_all()
-    booked = await sale.stored("expenses", "category, amount")
-    assert booked == [("stock_purchase", 900_000), ("packaging", 50_000)]
+    assert await sale.stored("expenses", "amount") == [950_000]
+    counted = (await sale.work.must("GET", "/reports/summary"))["expenses"]
+    by_category = {name: each["amount"] for name, each in counted.items()}
+    assert by_category == {"stock_purchase": 900_000, "packaging": 50_000}
     assert await owed(sale) == [50_000]
 
 
@@ -249,6 +251,28 @@ async def test_a_called_off_order_waits_for_her_again_if_she_dismisses_its_refun
     assert lines_of(await sale.page("/console/home")) == {"Entries to record": 1}
 
     await sale.tap(card, "dismiss")
+    assert "Called off in the chat" in await sale.page()
+
+
+async def test_a_sale_that_is_refunded_before_it_is_recorded_ends_also_after_an_undo(sale):
+    order = await sale.order(agreed_at=utc_now() - timedelta(days=2))
+    await sale.payment(order, 150_000)
+    await sale.further(ProposedRefund, order_id=order, amount=150_000, cancels=True)
+    assert 'name="due"' not in await sale.page()
+
+    await sale.post((await sale.record_all())[1])
+    assert (await sale.record_all())[0] == "Recorded: 2."
+
+    assert await sale.stored("orders", "status, is_voided") == [
+        ("cancelled", True),
+        ("cancelled", False),
+    ]
+    assert (await sale.stored("payments", "refunded"))[-1] == 150_000
+
+
+async def test_a_paid_order_that_a_partial_refund_calls_off_is_not_ticked(sale):
+    order = await with_deposit(sale, 200_000)
+    await sale.tap(await sale.further(ProposedRefund, order_id=order, amount=150_000, cancels=True))
     assert "Called off in the chat" in await sale.page()
 
 

@@ -2,12 +2,10 @@
 
 from dataclasses import dataclass
 from datetime import datetime
-from functools import partial
 from uuid import UUID
 
 from commerce_agent.application.services.money_accounts.expenses import (
     book_expense,
-    check_amount,
     reverse_expense,
 )
 from commerce_agent.application.services.money_accounts.supplier_debts import (
@@ -128,11 +126,9 @@ class ExpenseService:
             debt = await require_debt(uow, supplier_id)
             if amount.amount > debt.total.amount:
                 raise BadExpense("This is more than you owe this supplier.", field="amount")
-            await check_amount(uow, amount, BadExpense)
-            book = partial(
-                book_expense, uow, money_account_id=money_account_id, paid_at=paid_at, actor=actor
+            await book_supplier_payment(
+                uow, debt, amount, money_account_id=money_account_id, paid_at=paid_at, actor=actor
             )
-            await book_supplier_payment(uow, debt, amount, book, purchase=debt.purchases[0])
             await uow.commit()
 
     async def get(self, tenant_id: TenantId, expense_id: UUID) -> Expense:

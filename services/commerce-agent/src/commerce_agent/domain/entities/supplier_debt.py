@@ -1,5 +1,6 @@
 """What the shop owes a supplier, and the entries from which that follows."""
 
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
@@ -27,6 +28,7 @@ class SupplierEntry:
     """In minor units: positive for a purchase, negative for a payment, and 0 for a new day."""
     currency: str
     category: ExpenseCategory
+    """A payment has that of its expense."""
     happened_at: datetime
     id: UUID = field(default_factory=new_id)
     note: str = ""
@@ -78,16 +80,21 @@ class SupplierDebt:
         """The earliest day to pay."""
         return min((each.due_at for each in self.purchases if each.due_at), default=None)
 
-    def shares(self, amount: int) -> list[SupplierEntry]:
-        """Return the oldest purchase of each category, with the sum that an amount pays there."""
-        shares: dict[ExpenseCategory, SupplierEntry] = {}
-        for purchase in self.purchases:
-            if part := min(amount, purchase.amount):
-                share = shares.get(purchase.category, replace(purchase, amount=0))
-                shares[purchase.category] = replace(share, amount=share.amount + part)
-                amount -= part
-        return list(shares.values())
-
     def fits(self, amount: int) -> bool:
         """Check whether an amount is all of the debt, or what is left of one purchase."""
         return amount == self.total.amount or any(each.amount == amount for each in self.purchases)
+
+
+def category_shifts(entries: Sequence[SupplierEntry]) -> Counter[ExpenseCategory]:
+    """Return what one supplier's payments have paid in each category, beyond what they name.
+
+    A payment is one expense, as the bank shows it, although it may pay several categories.
+    """
+    shifts = Counter[ExpenseCategory]()
+    for entry in entries:
+        shifts[entry.category] += entry.amount
+    debt = SupplierDebt.of(entries)
+    for purchase in debt.purchases if debt else ():
+        shifts[purchase.category] -= purchase.amount
+    is_paid_ahead = shifts.total() < 0
+    return Counter() if is_paid_ahead else shifts

@@ -122,6 +122,6 @@ async def _propose_again(uow: UnitOfWork, recorded: Proposal) -> Proposal:
     for other in await uow.proposals.of_conversation(
         recorded.conversation_id, closed_since=recorded.created_at
     ):
-        if other.pays(recorded.id):
-            other.move_payment(OrderId(again.id))
+        if other.names_order(recorded.id):
+            other.move_to(OrderId(again.id))
     return again

@@ -1,20 +1,19 @@
 """Booking what the shop owes a supplier, and what it pays, in the caller's transaction."""
 
-from collections.abc import Awaitable
 from dataclasses import replace
 from datetime import datetime
-from typing import Protocol
 from uuid import UUID
 
-from commerce_agent.application.services.money_accounts.expenses import check_amount
+from commerce_agent.application.services.money_accounts.expenses import book_expense, check_amount
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.accounts import (
     PurchaseOwed,
     SupplierPaid,
     SupplierPaydaySet,
 )
-from commerce_agent.domain.entities.expense import BadExpense, Expense, ExpenseCategory
+from commerce_agent.domain.entities.expense import BadExpense, Expense
 from commerce_agent.domain.entities.supplier_debt import NothingOwed, SupplierDebt, SupplierEntry
+from commerce_agent.domain.value_objects.ids import MoneyAccountId
 from commerce_agent.domain.value_objects.payments import check_paid_at
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits
@@ -45,48 +44,35 @@ async def owe_purchase(uow: UnitOfWork, purchase: SupplierEntry) -> None:
     await uow.activity.note(step)
 
 
-class BookExpense(Protocol):
-    """`book_expense`, with the account, the time and the actor of one payment."""
-
-    def __call__(
-        self, amount: Money, *, category: ExpenseCategory, note: str
-    ) -> Awaitable[Expense]: ...
-
-
 async def book_supplier_payment(
     uow: UnitOfWork,
-    debt: SupplierDebt | None,
-    paid: Money,
-    book: BookExpense,
+    debt: SupplierDebt,
+    amount: Money,
     *,
-    purchase: SupplierEntry,
-    besides: int = 0,
-) -> list[Expense]:
-    """Book money that pays a locked debt, as one expense for each category.
-
-    What the debt does not take has the category of ``purchase``. So has ``besides``, the part that
-    pays something else.
-    """
-    shares = debt.shares(paid.amount - besides) if debt else []
-    rest = paid.amount - sum(share.amount for share in shares)
-    parts = {share.category: (share, 0) for share in shares}
-    if rest:
-        share, _ = parts.get(purchase.category, (replace(purchase, amount=0), 0))
-        parts[purchase.category] = (share, rest)
-
-    expenses = []
-    for share, other in parts.values():
-        amount = Money(share.amount + other, paid.currency)
-        expenses.append(await book(amount, category=share.category, note=share.note))
-        if debt and share.amount:
-            await pay_debt(uow, debt, expenses[-1], share.amount)
-    return expenses
+    money_account_id: MoneyAccountId,
+    paid_at: datetime | None,
+    actor: str,
+) -> Expense:
+    """Book an expense that pays a locked debt, in the category of its oldest purchase."""
+    oldest = debt.purchases[0]
+    expense = await book_expense(
+        uow,
+        amount,
+        category=oldest.category,
+        note=oldest.note,
+        money_account_id=money_account_id,
+        paid_at=paid_at,
+        actor=actor,
+    )
+    await pay_debt(uow, debt, expense, expense.amount)
+    return expense
 
 
 async def pay_debt(uow: UnitOfWork, debt: SupplierDebt, expense: Expense, amount: int) -> None:
-    """Let an amount of an expense pay a locked debt."""
+    """Let an amount of an expense pay a locked debt, as far as that goes."""
+    amount = min(amount, debt.total.amount)
     payment = _entry(debt, -amount, at=expense.paid_at or expense.created_at)
-    await uow.supplier_debts.add(replace(payment, expense_id=expense.id))
+    await uow.supplier_debts.add(replace(payment, expense_id=expense.id, category=expense.category))
     step = SupplierPaid(
         entry_id=payment.id,
         supplier_id=debt.supplier_id,

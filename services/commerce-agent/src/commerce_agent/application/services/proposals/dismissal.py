@@ -81,7 +81,7 @@ async def _close_with_payments(
     proposal.close(ProposalStatus.DISMISSED, at=at)
     for payment in payments:
         if original_id:
-            payment.move_payment(original_id)
+            payment.move_to(original_id)
         elif (
             keeps_money and isinstance(payment.content, ProposedPayment) and payment.content.amount
         ):

@@ -3,12 +3,10 @@
 Each function returns the record that stands for the proposal: its debt, or else its expense.
 """
 
-from functools import partial
 from uuid import UUID
 
 from commerce_agent.application.services.money_accounts.expenses import book_expense
 from commerce_agent.application.services.money_accounts.supplier_debts import (
-    book_supplier_payment,
     lock_debt,
     owe_purchase,
     pay_debt,
@@ -32,48 +30,54 @@ async def book_proposed_expense(
 ) -> UUID | None:
     """Book its money and its debt. Raises `BadExpense`, `BadReceipt`."""
     purchase = await _lock_purchase(uow, proposed, supplier_id)
-    is_owed = proposed.rest > 0
-    if is_owed:
-        await owe_purchase(uow, purchase)
-    expenses = []
-    if proposed.paid is not None:
-        if proposed.method is None:
-            raise BadExpense("Choose how you paid.", field="method")
-        book = partial(
-            book_expense,
-            uow,
-            method=proposed.method.value,
-            account=await find_account(uow, proposed.method, paid_from, field="paid_into"),
-            paid_at=purchase.happened_at,
-            actor=actor,
-        )
-        debt = await lock_debt(uow, supplier_id)
-        at_once = 0 if is_owed else purchase.amount
-        expenses = await book_supplier_payment(
-            uow, debt, proposed.paid, book, purchase=purchase, besides=at_once
-        )
-    await _postpone(uow, proposed, purchase)
-    return purchase.id if is_owed else next((each.id for each in expenses), None)
+    if proposed.paid is None:
+        return await _follow(uow, proposed, purchase, None, 0)
+    if proposed.method is None:
+        raise BadExpense("Choose how you paid.", field="method")
+    debt = None if proposed.total else await lock_debt(uow, supplier_id)
+    bought = debt.purchases[0] if debt else purchase
+    expense = await book_expense(
+        uow,
+        proposed.paid,
+        category=bought.category,
+        note=bought.note,
+        method=proposed.method.value,
+        account=await find_account(uow, proposed.method, paid_from, field="paid_into"),
+        paid_at=purchase.happened_at,
+        actor=actor,
+    )
+    return await _follow(uow, proposed, purchase, expense, expense.amount)
 
 
 async def match_expense(
     uow: UnitOfWork, proposed: ProposedExpense, supplier_id: CustomerId, expense: Expense
-) -> UUID:
+) -> UUID | None:
     """Book only its debt, because its money is an expense that is in the books already."""
     purchase = await _lock_purchase(uow, proposed, supplier_id)
     entries = await uow.supplier_debts.entries_of(supplier_id)
     is_used = any(each.expense_id == expense.id for each in entries)
     is_used = is_used or bool(await uow.proposals.recorded_as(expense.id))
-    left = 0 if is_used else expense.amount
-    is_owed = purchase.amount > left
+    return await _follow(uow, proposed, purchase, expense, 0 if is_used else expense.amount)
+
+
+async def _follow(
+    uow: UnitOfWork,
+    proposed: ProposedExpense,
+    purchase: SupplierEntry,
+    expense: Expense | None,
+    money: int,
+) -> UUID | None:
+    """Change the debt by the purchase, by ``money`` of the expense, and by a new day to pay."""
+    is_owed = purchase.amount > money
     if is_owed:
         await owe_purchase(uow, purchase)
-    else:
-        left -= purchase.amount
-    if left and (debt := await lock_debt(uow, supplier_id)):
-        await pay_debt(uow, debt, expense, min(left, debt.total.amount))
-    await _postpone(uow, proposed, purchase)
-    return purchase.id if is_owed else expense.id
+    for_debt = money if is_owed else money - purchase.amount
+    if debt := await lock_debt(uow, purchase.supplier_id):
+        if expense and for_debt:
+            await pay_debt(uow, debt, expense, for_debt)
+        if proposed.pay_by and not is_owed:
+            await postpone_debt(uow, debt, proposed.pay_by, at=purchase.happened_at)
+    return purchase.id if is_owed else expense.id if expense else None
 
 
 async def _lock_purchase(
@@ -92,10 +96,3 @@ async def _lock_purchase(
         happened_at=min(proposed.at, await uow.now()),  # a phone's clock can be ahead
         due_at=proposed.pay_by,
     )
-
-
-async def _postpone(uow: UnitOfWork, proposed: ProposedExpense, purchase: SupplierEntry) -> None:
-    """Give the earlier purchases a day that is not for a new one."""
-    debt = await lock_debt(uow, purchase.supplier_id)
-    if debt and proposed.pay_by and proposed.rest <= 0:
-        await postpone_debt(uow, debt, proposed.pay_by, at=purchase.happened_at)

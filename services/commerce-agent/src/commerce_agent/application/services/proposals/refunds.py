@@ -13,6 +13,7 @@ from commerce_agent.application.services.payments.refunds import (
     refund_order,
     refund_receipt,
 )
+from commerce_agent.application.services.tickets.called_off import report_called_off
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import CancellationRequest, Order
 from commerce_agent.domain.entities.payment import Payment
@@ -74,10 +75,11 @@ async def _refund_held(
 
 
 async def _end(uow: UnitOfWork, order: Order, *, actor: str) -> None:
-    """Cancel an order, whose other money the shop keeps. One that has to stay keeps its ticket."""
+    """Cancel an order, whose other money the shop keeps. Staff are told of one that has to stay."""
     if order.status not in IN_PROGRESS_STATUSES:
         return
     if order.status.is_paid or await open_payment(uow, order):
+        await report_called_off(uow, order)
         return
     at = await uow.now()
     await note_cancellation(uow, order)

@@ -105,7 +105,7 @@ def _after(reading: Reading, chat: ChatToRead, stored: Sequence[Proposal]) -> li
 
     current = []
     for proposal in proposals:
-        order = next((order for order in ended if proposal.pays(order.id)), None)
+        order = next((order for order in ended if proposal.names_order(order.id)), None)
         if order is None:
             current.append(proposal)
         else:

@@ -1,7 +1,8 @@
 """The financial summary: a period's sales, money, debts and balances, as they happened."""
 
+from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime, time
 from typing import Final
 from zoneinfo import ZoneInfo
@@ -139,13 +140,17 @@ class FinancialSummaryService:
         end = datetime.combine(period.last, time.max, ZoneInfo(shop.timezone))
         debts = await self.supplier_debts.owed(shop.id, at=end)
         start = datetime.combine(period.first, time.min, end.tzinfo)
-        earlier = await self.supplier_debts.owed(shop.id, at=start - time.resolution)
+        before = start - time.resolution
+        earlier = await self.supplier_debts.owed(shop.id, at=before)
+        expenses = Counter(sums.expenses)
+        expenses.update(await self.supplier_debts.category_shifts(shop.id, at=end))
+        expenses.subtract(await self.supplier_debts.category_shifts(shop.id, at=before))
         suppliers = [NamedAmount(debt.supplier, debt.total.amount) for debt in debts]
         return FinancialSummary(
             period=period,
             today=reports.today,
             currency=shop.currency,
-            sums=sums,
+            sums=replace(sums, expenses=expenses),
             suppliers=sorted(suppliers, key=lambda each: -each.amount),
             costs_on_credit=_running_costs(debts) - _running_costs(earlier),
             costs=await self.queries.costs(shop, period) if with_costs else None,

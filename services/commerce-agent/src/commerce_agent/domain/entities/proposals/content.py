@@ -188,7 +188,7 @@ class ProposedExpense(FurtherContent):
     total: Money | None = None
     """The price of a new purchase. ``None`` if this is only about what the shop owes already."""
     paid: Money | None = None
-    """It pays the new purchase first, and then earlier ones."""
+    """It pays the new purchase if it covers all of that. The rest pays the oldest debt."""
     method: ManualMethod | None = None
     on_credit: bool = False
     pay_by: datetime | None = None

@@ -3,7 +3,7 @@
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from enum import StrEnum
-from typing import Any, Final, Self
+from typing import Any, Final, Self, TypeAlias
 from uuid import UUID
 
 from commerce_agent.domain.entities.proposals.content import (
@@ -11,7 +11,9 @@ from commerce_agent.domain.entities.proposals.content import (
     FurtherContent,
     ProposalContent,
     ProposedOrder,
+    ProposedPayday,
     ProposedPayment,
+    ProposedRefund,
     ProposedReply,
 )
 from commerce_agent.domain.events.proposal_events import (
@@ -30,6 +32,7 @@ from shared.kernel.ids import ConversationId, TenantId, new_id
 
 SAME_OCCASION: Final = timedelta(hours=12)
 """The longest gap between two records of a sale or payment. A regular may repeat it each day."""
+_OfOrder: TypeAlias = ProposedPayment | ProposedRefund | ProposedPayday
 
 
 class ProposalNotFound(NotFound):
@@ -195,9 +198,13 @@ class Proposal(Aggregate):
         """Check for a payment of this recorded or proposed order."""
         return isinstance(self.content, ProposedPayment) and self.content.order_id == order_id
 
-    def move_payment(self, order_id: OrderId) -> None:
-        """Propose this payment for another order."""
-        assert isinstance(self.content, ProposedPayment)
+    def names_order(self, order_id: UUID) -> bool:
+        """Check for a payment, a refund or a day to pay of this recorded or proposed order."""
+        return isinstance(self.content, _OfOrder) and self.content.order_id == order_id
+
+    def move_to(self, order_id: OrderId) -> None:
+        """Propose this for another order."""
+        assert isinstance(self.content, _OfOrder)
         self.content = replace(self.content, order_id=order_id)
 
     def without_order(self, *, at: datetime) -> "Proposal":

@@ -9,6 +9,7 @@ from commerce_agent.domain.entities.proposals.content import (
     ProposalContent,
     ProposedOrder,
     ProposedPayment,
+    ProposedRefund,
     ProposedReply,
 )
 from commerce_agent.domain.entities.proposals.proposal import Proposal
@@ -82,13 +83,13 @@ def follow_order(
     *,
     at: datetime,
 ) -> Proposal:
-    """Move the payment of an ended order to its heir, or to an order that has its messages.
+    """Move an ended order's payment or refund to its heir, or to an order with its messages.
 
     Otherwise it goes to the recorded order that was to be changed, or stays without an order.
     """
     content = payment.content
     sale = ended.content
-    assert isinstance(content, ProposedPayment)
+    assert isinstance(content, ProposedPayment | ProposedRefund)
     assert isinstance(sale, ProposedOrder)
     heirs = (
         order.id
@@ -98,6 +99,8 @@ def follow_order(
     )
     if order_id := heir_id or next(heirs, sale.replaces):
         return successor(payment, replace(content, order_id=OrderId(order_id)), at=at)
+    if isinstance(content, ProposedRefund):
+        return successor(payment, replace(content, order_id=None), at=at)
 
     goods = ", ".join(line.name for line in sale.lines)[: limits.LINE_NOTE]
     amount = content.amount or _rest(sale, ended, current)

@@ -117,9 +117,9 @@ class Resolver:
                 refund = given.model_copy(
                     update={"cancels": given.cancels or given.order in withdrawn}
                 )
-                order = self._entry(refund.order) if refund.order else None
+                order = self._paid_order(refund.order)
                 self._add_further(reader.refund(refund, quoted, order), quoted)
-                if refund.cancels and isinstance(order, Order):
+                if refund.cancels and isinstance(order, Order) and order.is_in_shop:
                     self._cancel(order)
         for number, payday in enumerate(arguments.paydays, 1):
             with self._noting(f"payday {number}", is_entry=True):

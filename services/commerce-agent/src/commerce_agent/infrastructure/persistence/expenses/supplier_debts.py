@@ -1,5 +1,6 @@
 """SQL for the shop's debts to suppliers."""
 
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import asdict
 from datetime import datetime
@@ -8,7 +9,11 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, func, insert, select, true, update
 
 from commerce_agent.domain.entities.expense import ExpenseCategory
-from commerce_agent.domain.entities.supplier_debt import SupplierDebt, SupplierEntry
+from commerce_agent.domain.entities.supplier_debt import (
+    SupplierDebt,
+    SupplierEntry,
+    category_shifts,
+)
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.expenses.tables import supplier_entries as entries
@@ -28,19 +33,26 @@ class SqlSupplierDebtRepository(TenantStore):
         return await self._select(entries.c.supplier_id == supplier_id)
 
     async def owed(self, *, at: datetime | None = None) -> Sequence[SupplierDebt]:
+        unpaid = await self.entries_by_supplier(func.sum(entries.c.amount) > 0, at=at)
+        debts = filter(None, map(SupplierDebt.of, unpaid))
+        return sorted(debts, key=lambda debt: debt.purchases[0].happened_at)
+
+    async def entries_by_supplier(
+        self, having: ColumnElement[bool], *, at: datetime | None
+    ) -> list[list[SupplierEntry]]:
+        """Read the entries until a time, of each supplier whose entries meet a condition."""
         is_in_time = true() if at is None else entries.c.happened_at <= at
-        unpaid = (
+        wanted = (
             select(entries.c.supplier_id)
             .filter_by(tenant_id=self._tenant_id, is_void=False)
             .where(is_in_time)
             .group_by(entries.c.supplier_id)
-            .having(func.sum(entries.c.amount) > 0)
+            .having(having)
         )
         by_supplier: dict[UUID, list[SupplierEntry]] = {}
-        for entry in await self._select(is_in_time, entries.c.supplier_id.in_(unpaid)):
+        for entry in await self._select(is_in_time, entries.c.supplier_id.in_(wanted)):
             by_supplier.setdefault(entry.supplier_id, []).append(entry)
-        debts = filter(None, map(SupplierDebt.of, by_supplier.values()))
-        return sorted(debts, key=lambda debt: debt.purchases[0].happened_at)
+        return list(by_supplier.values())
 
     async def add(self, entry: SupplierEntry) -> None:
         row = asdict(entry) | {"tenant_id": self._tenant_id}
@@ -74,3 +86,15 @@ class SqlSupplierDebtQueries(SqlQueries):
     ) -> Sequence[SupplierDebt]:
         async with Transaction(self._database, tenant_id) as tx:
             return await SqlSupplierDebtRepository(tx.connection, tenant_id).owed(at=at)
+
+    async def category_shifts(
+        self, tenant_id: TenantId, *, at: datetime
+    ) -> Counter[ExpenseCategory]:
+        is_mixed = func.count(entries.c.category.distinct()) > 1
+        async with Transaction(self._database, tenant_id) as tx:
+            store = SqlSupplierDebtRepository(tx.connection, tenant_id)
+            suppliers = await store.entries_by_supplier(is_mixed, at=at)
+        shifts = Counter[ExpenseCategory]()
+        for of_supplier in suppliers:
+            shifts.update(category_shifts(of_supplier))
+        return shifts

@@ -375,10 +375,13 @@ async def _redrawn(view: View, form: OrderForm, new: NewOrder, problem: str) -> 
 async def _place(view: View, form: OrderForm, new: NewOrder, warnings: Warnings) -> Order:
     """Place the order, and close the proposal that the form began with."""
     order_id = form.order_id
+    has_open_day = False
     if form.proposal:
         order_id = OrderId(form.proposal)
-        if (await get_proposed_order(view, form.proposal)).customer_id != form.customer:
+        proposed = await get_proposed_order(view, form.proposal)
+        if proposed.customer_id != form.customer:
             raise ProposalNotFound
+        has_open_day = proposed.order.has_open_day
     async with all_or_nothing():
         if form.proposal:
             await view.proposals.close_edited(view.tenant_id, form.proposal, actor=view.caller.name)
@@ -392,6 +395,8 @@ async def _place(view: View, form: OrderForm, new: NewOrder, warnings: Warnings)
             warnings=warnings,
         )
         _require_enough_cash(form, order)
+        if has_open_day and not (order.delivery and order.delivery.scheduled_for):
+            await view.hand_overs.decline(view.tenant_id, [order.id])
     return order
 
 

@@ -153,7 +153,7 @@ async def due_for_hand_over(
         order = line.review.order
         if not isinstance(proposed, ProposedOrder) or order is None:
             continue
-        if proposed.is_handed_over or proposed.has_open_day:
+        if proposed.is_handed_over or proposed.has_open_day or line.is_refunded:
             continue
         if await queries.has_day_passed(view.tenant_id, order, agreed_at=proposed.agreed_at):
             due.add(line.id)

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from uuid import UUID
 
 from commerce_agent.application.services.proposals.orders import DifferenceKind
 from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
@@ -11,6 +12,7 @@ from commerce_agent.domain.entities.proposals.content import (
     ProposedExpense,
     ProposedOrder,
     ProposedPayment,
+    ProposedRefund,
 )
 from commerce_agent.domain.services.payments.differences import Answer
 from commerce_agent.domain.services.payments.rounding import is_rounding
@@ -26,6 +28,8 @@ class CardLine:
     card: ProposalCard
     payment: ProposalCard | None = None
     """The card of the payment that is recorded with its order."""
+    is_refunded: bool = False
+    """True for an order that another card of its chat refunds and cancels."""
 
     @property
     def button(self) -> AcceptButton | None:
@@ -56,6 +60,10 @@ def sort_cards(cards: Sequence[ProposalCard]) -> tuple[list[CardLine], list[Prop
     if any(card.unread_files for card in left):
         return [], left
 
+    contents = [card.review.proposal.content for card in left]
+    cancelled: list[UUID | None] = [
+        each.order_id for each in contents if isinstance(each, ProposedRefund) and each.cancels
+    ]
     lines: list[CardLine] = []
     others: list[ProposalCard] = []
     while left:
@@ -66,7 +74,7 @@ def sort_cards(cards: Sequence[ProposalCard]) -> tuple[list[CardLine], list[Prop
         if waits_for_answer or not _is_plain(card) or (payment and payment.sources):
             others.append(card)
             continue
-        lines.append(CardLine(card, payment))
+        lines.append(CardLine(card, payment, is_refunded=card.review.proposal.id in cancelled))
         left = [each for each in left if each is not payment]
     return lines, others
 

@@ -3,7 +3,6 @@
 import random
 from collections.abc import Collection
 from dataclasses import dataclass, replace
-from functools import partial
 from uuid import UUID
 
 from commerce_agent.application.services.bank_lines.links.candidates import find_candidates
@@ -88,19 +87,15 @@ class BankLineBookings:
         if line.is_credit:
             raise BadLink("Only money that went out can be an expense.")
         async with self.uow(tenant_id) as uow:
-            debt = await require_debt(uow, supplier_id)
-            account_id = MoneyAccountId(line.account_id)
-            book = partial(
-                book_expense, uow, money_account_id=account_id, paid_at=line.paid_at, actor=actor
+            expense = await book_supplier_payment(
+                uow,
+                await require_debt(uow, supplier_id),
+                _unsigned(line),
+                money_account_id=MoneyAccountId(line.account_id),
+                paid_at=line.paid_at,
+                actor=actor,
             )
-            expenses = await book_supplier_payment(
-                uow, debt, _unsigned(line), book, purchase=debt.purchases[0]
-            )
-            links = [
-                LineLink(kind=LinkKind.EXPENSE, entry_id=each.id, is_booked=True)
-                for each in expenses
-            ]
-            await explain_with_booked(uow, await uow.bank_lines.get(line_id), links, actor=actor)
+            await _link(uow, line_id, LinkKind.EXPENSE, expense.id, actor)
             await uow.commit()
 
     async def book_income(
