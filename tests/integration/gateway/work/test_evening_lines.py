@@ -112,13 +112,21 @@ async def test_the_same_tap_hands_over_what_is_not_for_a_later_day(sale, is_tick
     assert ("You still had it" in await sale.page()) != is_ticked
 
 
-async def test_a_sale_whose_day_is_open_stays_with_her_and_is_no_debt(sale):
-    await sale.order(agreed_at=utc_now() - EARLIER, has_open_day=True, note="kabari dulu")
+@pytest.mark.parametrize("is_edited", [False, True])
+async def test_a_sale_whose_day_is_open_stays_with_her_and_is_no_debt(sale, is_edited):
+    order = await sale.order(agreed_at=utc_now() - EARLIER, has_open_day=True, note="kabari dulu")
     page = await sale.page()
     assert "Its day is not fixed yet · kabari dulu" in page
     assert 'name="due"' not in page
 
-    await sale.record_all()
+    if is_edited:
+        item = sale.work._items["GAMIS-M"]
+        form = {"order_id": order, "proposal": order, "customer": sale.customer, "quantity": 3}
+        form |= {"product": item["product_id"], "variant": item["variant_id"], "method": "pick_up"}
+        form |= {"sold_at": f"{utc_now() - EARLIER:%Y-%m-%dT%H:%M}"}
+        await sale.post("/console/orders/new", **form)
+    else:
+        await sale.record_all()
 
     assert "You still had it" in await sale.page()
     closing = (await sale.work.must("GET", "/reports/summary"))["closing"]
