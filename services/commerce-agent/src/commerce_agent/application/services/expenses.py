@@ -107,7 +107,7 @@ class ExpenseService:
             await uow.commit()
 
     async def debt_to(self, tenant_id: TenantId, supplier_id: UUID) -> SupplierDebt:
-        """Raises `NothingOwed`."""
+        """Raises `SupplierNotOwed`."""
         async with self.uow(tenant_id) as uow:
             return await require_debt(uow, supplier_id)
 
@@ -121,7 +121,7 @@ class ExpenseService:
         paid_at: datetime | None = None,
         actor: str,
     ) -> None:
-        """Raises `NothingOwed`, `BadExpense`, `MoneyAccountNotFound`."""
+        """Raises `SupplierNotOwed`, `BadExpense`, `MoneyAccountNotFound`."""
         async with self.uow(tenant_id) as uow:
             debt = await require_debt(uow, supplier_id)
             if amount.amount > debt.total.amount:

@@ -12,8 +12,8 @@ from shared.kernel.ids import new_id
 from shared.kernel.money import Money
 
 
-class NothingOwed(Conflict):
-    code = "nothing_owed"
+class SupplierNotOwed(Conflict):
+    code = "supplier_not_owed"
     message = "You owe this supplier nothing."
 
 

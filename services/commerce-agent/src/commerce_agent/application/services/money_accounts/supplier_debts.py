@@ -12,7 +12,11 @@ from commerce_agent.domain.entities.activity.accounts import (
     SupplierPaydaySet,
 )
 from commerce_agent.domain.entities.expense import BadExpense, Expense
-from commerce_agent.domain.entities.supplier_debt import NothingOwed, SupplierDebt, SupplierEntry
+from commerce_agent.domain.entities.supplier_debt import (
+    SupplierDebt,
+    SupplierEntry,
+    SupplierNotOwed,
+)
 from commerce_agent.domain.value_objects.ids import MoneyAccountId
 from commerce_agent.domain.value_objects.payments import check_paid_at
 from commerce_agent.domain.value_objects.text import optional_line
@@ -27,9 +31,9 @@ async def lock_debt(uow: UnitOfWork, supplier_id: UUID) -> SupplierDebt | None:
 
 
 async def require_debt(uow: UnitOfWork, supplier_id: UUID) -> SupplierDebt:
-    """Do as `lock_debt`. Raises `NothingOwed`."""
+    """Do as `lock_debt`. Raises `SupplierNotOwed`."""
     if (debt := await lock_debt(uow, supplier_id)) is None:
-        raise NothingOwed
+        raise SupplierNotOwed
     return debt
 
 

@@ -13,7 +13,7 @@ from commerce_agent.domain.entities.proposals.content import (
     ProposedRefund,
 )
 from commerce_agent.domain.entities.proposals.proposal import NothingToRefund, ProposalWaits
-from commerce_agent.domain.entities.supplier_debt import NothingOwed
+from commerce_agent.domain.entities.supplier_debt import SupplierNotOwed
 from shared.kernel.errors import DomainError
 from shared.kernel.money import Money
 
@@ -32,7 +32,7 @@ def review_further(
         if is_about_debt and any(isinstance(each, ProposedExpense) for each in waiting):
             problem = ProposalWaits("Record the earlier purchase first.")
         elif total is None and books.supplier_debt is None:
-            problem = NothingOwed()
+            problem = SupplierNotOwed()
     elif isinstance(content, ProposedRefund):
         total = content.amount or Money(books.refundable(content), review.currency)
         if any(isinstance(each, ProposedPayment) for each in waiting):

@@ -82,7 +82,7 @@ class BankLineBookings:
     async def pay_supplier(
         self, tenant_id: TenantId, line_id: UUID, supplier_id: UUID, *, actor: str
     ) -> None:
-        """Raises `NothingOwed`, and `BadLink` for money that came in."""
+        """Raises `SupplierNotOwed`, and `BadLink` for money that came in."""
         line = await self._unexplained(tenant_id, line_id)
         if line.is_credit:
             raise BadLink("Only money that went out can be an expense.")
