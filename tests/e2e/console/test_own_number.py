@@ -112,7 +112,7 @@ async def record_in_one_tap(page, stack):
     await page.goto(f"{stack.base_url}/console/proposals")
     await until(lambda: stack.database.fetchval("SELECT count(*) = 2 FROM proposals"))
     assert await page_problems(page) == []
-    await tap(page, "Catat dengan pembayarannya")
+    await tap(page, "Catat semua yang dicentang")
     await expect(page.locator(".proposal")).to_have_count(0)
 
 

@@ -42,7 +42,7 @@ NOT_AUDITED = {
     "activities", "activity_steps", "activity_subjects", "order_versions",
     "import_answers", "earlier_prices", "cost_changes",
     "sale_entries", "import_changes", "shipments", "message_charges", "stock_losses",
-    "former_member_names",
+    "former_member_names", "supplier_entries",
     # the platform's bookkeeping
     "audit_log", "alert_senders", "dead_letters", "early_events", "embeddings",
     "idempotency_keys", "inbox_events", "llm_usage", "queue_messages", "removed_job_usage",

@@ -40,14 +40,6 @@ TODAYS_ORDERS: Final = PackingFilter(is_later=False)
 """The groups ``ready`` and ``pick_up`` together."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class UnrecordedSales:
-    """The places where a sale may be that is no order yet."""
-
-    proposed_orders: int
-    unread_chats: int
-
-
 class PackingQueries(Protocol):
     """The orders that are still in the shop and are paid, cash, COD or on credit.
 
@@ -70,8 +62,6 @@ class PackingQueries(Protocol):
         ``day`` leaves out most orders of other days, and `packing_days` the rest.
         """
         ...
-
-    async def count_unrecorded(self, tenant_id: TenantId) -> UnrecordedSales: ...
 
     async def count(self, tenant_id: TenantId) -> Mapping[PackingGroup, int]:
         """Count each group's orders with the unpaid recorded sales, up to `MAX_COUNT`."""

@@ -12,10 +12,8 @@ from commerce_agent.application.queries.packing_queries import (
     PACKING_GROUPS,
     PackingFilter,
     PackingGroup,
-    UnrecordedSales,
 )
 from commerce_agent.application.queries.page import Page
-from commerce_agent.domain.entities.proposals.content import ProposalKind
 from commerce_agent.domain.entities.shipment import ShipmentProblem, ShipmentStatus
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.ids import OrderId
@@ -41,12 +39,9 @@ from commerce_agent.infrastructure.persistence.orders.queries import (
 from commerce_agent.infrastructure.persistence.orders.recorded_sales import SALE_TIME
 from commerce_agent.infrastructure.persistence.orders.sale_kinds import EXPIRES
 from commerce_agent.infrastructure.persistence.orders.tables import orders
-from commerce_agent.infrastructure.persistence.proposals.tables import IS_OPEN, proposals
 from commerce_agent.infrastructure.persistence.shipments import shipments
-from commerce_agent.infrastructure.persistence.tables import conversations
 from shared.channels.waiting_sql import AWAITS_APPROVAL
 from shared.kernel.ids import TenantId
-from shared.persistence.tables import channels
 from shared.persistence.unit_of_work import Transaction
 
 _IS_PICK_UP = (orders.c.delivery["method"].astext == DeliveryMethod.PICK_UP.value).is_(True)
@@ -88,18 +83,6 @@ class SqlPackingQueries(SqlQueries):
         async with Transaction(self._database, tenant_id) as tx:
             page = await select_by_due_date(tx.connection, query, limit, cursor)
             return await overview_page(tx.connection, tenant_id, page)
-
-    async def count_unrecorded(self, tenant_id: TenantId) -> UnrecordedSales:
-        real_numbers = select(channels.c.id).filter_by(tenant_id=tenant_id, is_test=False)
-        chats = select(func.count()).select_from(conversations).filter_by(tenant_id=tenant_id)
-        chats = chats.where(conversations.c.channel_id.in_(real_numbers))
-        open_orders = select(proposals.c.conversation_id).filter_by(tenant_id=tenant_id)
-        proposed = open_orders.where(IS_OPEN, proposals.c.kind == ProposalKind.ORDER).subquery()
-        cards = chats.join(proposed, proposed.c.conversation_id == conversations.c.id)
-        unread = chats.where(conversations.c.reading_due_at.is_not(None))
-        query = select(cards.scalar_subquery(), unread.scalar_subquery())
-        proposed_orders, unread_chats = (await self._execute(tenant_id, query)).one()
-        return UnrecordedSales(proposed_orders=proposed_orders, unread_chats=unread_chats)
 
     async def count(self, tenant_id: TenantId) -> Mapping[PackingGroup, int]:
         filters = (replace(each, with_unpaid_sales=True) for each in PACKING_GROUPS.values())

@@ -24,6 +24,7 @@ from commerce_agent.infrastructure.persistence.proposals.repository import to_pr
 from commerce_agent.infrastructure.persistence.proposals.tables import (
     ASKS,
     DECISIONS,
+    IS_OPEN,
     IS_WORK,
     NEEDS_QUESTIONS,
     proposals,
@@ -96,6 +97,14 @@ class ProposalRecord:
     @property
     def decided(self) -> int:
         return self.accepted + self.edited + self.dismissed
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class UnrecordedSales:
+    """The places where a sale may be that is no order yet."""
+
+    proposed_orders: int
+    unread_chats: int
 
 
 class SqlProposalQueries(SqlQueries):
@@ -206,6 +215,20 @@ class SqlProposalQueries(SqlQueries):
             row = (await tx.connection.execute(query)).mappings().one()
             is_over_budget = await SqlModelHealthStore(tx.connection, tenant_id).is_over_budget()
         return from_row(ReadingState, row, is_over_budget=is_over_budget)
+
+    async def count_unrecorded(self, tenant_id: TenantId) -> UnrecordedSales:
+        real_numbers = select(channels.c.id).filter_by(tenant_id=tenant_id, is_test=False)
+        chats = select(func.count()).select_from(conversations).filter_by(tenant_id=tenant_id)
+        chats = chats.where(
+            conversations.c.channel_id.in_(real_numbers), self._visibility.allows(conversations)
+        )
+        open_orders = select(proposals.c.conversation_id).filter_by(tenant_id=tenant_id)
+        proposed = open_orders.where(IS_OPEN, proposals.c.kind == ProposalKind.ORDER).subquery()
+        cards = chats.join(proposed, proposed.c.conversation_id == conversations.c.id)
+        unread = chats.where(conversations.c.reading_due_at.is_not(None))
+        query = select(cards.scalar_subquery(), unread.scalar_subquery())
+        proposed_orders, unread_chats = (await self._execute(tenant_id, query)).one()
+        return UnrecordedSales(proposed_orders=proposed_orders, unread_chats=unread_chats)
 
     async def overdue_chats(self, tenant_id: TenantId) -> Mapping[ConversationId, str | None]:
         """Name the customers of the latest chats whose reading has failed or is held up."""

@@ -26,6 +26,7 @@ from commerce_agent.domain.services.shipments.packing import (
 )
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.infrastructure.persistence.orders.hand_overs import SqlHandOverQueries
+from commerce_agent.infrastructure.persistence.proposals.queries import SqlProposalQueries
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done
@@ -89,6 +90,7 @@ async def items_page(
     view: CurrentView,
     packing: Service[PackingService],
     hand_overs: Service[SqlHandOverQueries],
+    proposals: Service[SqlProposalQueries],
     due: date | None = None,
 ) -> Response:
     in_shop = await packing.in_shop(view.tenant_id, due)
@@ -101,7 +103,7 @@ async def items_page(
         days=packing_days(orders, now=utc_now(), zone=view.zone, only=due, called_off=called_off),
         rows={each.order.id: each for each in in_shop.data},
         is_partial=in_shop.next_cursor is not None,
-        unrecorded=await packing.queries.count_unrecorded(view.tenant_id),
+        unrecorded=await proposals.count_unrecorded(view.tenant_id),
         hold_of=packing_hold,
     )
 
