@@ -170,7 +170,7 @@ async def test_a_statement_a_count_and_a_term_on_a_phone(shirts, owner, gateway_
             await scope.get_by_role("button", name=name, exact=True).first.click()
 
         await page.goto(url + page_of(shirts))
-        await expect(page.locator(".stat").first).to_contain_text("Rp500.000")
+        await expect(page.locator(".stat").nth(1)).to_contain_text("not handed overRp500.000")
         await press(page, "Send statement")
         assert await page_problems(page) == []
         await press(dialog, "Send")
