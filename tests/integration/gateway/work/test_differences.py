@@ -219,7 +219,9 @@ async def test_a_card_and_a_proof_are_answered_on_a_phone(gateway_db, sale, owne
         page = await context.new_page()
 
         await page.goto(f"{url}{PAGE}")
+        await page.locator(".card-line summary").click()
         await page.get_by_label("Bebaskan sisanya").check()
+        await expect(page.locator("[name=line]")).not_to_be_checked()
         await sale.order()  # its card makes the list refresh
         await expect(page.locator(".proposal")).to_have_count(2)
         await expect(page.get_by_label("Bebaskan sisanya")).to_be_checked()

@@ -222,4 +222,4 @@ async def test_a_debt_is_paid_from_its_row_on_a_phone(shirts, owner, gateway_db)
         await expect(row).not_to_contain_text("terima barang")
 
         await row.locator(".row-link").tap()
-        await expect(page.locator(".stat").first).to_contain_text("Rp100.000")
+        await expect(page.locator(".stat").nth(1)).to_contain_text("Rp100.000")

@@ -12,6 +12,7 @@ from fastapi.responses import RedirectResponse
 from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.queries.conversation_queries import (
     ConversationFilter,
+    ConversationQueries,
     ConversationRow,
 )
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
@@ -65,11 +66,12 @@ async def reports_page(view: CurrentView, first: FirstDay = "", last: LastDay = 
 @router.get("/summary.pdf")
 async def summary_pdf(
     view: CurrentView,
+    service: Service[ReportService],
     summaries: Service[FinancialSummaryService],
     first: FirstDay = "",
     last: LastDay = "",
 ) -> Response:
-    reports = await _open(view, view.reports, first, last)
+    reports = await _open(view, service, first, last)
     summary = await _summary(view, summaries, reports)
     if summary is None:  # the page says why
         return RedirectResponse(f"/console/reports?{view.request.url.query}", 303)
@@ -94,20 +96,24 @@ async def _summary(
 
 
 async def _chats_of(
-    view: View, lost: Iterable[LostSalesRow]
+    view: View, conversations: ConversationQueries, lost: Iterable[LostSalesRow]
 ) -> dict[ConversationId, ConversationRow]:
     """Return the chats of the listed lost sales that the member may see."""
     ids = tuple(sale.conversation_id for row in lost for sale in row.latest)
     if not ids:
         return {}
     which = ConversationFilter(ids=ids)
-    chats = await view.conversation_queries.list(view.tenant_id, which, limit=MAX_PAGE_SIZE)
+    chats = await conversations.list(view.tenant_id, which, limit=MAX_PAGE_SIZE)
     return {chat.id: chat for chat in chats.data}
 
 
 @router.get("/more")
 async def more_reports_page(
-    view: CurrentView, service: Service[ReportService], first: FirstDay = "", last: LastDay = ""
+    view: CurrentView,
+    service: Service[ReportService],
+    conversations: Service[ConversationQueries],
+    first: FirstDay = "",
+    last: LastDay = "",
 ) -> Response:
     values = await _read(view, service, first, last, REPORTS.keys() - _NOT_UNDER_MORE)
     month_costs = (await values["reports"].this_month.costs()).total
@@ -119,7 +125,7 @@ async def more_reports_page(
         "console/reports/page.html",
         month_costs=month_costs,
         unmet_demand=demand.most_common(),
-        lost_chats=await _chats_of(view, lost),
+        lost_chats=await _chats_of(view, conversations, lost),
         **values,
     )
 

@@ -18,6 +18,7 @@ from commerce_agent.application.queries.activity_queries import (
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from commerce_agent.application.services.orders.hand_overs import HandOverService
 from commerce_agent.application.services.proposals.acceptance import Acceptance
+from commerce_agent.application.services.proposals.service import ProposalService
 from commerce_agent.domain.entities.proposals.content import ProposedOrder
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.tenants.role import Right
@@ -73,13 +74,14 @@ async def record_batch(
     form: Annotated[BatchForm, Form()],
     queries: Service[SqlHandOverQueries],
     hand_overs: Service[HandOverService],
+    proposals: Service[ProposalService],
 ) -> Response:
     """Record each line as an activity of its own. One that has changed stays on the page."""
     ticks = await read_ticks(view, queries, form)
     if form.due or form.handed_over:
         view.require(Scope.ORDERS_FULFIL)
         view.require(Scope.PAYMENTS_RECORD)
-    recorder = _Recorder(view, form, hand_overs)
+    recorder = _Recorder(view, form, proposals, hand_overs)
     results = []
     for key in dict.fromkeys(form.line):
         with as_part_of_batch():
@@ -98,6 +100,7 @@ async def record_batch(
 class _Recorder:
     view: View
     form: BatchForm
+    proposals: ProposalService
     hand_overs: HandOverService
 
     async def record(self, key: str) -> bool:
@@ -128,10 +131,10 @@ class _Recorder:
             paid_into=button.account or None,
             counts_held=True,
         )
-        await view.proposals.accept(view.tenant_id, button.review.proposal.id, acceptance)
+        await self.proposals.accept(view.tenant_id, button.review.proposal.id, acceptance)
         if button.payment is not None:
             of_payment = replace(acceptance, expected_total=None, terms=None)
-            await view.proposals.accept(view.tenant_id, button.payment.proposal.id, of_payment)
+            await self.proposals.accept(view.tenant_id, button.payment.proposal.id, of_payment)
 
     async def _hand_over(self, order_id: OrderId) -> None:
         tenant_id = self.view.tenant_id
