@@ -12,7 +12,7 @@ from commerce_agent.domain.value_objects.reports.period import Period
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SummaryFlows:
-    """What a period's orders did, apart from their money."""
+    """A period's sales, returns and write-offs, without payments."""
 
     orders: int = 0
     sold: int = 0
@@ -29,7 +29,7 @@ class SummaryFlows:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Positions:
-    """Where the money was at the start or the end of a period."""
+    """The debts, deposits and balances at the start or the end of a period."""
 
     owed: int
     """What customers owed for goods that they had, after the money held for each."""

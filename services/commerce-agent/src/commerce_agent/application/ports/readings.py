@@ -61,7 +61,7 @@ class ChatToRead:
     receipts: Sequence[Payment] = ()
     """The money that was booked for these orders in the days of the transcript."""
     supplier_debt: SupplierDebt | None = None
-    """What the shop owes the contact."""
+    """The shop's debt to the contact."""
     unseen_ids: Set[UUID] = frozenset()
     """The proposals that code has made for this reading. The model may drop them."""
     basket: Order | None = None

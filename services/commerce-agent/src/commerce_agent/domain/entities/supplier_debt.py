@@ -1,4 +1,4 @@
-"""What the shop owes a supplier, and the entries from which that follows."""
+"""The shop's debt to a supplier, and the entries from which it is computed."""
 
 from collections import Counter
 from collections.abc import Sequence

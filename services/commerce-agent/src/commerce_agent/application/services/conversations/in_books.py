@@ -40,7 +40,7 @@ class InBooks:
     """The customer whom staff have chosen for a payment. ``order`` and ``debts`` are then hers."""
 
     supplier_debt: SupplierDebt | None = None
-    """What the shop owes the contact of an expense."""
+    """The shop's debt to the contact of an expense."""
     unapplied: int = 0
     """The money of a refund's customer that pays no order."""
     order_money: int = 0

@@ -136,7 +136,7 @@ class ProposalReview:
 
     @property
     def kept_by_refund(self) -> Money | None:
-        """What a refund that cancels an order leaves of that order's money."""
+        """The part of a cancelled order's money that its refund does not return."""
         content = self.proposal.content
         if not (isinstance(content, ProposedRefund) and self.books.is_cancelled_by(content)):
             return None

@@ -204,12 +204,12 @@ class ProposedExpense(FurtherContent):
 
     @property
     def rest(self) -> int:
-        """What it adds to the shop's debt. Negative if it pays earlier purchases."""
+        """The change in the shop's debt. Negative if it pays earlier purchases."""
         return (self.total.amount if self.total else 0) - (self.paid.amount if self.paid else 0)
 
     @property
     def left(self) -> Money | None:
-        """What stays unpaid of a new purchase."""
+        """The unpaid part of a new purchase."""
         return Money(self.rest, self.total.currency) if self.total and self.rest > 0 else None
 
 
