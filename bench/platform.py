@@ -42,11 +42,18 @@ def python_path() -> str:
 class Process:
     """A child process with a log; it never outlives us."""
 
-    def __init__(self, argv: list[str], log: Path, environment: Mapping[str, str]) -> None:
+    def __init__(
+        self,
+        argv: list[str],
+        log: Path,
+        environment: Mapping[str, str],
+        *,
+        program: str = sys.executable,
+    ) -> None:
         self.log = log
         kept = {name: os.environ[name] for name in ("PATH", "HOME", "LANG") if name in os.environ}
         self._child: subprocess.Popen[bytes] = spawn(
-            [sys.executable, *argv],
+            [program, *argv],
             log=log,
             death_signal=signal.SIGKILL,
             env={**kept, "PYTHONPATH": python_path(), **environment},

@@ -5,11 +5,14 @@ until standard input closes. The model responds DELAY seconds after each request
 request at once. It blocks from ``GET /hold`` until ``GET /go``, and ``GET /held`` counts the
 blocked requests. ``GET /ledger`` returns and clears the recorded ``sendText`` calls, each as chat,
 text and seconds of CLOCK_MONOTONIC. A Cloud API message has its id in place of the text.
+
+A stream ignores DELAY: its first word comes at once, and the rest after `STREAM_PAUSE_SECONDS`.
 """
 
 import asyncio
 import itertools
 import json
+import re
 import sys
 import time
 from typing import Any, cast
@@ -17,6 +20,13 @@ from typing import Any, cast
 from shared.observability.process import run_tuned
 
 ANSWER = "Ada beberapa kopi susu. Mau yang panas atau yang dingin?"
+STREAM_PAUSE_SECONDS = 0.1
+"""A proxy that holds a stream back until its end shows this pause in its time to first token."""
+_USAGE = {"prompt_tokens": 900, "completion_tokens": 40, "total_tokens": 940}
+_WANTS_STREAM = re.compile(rb'"stream": ?true')
+_STREAM_HEAD = (
+    b"HTTP/1.1 200 OK\r\ncontent-type: text/event-stream\r\ntransfer-encoding: chunked\r\n\r\n"
+)
 
 
 def _completion(text: str) -> bytes:
@@ -28,9 +38,36 @@ def _completion(text: str) -> bytes:
             "created": 1,
             "model": "fake",
             "choices": [{"index": 0, "message": message, "finish_reason": "stop"}],
-            "usage": {"prompt_tokens": 900, "completion_tokens": 40, "total_tokens": 940},
+            "usage": _USAGE,
         }
     ).encode()
+
+
+def _stream(text: str) -> tuple[bytes, bytes]:
+    """Return a streamed response in two parts: up to its first word, and the rest."""
+    first_word, *words = re.findall(r"\s*\S+", text)
+    start = _STREAM_HEAD + _delta({"role": "assistant", "content": first_word})
+    rest = [
+        *(_delta({"content": word}) for word in words),
+        _delta({}, finish_reason="stop"),
+        _event(choices=[], usage=_USAGE),
+        _http_chunk(b"data: [DONE]\n\n"),
+        _http_chunk(b""),
+    ]
+    return start, b"".join(rest)
+
+
+def _delta(delta: dict[str, str], finish_reason: str | None = None) -> bytes:
+    return _event(choices=[{"index": 0, "delta": delta, "finish_reason": finish_reason}])
+
+
+def _event(**fields: Any) -> bytes:
+    chunk = {"id": "chatcmpl-1", "object": "chat.completion.chunk", "created": 1, "model": "fake"}
+    return _http_chunk(f"data: {json.dumps(chunk | fields)}\n\n".encode())
+
+
+def _http_chunk(data: bytes) -> bytes:
+    return b"%x\r\n%b\r\n" % (len(data), data)
 
 
 class _Http(asyncio.Protocol):
@@ -58,13 +95,16 @@ class _Http(asyncio.Protocol):
 
     def answer(self, content: Any) -> None:
         body = content if isinstance(content, bytes) else json.dumps(content).encode()
+        self.write(
+            b"HTTP/1.1 200 OK\r\ncontent-type: application/json\r\ncontent-length: "
+            + str(len(body)).encode()
+            + b"\r\n\r\n"
+            + body
+        )
+
+    def write(self, data: bytes) -> None:
         if not self._transport.is_closing():
-            self._transport.write(
-                b"HTTP/1.1 200 OK\r\ncontent-type: application/json\r\ncontent-length: "
-                + str(len(body)).encode()
-                + b"\r\n\r\n"
-                + body
-            )
+            self._transport.write(data)
 
 
 def _content_length(head: bytes) -> int:
@@ -80,6 +120,7 @@ class Model(_Http):
     held: list["Model"] = []
     completion = _completion(ANSWER)
     verdict = _completion('{"unsupported": []}')
+    stream_start, stream_rest = _stream(ANSWER)
 
     def asked(self, path: str, body: bytes) -> None:
         if path == "/held":
@@ -91,6 +132,10 @@ class Model(_Http):
                 self.held.pop().answer(self.completion)
         elif b"unsupported" in body and b'"tools"' not in body:
             self.answer(self.verdict)
+        elif _WANTS_STREAM.search(body):
+            self.write(self.stream_start)
+            loop = asyncio.get_running_loop()
+            loop.call_later(STREAM_PAUSE_SECONDS, self.write, self.stream_rest)
         elif self.holds:
             self.held.append(self)
         elif self.delay:

@@ -44,7 +44,7 @@ CALLS = 500
 """Of the bare client and of ours, in each block."""
 BLOCKS = 2
 """Of each round."""
-_PROMPT = "Apa bedanya kopi arabika dan robusta? Jawab dalam dua kalimat untuk pemula."
+PROMPT = "Apa bedanya kopi arabika dan robusta? Jawab dalam dua kalimat untuk pemula."
 _WAIT = 30
 
 
@@ -100,7 +100,7 @@ class Engine:
 
 
 def _job(config_name: str) -> dict[str, str]:
-    return {"prompt": _PROMPT, "config_name": config_name}
+    return {"prompt": PROMPT, "config_name": config_name}
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -214,14 +214,14 @@ async def _alternate(
     runs: dict[tuple[str, str], list[Run]] = defaultdict(list)
     for engine in engines.values():
         for model in MODELS:
-            await _load(engine, model, options.seconds(3))
+            await run_jobs(engine, model, options.seconds(3))
     for number in range(options.rounds):
         for way, spent in (await _model_calls(model_url, options)).items():
             calls[way] += spent
         for model in MODELS:
             for name in in_turn(engines, number):
                 runs[name, model].append(
-                    await _load(engines[name], model, options.seconds(SECONDS))
+                    await run_jobs(engines[name], model, options.seconds(SECONDS))
                 )
             rates = ", ".join(
                 f"{name} {runs[name, model][-1].measured.rate:,.0f}" for name in engines
@@ -230,10 +230,10 @@ async def _alternate(
     return runs, calls
 
 
-async def _load(engine: Engine, model: str, seconds: float) -> Run:
+async def run_jobs(engine: Engine, model: str, seconds: float) -> Run:
     before = await engine.completed()
     meter = CpuMeter(services=engine.pids, stores=engine.stores)
-    measured, refused = await _clients(engine, engine.request(model), seconds)
+    measured, refused = await run_clients(engine.port, engine.request(model), seconds)
     used = meter.read()
     completed = await engine.completed() - before
     for process in engine.services:
@@ -253,12 +253,12 @@ async def _load(engine: Engine, model: str, seconds: float) -> Run:
     )
 
 
-async def _clients(engine: Engine, request: bytes, seconds: float) -> tuple[Measured, int]:
+async def run_clients(port: int, request: bytes, seconds: float) -> tuple[Measured, int]:
     """A hundred clients for so long, and how often one was told to come again (503)."""
     measured = Measured()
     refused = 0
     began = time.perf_counter()
-    pool = Connections("127.0.0.1", engine.port)
+    pool = Connections("127.0.0.1", port)
 
     async def one() -> None:
         nonlocal refused
@@ -300,8 +300,8 @@ async def _engines(folder: Path, urls: Mapping[str, str]) -> AsyncIterator[Mappi
     async with AsyncExitStack() as entered:
         broker = entered.enter_context(RabbitForTests(private=True))
         engines = [
-            await _ours(entered, folder, "ours", urls),
-            await _ours(entered, folder, "ours_rabbitmq", urls, broker),
+            await our_engine(entered, folder, "ours", urls),
+            await our_engine(entered, folder, "ours_rabbitmq", urls, broker),
         ]
         prompt = await engines[0].system_prompt()
         celery = await _celery(entered, folder, urls, broker, prompt)
@@ -312,7 +312,7 @@ async def _engines(folder: Path, urls: Mapping[str, str]) -> AsyncIterator[Mappi
         yield {engine.name: engine for engine in engines}
 
 
-async def _ours(
+async def our_engine(
     entered: AsyncExitStack,
     folder: Path,
     name: str,
