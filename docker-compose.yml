@@ -73,6 +73,7 @@ services:
     <<: *worker
     image: ${IMAGE_PREFIX:-}ai-platform-llm-worker:${ROLLBACK_TAG:-${IMAGE_TAG:-latest}}
     build: {context: ., args: {SERVICE: llm-worker}}
+    volumes: ["media:/media:ro"]
     deploy: {resources: {limits: {memory: 1G}}}
 
   messenger:

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from datetime import timedelta
+from enum import StrEnum
 from typing import Any, Final
 from uuid import UUID
 
@@ -22,6 +23,14 @@ CALLBACK: Final = "webhook.deliver"
 
 DISPATCH_EVENTS: Final = "webhook.news"
 """Task kind on ``crm_tasks`` that turns new events into deliveries. Its key is the endpoint id."""
+
+
+class RouteReason(StrEnum):
+    """Why the router chose an agent without calling a model."""
+
+    MODERATION = "moderation"
+    IS_FOLLOWUP = "is_followup"
+    NO_HISTORY = "no_history"
 
 
 def run_task(
@@ -96,6 +105,8 @@ def dispatch_events_task(endpoint_id: UUID) -> Task:
 ENDED: Final = frozenset(
     {
         "result",
+        "tool_calls",
+        "reasoning",
         "agent_type",
         "moderation",
         "template_name",

@@ -96,6 +96,12 @@ IMPORT_COLUMNS = 100
 LIST_TEXT = 150_000  # of a price list that is pasted, or that a model reads
 LIST_LINES = 3000
 LIST_PICTURES = 10
+JOB_MESSAGES = 2000
+JOB_TEXT = 1_000_000
+"""The characters of all messages of a job, without its files."""
+JOB_FILES = 10
+JOB_FILE_BYTES = 10_000_000
+JOB_TOOLS = 128
 
 # Orders and payments
 ORDER_NUMBER = 30

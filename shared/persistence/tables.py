@@ -488,9 +488,12 @@ job_batches = Table(
     Column("total", Integer, nullable=False),
     Column("metadata", JSONB, nullable=False, server_default=text("'{}'")),
     timestamp_column("created_at", now=True),
+    Column("template_ids", ARRAY(UUID)),
+    timestamp_column("cancelled_at"),
     PrimaryKeyConstraint("tenant_id", "id"),
-    CheckConstraint("total between 1 and 1000", name="total"),
+    CheckConstraint("total >= 1", name="total"),
 )
+"""Jobs that belong together. They use the prompt templates that were published at its creation."""
 
 jobs = Table(
     "jobs",
@@ -531,8 +534,16 @@ jobs = Table(
     Column("retry_count", Integer, nullable=False, server_default="0"),
     Column("max_retries", Integer, nullable=False, server_default="3"),
     timestamp_column("next_retry_at"),
+    Column("options", Text),
+    Column("file_paths", ARRAY(Text)),
+    Column("tool_calls", JSONB(none_as_null=True)),
+    Column("reasoning", Text),
+    Column("request_digest", UUID),
+    Column("waiters", Integer, nullable=False, server_default="1"),
     PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("job_batches", "batch_id"),
+    lookup_index("ix_jobs_request_digest", "request_digest"),
+    Index("ix_jobs_with_files", "tenant_id", postgresql_where=text("file_paths is not null")),
     Index("ix_jobs_recent", "tenant_id", text("created_at DESC"), text("id DESC")),
     Index("ix_jobs_status_recent", "tenant_id", "status", text("created_at DESC"), text("id DESC")),
     lookup_index("ix_jobs_batch", "batch_id"),
@@ -574,6 +585,9 @@ The trigger ``jobs_follow_the_graph`` enforces the status transitions. ``run`` i
 it increases on every start, and a worker writes only while its own run is current. ``cost_nanos``
 is in billionths of a US dollar.
 
+``options`` is the JSON of `JobOptions`, and ``file_paths`` lists the media files in it, which a
+retry shares. ``waiters`` counts the HTTP requests that wait for the job, as `AwaitedJobs` explains.
+
 There is no foreign key to ``tenants``, because all submissions would contend for that row's lock.
 There is no index on ``metadata``, because ``@>`` is not leakproof and cannot use one under
 row-level security; the filter scans a tenant's jobs in list order.
@@ -597,6 +611,9 @@ job_attempts = Table(
     Column("cost_nanos", BigInteger, nullable=False, server_default="0"),
     Column("outcome", Text, nullable=False),
     Column("error", Text),
+    Column("output", Text),
+    Column("verdict", Text),
+    Column("route_reason", Text),
     PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("jobs", "job_id", ondelete="CASCADE"),
     UniqueConstraint("tenant_id", "job_id", "number"),
@@ -607,6 +624,7 @@ job_attempts = Table(
 """One row per model call of a job.
 
 ``outcome`` is ``ok``, an error code, or ``interrupted`` if the worker died during the run.
+``route_reason`` says why the router chose this call's agent, if it needed no model for that.
 """
 
 backup_schedule = Table(

@@ -173,7 +173,8 @@ RULES = (
               AND coalesce(j.moderation->>'verdict', 'allowed') = 'allowed'
               AND NOT EXISTS (
                   SELECT FROM job_attempts a WHERE a.tenant_id = j.tenant_id AND a.job_id = j.id
-                  AND a.run = j.run AND a.agent = 'main' AND a.outcome IN ('ok', 'model_refused'))
+                  AND a.run = j.run AND a.agent = 'main'
+                  AND (a.outcome IN ('ok', 'model_refused') OR a.outcome LIKE 'model_answer_%'))
             """,
     ),
 )

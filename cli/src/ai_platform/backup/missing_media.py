@@ -16,6 +16,7 @@ _NAMED_FILES: Final = (
     "SELECT tenant_id, media ->> 'path' FROM sends WHERE media ->> 'path' LIKE '%/chats/%'",
     "SELECT tenant_id, path FROM payment_proofs",
     "SELECT tenant_id, path FROM unmatched_proofs",
+    "SELECT tenant_id, unnest(file_paths) FROM jobs WHERE file_paths IS NOT NULL",
     "SELECT tenant_id, jsonb_array_elements_text(images) FROM products",
     "SELECT tenant_id, image FROM knowledge_entries",
     "SELECT tenant_id, image FROM quick_replies",

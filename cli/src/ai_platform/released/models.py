@@ -34,3 +34,7 @@ async def post(
     response.request = request
     await response.aread()
     return response.raise_for_status().content
+
+
+MAX_HISTORY_MESSAGES = 50
+"""How much of a job's history an agent received. It now receives all of it."""

@@ -27,7 +27,7 @@ from gateway.interface.controllers.crm.payments import (
 )
 from gateway.interface.controllers.whatsapp_cloud.webhook import CloudWebhook
 from gateway.interface.fast_path.protocol import FastPathHttp
-from gateway.interface.fast_path.submit_job import JobFastPath
+from gateway.interface.fast_path.submit_job import ChatCompletionFastPath, JobFastPath
 from gateway.interface.fast_path.whatsapp_webhook import WhatsAppFastPath
 from gateway.interface.http.compression import Compression
 from gateway.interface.http.console_session import SignedOut, redirect_to_login
@@ -76,7 +76,11 @@ def create_app(
             "container": container,
             "webhook": webhook,
             "payment_webhook": payment_webhook,
-            "shortcuts": (WhatsAppFastPath(webhook, container), JobFastPath(container)),
+            "shortcuts": (
+                WhatsAppFastPath(webhook, container),
+                JobFastPath(container),
+                ChatCompletionFastPath(container),
+            ),
         }
 
     @contextlib.asynccontextmanager

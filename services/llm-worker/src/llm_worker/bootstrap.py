@@ -14,6 +14,7 @@ from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.infrastructure.cache.breaker_status import BreakerStatusPublisher
 from llm_worker.infrastructure.cache.job_notifier import CacheJobNotifier
 from llm_worker.infrastructure.cache.text_deltas import text_deltas
+from llm_worker.infrastructure.job_files import MediaJobFiles
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
 from llm_worker.infrastructure.llm.guards import ResilienceState
 from llm_worker.infrastructure.llm.langgraph_runner import LangGraphRunner
@@ -22,11 +23,13 @@ from llm_worker.infrastructure.llm.model_call import ModelCaller, breaker_config
 from llm_worker.infrastructure.llm.probe import ModelProbe
 from llm_worker.infrastructure.persistence.jobs import SqlJobStore
 from llm_worker.infrastructure.persistence.llm_settings import SqlLLMSettingsSource
+from llm_worker.infrastructure.persistence.template_versions import SqlTemplateVersions
 from llm_worker.interface.handlers import probe_handler
 from llm_worker.interface.handlers.message_handler import RUN_LIMIT, MessageHandler, RunningJobs
 from llm_worker.interface.handlers.probe_handler import ProbeHandler
 from shared.cache.open import open_cache
 from shared.config.settings import LlmSettings, PlatformSettings
+from shared.media.open import open_media
 from shared.messaging.platform import QueueRuntime, open_queue_runtime
 from shared.messaging.port import Route
 from shared.security.crypto import KeyRing
@@ -120,6 +123,8 @@ async def build(
             processing=ProcessingService(
                 SqlLLMSettingsSource(work.database, keys),
                 LangGraphRunner(models.caller, may_decline=settings.llm.job_refusal_is_result),
+                versions=SqlTemplateVersions(work.database),
+                files=MediaJobFiles(open_media(settings.http.media_dir, settings.bucket)),
             ),
             running=running,
             streams=partial(text_deltas, cache),

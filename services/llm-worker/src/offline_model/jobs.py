@@ -1,6 +1,8 @@
 """The offline model's placeholder text and structured output for LLM jobs."""
 
+import math
 from collections.abc import Mapping, Sequence
+from functools import partial
 from typing import Any
 
 from langchain_core.messages import BaseMessage, SystemMessage
@@ -31,39 +33,55 @@ def answer_job(language: str) -> str:
 _HARMLESS = ("allow", "allowed", "safe", "ok", "pass", "approved", "valid", "main", "none", "low")
 
 
+PLACEHOLDER = "offline demo"
+"""The text in a job's structured output."""
+_FORMATS: Mapping[str, str] = {
+    "date": "2000-01-01",
+    "date-time": "2000-01-01T00:00:00Z",
+    "time": "00:00:00Z",
+    "email": "demo@example.com",
+    "uri": "https://example.com/",
+    "uuid": "00000000-0000-4000-8000-000000000000",
+}
+_MAX_DEPTH = 12
+
+
 def fill(schema: Mapping[str, Any], text: str) -> dict[str, Any]:
     """Generate a value for every required property, preferring harmless enum options."""
-    definitions = schema.get("$defs", {})
-    properties: Mapping[str, Any] = schema.get("properties", {})
-    required = schema.get("required", list(properties))
-    return {
-        name: _value(name, properties[name], definitions, text)
-        for name in required
-        if name in properties
-    }
+    definitions = {**schema.get("definitions", {}), **schema.get("$defs", {})}
+    value = _value("", {"type": "object", **schema}, definitions, text, _MAX_DEPTH)
+    return value if isinstance(value, dict) else {}
 
 
-def _value(name: str, schema: Mapping[str, Any], definitions: Mapping[str, Any], text: str) -> Any:
+def _value(name: str, schema: Any, definitions: Mapping[str, Any], text: str, depth: int) -> Any:
+    if not depth or not isinstance(schema, Mapping):
+        return None
+    inner = partial(_value, definitions=definitions, text=text, depth=depth - 1)
     if "$ref" in schema:
-        schema = definitions.get(str(schema["$ref"]).rpartition("/")[2], {})
+        return inner(name, definitions.get(str(schema["$ref"]).rpartition("/")[2]))
     for choice in ("anyOf", "oneOf", "allOf"):
-        if schema.get(choice):
-            return _value(name, schema[choice][0], definitions, text)
+        if options := schema.get(choice):
+            is_deep = depth < _MAX_DEPTH // 2  # a recursive schema ends in its last option, null
+            return inner(name, options[-1 if is_deep else 0])
     if "const" in schema:
         return schema["const"]
-    if schema.get("enum"):
-        options = schema["enum"]
+    if options := schema.get("enum"):
         return next((each for each in options if str(each).lower() in _HARMLESS), options[0])
-    match schema.get("type"):
+
+    kind = schema.get("type")
+    match kind[0] if isinstance(kind, list) else kind:
         case "boolean":
             return any(word in name.lower() for word in _HARMLESS)
         case "integer" | "number":
-            return schema.get("minimum", 0)
+            lowest = schema.get("minimum", schema.get("exclusiveMinimum", -1) + 1)
+            return min(max(lowest, 0), schema.get("maximum", math.inf))
         case "array":
-            return []
+            return [inner(name, schema.get("items"))] * min(schema.get("minItems", 0), 3)
         case "object":
-            return fill({**schema, "$defs": definitions}, text)
+            properties = schema.get("properties", {})
+            required = schema.get("required", list(properties))
+            return {each: inner(each, properties[each]) for each in required if each in properties}
         case "null":
             return None
         case _:
-            return text[: schema.get("maxLength", 500)]
+            return _FORMATS.get(schema.get("format", ""), text[: schema.get("maxLength", 500)])

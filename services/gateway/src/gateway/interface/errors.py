@@ -1,4 +1,4 @@
-"""Map errors to HTTP problem responses (RFC 9457)."""
+"""Map errors to HTTP problem responses (RFC 9457), or to OpenAI's form on its routes."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -34,6 +34,8 @@ from shared.kernel.errors import (
 
 MEDIA_TYPE = "application/problem+json"
 
+OPENAI_PATHS = ("/v1/chat/completions", "/v1/models")
+
 _STATUS: tuple[tuple[type[DomainError], int], ...] = (
     (IdempotencyKeyReused, 422),
     (RequestInProgress, 409),
@@ -56,6 +58,7 @@ _CODES = {
     413: "content_too_large",
     415: "unsupported_media_type",
 }
+_OPENAI_TYPES = {401: "authentication_error", 403: "permission_error", 429: "rate_limit_error"}
 _RETRY_AFTER = timedelta(seconds=1)
 _MAX_ERRORS = 100
 """Invalid fields listed in a response. ``detail`` still counts all of them."""
@@ -76,8 +79,19 @@ class Problem:
     headers: Mapping[str, str] = field(default_factory=dict)
 
 
+class ProblemRaised(HTTPException):
+    """An error whose status does not follow from a kind of `DomainError`."""
+
+    def __init__(self, problem: Problem) -> None:
+        super().__init__(problem.status, problem.detail)
+        self.problem = problem
+
+
 def response(problem: Problem, scope: Scope) -> Response:
     """Build a problem response. It includes the request id, to find the matching log line."""
+    if scope.get("path", "").startswith(OPENAI_PATHS):
+        status, content = as_openai_error(problem)
+        return Response(orjson.dumps(content), status, dict(problem.headers), "application/json")
     body: dict[str, Any] = {
         "type": "about:blank",
         "title": HTTPStatus(problem.status).phrase,
@@ -97,6 +111,31 @@ def response(problem: Problem, scope: Scope) -> Response:
         media_type=MEDIA_TYPE,
         headers=dict(problem.headers),
     )
+
+
+def as_openai_error(problem: Problem) -> tuple[int, dict[str, Any]]:
+    """Return the status and the body by which OpenAI's clients recognise an error."""
+    status = 400 if problem.status == 422 else problem.status
+    code = problem.code
+    message = problem.detail
+    field = problem.more.get("data", {}).get("field")
+    if problem.errors:
+        names = [_field_name(each) for each in problem.errors]
+        causes = zip(names, problem.errors, strict=True)
+        message = "; ".join(f"{name}: {each['detail']}".lstrip(": ") for name, each in causes)
+        field = names[0] or None
+    if code == "unknown_llm_config":
+        status, code, field = 404, "model_not_found", "model"
+        message += " GET /v1/models lists the names."
+    kind = _OPENAI_TYPES.get(status, "server_error" if status >= 500 else "invalid_request_error")
+    return status, {"error": {"message": message, "type": kind, "param": field, "code": code}}
+
+
+def _field_name(error: Mapping[str, str]) -> str:
+    """Return the place of an invalid field, such as ``messages[0].content``."""
+    steps = error.get("pointer", "#").split("/")[1:]
+    path = "".join(f"[{step}]" if step.isdigit() else f".{step}" for step in steps)
+    return path.removeprefix(".") or error.get("parameter", "")
 
 
 def from_domain_error(error: DomainError, *, conditional: bool = False) -> Problem:
@@ -122,6 +161,8 @@ def from_domain_error(error: DomainError, *, conditional: bool = False) -> Probl
 
 def from_http_error(error: HTTPException) -> Problem:
     """Map a framework error, such as an unknown route or an oversized body, to a problem."""
+    if isinstance(error, ProblemRaised):
+        return error.problem
     code = _CODES.get(error.status_code, HTTPStatus(error.status_code).phrase.lower())
     return Problem(
         status=error.status_code,

@@ -86,6 +86,24 @@ _PROBLEM: dict[str, Any] = {
         },
     },
 }
+_OPENAI_ERROR: dict[str, Any] = {
+    "type": "object",
+    "title": "OpenAIError",
+    "description": "An error in the form that OpenAI's clients read.",
+    "required": ["error"],
+    "properties": {
+        "error": {
+            "type": "object",
+            "required": ["message", "type", "param", "code"],
+            "properties": {
+                "message": {"type": "string"},
+                "type": {"type": "string"},
+                "param": {"type": ["string", "null"]},
+                "code": {"type": "string"},
+            },
+        }
+    },
+}
 _IDEMPOTENCY_KEY: dict[str, Any] = {
     "name": "Idempotency-Key",
     "in": "header",
@@ -204,6 +222,7 @@ def _completed(
     components["securitySchemes"] = {_KEY: _KEYS}
     schemas = components.setdefault("schemas", {})
     schemas["Problem"] = _PROBLEM
+    schemas["OpenAIError"] = _OPENAI_ERROR
     for unused in ("HTTPValidationError", "ValidationError"):
         schemas.pop(unused, None)
     for path, method, operation in _operations(document):
@@ -219,6 +238,8 @@ def _completed(
             str(status): problem
             for status, problem in errors.errors(*_common_error_statuses(method, operation)).items()
         }
+        if path in errors.OPENAI_PATHS:
+            _describe_openai_errors(responses)
         if _accepts_idempotency_key(method, operation):
             operation.setdefault("parameters", []).append(_IDEMPOTENCY_KEY)
         body = operation.get("requestBody", {}).get("content", {})
@@ -250,6 +271,14 @@ def _with_input_names(document: dict[str, Any]) -> dict[str, Any]:
 def _summary(description: str) -> str:
     """Return the first sentence of a route's docstring, on one line and without the full stop."""
     return " ".join(_SENTENCE_END.split(description, maxsplit=1)[0].split())
+
+
+def _describe_openai_errors(responses: dict[str, Any]) -> None:
+    responses.pop("422", None)  # these routes say 400
+    content = {"application/json": {"schema": {"$ref": "#/components/schemas/OpenAIError"}}}
+    for status, response in responses.items():
+        if status >= "400":
+            response["content"] = content
 
 
 def _describe_file(content: dict[str, Any]) -> None:

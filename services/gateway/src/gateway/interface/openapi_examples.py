@@ -63,6 +63,9 @@ EXAMPLES: Final[Mapping[str, Example]] = {
         note="In the example, use the `job_id` from `POST /v1/jobs`.",
     ),
     "submit_batch": Example(body={"jobs": [_GREETING, _FAREWELL]}),
+    "create_chat_completion": Example(
+        body={"model": "offline", "messages": [{"role": "user", "content": _GREETING["prompt"]}]}
+    ),
     "create_prompt_template": Example(
         body={"name": "cashier", "body": "You are the cashier of {{ shop }}. {{ tone? }}"}
     ),

@@ -153,6 +153,7 @@ from gateway.application.services.auth.password_links import PasswordLinks
 from gateway.application.services.auth.recovery_key import RecoveryKeyOffer
 from gateway.application.services.auth.staff import StaffService
 from gateway.application.services.auth.two_factor import TwoFactor
+from gateway.application.services.awaited_jobs import AwaitedJobs
 from gateway.application.services.conversations.attachments import MessageFileReader
 from gateway.application.services.conversations.live_stream import LiveStream
 from gateway.application.services.conversations.personal_chats import PersonalChats
@@ -281,6 +282,7 @@ class JobServices:
     job_submissions: JobSubmissions
     job_looks: JobStatusReader
     job_watch: JobWatcher
+    awaited_jobs: AwaitedJobs
     open_models: LLMUnitOfWorkFactory
     llm_configs: LLMConfigs
     prompt_templates: PromptTemplates

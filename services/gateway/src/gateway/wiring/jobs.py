@@ -2,7 +2,10 @@
 
 from functools import partial
 
+from commerce_agent.infrastructure.documents.reader import IsolatedDocumentReader
+from gateway.application.services.awaited_jobs import AwaitedJobs
 from gateway.application.services.dead_letter_service import DeadLetterService
+from gateway.application.services.job_files import JobFiles
 from gateway.application.services.jobs import (
     JobNameChecker,
     JobStatusReader,
@@ -42,18 +45,24 @@ def build_jobs(resources: Resources) -> JobServices:
     status_reader = JobStatusReader(
         open_jobs, partial(JobCache, cache, ttl=settings.cache.redis_job_ttl)
     )
+    submissions = JobSubmissions(
+        open_jobs,
+        JobNameChecker(partial(load_setting_names, database)),
+        partial(insert_jobs_directly, database),
+        callback_hosts=AllowedHosts(settings.security.outbound_allow_hosts),
+        default_max_retries=settings.llm.job_default_max_retries,
+        default_needs_moderation=settings.llm.job_default_needs_moderation,
+        files=JobFiles(resources.media, IsolatedDocumentReader()),
+    )
+    watcher = JobWatcher(status_reader, cache, resources.stopping)
     return JobServices(
         open_jobs=open_jobs,
-        job_submissions=JobSubmissions(
-            open_jobs,
-            JobNameChecker(partial(load_setting_names, database)),
-            partial(insert_jobs_directly, database),
-            callback_hosts=AllowedHosts(settings.security.outbound_allow_hosts),
-            default_max_retries=settings.llm.job_default_max_retries,
-            default_needs_moderation=settings.llm.job_default_needs_moderation,
-        ),
+        job_submissions=submissions,
         job_looks=status_reader,
-        job_watch=JobWatcher(status_reader, cache, resources.stopping),
+        job_watch=watcher,
+        awaited_jobs=AwaitedJobs(
+            open_jobs, submissions, status_reader, watcher, resources.stopping
+        ),
         open_models=open_models,
         llm_configs=LLMConfigs(open_llm_settings, open_models, cache),
         prompt_templates=PromptTemplates(open_llm_settings),

@@ -133,6 +133,7 @@ def _job_is_done(job: str) -> str:
 
 
 # A batch goes as a whole: with some of its jobs missing it would look unfinished.
+# A file stays while a retry of its job has it.
 _JOBS: Final = Removal(
     table="jobs",
     expired=f"""
@@ -150,12 +151,17 @@ _JOBS: Final = Removal(
             DELETE FROM jobs WHERE tenant_id = :tenant AND id = ANY(
                 CAST(:ids AS uuid[])
                 || ARRAY(SELECT id FROM jobs WHERE batch_id = ANY(ARRAY(TABLE batches))))
-            RETURNING tokens_in + tokens_out AS tokens, cost_nanos
+            RETURNING id, tokens_in + tokens_out AS tokens, cost_nanos, file_paths
+        ), counted AS (
+            INSERT INTO removed_job_usage AS u (tenant_id, tokens, cost_nanos)
+            SELECT :tenant, sum(tokens), sum(cost_nanos) FROM deleted
+            ON CONFLICT (tenant_id) DO UPDATE
+            SET tokens = u.tokens + excluded.tokens, cost_nanos = u.cost_nanos + excluded.cost_nanos
         )
-        INSERT INTO removed_job_usage AS u (tenant_id, tokens, cost_nanos)
-        SELECT :tenant, sum(tokens), sum(cost_nanos) FROM deleted
-        ON CONFLICT (tenant_id) DO UPDATE
-        SET tokens = u.tokens + excluded.tokens, cost_nanos = u.cost_nanos + excluded.cost_nanos
+        SELECT unnest(file_paths) FROM deleted
+        EXCEPT SELECT unnest(file_paths) FROM jobs
+        WHERE tenant_id = :tenant AND file_paths IS NOT NULL AND id NOT IN (SELECT id FROM deleted)
+          AND EXISTS (SELECT FROM deleted WHERE file_paths IS NOT NULL)
     """,
 )
 

@@ -1,6 +1,6 @@
 """Data transfer objects for job submissions, job status and batches."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, fields
 from datetime import UTC, datetime, timedelta
 from typing import Any
@@ -10,6 +10,8 @@ from gateway.domain.entities.job import DEFAULT_DEADLINE, AgentRole, InvalidJob,
 from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.domain.value_objects.prompt import Prompt
+from llm_worker.domain.entities.llm_budget import LLMBudgetSpent
+from llm_worker.domain.value_objects.job_options import NO_OPTIONS, JobOptions
 from shared.kernel.ids import TenantId
 from shared.kernel.record import record
 
@@ -40,6 +42,10 @@ class JobDTO:
     stream: bool = False
     job_id: JobId | None = None
     """An id chosen in advance, so that the caller can subscribe before the job exists."""
+    options: JobOptions = NO_OPTIONS
+    request_digest: UUID | None = None
+    waits_for_budget: bool = True
+    """False refuses the job even if the tenant lets jobs wait for the next day's budget."""
 
     def job(
         self,
@@ -54,7 +60,10 @@ class JobDTO:
 
         Raises:
             InvalidPrompt, InvalidJob, InvalidData: the submission is invalid.
+            LLMBudgetSpent: it would have to wait, and may not.
         """
+        if patience and not self.waits_for_budget:
+            raise LLMBudgetSpent(retry_after=patience)
         return Job.create(
             tenant_id=tenant_id,
             prompt=Prompt(self.prompt),
@@ -79,6 +88,8 @@ class JobDTO:
             ),
             batch_id=batch_id,
             job_id=self.job_id,
+            options=self.options,
+            request_digest=self.request_digest,
         )
 
 
@@ -114,6 +125,8 @@ class JobStatusDTO:
     finished_at: datetime | None
     updated_at: datetime
     deadline_at: datetime
+    tool_calls: Sequence[Mapping[str, Any]] | None = field(default=None, repr=False)
+    reasoning: str | None = field(default=None, repr=False)
 
     @classmethod
     def of(cls, job: Job) -> "JobStatusDTO":
@@ -148,6 +161,9 @@ class BatchDTO:
     created_at: datetime
     job_ids: tuple[JobId, ...] = ()
     """In submission order. Set only in the response to the submission."""
+    cost_nanos: int = 0
+    """Of its jobs and their retries."""
+    cancelled_at: datetime | None = None
 
 
 def _deadline(seconds: float) -> timedelta:

@@ -15,16 +15,21 @@ from gateway.application.ports.message_publisher import MessagePublisher
 from gateway.domain.entities.job import DEFAULT_MAX_RETRIES, Job
 from gateway.domain.repositories.job_repository import JobAttempt, JobFilter, JobRepository
 from gateway.domain.repositories.job_retry_repository import JobRetryRepository
+from gateway.domain.services.job_steps import with_decisions
 from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.domain.value_objects.plain_json import validate_json_object
 from llm_worker.domain.repositories.llm_budget_repository import LLMBudgetRepository
+from llm_worker.domain.value_objects.job_options import Json
 from shared.kernel.clock import Clock, utc_now
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import DomainError, Invalid
 from shared.kernel.ids import TenantId, new_id
+from shared.persistence.contention import retry_on_contention
 
 MAX_BATCH_SIZE = 1000
 _MAX_METADATA_SIZE = 10_000
+_CANCELLED_AT_ONCE = 200
+_MAX_ATTEMPTS = 10_000
 
 
 class InvalidBatch(Invalid):
@@ -74,8 +79,8 @@ class JobService:
         job = self._build_job(dto, await self._budget.check())
         return await self._enqueue(job)
 
-    async def submit_jobs(self, dtos: Sequence[JobDTO]) -> Sequence[JobStatusDTO | Invalid]:
-        """Submit the valid jobs. Return each job's status, or its validation error.
+    async def submit_jobs(self, dtos: Sequence[JobDTO]) -> Sequence[JobStatusDTO | DomainError]:
+        """Submit the valid jobs. Return each job's status, or its own error.
 
         Raises:
             LLMBudgetSpent: as `submit_job`.
@@ -116,6 +121,29 @@ class JobService:
         job = await self._job_repository.get_for_change(job_id)
         if job.status is JobStatus.CANCELLED:
             return JobStatusDTO.of(job)
+        return await self._cancel(job)
+
+    async def cancel_batch_part(self, batch_id: UUID) -> bool:
+        """Close a batch, and cancel some of its jobs and retries. Return whether there were any."""
+        await self._job_repository.close_batch(batch_id)
+        jobs = await self._job_repository.unfinished_in_batch(batch_id, limit=_CANCELLED_AT_ONCE)
+        for job in jobs:
+            await self._cancel(job)
+        return bool(jobs)
+
+    async def join_job(self, request_digest: UUID, within: timedelta) -> JobStatusDTO | None:
+        """Wait for the job of an equal request, unless it finished longer ago than ``within``."""
+        job = await self._job_repository.add_waiter(request_digest, finished_within=within)
+        return JobStatusDTO.of(job) if job else None
+
+    async def leave_job(self, job_id: JobId) -> None:
+        """Stop waiting for a job, and cancel it if it is unfinished and nobody else waits."""
+        if await self._job_repository.remove_waiter(job_id) <= 0:
+            job = await self._job_repository.get(job_id)
+            if not job.status.is_final:
+                await self._cancel(job)
+
+    async def _cancel(self, job: Job) -> JobStatusDTO:
         job.cancel(at=self._now())
         await self._job_repository.save(job)
         if job.callback_url is not None:
@@ -132,6 +160,10 @@ class JobService:
         """Raises `JobNotFound`."""
         return (await self._job_repository.get(job_id)).prompt.content
 
+    async def get_messages(self, job_id: JobId) -> Sequence[Json]:
+        """Return the messages of a job that has more than a prompt. Raises `JobNotFound`."""
+        return (await self._job_repository.get(job_id)).options.messages
+
     async def list_attempts(
         self, job_id: JobId, *, limit: int = 50, cursor: str | None = None
     ) -> Page[JobAttempt]:
@@ -147,6 +179,18 @@ class JobService:
             job_id, limit=paging.fetch_limit, after=paging.after.get("number", 0)
         )
         return paging.page(found, lambda attempt: [attempt.number])
+
+    async def get_last_output(self, job_id: JobId) -> str:
+        """Return what the model wrote in the job's last attempt."""
+        attempts = await self._job_repository.list_attempts(job_id, limit=_MAX_ATTEMPTS)
+        return (attempts[-1].output if attempts else None) or ""
+
+    async def list_steps(
+        self, job_id: JobId, *, limit: int = 50, cursor: str | None = None
+    ) -> Page[JobAttempt]:
+        """List a page of `list_attempts`, with the router's decisions that needed no model."""
+        page = await self.list_attempts(job_id, limit=limit, cursor=cursor)
+        return Page(tuple(with_decisions(page.data)), page.next_cursor)
 
     async def retry_job(self, job_id: JobId) -> JobStatusDTO:
         """Submit a copy of a finished job. The copy's ``retry_of`` is the original's id.
@@ -167,14 +211,19 @@ class JobService:
         await self._enqueue_all([job.copy_for_retry(at=self._now()) for job in jobs])
 
     async def submit_batch(
-        self, dtos: Sequence[JobDTO], metadata: Mapping[str, Any] | None = None
+        self,
+        dtos: Sequence[JobDTO],
+        metadata: Mapping[str, Any] | None = None,
+        *,
+        add_to: UUID | None = None,
     ) -> BatchDTO:
-        """Submit up to 1000 jobs atomically.
+        """Submit up to 1000 jobs atomically, as a new batch or as more jobs of ``add_to``.
 
         Raises:
             InvalidBatch: the size is wrong, or a job is invalid; then ``data`` has its
                 ``index`` and its error code as ``reason``.
             InvalidData: the batch's metadata is too large or not plain JSON.
+            BatchNotFound, BatchCancelled: ``add_to`` takes no jobs.
             LLMBudgetSpent: as `submit_job`.
         """
         if not 1 <= len(dtos) <= MAX_BATCH_SIZE:
@@ -182,13 +231,18 @@ class JobService:
         batch_metadata = validate_json_object(
             metadata or {}, field="metadata", longest=_MAX_METADATA_SIZE
         )
-        batch_id = new_id()
+        batch_id = add_to or new_id()
         deadline_extension = await self._budget.check()
         jobs = [
             self._build_batch_job(dto, index, batch_id, deadline_extension)
             for index, dto in enumerate(dtos)
         ]
-        await self._job_repository.create_batch(batch_id, total=len(jobs), metadata=batch_metadata)
+        if add_to is None:
+            await self._job_repository.create_batch(
+                batch_id, total=len(jobs), metadata=batch_metadata
+            )
+        else:
+            await self._job_repository.extend_batch(batch_id, added=len(jobs))
         await self._enqueue_all(jobs)
         return replace(await self.get_batch(batch_id), job_ids=tuple(job.id for job in jobs))
 
@@ -202,6 +256,8 @@ class JobService:
             counts=batch.counts,
             metadata=batch.metadata,
             created_at=batch.created_at,
+            cost_nanos=batch.cost_nanos,
+            cancelled_at=batch.cancelled_at,
         )
 
     async def _enqueue(self, job: Job) -> JobStatusDTO:
@@ -215,10 +271,10 @@ class JobService:
         for job in jobs:
             await self._message_publisher.publish_task(job.id, priority=job.priority)
 
-    def _build_job_or_error(self, dto: JobDTO, extension: timedelta) -> Job | Invalid:
+    def _build_job_or_error(self, dto: JobDTO, extension: timedelta) -> Job | DomainError:
         try:
             return self._build_job(dto, extension)
-        except Invalid as error:
+        except DomainError as error:
             return error
 
     def _build_batch_job(
@@ -256,6 +312,23 @@ class JobUnitOfWork(Protocol):
 
 
 JobUnitOfWorkFactory: TypeAlias = Callable[[TenantId], AbstractAsyncContextManager[JobUnitOfWork]]
+
+
+async def cancel_batch(
+    open_work: JobUnitOfWorkFactory, tenant_id: TenantId, batch_id: UUID
+) -> BatchDTO:
+    """Cancel a batch in short transactions, beside its workers. Raises `BatchNotFound`."""
+
+    async def cancel_part() -> BatchDTO | None:
+        async with open_work(tenant_id) as work:
+            has_more = await work.jobs.cancel_batch_part(batch_id)
+            batch = None if has_more else await work.jobs.get_batch(batch_id)
+            await work.commit()
+        return batch
+
+    while (batch := await retry_on_contention(cancel_part)) is None:
+        pass
+    return batch
 
 
 def _parse_attempt_number(text: str) -> int:

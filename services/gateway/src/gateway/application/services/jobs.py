@@ -7,28 +7,32 @@ database connection is held while waiting.
 
 import asyncio
 import secrets
-from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
-from contextlib import AbstractAsyncContextManager
+from collections.abc import AsyncGenerator, AsyncIterator, Awaitable, Callable, Mapping, Sequence
+from contextlib import AbstractAsyncContextManager, asynccontextmanager, nullcontext
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import Any, NamedTuple, Protocol, TypeAlias
+from uuid import UUID
 
 import orjson
 
 from gateway.application.dto.job_dto import BatchDTO, JobDTO, JobStatusDTO
 from gateway.application.ports.cache_client import CacheClient
-from gateway.application.ports.idempotency import KeyRecord
+from gateway.application.ports.idempotency import KeyRecord, KeyTaken
+from gateway.application.services.job_files import JobFiles
 from gateway.application.services.job_service import InvalidBatch, JobUnitOfWorkFactory
-from gateway.application.ttl_cache import TtlCache
 from gateway.domain.entities.job import DEFAULT_MAX_RETRIES, InvalidJob, Job, JobNotFound, Pipeline
 from gateway.domain.value_objects.job_id import JobId
 from llm_worker.application.ports.llm_settings import LLMSettingNames
+from llm_worker.domain.value_objects.job_options import NO_OPTIONS, NO_TEMPLATE
 from shared.cache.port import Cache, SubscriptionBuffer
 from shared.jobs import ENDED, job_topic_pattern, progress_topic, topic
 from shared.kernel.batcher import MAX_BATCH_SIZE, Batcher
 from shared.kernel.clock import Clock, utc_now
 from shared.kernel.errors import DomainError, Invalid, Unavailable
 from shared.kernel.ids import TenantId, new_id_numbers
+from shared.kernel.ttl_cache import TtlCache
+from shared.persistence.database import CommitUnclear
 from shared.security.addresses import AllowedHosts
 
 _CACHE_TTL = timedelta(seconds=10)
@@ -76,8 +80,14 @@ def _unknown(dto: JobDTO, names: LLMSettingNames) -> Invalid | None:
     if dto.agent_config_name is not None and dto.agent_config_name not in names.agents:
         return UnknownAgentConfig(field="agent_config_name")
     # in the multi-agent pipeline each agent has its own template
-    if dto.pipeline is Pipeline.SINGLE and dto.template_name not in names.templates:
-        return UnknownTemplate(field="template_name")
+    if dto.pipeline is Pipeline.MULTI or dto.template_name == NO_TEMPLATE:
+        return None
+    version = dto.options.template_version
+    if version is None:
+        is_known = dto.template_name in names.templates
+        return None if is_known else UnknownTemplate(field="template_name")
+    if (dto.template_name, version) not in names.template_versions:
+        return UnknownTemplate("The template has no such version.", field="template_version")
     return None
 
 
@@ -112,7 +122,9 @@ class JobSubmissions:
         default_needs_moderation: bool = False,
         now: Clock = utc_now,
         callback_hosts: AllowedHosts | None = None,
+        files: JobFiles | None = None,
     ) -> None:
+        self._files = files
         self._callback_hosts = callback_hosts
         self._insert_jobs = accept_freely
         self._default_max_retries = default_max_retries
@@ -131,7 +143,10 @@ class JobSubmissions:
         """
         dto = self._with_default_moderation(dto)
         await self._check(tenant_id, dto)
-        return await self._batcher.submit(tenant_id, _Submission(dto, key))
+        if not _has_files(dto):
+            return await self._batcher.submit(tenant_id, _Submission(dto, key))
+        async with self._with_stored_files(tenant_id, [dto]) as [stored]:
+            return await self._batcher.submit(tenant_id, _Submission(stored, key))
 
     async def submit_batch(
         self,
@@ -139,6 +154,8 @@ class JobSubmissions:
         dtos: Sequence[JobDTO],
         metadata: Mapping[str, Any],
         key_of: Callable[[BatchDTO], KeyRecord] | None = None,
+        *,
+        add_to: UUID | None = None,
     ) -> BatchDTO:
         """Submit jobs atomically. They are committed when this returns.
 
@@ -152,12 +169,39 @@ class JobSubmissions:
                 await self._check(tenant_id, dto)
             except Invalid as error:
                 raise InvalidBatch.by(error, index) from error
-        async with self._open_work(tenant_id) as work:
-            batch = await work.jobs.submit_batch(dtos, metadata)
+        async with (
+            self._with_stored_files(tenant_id, dtos, is_batch=True) as stored,
+            self._open_work(tenant_id) as work,
+        ):
+            batch = await work.jobs.submit_batch(stored, metadata, add_to=add_to)
             if key_of:
                 await work.add_keys(key_of(batch))
             await work.commit()
         return batch
+
+    @asynccontextmanager
+    async def _with_stored_files(
+        self, tenant_id: TenantId, dtos: Sequence[JobDTO], *, is_batch: bool = False
+    ) -> AsyncIterator[Sequence[JobDTO]]:
+        """Store the jobs' files, and delete them again if the jobs are surely not stored."""
+        files = self._files
+        if files is None:
+            yield dtos
+            return
+        stored: list[JobDTO] = []
+        try:
+            for dto in dtos:
+                options = await files.keep(tenant_id, dto.options) if _has_files(dto) else None
+                stored.append(replace(dto, options=options) if options else dto)
+            yield stored
+        except CommitUnclear:
+            raise
+        except (DomainError, KeyTaken) as error:
+            paths = [path for each in stored for path in each.options.file_paths]
+            await files.discard(tenant_id, paths)
+            if is_batch and isinstance(error, Invalid) and len(stored) < len(dtos):
+                raise InvalidBatch.by(error, len(stored)) from error
+            raise
 
     def _with_default_moderation(self, dto: JobDTO) -> JobDTO:
         if dto.pipeline is Pipeline.MULTI and dto.needs_moderation is None:
@@ -227,6 +271,10 @@ class JobSubmissions:
         except Exception as error:  # noqa: BLE001 - the batcher raises it in the submitter's task
             return error
         return status
+
+
+def _has_files(dto: JobDTO) -> bool:
+    return dto.options is not NO_OPTIONS and any("data" in part for part in dto.options.parts())
 
 
 class JobStatusReader:
@@ -337,6 +385,12 @@ class JobWatcher:
         """Subscribe to a job's notifications, for `until_ended`."""
         return self._cache.subscribe(topic(tenant_id, job_id))
 
+    def subscribe_to_text(
+        self, tenant_id: TenantId, job_id: JobId
+    ) -> AbstractAsyncContextManager[SubscriptionBuffer]:
+        """Subscribe to a job's notifications and its text, for `stream_updates`."""
+        return self._cache.subscribe(topic(tenant_id, job_id), progress_topic(tenant_id, job_id))
+
     async def until_ended(
         self,
         tenant_id: TenantId,
@@ -370,27 +424,32 @@ class JobWatcher:
             not (job.status.is_final or self._stopping.is_set()) and (now := loop.time()) < deadline
         ):
             message = await subscription.next(min(timedelta(seconds=deadline - now), self._poll))
-            notification = {} if message is None else orjson.loads(message)
-            if notification.get("ended", {}).keys() == ENDED:
-                return job.completed(notification["run"], notification["ended"])
-            job = await self._refresh(tenant_id, job)
+            job = _completed(job, message) or await self._refresh(tenant_id, job)
         return job
 
     async def stream_updates(
-        self, tenant_id: TenantId, job: JobStatusDTO, *, seen: str | None, lasting: timedelta
-    ) -> AsyncIterator[JobUpdate]:
+        self,
+        tenant_id: TenantId,
+        job: JobStatusDTO,
+        *,
+        seen: str | None,
+        lasting: timedelta,
+        heard: SubscriptionBuffer | None = None,
+    ) -> AsyncGenerator[JobUpdate, None]:
         """Stream a job's status changes and text until it finishes or ``lasting`` has passed.
 
         The current status comes first, unless its id equals ``seen``. The final status is always
-        sent.
+        sent. ``heard`` is a subscription that was opened before ``job`` was read. It misses no
+        text, and the start of a run is then not reported.
         """
         loop = asyncio.get_running_loop()
         deadline = loop.time() + lasting.total_seconds()
         discarded: tuple[int, int] | None = None
-        topics = topic(tenant_id, job.job_id), progress_topic(tenant_id, job.job_id)
-        async with self._cache.subscribe(*topics) as subscription:
-            while True:
+        opened = nullcontext(heard) if heard else self.subscribe_to_text(tenant_id, job.job_id)
+        async with opened as subscription:
+            if heard is None:
                 job = await self._refresh(tenant_id, job)
+            while True:
                 if status_event_id(job) != seen or job.status.is_final:
                     seen = status_event_id(job)
                     yield StatusUpdate(job)
@@ -399,7 +458,10 @@ class JobWatcher:
                         return
                     message = await subscription.next(self._poll)
                     text = None if message is None else _parse_text_update(message)
+                    if text is None and heard and _is_start(message):
+                        continue
                     if text is None:
+                        job = _completed(job, message) or await self._refresh(tenant_id, job)
                         break
                     if text.run < job.run or (text.run, text.attempt) == discarded:
                         continue
@@ -414,6 +476,17 @@ class JobWatcher:
             return await self._status_reader.get_uncached(tenant_id, known.job_id)
         except Unavailable:  # keep watching through a database restart
             return known
+
+
+def _completed(job: JobStatusDTO, message: bytes | None) -> JobStatusDTO | None:
+    """Return the completed job if a notification holds all that has changed."""
+    notification = {} if message is None else orjson.loads(message)
+    is_whole = notification.get("ended", {}).keys() == ENDED
+    return job.completed(notification["run"], notification["ended"]) if is_whole else None
+
+
+def _is_start(message: bytes | None) -> bool:
+    return message is not None and orjson.loads(message).get("status") == "PROCESSING"
 
 
 def _parse_text_update(message: bytes) -> TextReset | TextDelta | None:

@@ -13,9 +13,9 @@ from gateway.application.ports.webhooks import (
     PaymentEndpoint,
     PaymentEndpointSource,
 )
-from gateway.application.ttl_cache import TtlCache
 from shared.kernel.errors import NotFound, Unauthorized
 from shared.kernel.ids import ChannelId, TenantId
+from shared.kernel.ttl_cache import TtlCache
 from shared.security.signatures import hmac_sha512_matches, hub_signature_matches
 
 SECRET_CACHE_TTL = timedelta(seconds=10)

@@ -1,6 +1,6 @@
 """The job aggregate: one LLM request and its life cycle."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, fields
 from datetime import datetime, timedelta
 from enum import StrEnum
@@ -19,6 +19,7 @@ from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.domain.value_objects.plain_json import validate_json_object
 from gateway.domain.value_objects.prompt import Prompt
+from llm_worker.domain.value_objects.job_options import NO_OPTIONS, NO_TEMPLATE, JobOptions
 from shared.kernel import limits
 from shared.kernel.clock import utc_now
 from shared.kernel.errors import Conflict, Detail, Invalid, NotFound
@@ -106,10 +107,17 @@ class Job(Aggregate):
     """If true, text is streamed to watchers as the model writes it."""
     retry_of: JobId | None = None
     batch_id: UUID | None = None
+    options: JobOptions = NO_OPTIONS
+    """If it has messages, ``prompt`` is only shown in the console."""
+    request_digest: UUID | None = None
+    """Identifies the HTTP request, so that a client which sends it again finds this job."""
     status: JobStatus = JobStatus.QUEUED
     run: int = 0
     """Fencing token: each start increments it, and writes from earlier runs are rejected."""
     result: str | None = None
+    tool_calls: Sequence[Mapping[str, Any]] | None = None
+    reasoning: str | None = None
+    """The block of reasoning that was removed from the model's last answer."""
     agent_type: AgentRole | None = None
     moderation: Mapping[str, Any] | None = None
     template_version: int | None = None
@@ -152,6 +160,8 @@ class Job(Aggregate):
         retry_of: JobId | None = None,
         batch_id: UUID | None = None,
         job_id: JobId | None = None,
+        options: JobOptions = NO_OPTIONS,
+        request_digest: UUID | None = None,
     ) -> "Job":
         """Create a queued job.
 
@@ -174,13 +184,17 @@ class Job(Aggregate):
                 agent_config_name=agent_config_name,
                 fallback_on_error=fallback_on_error,
             )
+        elif options is not NO_OPTIONS:
+            _check_multi_options(options, fallback_on_error=fallback_on_error)
+        if template_name != NO_TEMPLATE or not options.messages:
+            _validate_name(template_name, field="template_name")
 
         job = cls(
             id=job_id or JobId.new(),
             tenant_id=tenant_id,
             prompt=prompt,
             config_name=_validate_name(config_name, field="config_name"),
-            template_name=_validate_name(template_name, field="template_name"),
+            template_name=template_name,
             created_at=at,
             updated_at=at,
             deadline_at=at + deadline,
@@ -201,6 +215,8 @@ class Job(Aggregate):
             retry_of=retry_of,
             batch_id=batch_id,
             max_retries=max_retries,
+            options=options,
+            request_digest=request_digest,
         )
         job._record(
             JobCreated(
@@ -241,6 +257,7 @@ class Job(Aggregate):
             max_retries=self.max_retries,
             deadline=self.deadline_at - self.created_at,
             retry_of=self.id,
+            options=self.options,
         )
 
     @property
@@ -251,6 +268,7 @@ class Job(Aggregate):
         """Return the job's fields as JSON values."""
         values = {each.name: getattr(self, each.name) for each in fields(self) if each.init}
         values["prompt"] = self.prompt.content
+        values["options"] = self.options.to_json()
         return {name: json_value(value) for name, value in values.items()}
 
     def start(self, *, at: datetime) -> int:
@@ -365,6 +383,18 @@ def _reject_multi_options(**options: object) -> None:
     for name, value in options.items():
         if value:
             raise InvalidJob(f"{name} requires pipeline=multi", field=name)
+
+
+def _check_multi_options(options: JobOptions, *, fallback_on_error: bool) -> None:
+    for name in ("tools", "template_version"):
+        if getattr(options, name):
+            raise InvalidJob(f"{name} requires pipeline=single", field=name)
+    if options.messages and options.messages[-1]["role"] != "user":
+        raise InvalidJob("pipeline=multi needs a user's message at the end", field="messages")
+    if options.response_format and fallback_on_error:
+        raise InvalidJob(
+            "the fallback agent's apology cannot fit a response_format", field="fallback_on_error"
+        )
 
 
 def _check_range(field: str, value: int, minimum: int, maximum: int) -> None:

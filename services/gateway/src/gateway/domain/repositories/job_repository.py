@@ -2,13 +2,14 @@
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any, Protocol
 from uuid import UUID
 
 from gateway.domain.entities.job import Job
 from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
+from shared.jobs import RouteReason
 from shared.kernel.errors import Conflict, NotFound
 from shared.kernel.ids import TenantId
 
@@ -21,6 +22,11 @@ class JobVersionConflict(Conflict):
 class BatchNotFound(NotFound):
     code = "job_batch_not_found"
     message = "There is no such batch."
+
+
+class BatchCancelled(Conflict):
+    code = "job_batch_cancelled"
+    message = "The batch is cancelled, so it takes no more jobs."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -46,6 +52,9 @@ class JobBatch:
     created_at: datetime
     counts: Mapping[JobStatus, int]
     """Statuses without jobs are omitted."""
+    cost_nanos: int = 0
+    """Of its jobs and their retries."""
+    cancelled_at: datetime | None = None
 
     @property
     def finished(self) -> int:
@@ -70,6 +79,10 @@ class JobAttempt:
     outcome: str
     """``ok``, the code of an error, or ``interrupted``."""
     error: str | None
+    output: str | None = None
+    verdict: str | None = None
+    route_reason: RouteReason | None = None
+    """Why the router chose the agent, if it called no model."""
 
 
 class JobRepository(Protocol):
@@ -89,7 +102,30 @@ class JobRepository(Protocol):
     async def create_batch(
         self, batch_id: UUID, *, total: int, metadata: Mapping[str, Any]
     ) -> None:
-        """Insert the batch that jobs created afterwards may belong to."""
+        """Insert the batch that jobs created afterwards may belong to.
+
+        It keeps the prompt templates that are published now.
+        """
+        ...
+
+    async def extend_batch(self, batch_id: UUID, *, added: int) -> None:
+        """Raise a batch's total, and lock it. Raises `BatchNotFound` and `BatchCancelled`."""
+        ...
+
+    async def close_batch(self, batch_id: UUID) -> None:
+        """Mark a batch as cancelled, if it exists and is not yet."""
+        ...
+
+    async def unfinished_in_batch(self, batch_id: UUID, *, limit: int) -> Sequence[Job]:
+        """Load and lock unfinished jobs of a batch, and retries of its jobs."""
+        ...
+
+    async def add_waiter(self, request_digest: UUID, *, finished_within: timedelta) -> Job | None:
+        """Count one more waiter of a request's job that is unfinished or has just finished."""
+        ...
+
+    async def remove_waiter(self, job_id: JobId) -> int:
+        """Return how many waiters are left, and lock the job."""
         ...
 
     async def find(self, job_id: JobId) -> Job | None: ...

@@ -2,12 +2,14 @@
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import fields
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID
 
 from sqlalchemy import (
+    CTE,
     ColumnElement,
+    Update,
     any_,
     bindparam,
     case,
@@ -24,6 +26,7 @@ from sqlalchemy.dialects.postgresql import UUID as PG_UUID
 from gateway.application.ports.idempotency import KeyRecord
 from gateway.domain.entities.job import Job, JobNotFound, Pipeline
 from gateway.domain.repositories.job_repository import (
+    BatchCancelled,
     BatchNotFound,
     JobAttempt,
     JobBatch,
@@ -34,7 +37,11 @@ from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.domain.value_objects.prompt import Prompt
 from gateway.infrastructure.persistence.idempotency import INSERT_KEYS_SQL, record_arrays
+from llm_worker.domain.value_objects.job_options import JobOptions
 from llm_worker.infrastructure.persistence.llm_budget_repository import BLOCKING_BUDGET_SQL
+from llm_worker.infrastructure.persistence.prompt_template_repository import (
+    SqlPromptTemplateRepository,
+)
 from shared.jobs import ERASED_TEXT, run_task
 from shared.kernel.ids import TenantId
 from shared.messaging.fair_pick import CLOCK
@@ -51,17 +58,18 @@ from shared.persistence.unit_of_work import Transaction
 _INSERT = """
     INSERT INTO jobs (tenant_id, id, prompt, config_name, template_name, pipeline, context,
                       variables, needs_moderation, stream, priority, metadata, callback_url,
-                      agent_config_name, fallback_on_error,
+                      agent_config_name, fallback_on_error, options, file_paths, request_digest,
                       retry_of, batch_id, max_retries, created_at, updated_at, deadline_at)
     SELECT :tenant, j.id, j.prompt, j.config_name, j.template_name, j.pipeline, j.context,
            j.variables, j.needs_moderation, j.stream, j.priority, j.metadata, j.callback_url,
-           j.agent_config_name, j.fallback_on_error,
+           j.agent_config_name, j.fallback_on_error, j.options, j.file_paths, j.request_digest,
            j.retry_of, j.batch_id, j.max_retries, clock.now, clock.now,
            clock.now + make_interval(secs => j.deadline)
     FROM clock, jsonb_to_recordset(:jobs) AS j (
         id uuid, prompt text, config_name text, template_name text, pipeline text, context jsonb,
         variables jsonb, needs_moderation boolean, stream boolean, priority smallint,
         agent_config_name text, fallback_on_error boolean,
+        options text, file_paths text[], request_digest uuid,
         metadata jsonb, callback_url text, retry_of uuid, batch_id uuid, max_retries integer,
         deadline double precision)
     RETURNING created_at
@@ -112,7 +120,51 @@ class SqlJobRepository:
         self, batch_id: UUID, *, total: int, metadata: Mapping[str, Any]
     ) -> None:
         row = {"tenant_id": self.tenant_id, "id": batch_id, "total": total, "metadata": metadata}
+        templates = SqlPromptTemplateRepository(self._tx.connection, self.tenant_id)
+        row["template_ids"] = await templates.published_ids()
         await self._tx.connection.execute(insert(job_batches).values(row))
+
+    async def extend_batch(self, batch_id: UUID, *, added: int) -> None:
+        change = self._update_batch(batch_id).values(total=job_batches.c.total + added)
+        found = await self._tx.connection.execute(change.returning(job_batches.c.cancelled_at))
+        batch = found.one_or_none()
+        if batch is None:
+            raise BatchNotFound
+        if batch.cancelled_at is not None:
+            raise BatchCancelled
+
+    async def close_batch(self, batch_id: UUID) -> None:
+        change = self._update_batch(batch_id).where(job_batches.c.cancelled_at.is_(None))
+        await self._tx.connection.execute(change.values(cancelled_at=NOW))
+
+    async def unfinished_in_batch(self, batch_id: UUID, *, limit: int) -> Sequence[Job]:
+        query = select(jobs).where(
+            jobs.c.tenant_id == self.tenant_id,
+            jobs.c.id.in_(select(self._with_retries(batch_id).c.id)),
+            jobs.c.finished_at.is_(None),
+        )
+        # oldest first, since those are about to run
+        locked = query.order_by(jobs.c.id).limit(limit).with_for_update(key_share=True, of=jobs)
+        return [self._load(row) for row in (await self._tx.connection.execute(locked)).mappings()]
+
+    async def add_waiter(self, request_digest: UUID, *, finished_within: timedelta) -> Job | None:
+        is_recent = jobs.c.finished_at.is_(None) | (jobs.c.finished_at + finished_within > NOW)
+        same_request = (
+            select(jobs.c.id)
+            .where(jobs.c.request_digest == request_digest, is_recent)
+            .where(jobs.c.status != JobStatus.CANCELLED)
+            # equal requests that are all repeated get a job each
+            .order_by(jobs.c.finished_at.desc().nulls_first(), jobs.c.waiters, jobs.c.id.desc())
+            .limit(1)
+            .correlate(None)
+        )
+        change = self._change_waiters(same_request.scalar_subquery(), 1).returning(jobs)
+        row = (await self._tx.connection.execute(change)).mappings().one_or_none()
+        return None if row is None else self._load(row)
+
+    async def remove_waiter(self, job_id: JobId) -> int:
+        change = self._change_waiters(job_id, -1).returning(jobs.c.waiters)
+        return await self._tx.connection.scalar(change) or 0
 
     async def find(self, job_id: JobId) -> Job | None:
         return await self._one(job_id)
@@ -199,13 +251,31 @@ class SqlJobRepository:
             .group_by(jobs.c.status)
             .order_by(jobs.c.status)
         )
+        cost = select(func.sum(self._with_retries(batch_id).c.cost_nanos))
         return JobBatch(
+            cost_nanos=int(await self._tx.connection.scalar(cost) or 0),
+            cancelled_at=batch.cancelled_at,
             id=UUID(str(batch.id)),
             total=batch.total,
             metadata=batch.metadata,
             created_at=batch.created_at,
             counts={JobStatus(status): count for status, count in counted},
         )
+
+    def _update_batch(self, batch_id: UUID) -> Update:
+        return update(job_batches).where(
+            job_batches.c.tenant_id == self.tenant_id, job_batches.c.id == batch_id
+        )
+
+    def _with_retries(self, batch_id: UUID) -> CTE:
+        """Select a batch's jobs, their retries, and the retries of those."""
+        columns = select(jobs.c.id, jobs.c.cost_nanos)
+        found = columns.where(jobs.c.batch_id == batch_id).cte("found", recursive=True)
+        return found.union_all(columns.where(jobs.c.retry_of == found.c.id))
+
+    def _change_waiters(self, job_id: object, by: int) -> Update:
+        match = (jobs.c.tenant_id == self.tenant_id, jobs.c.id == job_id)
+        return update(jobs).where(*match).values(waiters=jobs.c.waiters + by)
 
     async def _one(self, job_id: JobId, *, lock: bool = False) -> Job | None:
         query = select(jobs).where(jobs.c.tenant_id == self.tenant_id, jobs.c.id == job_id)
@@ -271,7 +341,7 @@ def _conditions(filters: JobFilter) -> list[ColumnElement[bool]]:
 
 
 def _insert_values(job: Job) -> dict[str, Any]:
-    return {
+    values = {
         "id": job.id,
         "prompt": job.prompt.content,
         "config_name": job.config_name,
@@ -290,7 +360,11 @@ def _insert_values(job: Job) -> dict[str, Any]:
         "batch_id": job.batch_id,
         "max_retries": job.max_retries,
         "deadline": (job.deadline_at - job.created_at).total_seconds(),
+        "request_digest": job.request_digest,
     }
+    if options := job.options.to_json():
+        values.update(options=options, file_paths=job.options.file_paths or None)
+    return values
 
 
 def _update_values(job: Job) -> dict[str, Any]:
@@ -336,7 +410,11 @@ def _to_job(row: Mapping[Any, Any]) -> Job:
         batch_id=None if row["batch_id"] is None else UUID(str(row["batch_id"])),
         status=JobStatus(row["status"]),
         run=row["run"],
+        options=JobOptions.from_json(row["options"]),
+        request_digest=row["request_digest"],
         result=row["result"],
+        tool_calls=row["tool_calls"],
+        reasoning=row["reasoning"],
         agent_type=row["agent_type"],
         moderation=row["moderation"],
         template_version=row["template_version"],

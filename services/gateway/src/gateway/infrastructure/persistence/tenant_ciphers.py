@@ -4,9 +4,9 @@ from datetime import timedelta
 
 from sqlalchemy import text
 
-from gateway.application.ttl_cache import TtlCache
 from shared.kernel.errors import NotFound
 from shared.kernel.ids import TenantId
+from shared.kernel.ttl_cache import TtlCache
 from shared.persistence.database import Database, SystemRole, system_transaction
 from shared.security.crypto import KeyRing, TenantCipher
 

@@ -57,8 +57,11 @@ async def job_page(view: CurrentView, job_id: UUID) -> Response:
     job = await view.job_looks.get(view.tenant_id, JobId.of(job_id))
     async with view.open_jobs(view.tenant_id) as work:
         prompt = await work.jobs.get_prompt(job.job_id)
-        attempts = await work.jobs.list_attempts(job.job_id, limit=MAX_PAGE_SIZE)
-    return await view.page("console/jobs/job.html", job=job, prompt=prompt, attempts=attempts.data)
+        messages = await work.jobs.get_messages(job.job_id)
+        steps = await work.jobs.list_steps(job.job_id, limit=MAX_PAGE_SIZE)
+    return await view.page(
+        "console/jobs/job.html", job=job, prompt=prompt, messages=messages, steps=steps.data
+    )
 
 
 @router.post("/{job_id}/retry")

@@ -13,7 +13,7 @@ from pydantic import BeforeValidator
 
 from gateway.application.dto.job_dto import BatchDTO, JobStatusDTO
 from gateway.application.ports.idempotency import KeyRecord, KeyRecordFactory, StoredResponse
-from gateway.application.services.job_service import JobUnitOfWorkFactory
+from gateway.application.services.job_service import JobUnitOfWorkFactory, cancel_batch
 from gateway.application.services.jobs import (
     JobStatusReader,
     JobSubmissions,
@@ -111,8 +111,8 @@ async def submit_job(
     `llm_budget_spent` if the daily budget is used up.
 
     An inactive configuration is replaced by its `fallbacks`, or else by the cheapest active one.
-    Moderation checks only `prompt`, and asking for it with `single` returns 422 `invalid_job`.
-    `metadata` holds at most 10,000 characters.
+    Input that the job cannot use returns 422 with the field's name, such as moderation with
+    `single`. `metadata` holds at most 10,000 characters.
     """
     container = get_container(request)
     if earlier is None:
@@ -167,24 +167,38 @@ async def submit_batch(
     response: Response,
     key: PendingKey = None,
 ) -> BatchAccepted:
-    """Submit a batch of up to 1000 jobs.
+    """Submit a batch of up to 1000 jobs, or add that many to one.
 
     Either all jobs are accepted or none. Returns 422 `invalid_job_batch` with the invalid job and
-    the reason, and 429 `llm_budget_spent` if the daily budget is used up.
+    the reason, 409 `job_batch_cancelled`, and 429 `llm_budget_spent` if the daily budget is used
+    up. A batch uses the prompt templates that were published when it began.
     """
     key_of = partial(_batch_key, key) if key else None
-    batch = await submissions.submit_batch(tenant, body.dtos(), body.metadata, key_of)
+    batch = await submissions.submit_batch(
+        tenant, body.dtos(), body.metadata, key_of, add_to=body.batch_id
+    )
     response.headers["location"] = _batch_url(batch)
-    return BatchAccepted.model_validate(batch)
+    return BatchAccepted.of(batch)
 
 
-@router.get("/v1/batches/{batch_id}", response_model=BatchResponse)
+@router.get("/v1/batches/{batch_id}")
 async def get_batch(
     batch_id: UUID, tenant: Reader, open_jobs: Service[JobUnitOfWorkFactory]
-) -> BatchDTO:
-    """Get a batch's progress. `/v1/jobs?batch_id=` lists its jobs."""
+) -> BatchResponse:
+    """Get a batch's progress and cost. `/v1/jobs?batch_id=` lists its jobs."""
     async with open_jobs(tenant) as work:
-        return await work.jobs.get_batch(batch_id)
+        return BatchResponse.of(await work.jobs.get_batch(batch_id))
+
+
+@router.post("/v1/batches/{batch_id}/cancel")
+async def cancel_job_batch(
+    batch_id: UUID, tenant: Writer, open_jobs: Service[JobUnitOfWorkFactory]
+) -> BatchResponse:
+    """Cancel a batch's unfinished jobs and retries.
+
+    Finished jobs keep their results, and the batch takes no more. Cancelling again is harmless.
+    """
+    return BatchResponse.of(await cancel_batch(open_jobs, tenant, batch_id))
 
 
 @router.get("/v1/jobs/{job_id}")
@@ -231,7 +245,7 @@ async def retry_job(
         async with open_jobs(tenant) as work:
             job = await work.jobs.retry_job(job_id)
             if key:
-                await work.add_keys(_job_key(key, job.job_id))
+                await work.add_keys(job_key(key, job.job_id))
             await work.commit()
     response.headers["location"] = job_url(job)
     return JobResponse.of(job)
@@ -248,6 +262,25 @@ async def list_job_attempts(
     """List the model calls made for a job, in order."""
     async with open_jobs(tenant) as work:
         page = await work.jobs.list_attempts(job_id, limit=limit, cursor=cursor)
+    return page_of(page, AttemptResponse.of)
+
+
+@router.get("/v1/jobs/{job_id}/steps")
+async def list_job_steps(
+    job_id: PathJobId,
+    tenant: Reader,
+    open_jobs: Service[JobUnitOfWorkFactory],
+    limit: Limit = 50,
+    cursor: Cursor = None,
+) -> PageOf[AttemptResponse]:
+    """List what each agent did for a job, in order.
+
+    These are its attempts, and the router's decisions that needed no model. Such a decision has an
+    empty `model` and the `number` of the next call, and does not count towards `limit`. A run's
+    steps appear when it ends.
+    """
+    async with open_jobs(tenant) as work:
+        page = await work.jobs.list_steps(job_id, limit=limit, cursor=cursor)
     return page_of(page, AttemptResponse.of)
 
 
@@ -290,7 +323,7 @@ async def wait_for_submitted_job(
     submissions = container.job_submissions
     watch = container.job_watch
     job_id = watch.new_id() if wait else JobId.new()
-    record = _job_key(key, job_id) if key else None
+    record = job_key(key, job_id) if key else None
     if wait == 0:
         return await submissions.submit(tenant, body.dto(job_id), record)
 
@@ -302,13 +335,13 @@ async def wait_for_submitted_job(
         )
 
 
-def _job_key(key: KeyRecordFactory, job_id: JobId) -> KeyRecord:
+def job_key(key: KeyRecordFactory, job_id: JobId) -> KeyRecord:
     """Build a job's key. It holds only the id, because a repeat reports the current state."""
     return key(StoredResponse(status=202, body=orjson.dumps({"job_id": str(job_id)})))
 
 
 def _batch_key(key: KeyRecordFactory, batch: BatchDTO) -> KeyRecord:
-    body = BatchAccepted.model_validate(batch).model_dump_json().encode()
+    body = BatchAccepted.of(batch).model_dump_json().encode()
     headers = {"content-type": "application/json", "location": _batch_url(batch)}
     return key(StoredResponse(status=202, body=body, headers=headers))
 
@@ -317,7 +350,11 @@ async def _original_job(
     statuses: JobStatusReader, tenant: TenantId, stored: StoredResponse
 ) -> JobStatusDTO:
     """Load the job that the first request with this idempotency key created."""
-    return await statuses.get(tenant, JobId.parse(orjson.loads(stored.body)["job_id"]))
+    return await statuses.get(tenant, keyed_job_id(stored))
+
+
+def keyed_job_id(stored: StoredResponse) -> JobId:
+    return JobId.parse(orjson.loads(stored.body)["job_id"])
 
 
 async def _wait_until_finished(

@@ -1,4 +1,4 @@
-"""HTTP fast path for WhatsApp webhooks and ``POST /v1/jobs``.
+"""HTTP fast path for WhatsApp webhooks, jobs and chat completions.
 
 A complete request received in one read skips ASGI. A fast path writes only success responses; for
 other requests and all errors, uvicorn gets the same bytes as it would without it.

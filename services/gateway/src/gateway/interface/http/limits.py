@@ -12,7 +12,7 @@ from gateway.interface import errors
 
 MAX_BODY_BYTES = 1_000_000
 MAX_BATCH_BODY_BYTES = 5_000_000
-"""Enough for 1000 jobs of 5 kB each."""
+"""Enough for 1000 jobs of 5 kB each. Only files may make a batch larger."""
 BATCH_PATH = "/v1/jobs/batch"
 MAX_PRODUCT_IMAGE_BYTES = 25_000_000
 MAX_SHEET_BYTES = 25_000_000
@@ -22,6 +22,12 @@ MAX_CHAT_FILE_BODY_BYTES = 22_000_000
 """The largest chat file in base64, plus its caption."""
 _MAX_CHAT_VALUES = MAX_BODY_BYTES
 """Only its file may make a message large: parsing 22 MB of small values would take 450 MB."""
+_JOB_VALUES = {
+    "/v1/jobs": MAX_BODY_BYTES,
+    "/v1/chat/completions": MAX_BODY_BYTES,
+    BATCH_PATH: MAX_BATCH_BODY_BYTES // 2,
+}
+"""The routes whose jobs may have files, with their limits in place of `_MAX_CHAT_VALUES`."""
 _CHAT = re.compile(
     r"/(?:v1/crm/tenants/[^/]+/conversations|simulator/api/tenants/[^/]+/customers)/[^/]+/messages"
 )
@@ -64,8 +70,8 @@ class RequestLimits:
             self._timeout_seconds if limit < MAX_CHAT_FILE_BYTES else _LARGE_BODY_TIMEOUT_SECONDS
         )
         receive = _LimitedReceive(receive, limit, timeout)
-        if _CHAT.fullmatch(scope["path"]):
-            receive = _with_few_values(receive)
+        if limit == MAX_CHAT_FILE_BODY_BYTES:
+            receive = _with_few_values(receive, _JOB_VALUES.get(scope["path"], _MAX_CHAT_VALUES))
         await self._app(scope, receive, send)
 
 
@@ -95,7 +101,7 @@ class _LimitedReceive:
         return message
 
 
-def _with_few_values(receive: Receive) -> Receive:
+def _with_few_values(receive: Receive, limit: int) -> Receive:
     """Wrap ``receive`` to refuse a JSON body with too many values, before it is parsed."""
     count = 0
 
@@ -103,8 +109,8 @@ def _with_few_values(receive: Receive) -> Receive:
         nonlocal count
         message = await receive()
         count += sum(message.get("body", b"").count(mark) for mark in b",[{")
-        if count > _MAX_CHAT_VALUES:
-            detail = f"The request body has more than {_MAX_CHAT_VALUES} values."
+        if count > limit:
+            detail = f"The request body has more than {limit} values."
             raise HTTPException(413, detail, {"connection": "close"})
         return message
 
@@ -112,9 +118,7 @@ def _with_few_values(receive: Receive) -> Receive:
 
 
 def _limit(scope: Scope) -> int:
-    if scope["path"] == BATCH_PATH:
-        return MAX_BATCH_BODY_BYTES
-    if _CHAT.fullmatch(scope["path"]):
+    if scope["path"] in _JOB_VALUES or _CHAT.fullmatch(scope["path"]):
         return MAX_CHAT_FILE_BODY_BYTES
     if _CONSOLE_FILES.fullmatch(scope["path"]):
         return MAX_CHAT_FILE_BYTES

@@ -83,6 +83,7 @@ from gateway.interface.console.whatsapp_templates import composer as template_co
 from gateway.interface.console.whatsapp_templates import settings as template_settings
 from gateway.interface.controllers import (
     agent_config_controller,
+    chat_completion_controller,
     health_controller,
     job_controller,
     job_retry_controller,
@@ -118,6 +119,7 @@ def include_routes(app: FastAPI) -> None:
     for router in (
         job_retry_controller.router,  # before /v1/jobs/{job_id}
         job_controller.router,
+        chat_completion_controller.router,
         *CRM_ROUTERS,
         stream_controller.router,
         wa_controller.router,

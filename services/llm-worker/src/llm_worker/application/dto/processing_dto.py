@@ -1,11 +1,14 @@
 """Requests, results and usage records of job processing."""
 
-from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from operator import attrgetter
-from typing import Any
+from typing import Any, Self
+from uuid import UUID
 
+from llm_worker.domain.value_objects.job_options import NO_OPTIONS, JobOptions
+from shared.jobs import RouteReason
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import TenantId
 from shared.kernel.record import record
@@ -26,8 +29,19 @@ class Attempt:
     cost_nanos: int
     """Billionths of a US dollar."""
     outcome: str
-    """``ok``, ``cancelled``, or the code of the error."""
+    """``ok``, ``cancelled``, or the code of the error, also of one found in the output."""
     error: str | None
+    output: str | None = field(default=None, repr=False)
+    """What the model wrote. It is not recorded for a chat, which has its journal."""
+    reasoning: str | None = field(default=None, repr=False)
+    """The block that was removed from the output."""
+    verdict: str | None = None
+    """The decision of moderation or of the router."""
+
+    def rejected(self, error: DomainError) -> Self:
+        """Return the attempt with the error that was found in its output, unless it had one."""
+        is_ok = self.outcome == "ok"
+        return replace(self, outcome=error.code, error=error.detail) if is_ok else self
 
 
 @dataclass(slots=True)
@@ -39,6 +53,10 @@ class RunRecord:
     template_name: str | None = None
     """The template that produced the result, or the last one that was tried."""
     template_version: int | None = None
+    route_reasons: dict[int, RouteReason] = field(default_factory=dict)
+    """The router's decisions without a model, by the position of the attempt that follows."""
+    tool_calls: Sequence[Mapping[str, Any]] | None = None
+    """The calls that the result asks the job's caller to make, in OpenAI's form."""
 
     @property
     def tokens_in(self) -> int:
@@ -73,6 +91,11 @@ class ProcessingRequest:
     """``None`` uses the agents named like ``config_name``."""
     fallback_on: Callable[[DomainError], bool] | None = None
     """Selects the model errors after which the fallback agent answers."""
+    options: JobOptions = NO_OPTIONS
+    """Its messages, if it has any, take the place of ``prompt``."""
+    context: Mapping[str, Any] = field(default_factory=dict, repr=False)
+    """For the single pipeline. The multi-agent pipeline takes it as an argument."""
+    batch_id: UUID | None = None
 
 
 @record

@@ -7,6 +7,7 @@ from typing import Any, NamedTuple, Protocol
 from uuid import UUID
 
 from llm_worker.application.dto.processing_dto import RunRecord
+from llm_worker.domain.value_objects.job_options import NO_OPTIONS, JobOptions
 from shared.kernel.ids import TenantId
 from shared.kernel.record import record
 from shared.messaging.port import Claim
@@ -37,6 +38,8 @@ class RunningJob:
     """Time until the job's deadline, measured when the run started."""
     reserve: timedelta = timedelta(0)
     """The `TryAgain.reserve` that the previous run left."""
+    options: JobOptions = NO_OPTIONS
+    batch_id: UUID | None = None
 
 
 class Run(NamedTuple):

@@ -26,6 +26,8 @@ class LLMSettingNames:
     """Published templates only."""
     agents: frozenset[str] = frozenset()
     """Published agent configurations only."""
+    template_versions: frozenset[tuple[str, int]] = frozenset()
+    """Every name with each of its versions, drafts included."""
 
 
 class DoubtTests(Protocol):

@@ -1,11 +1,12 @@
 """Job processing: select the models, render the prompts and run the agents."""
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import field
+from dataclasses import field, replace
 from datetime import timedelta
 from typing import Any, Protocol
 
 from llm_worker.application.dto.processing_dto import ProcessingRequest, ProcessingResult, RunRecord
+from llm_worker.application.ports.job_inputs import JobFiles, TemplateVersions
 from llm_worker.application.ports.llm_settings import (
     LLMSettingsSource,
     TenantLLMSettings,
@@ -13,13 +14,16 @@ from llm_worker.application.ports.llm_settings import (
 )
 from llm_worker.domain.entities.agent_config import AgentConfig, AgentType
 from llm_worker.domain.entities.llm_config import LLMConfig
+from llm_worker.domain.entities.prompt_template import PromptTemplate
 from llm_worker.domain.repositories.agent_config_repository import AgentConfigNotFound
+from llm_worker.domain.services.job_context import context_block, messages_of
 from llm_worker.domain.services.llm_selector import estimated_tokens
+from llm_worker.domain.value_objects.job_options import NO_OPTIONS, NO_TEMPLATE, JobOptions, text_of
 from shared.kernel.errors import DomainError
 from shared.kernel.record import record
 
-MAX_HISTORY_MESSAGES = 50
-"""Maximum number of recent history messages that an agent receives."""
+_IMAGE_TOKENS = 1500
+"""About what providers count for one image."""
 
 
 @record
@@ -32,6 +36,8 @@ class Agent:
     """Retries within one call; ``None`` uses LLM_MAX_RETRIES."""
     answers_after: Callable[[DomainError], bool] | None = None
     """For the fallback agent: selects the other agents' model errors after which it answers."""
+    variables: dict[str, Any] = field(default_factory=dict, repr=False)
+    """The job's values that are in the system prompt."""
 
 
 class TextStream(Protocol):
@@ -45,7 +51,10 @@ class TextStream(Protocol):
 
 
 class LLMRunner(Protocol):
-    """The pipeline runner port, implemented by `LangGraphRunner`."""
+    """The pipeline runner port, implemented by `LangGraphRunner`.
+
+    Both methods get the argument ``options`` only for a job that has any.
+    """
 
     async def run(
         self,
@@ -83,8 +92,17 @@ class ProcessingService:
         DomainError: the job names a missing model, template or variable.
     """
 
-    def __init__(self, setups: LLMSettingsSource, llm_runner: LLMRunner) -> None:
+    def __init__(
+        self,
+        setups: LLMSettingsSource,
+        llm_runner: LLMRunner,
+        *,
+        versions: TemplateVersions | None = None,
+        files: JobFiles | None = None,
+    ) -> None:
         self._settings = setups
+        self._versions = versions
+        self._files = files
         self._llm_runner = llm_runner
 
     async def process(
@@ -96,14 +114,19 @@ class ProcessingService:
     ) -> ProcessingResult:
         """Run the prompt through a single agent, using the request's template."""
         record = RunRecord() if record is None else record
-        settings = await settings_with_model(
-            self._settings, request.tenant_id, request.config_name, request.template_name
-        )
-        template = settings.template(request.template_name)
-        record.template_name = template.name
-        record.template_version = template.version
-        system_prompt = template.render(request.variables)
-        config, *fallbacks = _chain(settings, request.config_name, system_prompt, request.prompt)
+        settings, template = await self._settings_with_template(request)
+        system_prompt = ""
+        if template is not None:
+            record.template_name = template.name
+            record.template_version = template.version
+            system_prompt = template.render(request.variables)
+        system_prompt += context_block(request.context)
+
+        options = await self._with_files(request)
+        if not options.messages and request.context.get("history"):  # stored by an earlier release
+            options = replace(options, messages=messages_of(request.prompt, request.context))
+        tokens = estimated_tokens([system_prompt]) + _input_tokens(request.prompt, options)
+        config, *fallbacks = settings.chain(request.config_name, prompt_tokens=tokens)
         text, tokens = await self._llm_runner.run(
             config,
             system_prompt,
@@ -112,6 +135,7 @@ class ProcessingService:
             deadline=request.deadline,
             record=record,
             stream=stream,
+            **_as_argument(options),
         )
         return ProcessingResult(text=text, tokens=tokens, agent_type=AgentType.MAIN.value)
 
@@ -126,12 +150,22 @@ class ProcessingService:
     ) -> ProcessingResult:
         """Run moderation, the router and the selected agent, each with its own template."""
         record = RunRecord() if record is None else record
-        settings = await self._settings_with_agents(request)
+        settings = await self._with_batch_templates(
+            await self._settings_with_agents(request), request
+        )
+        options = await self._with_files(request)
         configs = settings.agents_for(request.agent_config_name or request.config_name)
+        prompt_tokens = estimated_tokens([request.prompt])
+        context_text = context_block(context or {}) if options.messages else str(context or "")
+        all_tokens = _input_tokens(request.prompt, options) + estimated_tokens([context_text])
+        readers = {AgentType.MAIN, AgentType.FOLLOWUP}
+        if needs_moderation:
+            readers.add(AgentType.MODERATION)
         agents = {
-            kind: _agent(settings, agent, request, context) for kind, agent in configs.items()
+            kind: _agent(settings, agent, request, all_tokens if kind in readers else prompt_tokens)
+            for kind, agent in configs.items()
         }
-        config = _chain(settings, request.config_name, request.prompt)[0]
+        config = settings.chain(request.config_name, prompt_tokens=prompt_tokens)[0]
         text, tokens, agent_type = await self._llm_runner.run_multi_agent(
             config,
             agents,
@@ -142,12 +176,42 @@ class ProcessingService:
             deadline=request.deadline,
             record=record,
             stream=stream,
+            **_as_argument(options),
         )
         if agent_type in configs:
             template = settings.template(configs[agent_type].template_name)
             record.template_name = template.name
             record.template_version = template.version
         return ProcessingResult(text=text, tokens=tokens, agent_type=agent_type.value)
+
+    async def _settings_with_template(
+        self, request: ProcessingRequest
+    ) -> tuple[TenantLLMSettings, PromptTemplate | None]:
+        """Return the settings, and the version that the job names, its batch's or the current."""
+        name = request.template_name
+        version = request.options.template_version
+        needed = None if name == NO_TEMPLATE or version else name
+        tenant_id = request.tenant_id
+        settings = await settings_with_model(self._settings, tenant_id, request.config_name, needed)
+        if version and self._versions:
+            return settings, await self._versions.get(tenant_id, name, version)
+        if name == NO_TEMPLATE:
+            return settings, None
+        return settings, (await self._with_batch_templates(settings, request)).template(name)
+
+    async def _with_batch_templates(
+        self, settings: TenantLLMSettings, request: ProcessingRequest
+    ) -> TenantLLMSettings:
+        if request.batch_id is None or self._versions is None:
+            return settings
+        fixed = await self._versions.of_batch(request.tenant_id, request.batch_id)
+        return replace(settings, templates={**settings.templates, **fixed})
+
+    async def _with_files(self, request: ProcessingRequest) -> JobOptions:
+        options = request.options
+        if self._files is None or not options.file_paths:
+            return options
+        return await self._files.load(request.tenant_id, options)
 
     async def _settings_with_agents(self, request: ProcessingRequest) -> TenantLLMSettings:
         """Return the tenant's settings, reloading them if the requested agents are missing."""
@@ -163,33 +227,32 @@ class ProcessingService:
 
 
 def _agent(
-    settings: TenantLLMSettings,
-    agent: AgentConfig,
-    request: ProcessingRequest,
-    context: Mapping[str, Any] | None,
+    settings: TenantLLMSettings, agent: AgentConfig, request: ProcessingRequest, input_tokens: int
 ) -> Agent:
-    system_prompt = settings.template(agent.template_name).render(request.variables)
-    name = agent.llm_config_name or request.config_name
-    models = _chain(
-        settings, name, system_prompt, request.prompt, _context_text(agent.type, context)
+    template = settings.template(agent.template_name)
+    system_prompt = template.render(request.variables)
+    models = settings.chain(
+        agent.llm_config_name or request.config_name,
+        prompt_tokens=estimated_tokens([system_prompt]) + input_tokens,
     )
+    used = template.names if request.variables else frozenset()
     return Agent(
         system_prompt=system_prompt,
         models=[agent.apply_to(model) for model in models],
         max_retries=agent.max_retries,
         answers_after=request.fallback_on if agent.type is AgentType.FALLBACK else None,
+        variables={name: value for name, value in request.variables.items() if name in used},
     )
 
 
-def _context_text(agent_type: AgentType, context: Mapping[str, Any] | None) -> str:
-    """Return text about as long as the context that this agent receives, to estimate tokens."""
-    if not context or agent_type not in (AgentType.MAIN, AgentType.FOLLOWUP):
-        return ""
-    history = context.get("history")
-    return str(
-        {**context, "history": history[-MAX_HISTORY_MESSAGES:] if isinstance(history, list) else ""}
-    )
+def _input_tokens(prompt: str, options: JobOptions) -> int:
+    """Estimate the tokens of a job's own input."""
+    texts = [text_of(message) for message in options.messages] or [prompt]
+    texts += [str(each) for each in (options.response_format, options.tools) if each]
+    images = len([part for part in options.parts() if part.get("type") != "text"])
+    return estimated_tokens(texts) + images * _IMAGE_TOKENS
 
 
-def _chain(settings: TenantLLMSettings, name: str, *texts: str) -> tuple[LLMConfig, ...]:
-    return settings.chain(name, prompt_tokens=estimated_tokens(texts))
+def _as_argument(options: JobOptions) -> dict[str, Any]:
+    """Leave the argument out for a plain job, which the runners of earlier releases can run."""
+    return {} if options is NO_OPTIONS else {"options": options}

@@ -152,6 +152,13 @@ class LLMConfig:
         return f"{self.provider}:{self.model}:{self.account_prefix}"
 
     @property
+    def has_inline_reasoning(self) -> bool:
+        """True for a compatible server. OpenAI and Anthropic send reasoning apart from the text."""
+        if self.provider.is_openai:
+            return self.address != self.provider.own_base_url and self.preset is not Preset.AZURE
+        return not self.provider.is_anthropic
+
+    @property
     def needs_key(self) -> bool:
         """False for the presets of servers that run without a key."""
         return self.preset is None or self.preset.service.needs_key

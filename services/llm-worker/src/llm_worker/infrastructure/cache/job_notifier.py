@@ -27,10 +27,15 @@ class CacheJobNotifier:
         run: int,
         ended: Mapping[str, Any] | None = None,
     ) -> None:
-        if ended is not None and len(ended["result"]) > _MAX_RESULT_LENGTH:
+        if ended is not None and _length(ended) > _MAX_RESULT_LENGTH:
             ended = None
         has_started = status == "PROCESSING"
         job_topic = (progress_topic if has_started else topic)(tenant_id, job_id)
         await self.cache.publish(
             job_topic, status_notification(status, run, ended), may_wait=has_started
         )
+
+
+def _length(ended: Mapping[str, Any]) -> int:
+    arguments = (call["function"]["arguments"] for call in ended.get("tool_calls") or ())
+    return sum(map(len, (ended["result"], ended.get("reasoning") or "", *arguments)))

@@ -1,24 +1,21 @@
 """Streaming of a job's completion text to subscribers, through the cache."""
 
 import asyncio
-import re
 from collections.abc import AsyncIterator
 from contextlib import AbstractAsyncContextManager, asynccontextmanager, nullcontext
 
 from llm_worker.application.ports.jobs import RunningJob
-from llm_worker.infrastructure.llm.completions import MAX_COMPLETION_CHARACTERS, strip_reasoning
+from llm_worker.infrastructure.llm.completions import MAX_COMPLETION_CHARACTERS, storable
 from shared.cache.port import Cache
 from shared.jobs import delta_notification, progress_topic, reset_notification
 from shared.messaging.cancellation import cancel_and_wait
 
 _INTERVAL_SECONDS = 0.1
 """Seconds between messages. Models may send one word per chunk, so chunks are combined."""
-_OPEN_TAG = re.compile(r"<[^<>]{0,200}\Z")
-"""An unfinished tag at the end of the text, which may turn out to be a reasoning tag."""
 
 
 class TextDeltas:
-    """Implements `TextStream`. Reasoning is removed, and each new attempt resets the text."""
+    """Implements `TextStream`. Each new attempt resets the text."""
 
     def __init__(self, cache: Cache, job: RunningJob) -> None:
         self._cache = cache
@@ -46,8 +43,8 @@ class TextDeltas:
         while True:
             await self._changed.wait()
             self._changed.clear()
-            visible = strip_reasoning(_OPEN_TAG.sub("", self._text))
-            if attempt != self._attempt or not visible.startswith(published):
+            visible = storable(self._text).strip()
+            if attempt != self._attempt:
                 attempt = self._attempt
                 published = ""
                 await self._cache.publish(self._topic, reset_notification(self._run, attempt))
@@ -55,7 +52,7 @@ class TextDeltas:
                 new = visible[len(published) :]
                 published = visible
                 await self._cache.publish(self._topic, delta_notification(self._run, attempt, new))
-            await asyncio.sleep(_INTERVAL_SECONDS)
+                await asyncio.sleep(_INTERVAL_SECONDS)
 
 
 def text_deltas(cache: Cache, job: RunningJob) -> AbstractAsyncContextManager[TextDeltas | None]:

@@ -1,9 +1,9 @@
 """Parsing of model output, whole or streamed, into clean text and tool calls.
 
 OpenAI-compatible servers vary: reasoning and tool calls may appear inside the text, and arguments
-may be an object, ``"null"`` or double-encoded JSON. ``Completion.text`` never contains reasoning or
-raw tool call JSON. A `Completion` is always safe to store: it has no NUL characters, lone
-surrogates or oversized integers.
+may be an object, ``"null"`` or double-encoded JSON. Text for a customer never contains reasoning or
+raw tool call JSON, while a job's is read as it was written. A `Completion` is always safe to store:
+it has no NUL characters, lone surrogates or oversized integers.
 """
 
 import json
@@ -17,6 +17,7 @@ from langchain_core.messages.ai import UsageMetadata
 from langchain_core.outputs import ChatGenerationChunk
 
 from llm_worker.infrastructure.llm.errors import ModelUnavailable
+from llm_worker.infrastructure.llm.reasoning import split_reasoning
 
 if TYPE_CHECKING:
     from langchain_core.messages import AIMessage
@@ -34,6 +35,8 @@ _MAX_INT = 2**63 - 1
 
 _THINK = r"(?:think|thinking|thought|reasoning|reflection)"
 _THOUGHT_TAG = re.compile(rf"<(/?){_THINK}\b[^<>]{{0,200}}>", re.IGNORECASE)
+_UNMARKED_THOUGHT = "thought\n"
+"""What is left of Gemma's opening mark if a server removes special tokens. Its end is unknown."""
 
 _CALL_MARKS = re.compile(
     r"</?(?:tool_calls?|function_calls?|tools?|tool_response)>|\[/?TOOL_CALLS\]|<\|[a-z_▁]+\|>",
@@ -75,6 +78,8 @@ class Completion:
     tool_calls: tuple[ToolCall, ...] = ()
     only_reasoning: bool = False
     """True if the model produced only reasoning, which is worth one retry."""
+    reasoning: str = ""
+    """The block that `read_as_written` has removed from the text."""
 
     @property
     def is_empty(self) -> bool:
@@ -88,7 +93,7 @@ def read_completion(message: "AIMessage", tool_names: Collection[str] = ()) -> C
     native tool calls. It is removed from the text either way. Equal calls count once, unless
     their ids differ.
     """
-    raw = _UNSTORABLE.sub("", _text_of(message.content)[:MAX_COMPLETION_CHARACTERS])
+    raw = storable(_text_of(message.content))
     text = strip_reasoning(raw)
     calls = list(_native_calls(message))
     text, text_calls = _extract_calls(text)
@@ -103,9 +108,28 @@ def read_completion(message: "AIMessage", tool_names: Collection[str] = ()) -> C
 
 def read_text(message: "AIMessage") -> Completion:
     """Parse a message from a model that had no tools. Any JSON in it stays in the text."""
-    raw = _UNSTORABLE.sub("", _text_of(message.content)[:MAX_COMPLETION_CHARACTERS])
+    raw = storable(_text_of(message.content))
     text = strip_reasoning(raw)
     return Completion(text=text, only_reasoning=bool(_reasoning_of(message, raw)) and not text)
+
+
+def read_as_written(message: "AIMessage", *, has_inline_reasoning: bool) -> Completion:
+    """Parse a message for a job's result: its text loses only an opening block of reasoning."""
+    text = storable(_text_of(message.content))
+    reasoning, text = split_reasoning(text) if has_inline_reasoning else ("", text)
+    has_calls = message.tool_calls or message.invalid_tool_calls
+    calls = tuple(_with_ids(without_copies(_native_calls(message)))) if has_calls else ()
+    return Completion(text=text.strip(), tool_calls=calls, reasoning=reasoning)
+
+
+def is_too_long(message: "AIMessage") -> bool:
+    """Return whether the text reaches the length at which it is cut."""
+    return len(_text_of(message.content)) >= MAX_COMPLETION_CHARACTERS
+
+
+def storable(text: str) -> str:
+    """Return the text up to the length limit, without characters that cannot be stored."""
+    return _UNSTORABLE.sub("", text[:MAX_COMPLETION_CHARACTERS])
 
 
 def embedded_objects(text: str) -> list[dict[str, Any]]:
@@ -115,6 +139,11 @@ def embedded_objects(text: str) -> list[dict[str, Any]]:
 
 def strip_reasoning(text: str) -> str:
     """Remove reasoning in tags such as ``<think>``, even if one of the two tags is missing."""
+    if text.startswith(_UNMARKED_THOUGHT):
+        return ""
+    if not _THOUGHT_TAG.match(text.lstrip()):  # the marks that are not tags
+        _, text = split_reasoning(text)
+
     parts: list[str] = []
     position = 0
     is_thinking = False

@@ -183,6 +183,10 @@ class ModelNotCalled(ModelUnavailable):
     blames_provider = False
 
 
+class AnswerUnfinished(ModelUnavailable):
+    message = "The model's provider did not finish its answer."
+
+
 class ModelRefused(Invalid):
     code = "model_refused"
     message = "The provider refuses to answer this content."
@@ -211,6 +215,11 @@ class ModelNotFound(ModelRequestInvalid):
 class ContextTooLong(ModelRequestInvalid):
     code = "model_context_too_long"
     message = "The conversation is longer than the model can read."
+
+
+class ModelCannotSee(ModelRequestInvalid):
+    code = "model_cannot_see"
+    message = "The job has images, and its model cannot see them."
 
 
 class MalformedToolCall(InvalidResponse):
@@ -254,6 +263,7 @@ _NO_CREDIT = _any_of(
     r"billing_(error|hard_limit|not_active)|specified API usage limits|spend(ing)?[_ ](cap|limit)",
     r"credit_balance_exhausted|organization_usage_limit",  # OpenAI
     r"key limit exceeded",  # OpenRouter
+    r"budget_exceeded",  # LiteLLM
     r"limit: 0\b|PerDay|free-models-per-day",  # Gemini names a delay of seconds even for these
 )
 _BILLING = _any_of(r"exceeded your current quota|billing")

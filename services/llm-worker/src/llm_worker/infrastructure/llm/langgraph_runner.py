@@ -15,9 +15,9 @@ from llm_worker.application.services.processing_service import Agent, TextStream
 from llm_worker.domain.entities.agent_config import AgentType
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.services.job_retry import time_for_fallback
+from llm_worker.domain.value_objects.job_options import NO_OPTIONS, JobOptions
 from llm_worker.infrastructure.llm.agent_nodes import (
-    Monotonic,
-    PipelineRun,
+    as_langchain,
     fallback_agent_node,
     fallback_answer,
     followup_agent_node,
@@ -28,6 +28,7 @@ from llm_worker.infrastructure.llm.agent_nodes import (
 )
 from llm_worker.infrastructure.llm.agent_state import AgentState
 from llm_worker.infrastructure.llm.model_call import ModelCaller
+from llm_worker.infrastructure.llm.pipeline_run import Monotonic, PipelineRun
 from shared.kernel.errors import DomainError
 
 _DEFAULT_DEADLINE = timedelta(minutes=10)
@@ -61,11 +62,12 @@ class LangGraphRunner:
         deadline: timedelta = _DEFAULT_DEADLINE,
         record: RunRecord | None = None,
         stream: TextStream | None = None,
+        options: JobOptions = NO_OPTIONS,
     ) -> tuple[str, int]:
         """Run a single agent, without the graph, and return its text and total token count.
 
         ``fallbacks`` are tried if ``config`` fails. Each attempt is added to ``record``, even if
-        this raises.
+        this raises. The messages of ``options``, if it has any, take the place of ``user_prompt``.
 
         Raises:
             InvalidResponse: the text is unusable; includes `AnswerTruncated` and `AnswerRefused`.
@@ -74,8 +76,10 @@ class LangGraphRunner:
         """
         record = RunRecord() if record is None else record
         agent = Agent(system_prompt=system_prompt, models=(config, *fallbacks))
-        run = self._run({AgentType.MAIN: agent}, deadline, record, stream)
-        text = await run.answer(AgentType.MAIN, [HumanMessage(user_prompt)])
+        run = self._run({AgentType.MAIN: agent}, deadline, record, stream, options)
+        given = options.messages
+        messages = as_langchain(given) if given else [HumanMessage(user_prompt)]
+        text = await run.answer(AgentType.MAIN, messages)
         return text, record.tokens
 
     async def run_multi_agent(
@@ -90,6 +94,7 @@ class LangGraphRunner:
         deadline: timedelta = _DEFAULT_DEADLINE,
         record: RunRecord | None = None,
         stream: TextStream | None = None,
+        options: JobOptions = NO_OPTIONS,
     ) -> tuple[str, int, AgentType]:
         """Run the graph and return the text, the total token count and the agent that replied.
 
@@ -101,12 +106,16 @@ class LangGraphRunner:
         """
         record = RunRecord() if record is None else record
         agents = {kind: Agent(system_prompt="", models=(config,)) for kind in AgentType}
-        run = self._run({**agents, **agent_configs}, deadline, record, stream)
+        run = self._run({**agents, **agent_configs}, deadline, record, stream, options)
         if run.agents[AgentType.FALLBACK].answers_after is not None:
             run.fallback_seconds = time_for_fallback(deadline).total_seconds()
 
         state = initial_state(
-            user_prompt, context or {}, needs_moderation=needs_moderation, retry_count=retry_count
+            user_prompt,
+            context or {},
+            needs_moderation=needs_moderation,
+            retry_count=retry_count,
+            messages=options.messages,
         )
         try:
             final_state = await self._graph.ainvoke(state, context=run)
@@ -121,6 +130,7 @@ class LangGraphRunner:
         deadline: timedelta,
         record: RunRecord,
         stream: TextStream | None,
+        options: JobOptions,
     ) -> PipelineRun:
         return PipelineRun(
             caller=self._caller,
@@ -130,6 +140,7 @@ class LangGraphRunner:
             stream=stream,
             monotonic=self._monotonic,
             may_decline=self._may_decline,
+            options=options,
         )
 
     def _build_multi_agent_workflow(self) -> CompiledStateGraph[Any, Any, Any, Any]:

@@ -5,6 +5,7 @@ timeout → call and parsing. The SDKs' own retries are disabled.
 """
 
 import asyncio
+import json
 import random
 import time
 from collections.abc import Awaitable, Callable, Mapping, Sequence
@@ -35,19 +36,26 @@ from llm_worker.infrastructure.llm.circuit_breaker import (
     CircuitState,
     Monotonic,
 )
-from llm_worker.infrastructure.llm.completions import Completion
+from llm_worker.infrastructure.llm.completions import Completion, is_too_long, read_as_written
 from llm_worker.infrastructure.llm.concurrency_limit import ConcurrencyLimiter
-from llm_worker.infrastructure.llm.errors import MalformedToolCall, ModelRefused, as_platform_error
+from llm_worker.infrastructure.llm.endings import Ending, ending_of
+from llm_worker.infrastructure.llm.errors import (
+    AnswerUnfinished,
+    MalformedToolCall,
+    ModelRefused,
+    as_platform_error,
+    redacted,
+)
 from llm_worker.infrastructure.llm.fallback import Failure, chain_error, max_retry_after
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.prepared import PreparedModel, ToolSet, ToolSets
 from llm_worker.infrastructure.llm.prompts import messages_for_model
 from llm_worker.infrastructure.llm.provider_data import carrying, provider_data_of
+from llm_worker.infrastructure.llm.reasoning import AnswerStream
 from llm_worker.infrastructure.llm.response_validator import (
     AnswerTooLarge,
     InvalidResponse,
     ResponseQuality,
-    is_refusal,
     validate_response,
 )
 from llm_worker.infrastructure.llm.telemetry import meters_of, trace_model_call
@@ -66,6 +74,7 @@ log = structlog.get_logger()
 
 _MIN_CONCLUSIVE_SECONDS = 10
 """A timeout counts against the provider only if the call had this long, or its full timeout."""
+_NOTHING = Completion("")
 
 
 @record
@@ -172,6 +181,8 @@ class ModelCaller:
         speaker: str = "main",
         stream: TextStream | None = None,
         end_user: str | None = None,
+        as_written: bool = False,
+        parameters: Mapping[str, Any] | None = None,
     ) -> ModelReply:
         """Try ``configs`` in order until one responds, all within ``deadline``.
 
@@ -190,6 +201,8 @@ class ModelCaller:
             stream: receives the text as it is generated.
             end_user: a pseudonym of the customer, so that a provider can block one abuser
                 instead of the account.
+            as_written: the text is a job's result, so it is not searched for reasoning or calls.
+            parameters: a job's options for the provider, such as ``top_p``.
 
         Raises:
             ModelUnavailable: all models are temporarily unavailable; includes `LLMTimeoutError`,
@@ -211,6 +224,8 @@ class ModelCaller:
             speaker,
             stream,
             end_user,
+            as_written,
+            parameters,
         )
         failures: list[Failure] = []
         for config, following in zip_longest(configs, configs[1:]):
@@ -244,6 +259,8 @@ class _Run:
         speaker: str,
         stream: TextStream | None,
         end_user: str | None,
+        as_written: bool,
+        parameters: Mapping[str, Any] | None,
     ) -> None:
         self._caller = caller
         self._max_retries = max_retries
@@ -251,6 +268,8 @@ class _Run:
         self._speaker = speaker
         self._stream = stream
         self._end_user = end_user
+        self._as_written = as_written
+        self._parameters = parameters
         self._messages = messages
         self._tools = tools
         self._started = caller._monotonic()
@@ -277,7 +296,7 @@ class _Run:
         end = self._end if following is None else self._end - self._max_timeout(following)
         once = partial(self._once, config, model, breaker, end)
         return await retry_with_backoff(
-            partial(_retry_if_unusable, once, config, budget),
+            partial(self._until_usable, once, config, budget),
             self._max_retries,
             caller._backoff,
             deadline=self._until(end),
@@ -288,6 +307,30 @@ class _Run:
             monotonic=caller._monotonic,
         )
 
+    async def _until_usable(
+        self, once: Callable[[], Awaitable[ModelReply]], config: LLMConfig, budget: RetryBudget
+    ) -> ModelReply:
+        """Retry once after an unusable completion, if the retry budget allows."""
+        try:
+            reply = await once()
+        except MalformedToolCall:  # not charged to the budget: the provider itself is healthy
+            reply = await once()
+        if not self._reject_unusable(reply, config):
+            return reply
+        if budget.take() and not self._reject_unusable(reply := await once(), config):
+            return reply
+        raise InvalidResponse(f"{config.name} sent no usable answer")
+
+    def _reject_unusable(self, reply: ModelReply, config: LLMConfig) -> bool:
+        """Return whether the completion is unusable, and if so record that on its attempt."""
+        if reply.answer.tool_calls:
+            return False
+        result = validate_response(reply.answer.text, config.min_answer_length)
+        if result.quality not in _UNUSABLE:
+            return False
+        self._all_attempts[-1] = self._all_attempts[-1].rejected(InvalidResponse(result.reason))
+        return True
+
     async def _once(
         self, config: LLMConfig, model: PreparedModel, breaker: CircuitBreaker, end: float
     ) -> ModelReply:
@@ -295,17 +338,15 @@ class _Run:
         attempt = partial(self._attempt, config, model)
         try:
             if breaker.state is CircuitState.OPEN:  # it will be rejected, so do not wait for a slot
-                message = await breaker.call(attempt)
-            else:
-                waiting = meters_of(config.provider, str(config.model)).waiting
-                limiter = self._caller.limiter
-                async with limiter.slot(breaker.name, within=self._until(end), waiting=waiting):
-                    message = await breaker.call(attempt)
+                return await breaker.call(attempt)
+            waiting = meters_of(config.provider, str(config.model)).waiting
+            limiter = self._caller.limiter
+            async with limiter.slot(breaker.name, within=self._until(end), waiting=waiting):
+                return await breaker.call(attempt)
         except AnswerTooLarge:  # treated as empty; the recorded attempt has the real error
-            message = AIMessage("")
-        return ModelReply(self._tools.read(message), self._record(config), message)
+            return ModelReply(_NOTHING, self._record(config), AIMessage(""))
 
-    async def _attempt(self, config: LLMConfig, model: PreparedModel) -> AIMessage:
+    async def _attempt(self, config: LLMConfig, model: PreparedModel) -> ModelReply:
         started = self._caller._monotonic()
         started_at = utc_now()
         limit, is_conclusive = self._attempt_timeout(config, self._end - started)
@@ -317,14 +358,15 @@ class _Run:
         detail = None
         usage = TokenUsage()
         cost = 0
+        answer = _NOTHING
         try:
-            messages = messages_for_model(config, self._messages)
-            request = model.ask(messages, self._tools, self._stream, end_user=self._end_user)
-            message = await with_timeout(request, limit, f"The model {config.name}")
+            message = await with_timeout(
+                self._request(config, model), limit, f"The model {config.name}"
+            )
             usage = usage_of(message, self._messages)  # a refusal is billed too
             cost = _cost_of(config, usage, started_at)
-            if is_refusal(_finish_reason(message)) or message.additional_kwargs.get("refusal"):
-                raise ModelRefused()
+            answer = self._read(config, message)
+            _check_ending(message)
             outcome = "ok"
         except Exception as exc:
             error = as_platform_error(exc)
@@ -351,12 +393,30 @@ class _Run:
                     cost_nanos=cost,
                     outcome=outcome,
                     error=detail,
+                    output=None if self._chat else _output_of(answer),
+                    reasoning=answer.reasoning or None,
                 )
             )
         self._tokens_in += usage.input
         self._tokens_out += usage.output
         self._cost += cost
-        return message
+        return ModelReply(answer, self._record(config), message)
+
+    def _request(self, config: LLMConfig, model: PreparedModel) -> Awaitable[AIMessage]:
+        stream = self._stream
+        if stream is not None and config.has_inline_reasoning:
+            stream = AnswerStream(stream)
+        messages = messages_for_model(config, self._messages)
+        is_demo_job = self._as_written and config.provider.is_offline
+        parameters = {"is_job": True} if is_demo_job else self._parameters
+        return model.ask(
+            messages, self._tools, stream, end_user=self._end_user, parameters=parameters
+        )
+
+    def _read(self, config: LLMConfig, message: AIMessage) -> Completion:
+        if self._as_written:
+            return read_as_written(message, has_inline_reasoning=config.has_inline_reasoning)
+        return self._tools.read(message)
 
     def _attempt_timeout(self, config: LLMConfig, remaining: float) -> tuple[float, bool]:
         """Return this attempt's timeout in seconds, and whether expiry blames the provider."""
@@ -397,20 +457,24 @@ _UNUSABLE = frozenset(
 """Refusals and truncated completions are not included: the caller decides about those."""
 
 
-async def _retry_if_unusable(
-    once: Callable[[], Awaitable[ModelReply]], config: LLMConfig, budget: RetryBudget
-) -> ModelReply:
-    """Retry once after an unusable completion, if the retry budget allows."""
-    try:
-        reply = await once()
-    except MalformedToolCall:  # not charged to the budget: the provider itself is healthy
-        reply = await once()
-    if _is_unusable(reply.answer, config):
-        if budget.take():
-            reply = await once()
-        if _is_unusable(reply.answer, config):
-            raise InvalidResponse(f"{config.name} sent no usable answer")
-    return reply
+def _check_ending(message: AIMessage) -> None:
+    """Raise `ModelRefused` or `AnswerUnfinished`. The caller decides about a token limit."""
+    reason = _finish_reason(message)
+    ending = ending_of(reason)
+    if ending is Ending.REFUSED or message.additional_kwargs.get("refusal"):
+        raise ModelRefused()
+    if ending is Ending.UNFINISHED:
+        named = redacted(str(reason)[:40])
+        raise AnswerUnfinished(f"The model's provider did not finish its answer ({named})")
+
+
+def _output_of(completion: Completion) -> str | None:
+    """Return the text, followed by one line for each tool call."""
+    calls = (
+        f"{call.name}({call.problem or json.dumps(call.args, ensure_ascii=False)})"
+        for call in completion.tool_calls
+    )
+    return "\n".join([completion.text, *calls]).strip() or None
 
 
 def _cost_of(config: LLMConfig, usage: TokenUsage, at: datetime) -> int:
@@ -423,12 +487,6 @@ def _cost_of(config: LLMConfig, usage: TokenUsage, at: datetime) -> int:
 @lru_cache(maxsize=1024)  # once per model, not once per call
 def _warn_of_unknown_price(config: str, model: str) -> None:
     log.warning("model_price_unknown", config=config, model=model)
-
-
-def _is_unusable(completion: Completion, config: LLMConfig) -> bool:
-    if completion.tool_calls:
-        return False
-    return validate_response(completion.text, config.min_answer_length).quality in _UNUSABLE
 
 
 def _clean_message(message: AIMessage, completion: Completion) -> AIMessage:
@@ -461,4 +519,6 @@ def _clean_message(message: AIMessage, completion: Completion) -> AIMessage:
 def _finish_reason(message: AIMessage) -> str | None:
     metadata = message.response_metadata
     reason = metadata.get("finish_reason") or metadata.get("stop_reason")
-    return reason if isinstance(reason, str) else None
+    if ending_of(reason) is Ending.WHOLE and is_too_long(message):
+        return "length"
+    return str(reason) if reason else None

@@ -18,6 +18,7 @@ from langchain_core.messages import (
     BaseMessage,
     HumanMessage,
     ToolCall,
+    ToolMessage,
     UsageMetadata,
 )
 from langchain_core.outputs import ChatGeneration, ChatGenerationChunk, ChatResult
@@ -28,7 +29,7 @@ from pydantic import Field
 
 from llm_worker.infrastructure.llm.offline_tools import next_offered_step
 from offline_model.dialogue import read_dialogue
-from offline_model.jobs import answer_job, fill, is_job
+from offline_model.jobs import PLACEHOLDER, answer_job, fill, is_job
 from offline_model.policy.tools import Call
 from offline_model.reading import PROPOSE, next_reading_step
 from offline_model.replies.phrases import OFFER_MARKS
@@ -70,27 +71,27 @@ class OfflineChatModel(BaseChatModel):
         messages: list[BaseMessage],
         stop: list[str] | None = None,
         run_manager: CallbackManagerForLLMRun | None = None,
-        **_: Any,
+        **options: Any,
     ) -> ChatResult:
-        return ChatResult(generations=[ChatGeneration(message=self._answer(messages))])
+        return ChatResult(generations=[ChatGeneration(message=self._answer(messages, options))])
 
     async def _agenerate(
         self,
         messages: list[BaseMessage],
         stop: list[str] | None = None,
         run_manager: AsyncCallbackManagerForLLMRun | None = None,
-        **_: Any,
+        **options: Any,
     ) -> ChatResult:
-        return self._generate(messages)
+        return self._generate(messages, **options)
 
     async def _astream(
         self,
         messages: list[BaseMessage],
         stop: list[str] | None = None,
         run_manager: AsyncCallbackManagerForLLMRun | None = None,
-        **_: Any,
+        **options: Any,
     ) -> AsyncIterator[ChatGenerationChunk]:
-        message = self._answer(messages)
+        message = self._answer(messages, options)
         for line in message.text.splitlines(keepends=True):
             yield ChatGenerationChunk(message=AIMessageChunk(content=line, id=message.id))
             await asyncio.sleep(0)
@@ -104,8 +105,8 @@ class OfflineChatModel(BaseChatModel):
         )
         yield ChatGenerationChunk(message=last)
 
-    def _answer(self, messages: list[BaseMessage]) -> AIMessage:
-        calls, text = self._decide(messages)
+    def _answer(self, messages: list[BaseMessage], options: dict[str, Any]) -> AIMessage:
+        calls, text = self._do_job(messages) if options.get("is_job") else self._decide(messages)
         turn = sha256("\x00".join(str(message.content) for message in messages).encode())
         stamp = turn.hexdigest()[:12]
         return AIMessage(
@@ -121,6 +122,13 @@ class OfflineChatModel(BaseChatModel):
             },
             usage_metadata=_usage(messages, text, calls),
         )
+
+    def _do_job(self, messages: list[BaseMessage]) -> tuple[list[Call], str]:
+        """Call the first tool with placeholders, or say that this is a demo."""
+        if self.tools and (self.must_call or not isinstance(messages[-1], ToolMessage)):
+            function = self.tools[0]["function"]
+            return [Call(function["name"], fill(function.get("parameters", {}), PLACEHOLDER))], ""
+        return [], answer_job(read_dialogue(messages, OFFER_MARKS).language)
 
     def _decide(self, messages: list[BaseMessage]) -> tuple[list[Call], str]:
         names = {tool["function"]["name"]: tool["function"] for tool in self.tools}

@@ -47,7 +47,10 @@ class ToolSet:
     def answer_format(self) -> Mapping[str, Any]:
         """The single tool's schema as an OpenAI ``response_format``."""
         [schema] = self.schemas
-        form = {"name": schema["function"]["name"], "schema": schema["function"]["parameters"]}
+        function = schema["function"]
+        form = {"name": function["name"], "schema": function["parameters"]}
+        if "strict" in function:
+            form["strict"] = function["strict"]
         return {"type": "json_schema", "json_schema": form}
 
     def read(self, message: AIMessage) -> Completion:
@@ -99,11 +102,13 @@ class PreparedModel:
         stream: TextStream | None = None,
         *,
         end_user: str | None = None,
+        parameters: Mapping[str, Any] | None = None,
     ) -> AIMessage:
-        """Call the model once. SDK errors propagate unchanged."""
+        """Call the model once, with a job's ``parameters``. SDK errors propagate unchanged."""
         model = self._bind(tools)
         takes_end_user = getattr(self.model, "takes_end_user", False)
         options: dict[str, Any] = {"end_user": end_user} if takes_end_user else {}
+        options.update(parameters or {})
         if stream is None:
             return await model.ainvoke(messages, **options)
         streamed = StreamedCompletion(has_tools=bool(tools.names))

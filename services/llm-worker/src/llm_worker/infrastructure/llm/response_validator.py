@@ -6,6 +6,7 @@ from enum import Enum
 
 import orjson
 
+from llm_worker.infrastructure.llm.endings import Ending, ending_of
 from shared.kernel.errors import Invalid
 
 
@@ -49,6 +50,11 @@ class AnswerTooLarge(InvalidResponse):
     message = "The provider's response is too large."
 
 
+class AnswerOffSchema(InvalidResponse):
+    code = "model_answer_off_schema"
+    message = "The model's response does not fit the schema."
+
+
 class AnswerRefused(InvalidResponse):
     code = "model_refused"
     message = "The model refused to answer."
@@ -84,10 +90,6 @@ _ERROR_TEXT = re.compile(
 )
 _ENVELOPE_KEYS = frozenset({"error", "type", "request_id"})
 
-_CUT_OFF = frozenset({"length", "max_tokens", "model_context_window_exceeded"})
-_REFUSED = re.compile(r"content_filter|refusal|(image_)?(safety|prohibit|recit)|blocklist|spii")
-"""Beginnings of finish reasons. Gemini sends ``content_filter: SPII``, and gateways ``SPII``."""
-
 _MAX_REFUSAL_LENGTH = 240
 """In characters. A longer refusal usually offers an alternative and counts as a reply."""
 # Only refusals to help match; "I can't come on Friday" does not.
@@ -106,11 +108,6 @@ _REFUSAL = re.compile(
     )""",
     re.IGNORECASE | re.VERBOSE,
 )
-
-
-def is_refusal(finish_reason: object) -> bool:
-    """Return whether a provider's finish reason says that it blocked the prompt or the output."""
-    return isinstance(finish_reason, str) and _REFUSED.match(finish_reason.lower()) is not None
 
 
 def _is_error_body(text: str) -> bool:
@@ -145,7 +142,8 @@ def validate_response(
     ``ended`` is the provider's finish reason. ``min_length`` defaults to 1 because short replies
     ("4", "Ya.") are often correct.
     """
-    if is_refusal(ended):
+    ending = ending_of(ended)
+    if ending is Ending.REFUSED:
         return ValidationResult(ResponseQuality.REFUSAL, "the provider held the answer back")
     if not response:
         return ValidationResult(ResponseQuality.EMPTY, "the model said nothing")
@@ -157,7 +155,7 @@ def validate_response(
         return ValidationResult(ResponseQuality.TOO_SHORT, f"fewer than {min_length} characters")
     if not may_decline and len(response) <= _MAX_REFUSAL_LENGTH and _REFUSAL.match(response):
         return ValidationResult(ResponseQuality.REFUSAL, "the model refused to answer")
-    if ended in _CUT_OFF:
+    if ending is not Ending.WHOLE:
         return ValidationResult(ResponseQuality.TRUNCATED, "the answer is cut off")
     return _VALID
 

@@ -27,7 +27,7 @@ class OutputSchema(Generic[F]):
         self.tools: Sequence[dict[str, Any]] = [tool]
         self._model = model
         self._name = tool["function"]["name"]
-        self._schema_instruction = _schema_instruction(tool["function"]["parameters"])
+        self._schema_instruction = schema_instruction(tool["function"]["parameters"])
 
     def read(self, answer: Completion) -> F:
         """Parse the output from a tool call or from JSON in the text.
@@ -43,16 +43,26 @@ class OutputSchema(Generic[F]):
             raise ValueError("there is no JSON object in the answer")
         return self._model.model_validate(objects[-1])
 
-    def question(self, system: str, text: str, *, in_words: bool) -> list[BaseMessage]:
-        """Build the prompt. ``in_words`` describes the schema in the prompt text."""
-        prompt = f"{text}\n\n{self._schema_instruction}" if in_words else text
-        return [SystemMessage(system), HumanMessage(prompt)]
+    def question(self, system: str, text: str | list[Any], *, in_words: bool) -> list[BaseMessage]:
+        """Build the prompt from a text or parts. ``in_words`` describes the schema in it."""
+        if in_words and isinstance(text, str):
+            text = f"{text}\n\n{self._schema_instruction}"
+        elif in_words:
+            text = [*text, {"type": "text", "text": self._schema_instruction}]
+        return [SystemMessage(system), HumanMessage(text)]
 
     def repair_messages(self, answer: Completion | None, error: Exception) -> list[BaseMessage]:
         """Build the follow-up messages that ask the model to repair invalid output."""
-        previous = answer.text if answer is not None and answer.text else "(no answer)"
-        correction = f"That could not be read: {_describe_error(error)}. {self._schema_instruction}"
-        return [AIMessage(previous), HumanMessage(correction)]
+        return repair_messages(answer, error, self._schema_instruction)
+
+
+def repair_messages(
+    answer: Completion | None, error: Exception, instruction: str
+) -> list[BaseMessage]:
+    """Build the messages that show a model its invalid output, and ask again."""
+    previous = answer.text if answer is not None and answer.text else "(no answer)"
+    correction = f"That could not be read: {describe_error(error)}. {instruction}"
+    return [AIMessage(previous), HumanMessage(correction.rstrip())]
 
 
 def best_method(config: LLMConfig) -> StructuredOutput:
@@ -65,14 +75,14 @@ def best_method(config: LLMConfig) -> StructuredOutput:
     return StructuredOutput.JSON_TEXT if config.provider.is_self_hosted else StructuredOutput.TOOL
 
 
-def _schema_instruction(schema: dict[str, Any]) -> str:
+def schema_instruction(schema: dict[str, Any]) -> str:
     return (
         "Reply with one JSON object and nothing else. It must fit this JSON schema: "
         f"{json.dumps(schema, ensure_ascii=False)}"
     )
 
 
-def _describe_error(error: Exception) -> str:
+def describe_error(error: Exception) -> str:
     if isinstance(error, ValidationError):
         return "; ".join(
             f"{'.'.join(str(part) for part in each['loc'])}: {each['msg']}"

@@ -17,12 +17,13 @@ from sqlalchemy.dialects.postgresql import JSONB
 
 from llm_worker.application.dto.processing_dto import Attempt, RunRecord
 from llm_worker.application.ports.jobs import Run, RunningJob
+from llm_worker.domain.value_objects.job_options import JobOptions
 from llm_worker.infrastructure.persistence.llm_usage import (
     BUDGET_SPENT_SQL,
     TENANT_DAY_SQL,
     add_usage_sql,
 )
-from shared.jobs import ENDED, callback_task
+from shared.jobs import ENDED, STAFF_ASSISTANT_TEMPLATE, callback_task
 from shared.kernel.batcher import Batcher
 from shared.kernel.ids import TenantId, new_id, new_id_texts
 from shared.messaging.delayed_publisher import DelayedTaskPublisher
@@ -56,7 +57,7 @@ _SET_PROCESSING = """
 _IS_STARTABLE = "status = 'QUEUED' AND deadline_at > platform_now()"
 _RETURNING_JOB = """
     RETURNING id, run, prompt, config_name, template_name, pipeline, context, variables,
-              agent_config_name, fallback_on_error,
+              agent_config_name, fallback_on_error, options, batch_id,
               needs_moderation, stream, priority, retry_count, max_retries,
               callback_url IS NOT NULL AS has_callback, deadline_at - platform_now() AS remaining
 """
@@ -133,7 +134,7 @@ _IS_CURRENT_RUN = "j.status = 'PROCESSING' AND j.run = g.run"
 _ADD_USAGE = """
     tokens_in = j.tokens_in + g.tokens_in, tokens_out = j.tokens_out + g.tokens_out,
     cost_nanos = j.cost_nanos + g.cost_nanos, updated_at = platform_now(),
-    moderation = coalesce(g.moderation, j.moderation),
+    moderation = coalesce(g.moderation, j.moderation), reasoning = g.reasoning,
     template_name = coalesce(g.template_name, j.template_name),
     template_version = coalesce(g.template_version, j.template_version)
 """
@@ -156,7 +157,7 @@ _ENDINGS = """
             error_code text, error text, delay double precision, counted integer,
             attempts jsonb, tokens_in bigint, tokens_out bigint, cost_nanos bigint,
             calls bigint, moderation jsonb, template_name text, template_version integer,
-            claim uuid, generation bigint, lease uuid)
+            tool_calls jsonb, reasoning text, claim uuid, generation bigint, lease uuid)
     )
 """
 _ID_IN_BATCH = "j.id = ANY(ARRAY(SELECT job FROM given))"
@@ -178,15 +179,17 @@ def _transition_ctes(change: str, where: str, endings: str = "given") -> str:
         ), kept AS (
             INSERT INTO job_attempts (tenant_id, id, job_id, run, number, agent, config_name,
                                       model, started_at, milliseconds, tokens_in, tokens_out,
-                                      cost_nanos, outcome, error)
+                                      cost_nanos, outcome, error, output, verdict, route_reason)
             SELECT e.tenant_id, a.id, e.id, e.run,
                    (SELECT count(*) FROM job_attempts b WHERE b.job_id = e.id) + a.number,
                    a.agent, a.config_name, a.model, a.started_at, a.milliseconds, a.tokens_in,
-                   a.tokens_out, a.cost_nanos, a.outcome, a.error
+                   a.tokens_out, a.cost_nanos, a.outcome, a.error, a.output, a.verdict,
+                   a.route_reason
             FROM ended e CROSS JOIN jsonb_to_recordset(e.attempts) AS a (
                 id uuid, number integer, agent text, config_name text, model text,
                 started_at timestamptz, milliseconds integer, tokens_in bigint,
-                tokens_out bigint, cost_nanos bigint, outcome text, error text)
+                tokens_out bigint, cost_nanos bigint, outcome text, error text, output text,
+                verdict text, route_reason text)
         ), counted AS (
             {add_usage_sql(_USAGE_BY_TENANT)}
         ), told AS (
@@ -209,7 +212,7 @@ def _transition_statement(change: str, where: str = _IS_CURRENT_RUN) -> Prepared
 
 _COMPLETED = """
     status = 'COMPLETED', result = g.result, agent_type = g.agent_type, error = NULL,
-    finished_at = platform_now(),
+    tool_calls = g.tool_calls, finished_at = platform_now(),
 """
 _COMPLETING = f"""
     {_ENDINGS}, locked AS MATERIALIZED (
@@ -348,6 +351,7 @@ class SqlJobStore:
     ) -> Mapping[str, Any]:
         values = _run_values(job, record)
         values.update(result=text, agent_type=agent_type, event="job.completed")
+        values["tool_calls"] = record.tool_calls
         values.update(claim=claim.id, generation=claim.generation, lease=claim.lease_id)
         completion = _Completion(job, values)
         return await self._completions.submit(job.tenant_id, completion)
@@ -524,6 +528,8 @@ def _running(claim: Claim, row: Record) -> RunningJob:
         has_callback=row["has_callback"],
         left=row["remaining"],
         reserve=timedelta(seconds=claim.payload.get(_RESERVE, 0)),
+        options=JobOptions.from_json(row["options"]),
+        batch_id=row["batch_id"],
     )
 
 
@@ -547,10 +553,20 @@ _NO_USAGE: dict[str, Any] = {
 
 def _run_values(job: RunningJob, record: RunRecord) -> dict[str, Any]:
     event_id, *ids = new_id_texts(1 + len(record.attempts))
+    attempts = list(map(_attempt_row, count(1), ids, record.attempts))
+    for position, reason in record.route_reasons.items():
+        if position < len(attempts):
+            attempts[position]["route_reason"] = reason
+    reasoning = record.attempts[-1].reasoning if attempts else None
+    if job.template_name == STAFF_ASSISTANT_TEMPLATE:  # who may read jobs may not see every chat
+        attempts = [each | {"output": None} for each in attempts]
+        reasoning = None
+
     return {
         "job": job.id,
         "run": job.run,
-        "attempts": list(map(_attempt_row, count(1), ids, record.attempts)),
+        "attempts": attempts,
+        "reasoning": reasoning,
         "tokens_in": record.tokens_in,
         "tokens_out": record.tokens_out,
         "cost_nanos": record.cost_nanos,
@@ -576,4 +592,6 @@ def _attempt_row(number: int, attempt_id: str, attempt: Attempt) -> dict[str, An
         "cost_nanos": attempt.cost_nanos,
         "outcome": attempt.outcome,
         "error": attempt.error,
+        "output": attempt.output,
+        "verdict": attempt.verdict,
     }

@@ -31,7 +31,11 @@ _NAMES = text(
            ARRAY(SELECT name FROM prompt_templates
                  WHERE active AND (tenant_id = :tenant OR tenant_id IS NULL)) AS templates,
            ARRAY(SELECT name FROM agent_configs
-                 WHERE active AND (tenant_id = :tenant OR tenant_id IS NULL)) AS agents
+                 WHERE active AND (tenant_id = :tenant OR tenant_id IS NULL)) AS agents,
+           (SELECT jsonb_agg(jsonb_build_array(name, version)) FROM prompt_templates t
+            WHERE tenant_id = :tenant OR tenant_id IS NULL AND NOT EXISTS (
+                SELECT FROM prompt_templates WHERE tenant_id = :tenant AND name = t.name)
+           ) AS versions
     """
 )
 
@@ -135,4 +139,5 @@ async def load_setting_names(database: Database, tenant_id: TenantId) -> LLMSett
         models=frozenset(found.models),
         templates=frozenset(found.templates),
         agents=frozenset(found.agents),
+        template_versions=frozenset((name, version) for name, version in found.versions or ()),
     )

@@ -1,7 +1,9 @@
 """Prompt templates in PostgreSQL."""
 
 from collections.abc import Sequence
+from uuid import UUID
 
+from sqlalchemy import func, select
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from llm_worker.domain.entities.prompt_template import PromptTemplate
@@ -12,12 +14,14 @@ from llm_worker.infrastructure.persistence.published import Found, PublishedRows
 from llm_worker.infrastructure.persistence.tables import prompt_templates
 from shared.kernel.ids import TenantId
 from shared.persistence.mapping import from_row, to_row
+from shared.persistence.tables import job_batches
 
 
 class SqlPromptTemplateRepository:
     """Implements `PromptTemplateRepository` within one transaction."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId | None) -> None:
+        self._connection = connection
         self._tenant_id = tenant_id
         self._rows = PublishedRows(connection, prompt_templates, tenant_id, ["name"])
 
@@ -35,6 +39,18 @@ class SqlPromptTemplateRepository:
 
     async def list(self) -> list[PromptTemplate]:
         return (await self.inspect()).valid
+
+    async def published_ids(self) -> Sequence[UUID]:
+        """Return the ids of the published versions, which a batch keeps."""
+        return [row["id"] for row in await self._rows.published()]
+
+    async def of_batch(self, batch_id: UUID) -> Sequence[PromptTemplate]:
+        """Return the versions that a batch has kept. One from before 0.8.0 has none."""
+        kept = select(func.unnest(job_batches.c.template_ids)).where(
+            job_batches.c.tenant_id == self._tenant_id, job_batches.c.id == batch_id
+        )
+        query = select(prompt_templates).where(prompt_templates.c.id.in_(kept))
+        return _load((await self._connection.execute(query)).mappings().all()).valid
 
     async def inspect(self) -> Loaded[PromptTemplate]:
         """Return the published rows, valid and invalid."""

@@ -171,6 +171,9 @@ class MessageHandler:
             deadline=min(job.left, RUN_LIMIT),
             agent_config_name=job.agent_config_name,
             fallback_on=is_final if job.fallback_on_error else None,
+            options=job.options,
+            context=job.context,
+            batch_id=job.batch_id,
         )
         if not job.is_multi:
             return await self.processing.process(request, record=record, stream=stream)

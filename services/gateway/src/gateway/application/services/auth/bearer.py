@@ -11,9 +11,9 @@ from pydantic import SecretStr
 from gateway.application.ports.auth import ApiKeyStore, StoredKey
 from gateway.application.services.auth.api_keys import ApiKeyService
 from gateway.application.services.auth.login import StaffLogin, caller_of
-from gateway.application.ttl_cache import TtlCache
 from gateway.domain.entities.api_key import Caller, Scope
 from shared.kernel.errors import Forbidden, Unauthorized
+from shared.kernel.ttl_cache import TtlCache
 from shared.security import api_keys
 
 KEY_CACHE_TTL = timedelta(seconds=10)

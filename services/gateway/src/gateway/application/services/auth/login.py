@@ -24,7 +24,6 @@ from commerce_agent.domain.value_objects.tenants.role import (
 from gateway.application.ports.auth import Account, LoginAttempt, Membership, Session, Sessions
 from gateway.application.services.auth.one_time_codes import OneTimeCodes
 from gateway.application.services.auth.passwords import Passwords
-from gateway.application.ttl_cache import TtlCache
 from gateway.domain.entities import staff
 from gateway.domain.entities.api_key import Caller
 from gateway.domain.entities.second_factor import (
@@ -35,6 +34,7 @@ from gateway.domain.entities.second_factor import (
 )
 from shared.kernel.audit_actor import acting_as, current_actor, member_actor
 from shared.kernel.clock import utc_now
+from shared.kernel.ttl_cache import TtlCache
 from shared.security.crypto import read_secret_key
 
 log = structlog.get_logger()

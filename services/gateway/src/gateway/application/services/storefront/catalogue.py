@@ -16,10 +16,10 @@ from commerce_agent.domain.entities.channels.channel import ChannelState
 from commerce_agent.domain.entities.tenant import Tenant, TenantNotFound, TenantStatus
 from commerce_agent.domain.value_objects.ids import ProductId
 from gateway.application.services.storefront.limits import RateLimit, Slots
-from gateway.application.ttl_cache import TtlCache
 from shared.kernel.clock import utc_now
 from shared.kernel.errors import NotFound
 from shared.kernel.ids import TenantId
+from shared.kernel.ttl_cache import TtlCache
 from shared.media.shop import may_show
 
 PAGE_SIZE: Final = 24

@@ -2,13 +2,20 @@
 
 from collections.abc import Mapping
 from datetime import datetime
-from typing import Annotated, Any, ClassVar
+from typing import Annotated, Any, ClassVar, Self
 from uuid import UUID
 
 import orjson
-from pydantic import Field
+from pydantic import (
+    Field,
+    TypeAdapter,
+    ValidationInfo,
+    field_validator,
+    model_validator,
+)
+from pydantic_core import PydanticKnownError
 
-from gateway.application.dto.job_dto import JobDTO, JobStatusDTO
+from gateway.application.dto.job_dto import BatchDTO, JobDTO, JobStatusDTO
 from gateway.application.services.job_service import MAX_BATCH_SIZE
 from gateway.domain.entities.job import MAX_DEADLINE, MAX_RETRIES_LIMIT, Pipeline
 from gateway.domain.repositories.job_repository import JobAttempt
@@ -16,16 +23,34 @@ from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.domain.value_objects.prompt import MAX_PROMPT_LENGTH
 from gateway.interface.schemas.common import Cost, RequestBody, ResponseBody, from_attributes
+from gateway.interface.schemas.llm.job_options import JobOptionsBody, shown_prompt
+from gateway.interface.schemas.llm.messages import (
+    JobMessage,
+    Messages,
+    MessageToolCall,
+    refuse,
+)
 from llm_worker.domain.entities.agent_config import AgentType
+from llm_worker.domain.services.job_context import UnusableHistory, history_messages
+from llm_worker.domain.value_objects.job_options import NO_OPTIONS, NO_TEMPLATE, JobOptions, Json
 from shared.kernel import limits
 
 Name = Annotated[str, Field(min_length=1, max_length=limits.CONFIG_NAME)]
 JsonObject = dict[str, Any]
 
 
-class JobCreate(RequestBody):
-    prompt: str = Field(
-        description="The user prompt, 1 to 100000 characters.",
+_OPTIONS = frozenset({*JobOptionsBody.model_fields, "messages", "template_version"})
+
+
+class JobCreate(JobOptionsBody):
+    messages: Messages | None = Field(
+        default=None,
+        description="The conversation in OpenAI's form, with images and PDFs. Instead of `prompt`.",
+    )
+    prompt: str | None = Field(
+        default=None,
+        validate_default=True,
+        description="A single message of the user, 1 to 100000 characters.",
         # Only documented here: `Prompt` validates the length, with its own error code.
         json_schema_extra={"minLength": 1, "maxLength": MAX_PROMPT_LENGTH},
     )
@@ -34,8 +59,14 @@ class JobCreate(RequestBody):
         default="default-assistant",
         description=(
             "The system prompt template. `multi` ignores it, because each agent has its own: see "
-            "`agent_config_name`."
+            "`agent_config_name`. A job with `messages` has none unless it names one."
         ),
+    )
+    template_version: int | None = Field(
+        default=None,
+        strict=True,
+        ge=1,
+        description="A version of that template, also a draft. Not for `multi`.",
     )
     pipeline: Pipeline = Field(
         default=Pipeline.SINGLE,
@@ -46,7 +77,10 @@ class JobCreate(RequestBody):
     )
     context: JsonObject = Field(
         default_factory=dict,
-        description="For `multi`: `is_followup`, `history`, and any other context for the agents.",
+        description=(
+            "Data for the model. `history` holds the messages before `prompt`, and for `multi`, "
+            "`is_followup` chooses the agent."
+        ),
     )
     needs_moderation: bool | None = Field(
         default=None,
@@ -108,8 +142,71 @@ class JobCreate(RequestBody):
         default=False, description="Stream the text at `/events` as it is generated."
     )
 
+    @field_validator("prompt")
+    @classmethod
+    def _prompt_or_messages(cls, prompt: str | None, info: ValidationInfo) -> str | None:
+        has_messages = info.data.get("messages", ...) is not None  # invalid ones are absent
+        if prompt is None and not has_messages:
+            raise PydanticKnownError("missing")
+        if prompt is not None and has_messages:
+            refuse("give either prompt or messages")
+        return prompt
+
+    @model_validator(mode="after")
+    def _is_usable(self) -> Self:
+        if self.messages is not None:
+            self._check_unused_fields()
+        self._job_options()
+        return self
+
     def dto(self, job_id: JobId | None = None) -> JobDTO:
-        return JobDTO(**vars(self), job_id=job_id)
+        values = {name: getattr(self, name) for name in _DTO_FIELDS}
+        options = self._job_options()
+        if self.messages is not None:
+            values["prompt"] = shown_prompt(options.messages)
+            values["template_name"] = self._template_for_messages()
+        return JobDTO(**values, options=options, job_id=job_id)
+
+    def _job_options(self) -> JobOptions:
+        if self.model_fields_set.isdisjoint(_OPTIONS) and "history" not in self.context:
+            return NO_OPTIONS
+        given = enumerate(self.messages or ())
+        messages = [message.value(f"messages[{index}]") for index, message in given]
+        return self._options(messages or self._history(), template_version=self.template_version)
+
+    def _history(self) -> list[Json]:
+        """Return the history followed by the prompt, or nothing if there is no history."""
+        try:
+            history = history_messages(self.context)
+        except UnusableHistory as error:
+            refuse(error.detail, "context", "history", *error.position)
+        if not history:
+            return []
+        place = {"context": {"history": history}}
+        messages = _HISTORY.validate_python(place)["context"]["history"]
+        values = [each.value(f"context.history[{index}]") for index, each in messages.items()]
+        return [*values, {"role": "user", "content": self.prompt}]
+
+    def _template_for_messages(self) -> str:
+        is_named = "template_name" in self.model_fields_set
+        return self.template_name if is_named else NO_TEMPLATE
+
+    def _check_unused_fields(self) -> None:
+        """Refuse what a job with messages would not use."""
+        if self.context.get("history"):
+            refuse("put the history into messages", "context", "history")
+        has_template = self._template_for_messages() != NO_TEMPLATE
+        if self.pipeline is Pipeline.MULTI and has_template:
+            refuse("multi has a template for each agent: see agent_config_name", "template_name")
+        if self.pipeline is Pipeline.SINGLE and not has_template:
+            for name in ("variables", "template_version"):
+                if getattr(self, name):
+                    refuse("needs a template_name", name)
+
+
+_DTO_FIELDS = tuple(JobCreate.model_fields.keys() - _OPTIONS)
+_HISTORY = TypeAdapter(dict[str, dict[str, dict[int, JobMessage]]])
+"""Validates a history within its path, so that an error names its place."""
 
 
 class BatchCreate(RequestBody):
@@ -117,6 +214,15 @@ class BatchCreate(RequestBody):
 
     jobs: list[JobCreate] = Field(min_length=1, max_length=MAX_BATCH_SIZE)
     metadata: JsonObject = {}
+    batch_id: UUID | None = Field(
+        default=None, description="Adds the jobs to this batch, which keeps its own `metadata`."
+    )
+
+    @model_validator(mode="after")
+    def _has_one_metadata(self) -> Self:
+        if self.batch_id and self.metadata:
+            refuse("a batch keeps the metadata of its first request", "metadata")
+        return self
 
     def dtos(self) -> list[JobDTO]:
         return [job.dto() for job in self.jobs]
@@ -131,6 +237,12 @@ class JobResponse(ResponseBody):
     job_id: UUID
     status: JobStatus
     result: str | None = Field(description="The model's output, once the job has completed.")
+    tool_calls: list[MessageToolCall] | None = Field(
+        default=None, description="The calls of your `tools` that the model asks for."
+    )
+    reasoning: str | None = Field(
+        default=None, description="The block of reasoning that opened the model's last answer."
+    )
     agent_type: AgentType | None = Field(description="The agent that produced the result.")
     error: JobError | None
     retry_count: int = Field(description="Retries after model calls that were made.")
@@ -143,7 +255,7 @@ class JobResponse(ResponseBody):
     config_name: str
     template_name: str = Field(
         description=(
-            "The template used. For `multi`, the agent's template once an agent has replied."
+            "The template used, or empty. For `multi`, the agent's template once an agent has replied."
         )
     )
     template_version: int | None = Field(description="The version of the template used.")
@@ -194,8 +306,14 @@ class AttemptResponse(ResponseBody):
     tokens_in: int
     tokens_out: int
     cost: Cost
-    outcome: str = Field(description="`ok`, an error code, or `interrupted`.")
+    outcome: str = Field(
+        description="`ok` for a usable output, an error code, `cancelled` or `interrupted`."
+    )
     error: str | None
+    output: str | None = Field(default=None, description="What the model wrote.")
+    verdict: str | None = Field(
+        default=None, description="Moderation's verdict, or the agent that the router chose."
+    )
 
     @classmethod
     def of(cls, attempt: JobAttempt) -> "AttemptResponse":
@@ -211,6 +329,12 @@ class BatchResponse(ResponseBody):
     )
     metadata: Mapping[str, Any]
     created_at: datetime
+    cost: Cost = Field(description="Of its jobs and their retries.")
+    cancelled_at: datetime | None
+
+    @classmethod
+    def of(cls, batch: BatchDTO) -> Self:
+        return from_attributes(cls, batch, cost=Cost.of(batch.cost_nanos))
 
 
 class BatchAccepted(BatchResponse):

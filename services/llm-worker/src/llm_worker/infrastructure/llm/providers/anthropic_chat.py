@@ -6,6 +6,7 @@ imports it, when a model needs it.
 """
 
 from collections.abc import AsyncGenerator, Iterator
+from contextlib import suppress
 from itertools import groupby
 from typing import Final
 
@@ -25,7 +26,8 @@ from langchain_core.messages.tool import default_tool_parser, tool_call_chunk
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.model_options import ReasoningEffort
 from llm_worker.infrastructure.llm.completions import repair_arguments
-from llm_worker.infrastructure.llm.errors import ModelUnavailable, error_in_response
+from llm_worker.infrastructure.llm.endings import NO_END
+from llm_worker.infrastructure.llm.errors import error_in_response
 from llm_worker.infrastructure.llm.prompts import split_cacheable_prefix
 from llm_worker.infrastructure.llm.provider_data import Replayed
 from llm_worker.infrastructure.llm.providers.chat_model import (
@@ -44,6 +46,7 @@ _CACHED: Final = {"type": "ephemeral"}
 """Marks the end of a cacheable prefix, billed at a tenth when reused. Only sent to Anthropic."""
 _THINKING: Final = ("thinking", "redacted_thinking")
 _BELOW_LOW: Final = (ReasoningEffort.NONE, ReasoningEffort.MINIMAL)
+_PARAMETERS: Final = {"top_p": "top_p", "stop": "stop_sequences", "parallel_tool_calls": "parallel"}
 
 
 def build_client(*, base_url: str, api_key: str, http: httpx2.AsyncClient) -> anthropic.AsyncClient:
@@ -72,19 +75,24 @@ class Messages:
 
     def write(self, request: Request) -> Json:
         config = request.config
-        temperature = request.temperature
+        extra = request.renamed_parameters(_PARAMETERS)
+        choice: Json = {"type": "any"} if request.forces_tool else {}
+        if not extra.pop("parallel", True):
+            choice = {"type": "auto", **choice, "disable_parallel_tool_use": True}
+        if request.temperature is not None:
+            # the SDK no longer has this parameter; its scale ends at 1
+            extra["temperature"] = min(request.temperature, 1.0)
         return present(
             model=str(config.model),
             max_tokens=config.max_tokens,
             system=_system(request),
             messages=_turns(request),
             tools=[convert_to_anthropic_tool(tool) for tool in request.tools] or None,
-            tool_choice={"type": "any"} if request.forces_tool else None,
+            tool_choice=choice or None,
             output_config=_output_config(request) or None,
             cache_control=_CACHED if is_at_provider(config) else None,
             metadata={"user_id": request.end_user} if request.end_user else None,
-            # the SDK no longer has this parameter; its scale ends at 1
-            extra_body=None if temperature is None else {"temperature": min(temperature, 1.0)},
+            extra_body=extra or None,
         )
 
     async def send(self, body: Json) -> tuple[AIMessage, Json]:
@@ -118,9 +126,7 @@ class Messages:
                 usage |= present(**(sent.get("message", sent).get("usage") or {}))
                 stop_reason = sent.get("delta", {}).get("stop_reason") or stop_reason
                 yield _chunk(sent)
-        if stop_reason is None:
-            raise ModelUnavailable("The model's provider did not finish its answer")
-        metadata = {"stop_reason": stop_reason}
+        metadata = {"stop_reason": stop_reason or NO_END}
         yield AIMessageChunk(content="", usage_metadata=_usage(usage), response_metadata=metadata)
 
 
@@ -140,11 +146,29 @@ def _system(request: Request) -> str | list[Json] | None:
 def _output_config(request: Request) -> Json:
     effort = request.config.reasoning_effort
     form = request.enforced_form
-    schema = anthropic.transform_schema(form["schema"]) if form else None
+    schema = _enforceable(form["schema"]) if form else None
     return present(
         effort=ReasoningEffort.LOW.value if effort in _BELOW_LOW else effort and effort.value,
         format={"type": "json_schema", "schema": schema} if schema else None,
     )
+
+
+def _enforceable(schema: Json) -> Json | None:
+    """Return the schema in the subset that Anthropic enforces; ``None`` leaves it to the prompt."""
+    if not _has_open_object(schema):  # the subset would allow only ``{}`` there
+        with suppress(AssertionError, TypeError, ValueError):
+            return anthropic.transform_schema(schema)
+    return None
+
+
+def _has_open_object(node: object) -> bool:
+    if isinstance(node, list):
+        return any(map(_has_open_object, node))
+    if not isinstance(node, dict):
+        return False
+    takes_any_name = node.get("additionalProperties", "properties" not in node) is not False
+    is_open = node.get("type") == "object" and takes_any_name
+    return is_open or any(map(_has_open_object, node.values()))
 
 
 def _turns(request: Request) -> list[Json]:

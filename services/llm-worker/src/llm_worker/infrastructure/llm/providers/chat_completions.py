@@ -4,9 +4,11 @@ LangChain's `ChatOpenAI` is not used here because it drops the fields that other
 message (signatures, reasoning) and refuse to go on without.
 """
 
-from collections.abc import AsyncGenerator, Iterator
+import json
+from collections.abc import AsyncGenerator, AsyncIterator, Iterator
 from typing import Any
 
+import httpx2
 import openai
 from langchain_core.messages import (
     AIMessage,
@@ -19,6 +21,7 @@ from langchain_core.messages import (
 from langchain_core.messages.tool import default_tool_parser, tool_call_chunk
 
 from llm_worker.infrastructure.llm.completions import repair_arguments, without_copies
+from llm_worker.infrastructure.llm.endings import NO_END, Ending, ending_of, is_refusal
 from llm_worker.infrastructure.llm.errors import ModelUnavailable, error_in_response
 from llm_worker.infrastructure.llm.provider_data import Replayed
 from llm_worker.infrastructure.llm.providers.chat_model import (
@@ -30,7 +33,6 @@ from llm_worker.infrastructure.llm.providers.chat_model import (
 )
 from llm_worker.infrastructure.llm.providers.quirks import Quirk, Quirks
 from llm_worker.infrastructure.llm.providers.request_hints import hint_fields, with_breakpoint
-from llm_worker.infrastructure.llm.response_validator import is_refusal
 
 _STANDARD_IN_MESSAGE = frozenset(
     {"role", "content", "name", "refusal", "tool_calls", "function_call", "annotations", "audio"}
@@ -64,7 +66,7 @@ class ChatCompletions:
             response_format={"type": "json_schema", "json_schema": form} if form else None,
             stream_options={"include_usage": True} if asks_usage else None,
             **{"max_completion_tokens" if is_newer else "max_tokens": request.config.max_tokens},
-            extra_body=_effort(request) | hint_fields(request),
+            extra_body=_effort(request) | hint_fields(request) | request.parameters,
         )
 
     async def send(self, body: Json) -> tuple[AIMessage, Json]:
@@ -94,26 +96,36 @@ class ChatCompletions:
     async def stream(self, body: Json) -> AsyncGenerator[AIMessageChunk, None]:
         usage = None
         reason = None
-        has_started = False
-        async with await self._completions.create(**sdk_arguments(body), stream=True) as events:
-            async for event in events:
-                sent: Json = event.to_dict(warnings=False)
+        has_started = is_done = False
+        # raw: the SDK does not tell a stream that ended with [DONE] from one that just closed
+        create = self._completions.with_streaming_response.create
+        async with create(**sdk_arguments(body), stream=True) as response:
+            async for data in _event_data(response.http_response):
+                if is_done := data.startswith("[DONE]"):
+                    break
+                sent: Json = json.loads(data)
+                choice = _choice(sent)
                 has_started = True
                 usage = sent.get("usage") or usage  # some servers send running totals
-                reason = reason if is_refusal(reason) else _finish_reason(sent) or reason
-                for choice in (sent.get("choices") or ())[:1]:
-                    if choice.get("error"):
-                        raise error_in_response(choice["error"])
-                    delta = choice.get("delta") or {}
-                    call_chunks = [_call_chunk(call) for call in delta.get("tool_calls") or ()]
-                    yield AIMessageChunk(
-                        content=delta.get("content") or "", tool_call_chunks=call_chunks
-                    )
+                if ending_of(reason) is Ending.WHOLE:  # a later "stop" does not undo a bad ending
+                    reason = _finish_reason(sent) or reason
+                delta = choice.get("delta") or {}
+                call_chunks = [_call_chunk(call) for call in delta.get("tool_calls") or ()]
+                yield AIMessageChunk(
+                    content=delta.get("content") or "", tool_call_chunks=call_chunks
+                )
         if has_started:
-            metadata = {"finish_reason": reason}
+            metadata = {"finish_reason": reason or (None if is_done else NO_END)}
             yield AIMessageChunk(
                 content="", usage_metadata=_usage(usage), response_metadata=metadata
             )
+
+
+async def _event_data(response: httpx2.Response) -> AsyncIterator[str]:
+    response.headers["content-type"] = "text/event-stream"  # some servers name another type
+    async for event in httpx2.EventSource(response, max_event_size=None):
+        if event.data:
+            yield event.data
 
 
 def _effort(request: Request) -> Json:
@@ -154,12 +166,18 @@ def _write_message(replayed: Replayed, quirks: Quirks) -> Json:
     return written
 
 
-def _first_choice(payload: Json) -> Json:
-    """Return the choice, or an empty one. Gemini omits it or its message when it blocks."""
+def _choice(payload: Json) -> Json:
+    """Return the choice of a response or a chunk, or an empty one. Raises the error in it."""
     choice: Json = (payload.get("choices") or [{}])[0]
     # OpenRouter puts the error into the choice when the provider behind it fails
     if error := payload.get("error") or choice.get("error"):
         raise error_in_response(error)
+    return choice
+
+
+def _first_choice(payload: Json) -> Json:
+    """Return a response's choice. Gemini omits it or its message when it blocks."""
+    choice = _choice(payload)
     was_read = (payload.get("usage") or {}).get("prompt_tokens")
     if not (choice.get("message") or was_read) and _finish_reason(payload) in (None, "error"):
         raise ModelUnavailable("The model's provider answered without a message")

@@ -1,9 +1,17 @@
 """The LangChain model that all adapters share: one request, sent through one provider's API."""
 
 import json
-from collections.abc import AsyncGenerator, AsyncIterator, Awaitable, Callable, Iterator, Sequence
+from collections.abc import (
+    AsyncGenerator,
+    AsyncIterator,
+    Awaitable,
+    Callable,
+    Iterator,
+    Mapping,
+    Sequence,
+)
 from contextlib import aclosing, contextmanager
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import partial
 from hashlib import sha256
 from typing import Any, ClassVar, Protocol, TypeVar
@@ -34,6 +42,9 @@ Json = dict[str, Any]
 
 log = structlog.get_logger()
 
+RESPONSES_PARAMETERS = {"top_p": "top_p", "parallel_tool_calls": "parallel_tool_calls"}
+"""The `Request.parameters` that OpenAI's Responses API has. Others need chat completions."""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Request:
@@ -46,10 +57,12 @@ class Request:
     """In OpenAI's function format."""
     must_call: bool = False
     form: Json | None = None
-    """``name`` and JSON ``schema`` of the answer."""
+    """``name`` and JSON ``schema`` of the answer. Only a job's own schema has ``strict``."""
     is_stream: bool = False
     end_user: str | None = None
     """The pseudonym of the customer whose words it carries."""
+    parameters: Json = field(default_factory=dict)
+    """A job's further options, with the names of chat completions."""
 
     @property
     def temperature(self) -> float | None:
@@ -63,6 +76,18 @@ class Request:
     @property
     def enforced_form(self) -> Json | None:
         return None if Quirk.NO_JSON_SCHEMA in self.quirks else self.form
+
+    @property
+    def has_jobs_form(self) -> bool:
+        return self.form is not None and "strict" in self.form
+
+    def renamed_parameters(self, names: Mapping[str, str]) -> Json:
+        """Return the parameters under an API's names. Raises `ModelRequestInvalid` for others."""
+        if unknown := sorted(self.parameters.keys() - names.keys()):
+            raise ModelRequestInvalid(
+                f"The provider of {self.config.name} does not take {', '.join(unknown)}"
+            )
+        return {names[name]: value for name, value in self.parameters.items()}
 
 
 class Api(Protocol):
@@ -130,7 +155,8 @@ class ProviderChatModel(BaseChatModel):
         run_manager: AsyncCallbackManagerForLLMRun | None = None,
         **kwargs: Any,
     ) -> ChatResult:
-        message = await self._negotiate(self._send, messages, self._request(**kwargs))
+        request = self._request(**kwargs, **present(stop=stop))
+        message = await self._negotiate(self._send, messages, request)
         return ChatResult(generations=[ChatGeneration(message=message)])
 
     async def _astream(
@@ -140,7 +166,7 @@ class ProviderChatModel(BaseChatModel):
         run_manager: AsyncCallbackManagerForLLMRun | None = None,
         **kwargs: Any,
     ) -> AsyncIterator[ChatGenerationChunk]:
-        request = replace(self._request(**kwargs), is_stream=True)
+        request = replace(self._request(**kwargs, **present(stop=stop)), is_stream=True)
         chunk, rest = await self._negotiate(_open_stream, messages, request)
         # LangChain holds every chunk until the end, so it gets no more than can be used
         remaining = MAX_COMPLETION_CHARACTERS
@@ -160,6 +186,7 @@ class ProviderChatModel(BaseChatModel):
         must_call: bool = False,
         response_format: Json | None = None,
         end_user: str | None = None,
+        **parameters: Any,
     ) -> Request:
         form = response_format["json_schema"] if response_format else None
         return Request(
@@ -169,6 +196,7 @@ class ProviderChatModel(BaseChatModel):
             must_call=must_call,
             form=form,
             end_user=end_user,
+            parameters=parameters,
         )
 
     async def _negotiate(
@@ -195,7 +223,9 @@ class ProviderChatModel(BaseChatModel):
                 log.info("model_request_adapted", config=self.config.name, quirk=quirk.value)
                 quirks |= {quirk}
             else:
-                self.quirks |= quirks - {Quirk.NO_REPLAY}
+                # a server that refuses one job's schema may take the next one
+                of_schema = {Quirk.NO_JSON_SCHEMA} if request.has_jobs_form else set()
+                self.quirks |= quirks - {Quirk.NO_REPLAY} - of_schema
                 return result
 
     def _remedies(self, error: Exception) -> Iterator[Quirk]:
@@ -210,7 +240,8 @@ class ProviderChatModel(BaseChatModel):
     def _write(
         self, messages: list[BaseMessage], request: Request, quirks: Quirks
     ) -> tuple[Api, Json]:
-        api = self.choose_api(quirks)
+        needs_chat_api = not request.parameters.keys() <= RESPONSES_PARAMETERS.keys()
+        api = self.choose_api(quirks | {Quirk.NO_RESPONSES_API} if needs_chat_api else quirks)
         request = replace(request, quirks=quirks)
         if Quirk.NO_END_USER in quirks:
             request = replace(request, end_user=None)

@@ -13,9 +13,14 @@ from langchain_core.messages import AIMessage, AIMessageChunk, BaseMessage
 from langchain_openai import ChatOpenAI
 from pydantic import SecretStr
 
-from llm_worker.infrastructure.llm.errors import ModelUnavailable
+from llm_worker.infrastructure.llm.endings import NO_END
 from llm_worker.infrastructure.llm.provider_data import Replayed
-from llm_worker.infrastructure.llm.providers.chat_model import Json, Request, present
+from llm_worker.infrastructure.llm.providers.chat_model import (
+    RESPONSES_PARAMETERS,
+    Json,
+    Request,
+    present,
+)
 from llm_worker.infrastructure.llm.providers.quirks import Quirk
 from llm_worker.infrastructure.llm.providers.request_hints import hint_fields, with_breakpoint
 
@@ -46,8 +51,15 @@ class Responses:
             reasoning={"effort": effort.value} if effort else None,
             tools=tools or None,
             tool_choice="required" if request.forces_tool else None,
-            text={"format": _answer_format(form)} if form else None,
+            text={
+                "format": form | {"type": "json_schema"}
+                if request.has_jobs_form
+                else _strict_format(form)
+            }
+            if form
+            else None,
             extra_body=hint_fields(request) or None,
+            **request.renamed_parameters(RESPONSES_PARAMETERS),
         )
 
     async def send(self, body: Json) -> tuple[AIMessage, Json]:
@@ -68,9 +80,7 @@ class Responses:
             usage = chunk.usage_metadata or usage
             refusals = refusals or [b for b in _blocks(chunk) if b["type"] == "refusal"]
             yield AIMessageChunk(content=chunk.text, tool_call_chunks=chunk.tool_call_chunks)
-        if metadata.get("status") not in ("completed", "incomplete"):
-            raise ModelUnavailable("The model's provider did not finish its answer")
-        ended = {"finish_reason": _finish_reason(metadata, refusals)}
+        ended = {"finish_reason": _finish_reason({"status": NO_END} | metadata, refusals)}
         yield AIMessageChunk(content="", usage_metadata=usage, response_metadata=ended)
 
     @cached_property
@@ -113,11 +123,12 @@ def _with_reasoning(replayed: Replayed) -> BaseMessage:
 def _finish_reason(metadata: Json, blocks: list[Json]) -> str:
     if any(block["type"] == "refusal" for block in blocks):
         return "refusal"
-    reason = (metadata.get("incomplete_details") or {}).get("reason") or "stop"
-    return "length" if reason == "max_output_tokens" else reason
+    status = metadata.get("status") or "completed"
+    reason = (metadata.get("incomplete_details") or {}).get("reason") or status
+    return {"completed": "stop", "max_output_tokens": "length"}.get(reason, reason)
 
 
-def _answer_format(form: Json) -> Json:
+def _strict_format(form: Json) -> Json:
     schema = _strict(form["schema"])
     return {"type": "json_schema", "name": form["name"], "schema": schema, "strict": True}
 

@@ -5,7 +5,7 @@ from datetime import timedelta
 
 import pytest
 
-from gateway.application.ttl_cache import TtlCache
+from shared.kernel.ttl_cache import TtlCache
 
 
 class Source:

@@ -1,0 +1,222 @@
+"""OpenAI's routes for chat completions and models. Each completion is a job."""
+
+from collections.abc import AsyncGenerator, AsyncIterator
+from contextlib import aclosing
+from dataclasses import replace
+from hashlib import blake2b
+from typing import Final
+from uuid import UUID
+
+from fastapi import APIRouter, Request, Response
+from fastapi.responses import StreamingResponse
+
+from commerce_agent.application.queries.page import MAX_PAGE_SIZE
+from gateway.application.dto.job_dto import JobStatusDTO
+from gateway.application.services.awaited_jobs import AwaitedJobs, WaitingRequest, rest_of
+from gateway.application.services.job_service import JobUnitOfWorkFactory
+from gateway.application.services.llm.configs import LLMConfigs
+from gateway.crm.dependencies import CurrentCaller, Service
+from gateway.domain.entities.api_key import Caller
+from gateway.domain.value_objects.job_status import JobStatus
+from gateway.interface import errors
+from gateway.interface.controllers.job_controller import Reader, Writer, job_key, keyed_job_id
+from gateway.interface.http.api_route import ApiRoute, PendingKey, PreviousResponse
+from gateway.interface.http.disconnect import while_connected
+from gateway.interface.schemas.llm.chat_completions import (
+    MULTI_PREFIX,
+    ChatCompletion,
+    ChatCompletionCreate,
+    ChatCompletionResponse,
+    ListedModel,
+    ModelList,
+    event_of,
+)
+from shared.kernel.clock import utc_now
+from shared.kernel.errors import DomainError
+from shared.kernel.ids import TenantId
+
+router = APIRouter(tags=["jobs"], route_class=ApiRoute)
+
+ROUTE: Final = "/v1/chat/completions"
+RETRY_COUNT_HEADER: Final = "x-stainless-retry-count"
+"""OpenAI's SDKs send it with every request, and count their retries in it."""
+JOB_HEADER: Final = "x-job-id"
+_CUT_OFF: Final = "model_answer_truncated"
+_STATUS_OF_FAILURE: Final = {
+    "job_not_allowed": 400,
+    "llm_prompt_too_large": 400,
+    "model_cannot_see": 400,
+    "model_context_too_long": 400,
+    "model_refused": 400,
+    "model_request_invalid": 400,
+    "llm_budget_spent": 429,
+    "job_deadline_exceeded": 504,
+}
+"""Any other failure is the provider's or the model's, and a 502."""
+_CLIENT_HAS_LEFT: Final = 499
+_STREAM_HEADERS: Final = {"cache-control": "no-cache", "x-accel-buffering": "no"}
+
+
+@router.post(
+    ROUTE,
+    response_model=ChatCompletionResponse,
+    responses={
+        200: {"content": {"text/event-stream": {"schema": {"type": "string"}}}},
+        **errors.errors(429, 502, 504),
+    },
+)
+async def create_chat_completion(
+    body: ChatCompletionCreate,
+    tenant: Writer,
+    caller: CurrentCaller,
+    awaited: Service[AwaitedJobs],
+    open_jobs: Service[JobUnitOfWorkFactory],
+    earlier: PreviousResponse,
+    request: Request,
+    key: PendingKey = None,
+) -> Response:
+    """Run a job and respond as OpenAI's chat completions do.
+
+    The header `x-job-id` names the job. Errors have OpenAI's form, and a failed job's error has its
+    code. An SDK's retry joins the job of its first try. The job is cancelled if the client leaves,
+    unless the request has an `Idempotency-Key`.
+    """
+    retry_count = None if key else request.headers.get(RETRY_COUNT_HEADER)
+    waiting = waiting_request(awaited, caller, body, await request.body(), retry_count)
+    if earlier is not None:
+        waiting = replace(waiting, keyed_job=keyed_job_id(earlier))
+    elif key is not None and waiting.dto.job_id:
+        waiting = replace(waiting, key=job_key(key, waiting.dto.job_id))
+
+    respond = _stream if body.stream else _respond
+    left = Response(status_code=_CLIENT_HAS_LEFT)
+    return await while_connected(request, respond(awaited, open_jobs, waiting, body), left)
+
+
+@router.get("/v1/models")
+async def list_models(tenant: Reader, configs: Service[LLMConfigs]) -> ModelList:
+    """List the names that a chat completion takes as its `model`, as OpenAI does."""
+    page = await configs.list(tenant, inactive=False, limit=MAX_PAGE_SIZE, cursor=None)
+    found = list(page.data)
+    while cursor := page.next_cursor:
+        page = await configs.list(tenant, inactive=False, limit=MAX_PAGE_SIZE, cursor=cursor)
+        found += page.data
+    return ModelList(
+        data=[
+            ListedModel(id=prefix + config.name, owned_by=config.provider)
+            for prefix in ("", MULTI_PREFIX)
+            for config in found
+        ]
+    )
+
+
+def waiting_request(
+    awaited: AwaitedJobs,
+    caller: Caller,
+    body: ChatCompletionCreate,
+    raw_body: bytes,
+    retry_count: str | None,
+) -> WaitingRequest:
+    """Translate a request. Only one whose client counts its retries can be found again."""
+    assert caller.tenant_id is not None
+    digest = None
+    if retry_count is not None:
+        digest = UUID(bytes=blake2b(raw_body, digest_size=16, key=caller.key_id.bytes).digest())
+    return WaitingRequest(
+        tenant_id=caller.tenant_id,
+        dto=body.dto(awaited.new_id(), digest),
+        is_repeat=retry_count not in (None, "0"),
+    )
+
+
+async def completion_of(
+    open_jobs: JobUnitOfWorkFactory, tenant: TenantId, job: JobStatusDTO, model: str
+) -> ChatCompletion:
+    """Return the job's answer. Raises `ProblemRaised` if it has none."""
+    if job.status is JobStatus.COMPLETED:
+        return ChatCompletion(job, model)
+    if job.error_code != _CUT_OFF:
+        raise errors.ProblemRaised(_problem_of(job))
+    async with open_jobs(tenant) as work:
+        return ChatCompletion(job, model, await work.jobs.get_last_output(job.job_id))
+
+
+async def _respond(
+    awaited: AwaitedJobs,
+    open_jobs: JobUnitOfWorkFactory,
+    waiting: WaitingRequest,
+    body: ChatCompletionCreate,
+) -> Response:
+    job = await awaited.result(waiting)
+    completion = await completion_of(open_jobs, waiting.tenant_id, job, body.model)
+    headers = {JOB_HEADER: str(job.job_id)}
+    return Response(completion.body(), media_type="application/json", headers=headers)
+
+
+async def _stream(
+    awaited: AwaitedJobs,
+    open_jobs: JobUnitOfWorkFactory,
+    waiting: WaitingRequest,
+    body: ChatCompletionCreate,
+) -> Response:
+    """Wait for the first text, so that a failure before it gets its HTTP status."""
+    updates = awaited.stream(waiting)
+    job = await anext(updates)
+    assert isinstance(job, JobStatusDTO)
+    events = _events(updates, ChatCompletion(job, body.model), open_jobs, waiting.tenant_id, body)
+    first = await anext(events)
+    headers = _STREAM_HEADERS | {JOB_HEADER: str(job.job_id)}
+    return StreamingResponse(
+        _with_errors(first, events), media_type="text/event-stream", headers=headers
+    )
+
+
+async def _events(
+    updates: AsyncGenerator[str | JobStatusDTO, None],
+    begun: ChatCompletion,
+    open_jobs: JobUnitOfWorkFactory,
+    tenant: TenantId,
+    body: ChatCompletionCreate,
+) -> AsyncGenerator[bytes, None]:
+    opening = begun.event({"role": "assistant", "content": "", "refusal": None})
+    with_usage = bool(body.stream_options and body.stream_options.include_usage)
+    sent = ""
+    async with aclosing(updates):
+        async for update in updates:
+            start = b"" if sent else opening
+            if isinstance(update, str):
+                sent += update
+                yield start + begun.event({"content": update})
+            else:
+                ended = await completion_of(open_jobs, tenant, update, body.model)
+                yield start + ended.last_events(rest_of(ended.text, sent), with_usage=with_usage)
+
+
+async def _with_errors(first: bytes, events: AsyncGenerator[bytes, None]) -> AsyncIterator[bytes]:
+    """Send an error as an event, because a client takes a stream that just stops as complete."""
+    async with aclosing(events):
+        yield first
+        try:
+            async for event in events:
+                yield event
+        except (DomainError, errors.ProblemRaised) as error:
+            _, content = errors.as_openai_error(errors.error_response(error, {"headers": ()}))
+            yield event_of(content)
+
+
+def _problem_of(job: JobStatusDTO) -> errors.Problem:
+    may_retry = False
+    if job.error_code is not None:
+        code, detail = job.error_code, job.error or ""
+        status = _STATUS_OF_FAILURE.get(code, 502)
+    elif job.status is JobStatus.CANCELLED:
+        status, code, detail = 409, "job_cancelled", "The job was cancelled."
+    elif job.deadline_at <= utc_now():
+        status, code = 504, "job_deadline_exceeded"
+        detail = f"The deadline passed. {job.error or 'No worker has finished the job.'}"
+    else:
+        status, code, detail = 503, "gateway_stopping", "The server is restarting. Try again."
+        may_retry = True
+    # The job has had its retries. A client's would repeat them all.
+    headers = {JOB_HEADER: str(job.job_id), "x-should-retry": str(may_retry).lower()}
+    return errors.Problem(status=status, code=code, detail=detail, headers=headers)
