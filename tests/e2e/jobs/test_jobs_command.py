@@ -1,7 +1,9 @@
 """`ai-platform jobs`, `queues` and `dead-letters`, as a person types them, on a whole platform."""
 
 import asyncio
+import csv
 import json
+import signal
 import subprocess
 from collections.abc import AsyncIterator
 from dataclasses import dataclass
@@ -43,6 +45,12 @@ class JobsCli:
     ) -> subprocess.CompletedProcess[str]:
         return await asyncio.to_thread(
             ai_platform, *words, env=self.environment, stdin=stdin, timeout=timeout
+        )
+
+    def starts(self, *words):
+        environment = dict(self.stack.environment) | self.environment
+        return subprocess.Popen(
+            [COMMAND, *words], env=environment, stderr=subprocess.PIPE, text=True
         )
 
     async def reads(self, *words: str) -> Any:
@@ -171,18 +179,14 @@ async def test_a_batch_that_is_killed_goes_on_and_submits_nothing_twice(
     out = tmp_path / "out.jsonl"
     source.write_text("".join(f'"Soal {number}"\n' for number in range(300)))
     words = ["jobs", "batch", str(source), "--out", str(out), "--config", "offline"]
-    running = subprocess.Popen(
-        [COMMAND, *words, "--at-once", "8"],
-        env=dict(cli.stack.environment) | cli.environment,
-        stderr=subprocess.DEVNULL,
-    )
+    running = cli.starts(*words, "--at-once", "8")
     await until(lambda: out.exists() and out.read_bytes().count(b"\n") > 20)
     running.kill()
-    assert running.wait() == -9
+    running.communicate()
+    assert running.returncode == -9
     done = out.read_bytes().count(b"\n")
     assert done < 300
 
-    # a request that was cut off in the middle holds its key for a minute
     told = await cli.types(*words, timeout=150)
 
     assert told.returncode == 0, told.stderr
@@ -193,6 +197,87 @@ async def test_a_batch_that_is_killed_goes_on_and_submits_nothing_twice(
         "SELECT count(*) FROM jobs WHERE tenant_id = $1", cli.tenant
     )
     assert jobs == 300
+    assert {f"batch {result['batch_id']}" for result in results} == {told.stderr.splitlines()[0]}
+
+
+def rows_of(path):
+    with path.open(encoding="utf-8-sig", newline="") as file:
+        return list(csv.DictReader(file))
+
+
+def classify(folder, count, model):
+    """Write a table and a schema, and return the command that classifies it."""
+    rows = "".join(f"{number:04};Enak, {number}\n" for number in range(count))
+    (folder / "in.csv").write_text(f"id;review text\n{rows}")
+    schema = {"type": "object", "properties": {"mood": {"enum": ["good"]}}, "required": ["mood"]}
+    (folder / "schema.json").write_text(json.dumps(schema))
+    return [
+        "jobs", "batch", str(folder / "in.csv"), "--prompt", "Classify: {{ review_text }}",
+        "--schema", str(folder / "schema.json"), "--config", model, "--out", str(folder / "out.csv"),
+    ]  # fmt: skip
+
+
+async def test_a_table_is_classified_in_one_batch_across_an_interruption(cli, tmp_path):
+    count = 200
+    words = classify(tmp_path, count, "offline")
+    results = tmp_path / "out.csv.jsonl"
+    running = cli.starts(*words, "--at-once", "4")
+    await until(lambda: results.exists() and results.read_bytes().count(b"\n") > 10)
+    running.send_signal(signal.SIGINT)
+    _, stopped = await asyncio.to_thread(running.communicate)
+    assert "run the same command to resume" in stopped
+
+    told = await cli.types(*words, timeout=150)
+
+    assert told.returncode == 0, told.stderr
+    batch_id = stopped.split()[1]
+    assert f"batch {batch_id} cost $0" in told.stderr
+    assert (await cli.stack.call("GET", f"/v1/batches/{batch_id}", key=cli.key))["total"] == count
+    found = [(row["id"], row["mood"], row["status"]) for row in rows_of(tmp_path / "out.csv")]
+    assert found == [(f"{number:04}", "good", "COMPLETED") for number in range(count)]
+
+
+async def test_a_cancelled_batch_ends_its_command(cli, tmp_path):
+    async with FakeLlm(rule=lambda _: Fault(500)) as llm:
+        running = cli.starts(*classify(tmp_path, 50, await cli.stack._model(llm)))
+        batch_id = (await asyncio.to_thread(running.stderr.readline)).split()[1]
+        told = await cli.types("jobs", "cancel", "--batch", batch_id)
+        await asyncio.to_thread(running.communicate, timeout=60)
+    await cli.types("queues", "reset-breaker", "--all")
+
+    assert told.stdout == f"batch {batch_id} is cancelled: 32 jobs stopped, cost $0\n"
+    assert running.returncode == 1
+    assert [row["status"] for row in rows_of(tmp_path / "out.csv")] == ["CANCELLED"] * 50
+
+
+async def test_invalid_lines_are_refused_while_the_others_run(cli, tmp_path):
+    lines = [
+        "Satu",
+        "",
+        {"prompt": "a", "typo": 1},
+        "\0",
+        {"prompt": "a", "config_name": "x"},
+        "Dua",
+    ]
+    source = tmp_path / "in.jsonl"
+    source.write_text("".join(f"{json.dumps(line)}\n" for line in lines))
+    out = tmp_path / "out.csv"
+
+    told = await cli.types("jobs", "batch", str(source), "--config", "offline", "--out", str(out))
+
+    assert (told.returncode, "first failure, line 2: " in told.stderr) == (1, True)
+    assert [row["error"].partition(":")[0] or row["status"] for row in rows_of(out)] == [
+        "COMPLETED", "invalid_prompt", "validation_failed", "validation_failed",
+        "unknown_llm_config", "COMPLETED",
+    ]  # fmt: skip
+
+
+async def test_watching_shows_the_agents_at_work(cli):
+    told = await cli.types(
+        "jobs", "submit", "--multi", "--watch", "--config", "offline", "Write a greeting."
+    )
+    steps = [line.split()[1:3] for line in told.stderr.splitlines() if line.startswith("✓")]
+    assert steps == [["moderation", "allowed"], ["router", "main"], ["main", "ok"]]
 
 
 async def test_failed_jobs_are_retried_together(cli: JobsCli, tmp_path: Path) -> None:

@@ -1,13 +1,16 @@
 """Terminal output for jobs and queues, without colours."""
 
 import io
+import json
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
+import httpx2
 import pytest
 from rich.console import Console
 
-from ai_platform.jobs.display import ago, describe_result, jobs_table
+from ai_platform.jobs.client import JobsClient
+from ai_platform.jobs.display import JobWatchDisplay, ago, describe_result, jobs_table
 from ai_platform.jobs.queue_tables import breaker_table, queue_table
 from shared.breakers import BreakerSnapshot, WorkerSnapshot
 from shared.messaging.status import QueueStatus
@@ -87,3 +90,68 @@ def test_queues_and_breakers_are_tables() -> None:
     line = shown(breaker_table([WorkerSnapshot("llm-worker@a:1", [breaker])]))[1]
     assert "○ open model_unavailable, probe in 41 s" in line
     assert line.split()[-4:] == ["9", "5", "7", "1"]
+
+
+def step(agent, **fields):
+    usual = {"model": "m", "milliseconds": 12, "cost": {"amount": "0.001"}, "outcome": "ok"}
+    return {"agent": agent, "verdict": None, "output": None, "error": None} | usual | fields
+
+
+async def watched(job, steps, *, terminal=False):
+    """Return stdout and stderr. Without ``steps``, the server has no such route."""
+
+    def respond(request):
+        if request.url.path.endswith("/events"):
+            return httpx2.Response(200, text=f"event: status\ndata: {json.dumps(job)}\n\n")
+        if not request.url.path.endswith("/steps"):
+            return httpx2.Response(200, json=job)
+        if steps is None:
+            return httpx2.Response(404, json={"code": "not_found", "detail": "Not Found"})
+        return httpx2.Response(200, json={"data": steps, "next_cursor": None})
+
+    out = Console(file=io.StringIO(), force_terminal=terminal)
+    err = Console(file=io.StringIO())
+    async with JobsClient("http://test", "key") as client:
+        client._http._transport = httpx2.MockTransport(respond)
+        await JobWatchDisplay(client, out, err).until_ended(job["job_id"])
+    return out.file.getvalue(), err.file.getvalue()
+
+
+async def test_watching_shows_each_step_and_the_result_once():
+    steps = [
+        step("moderation", verdict="allowed"),
+        step("router", verdict="main", model="", output="No history."),
+        step("main", outcome="model_answer_cut_off", error="Cut off", output="Kopi\n" * 50),
+        step("fallback", output="Sorry"),
+    ]
+    out, err = await watched(JOB | {"result": "Sorry"}, steps)
+    assert out == "Sorry\n"
+    assert err.splitlines() == [
+        "✓ moderation  allowed · m · 12 ms · $0.001",
+        "✓ router      main",
+        "              No history.",
+        "✗ main        model_answer_cut_off · m · 12 ms · $0.001",
+        "              Cut off",
+        "              " + "Kopi " * 23 + "Kopi…",
+        "✓ fallback    ok · m · 12 ms · $0.001",
+    ]
+
+
+@pytest.mark.parametrize("steps", [[step("main")], [], None])
+async def test_a_plain_job_or_an_older_server_adds_no_lines(steps):
+    assert await watched(JOB | {"result": "Halo"}, steps) == ("Halo\n", "")
+
+
+async def test_model_text_cannot_command_the_terminal():
+    text = "\x1b]0;title\x07\x9b2J[red]a[/b]"
+    job = JOB | {"status": "FAILED", "result": text, "error": {"code": "x", "detail": text}}
+    steps = [step("main", outcome="x", output=text, error=text), step("router", verdict=text)]
+    printed = "".join(await watched(job, steps, terminal=True))
+    assert printed.count("]0;title2J[red]a[/b]") == 5
+    assert not set(printed) & set("\x1b\x07\x9b")
+
+
+async def test_tool_calls_are_printed_as_json():
+    calls = [{"id": "1", "type": "function", "function": {"name": "stock", "arguments": "{}"}}]
+    out, _ = await watched(JOB | {"result": "", "tool_calls": calls}, [step("main")])
+    assert json.loads(out) == {"tool_calls": calls}

@@ -1,6 +1,7 @@
 """Batches: whatever stops them and when, every line is submitted under one key and ends once."""
 
 import asyncio
+import hashlib
 import json
 from contextlib import ExitStack
 from pathlib import Path
@@ -9,7 +10,7 @@ from typing import Any
 import pytest
 
 from ai_platform.errors import CommandFailed
-from ai_platform.jobs.batch import BatchCounts, BatchFiles, read_lines, run_batch
+from ai_platform.jobs.batch import BatchFiles, read_lines, run_batch
 from ai_platform.jobs.client import RequestRejected
 
 
@@ -18,68 +19,89 @@ class Killed(BaseException):
 
 
 class Platform:
-    """Jobs by idempotency key, as the platform keeps them, and a place where the client dies."""
+    """Batches and idempotency keys, as the server keeps them, and a place where the client dies."""
 
-    def __init__(self) -> None:
-        self.jobs: dict[str, dict[str, Any]] = {}
-        self.submissions = 0
+    def __init__(self):
+        self.jobs = {}
+        self.keys = {}
+        self.parts = []
+        self.unfinished = set()
+        self.max_unfinished = 0
         self.dies_at = -1
         self.steps = 0
-        self.refuses: RequestRejected | None = None
-        self.breaks_off: bool | None = None
-        """Whether the job is made although the next request breaks off."""
+        self.refuses = None
+        self.hides_jobs = False
+        self.batch_fields = {"cancelled_at": None}
 
-    def _step(self) -> None:
+    def _step(self):
         self.steps += 1
         if self.steps == self.dies_at:
             raise Killed
 
-    async def submit_with_retry(self, job: dict[str, Any], *, key: str) -> dict[str, Any]:
+    async def submit_batch(self, request, *, key):
         self._step()
         await asyncio.sleep(0)
         if self.refuses is not None:
             raise self.refuses
-        if job["prompt"] == "":
-            raise RequestRejected(
-                "no", status=422, code="invalid_prompt", detail="A prompt is empty"
-            )
-        self.submissions += 1
-        if self.breaks_off is not None:
-            self._broken_off(job, key)
-        made = self.jobs.setdefault(key, {"job_id": f"job-{len(self.jobs)}", **job})
-        self._step()  # it is there, and the answer is lost
-        return made
+        for index, job in enumerate(request["jobs"]):
+            if job["prompt"] == "":
+                raise rejection(
+                    422, "invalid_job_batch", f"job {index}: Empty", reason="invalid_prompt"
+                )
+        if key not in self.keys:
+            self.parts.append(request)
+            batch_id = request.get("batch_id", f"batch-{len(self.parts)}")
+            job_ids = [self.add(job, batch_id) for job in request["jobs"]]
+            self.keys[key] = {"batch_id": batch_id, "job_ids": job_ids, **self.batch_fields}
+        self._step()  # it is there, and the response is lost
+        return self.keys[key]
 
-    def _broken_off(self, job: dict[str, Any], key: str) -> None:
-        """As the platform answers under a key whose request broke off, before or after."""
-        made = self.breaks_off
-        self.breaks_off = None
-        if made:
-            self.jobs[key] = {"job_id": f"job-{len(self.jobs)}", **job}
-        raise RequestRejected("?", status=409, code="outcome_unknown", detail="?")
+    def add(self, job, batch_id=None):
+        job_id = f"job-{len(self.jobs)}"
+        self.jobs[job_id] = job | {"batch_id": batch_id}
+        self.unfinished.add(job_id)
+        self.max_unfinished = max(self.max_unfinished, len(self.unfinished))
+        return job_id
 
-    async def find(self, name: str, value: str) -> str | None:
+    async def find(self, name, value):
         self._step()
-        found = [job for job in self.jobs.values() if job["metadata"][name] == value]
-        assert len(found) <= 1
-        return found[0]["job_id"] if found else None
+        found = [key for key, job in self.jobs.items() if job["metadata"][name] == value]
+        return found[-1] if found and not self.hides_jobs else None
 
-    async def ended(self, job_id: str) -> dict[str, Any]:
+    async def get(self, job_id):
+        return self.jobs[job_id]
+
+    async def batch(self, batch_id):
+        return {"batch_id": batch_id, **self.batch_fields}
+
+    async def ended(self, job_id):
         self._step()
         await asyncio.sleep(0)
-        (job,) = (job for job in self.jobs.values() if job["job_id"] == job_id)
-        status = "FAILED" if job["prompt"] == "fail" else "COMPLETED"
-        return {"job_id": job_id, "status": status, "result": job["prompt"]}
+        self.unfinished.discard(job_id)
+        prompt = self.jobs[job_id]["prompt"]
+        status = "FAILED" if prompt == "fail" else "COMPLETED"
+        return {"job_id": job_id, "status": status, "result": prompt}
+
+    async def retry_once(self, job_id):
+        return {"job_id": self.add(self.jobs[job_id] | {"prompt": "retried"})}
+
+    @property
+    def batch_ids(self):
+        return {job["batch_id"] for job in self.jobs.values()}
 
 
-async def batch(platform: Platform, source: Path, out: Path, at_once: int = 1) -> BatchCounts:
+def rejection(status, code, detail="", **data):
+    return RequestRejected("no", status=status, code=code, detail=detail, data=data)
+
+
+async def batch(platform, source, out, at_once=1, defaults=None, **opening):
     with ExitStack() as files:
         return await run_batch(
-            platform,  # type: ignore[arg-type] # what it needs of the client
+            platform,
             read_lines(source),
-            BatchFiles.open(source, out, files),
+            BatchFiles.open(source, out, files, **opening),
             at_once=at_once,
-            defaults={"config_name": "offline"},
+            defaults=defaults or {"config_name": "offline"},
             show=lambda tally: None,
         )
 
@@ -105,48 +127,112 @@ async def test_every_line_ends_in_the_results(source: Path, tmp_path: Path) -> N
     assert [job["config_name"] for job in platform.jobs.values()].count("offline") == 3
 
 
-@pytest.mark.parametrize("dies_at", range(1, 13))
+@pytest.mark.parametrize("server", ["normal", "has forgotten its keys", "is still storing"])
+@pytest.mark.parametrize("at_once", [1, 3, None])
+@pytest.mark.parametrize("dies_at", range(1, 7))
 async def test_stopped_anywhere_it_goes_on_and_submits_nothing_twice(
-    source: Path, tmp_path: Path, dies_at: int
-) -> None:
+    source, tmp_path, dies_at, at_once, server
+):
     platform = Platform()
     out = tmp_path / "out.jsonl"
     platform.dies_at = dies_at
     with pytest.raises(Killed):
-        await batch(platform, source, out)
-    ended = [result["line"] for result in results(out)]
+        await batch(platform, source, out, at_once)
+    ended = results(out)
+    platform.hides_jobs = server == "is still storing"
+    if server == "has forgotten its keys":
+        platform.keys.clear()
 
-    tally = await batch(platform, source, out)
+    tally = await batch(platform, source, out, at_once=2)
 
-    assert (tally.ended, len(platform.jobs)) == (4, 4)
-    found = [result["line"] for result in results(out)]
-    assert found == [1, 3, 4, 5]
-    assert found[: len(ended)] == ended
-    assert platform.submissions <= 5
+    assert (tally.ended, len(platform.jobs), platform.batch_ids) == (4, 4, {"batch-1"})
+    assert sorted(result["line"] for result in results(out)) == [1, 3, 4, 5]
+    assert results(out)[: len(ended)] == ended
 
 
-@pytest.mark.parametrize("made", [True, False])
-async def test_a_request_that_broke_off_is_looked_for_and_done_once(
-    source: Path, tmp_path: Path, made: bool
-) -> None:
+async def test_a_released_journal_resumes(source, tmp_path):
     platform = Platform()
     out = tmp_path / "out.jsonl"
-    platform.breaks_off = made
-    assert (await batch(platform, source, out)).ended == 4
-    assert len(platform.jobs) == 4
+    for line in (1, 3, 4):
+        platform.add({"prompt": "old", "metadata": {"batch_line": f"batch-r-{line}"}})
+    journal = [
+        {"run": "r", "source_sha256": hashlib.sha256(source.read_bytes()).hexdigest()},
+        *({"line": line} for line in (1, 3, 4, 5)),
+        {"line": 1, "job_id": "job-0"},
+        {"line": 3, "job_id": "job-1"},
+    ]
+    (tmp_path / "out.jsonl.progress").write_text("".join(f"{json.dumps(e)}\n" for e in journal))
+    out.write_text('{"line": 1, "job_id": "job-0", "status": "COMPLETED"}\n')
 
-
-async def test_keys_that_were_forgotten_meanwhile_double_nothing(
-    source: Path, tmp_path: Path
-) -> None:
-    platform = Platform()
-    out = tmp_path / "out.jsonl"
-    platform.dies_at = 2  # the first job is there, and its answer is lost
-    with pytest.raises(Killed):
-        await batch(platform, source, out)
-    platform.jobs = {f"forgotten {key}": job for key, job in platform.jobs.items()}
     await batch(platform, source, out)
+
+    found = {result["line"]: result["job_id"] for result in results(out)}
+    assert found == {1: "job-0", 3: "job-1", 4: "job-2", 5: "job-3"}
     assert len(platform.jobs) == 4
+
+
+@pytest.mark.parametrize(
+    ("count", "length", "at_once"), [(5000, 1, None), (100, 1, 7), (100, 90_000, 100)]
+)
+async def test_a_long_file_is_one_batch_in_limited_parts(tmp_path, count, length, at_once):
+    platform = Platform()
+    source = tmp_path / "in.jsonl"
+    source.write_text(f'"{"a" * length}"\n' * count)
+
+    tally = await batch(platform, source, tmp_path / "out.jsonl", at_once)
+
+    assert (tally.completed, len(platform.jobs), platform.batch_ids) == (count, count, {"batch-1"})
+    assert max(len(part["jobs"]) for part in platform.parts) <= 1000
+    assert max(len(json.dumps(part)) for part in platform.parts) < 5_000_000
+    assert platform.max_unfinished <= (at_once or 2000)
+
+
+async def test_slow_workers_get_few_jobs_so_that_no_deadline_passes(tmp_path, monkeypatch):
+    monkeypatch.setattr("ai_platform.jobs.batch._PACE_SECONDS", -1)
+    platform = Platform()
+    source = tmp_path / "in.jsonl"
+    source.write_text('"a"\n' * 200)
+    await batch(platform, source, tmp_path / "out.jsonl", at_once=None)
+    assert platform.max_unfinished == 32
+
+
+async def test_an_older_server_gets_a_batch_for_each_part(source, tmp_path):
+    platform = Platform()
+    platform.batch_fields = {}
+    await batch(platform, source, tmp_path / "out.jsonl", at_once=1)
+    assert len(platform.batch_ids) == 4
+
+
+async def test_a_cancelled_batch_ends_its_unsent_lines(source, tmp_path):
+    platform = Platform()
+    out = tmp_path / "out.jsonl"
+    platform.refuses = rejection(409, "job_batch_cancelled")
+    await batch(platform, source, out)
+    assert [result["status"] for result in results(out)] == ["CANCELLED"] * 4
+    assert platform.steps == 1
+
+
+@pytest.mark.parametrize(("removed", "result"), [(False, "retried"), (True, "fail")])
+async def test_retry_failed_runs_a_failed_line_once_more(source, tmp_path, removed, result):
+    platform = Platform()
+    out = tmp_path / "out.jsonl"
+    await batch(platform, source, out)
+    platform.hides_jobs = removed
+    platform.keys.clear()
+
+    await batch(platform, source, out, retry_failed=True)
+
+    assert len(results(out)) == 4
+    assert (results(out)[-1]["job_id"], results(out)[-1]["result"]) == ("job-4", result)
+
+
+async def test_a_template_version_is_not_applied_to_another_template(tmp_path):
+    platform = Platform()
+    source = tmp_path / "in.jsonl"
+    source.write_text('"a"\n{"prompt": "b", "template_name": "other"}\n')
+    defaults = {"template_name": "draft", "template_version": 2}
+    await batch(platform, source, tmp_path / "out.jsonl", defaults=defaults)
+    assert [job.get("template_version") for job in platform.jobs.values()] == [2, None]
 
 
 async def test_rerunning_a_finished_batch_does_nothing(source: Path, tmp_path: Path) -> None:
@@ -183,15 +269,16 @@ async def test_another_results_file_is_another_run(source: Path, tmp_path: Path)
 async def test_a_line_that_cannot_be_accepted_is_a_result(tmp_path: Path) -> None:
     source = tmp_path / "in.jsonl"
     out = tmp_path / "out.jsonl"
-    source.write_text('""\n"dua"\n')
-    tally = await batch(Platform(), source, out)
-    assert (tally.completed, tally.failed) == (1, 1)
-    error = {"code": "invalid_prompt", "detail": "A prompt is empty"}
-    assert results(out)[0] == {"line": 1, "status": "REFUSED", "error": error}
+    source.write_text('"satu"\n"dua"\n"tiga"\n""\n"lima"\n')
+    platform = Platform()
+    tally = await batch(platform, source, out, at_once=None)
+    assert (tally.completed, tally.failed, platform.batch_ids) == (4, 1, {"batch-1"})
+    error = {"code": "invalid_prompt", "detail": "Empty"}
+    assert {"line": 4, "status": "REFUSED", "error": error} in results(out)
 
 
-@pytest.mark.parametrize("status", [401, 403, 429])
-async def test_authorisation_or_rate_limit_error_stops_the_batch(
+@pytest.mark.parametrize("status", [401, 403, 429, 502])
+async def test_an_error_that_no_line_caused_stops_the_batch(
     source: Path, tmp_path: Path, status: int
 ) -> None:
     platform = Platform()
@@ -212,6 +299,8 @@ async def test_files_that_do_not_belong_together_are_refused(source: Path, tmp_p
     assert out.read_text() == "{}\n"
     out.unlink()
     await batch(Platform(), source, out)
+    with pytest.raises(CommandFailed, match="other options"):
+        await batch(Platform(), source, out, options={"temperature": 1})
     source.write_text('"lain"\n')
     with pytest.raises(CommandFailed, match="is not what it was"):
         await batch(Platform(), source, out)

@@ -38,6 +38,24 @@ ConfigOption = Annotated[
 TemplateOption = Annotated[
     str | None, typer.Option("--template", help="The system prompt template.")
 ]
+TemplateVersionOption = Annotated[
+    int | None, typer.Option(min=1, help="The template's version, which may be a draft.")
+]
+SchemaOption = Annotated[
+    Path | None,
+    typer.Option(
+        metavar="FILE.json",
+        exists=True,
+        dir_okay=False,
+        help="A JSON schema that the result must fit.",
+    ),
+]
+TemperatureOption = Annotated[
+    float | None, typer.Option(min=0, max=2, help="Replaces the model's temperature.")
+]
+MaxTokensOption = Annotated[
+    int | None, typer.Option(min=1, help="The most tokens that the model may write.")
+]
 BatchOption = Annotated[str | None, typer.Option(metavar="ID", help="The jobs of this batch.")]
 SinceOption = Annotated[
     str | None,
@@ -89,11 +107,23 @@ def submit(
             help="With --multi: the fallback agent answers after a provider's final error.",
         ),
     ] = False,
+    file: Annotated[
+        list[Path] | None,
+        typer.Option(
+            metavar="PATH", exists=True, dir_okay=False, help="An image or a PDF, repeatable."
+        ),
+    ] = None,
+    schema: SchemaOption = None,
+    template_version: TemplateVersionOption = None,
+    temperature: TemperatureOption = None,
+    max_tokens: MaxTokensOption = None,
 ) -> None:
     """Submit a prompt and print the job's id.
 
     With --watch, wait for the result and exit with 1 if the job does not complete.
     """
+    from ai_platform.jobs.job_fields import model_options, with_files
+
     if multi and template is not None:
         typer.echo("--multi ignores --template. Choose templates with --agent-config.", err=True)
 
@@ -113,6 +143,9 @@ def submit(
         "stream": watch or None,
     }
     body = {name: value for name, value in job.items() if value is not None}
+    body |= model_options(schema, template_version, temperature, max_tokens)
+    if file:
+        body = with_files(body, file)
 
     async def work(client: "JobsClient") -> None:
         accepted = await client.submit(body, key=idempotency_key)
@@ -169,13 +202,24 @@ def list_jobs(
 
 @_jobs.command("cancel")
 def cancel(
-    job: JobArgument, url: UrlOption = None, key: KeyOption = None, data_dir: DataDirOption = None
+    job: Annotated[str | None, typer.Argument(metavar="JOB", help="The job's id.")] = None,
+    url: UrlOption = None,
+    key: KeyOption = None,
+    data_dir: DataDirOption = None,
+    batch: BatchOption = None,
 ) -> None:
-    """Cancel a queued or running job."""
+    """Cancel a queued or running job, or all unfinished jobs of a batch."""
+    if bool(job) == bool(batch):
+        raise typer.BadParameter("give either JOB or --batch")
 
     async def work(client: "JobsClient") -> None:
-        await client.cancel(job)
-        typer.echo(f"{job} is cancelled")
+        from ai_platform.jobs.display import describe_batch
+
+        if batch:
+            typer.echo(describe_batch(await client.cancel_batch(batch)))
+        elif job:
+            await client.cancel(job)
+            typer.echo(f"{job} is cancelled")
 
     with_client(work, url, key, data_dir)
 
@@ -252,18 +296,21 @@ def batch(
     file: Annotated[
         Path,
         typer.Argument(
-            metavar="FILE.jsonl",
+            metavar="FILE",
             exists=True,
             dir_okay=False,
-            help="One job per line: a POST /v1/jobs body or a JSON string.",
+            help="A .csv with a header, or JSONL: a POST /v1/jobs body or a string per line.",
         ),
     ],
     out: Annotated[
-        Path, typer.Option("--out", dir_okay=False, help="The output file, one result per line.")
+        Path, typer.Option("--out", dir_okay=False, help="The results: a .csv, or else JSONL.")
     ],
     config: ConfigOption = None,
     template: TemplateOption = None,
-    at_once: Annotated[int, typer.Option(min=1, max=500, help="Maximum concurrent jobs.")] = 32,
+    at_once: Annotated[
+        int | None,
+        typer.Option(min=1, max=500, help="Maximum unfinished jobs; by default a minute's work."),
+    ] = None,
     url: UrlOption = None,
     key: KeyOption = None,
     data_dir: DataDirOption = None,
@@ -271,41 +318,36 @@ def batch(
         bool,
         typer.Option("--retry-failed", help="Retry the failed jobs and replace their results."),
     ] = False,
+    prompt: Annotated[
+        str | None, typer.Option(help="Each CSV row's prompt, such as 'Review: {{ text }}'.")
+    ] = None,
+    schema: SchemaOption = None,
+    template_version: TemplateVersionOption = None,
+    temperature: TemperatureOption = None,
+    max_tokens: MaxTokensOption = None,
 ) -> None:
-    """Run every job in a JSONL file.
+    """Run every row of a CSV file, or every line of a JSONL file, as one batch.
 
-    If interrupted, the same command resumes without submitting a job twice. Results are written in
-    the order in which jobs finish, each with its input `line`; jobs carry `batch_line` in their
-    metadata. Exits with 0 if every job completed, otherwise with 1.
+    If interrupted, the same command resumes without submitting a job twice. CSV results keep the
+    input's order. JSONL results are written as jobs finish, each with its input `line`; jobs carry
+    `batch_line` in their metadata. Exits with 0 if every job completed, otherwise with 1.
     """
-    from contextlib import ExitStack
+    from ai_platform.jobs.batch import DEFAULT_WAITERS
+    from ai_platform.jobs.file_run import FileRun
+    from ai_platform.jobs.job_fields import model_options
 
-    from ai_platform.jobs.batch import BatchCounts, BatchFiles, read_lines, run_batch
-    from ai_platform.jobs.display import BatchProgress
-
-    lines = read_lines(file)
     names = {"config_name": config, "template_name": template}
     defaults = {name: value for name, value in names.items() if value is not None}
-    tally = BatchCounts(len(lines))
+    defaults |= model_options(schema, template_version, temperature, max_tokens)
+    file_run = FileRun(file, out, prompt, defaults)
 
-    async def work(client: "JobsClient") -> None:
-        nonlocal tally
-        with ExitStack() as files:
-            ledger = BatchFiles.open(file, out, files, retry_failed=retry_failed)
-            progress = files.enter_context(BatchProgress(len(lines), begun=len(ledger.ended)))
-            tally = await run_batch(
-                client, lines, ledger, at_once=at_once, defaults=defaults, show=progress.show
-            )
-
+    work = partial(file_run.run, at_once=at_once, retry_failed=retry_failed)
     try:
-        with_client(work, url, key, data_dir, connections=at_once + 1)
+        with_client(work, url, key, data_dir, connections=(at_once or DEFAULT_WAITERS) + 1)
     except KeyboardInterrupt as error:
         raise CommandFailed(
-            f"Stopped; run the same command to resume. Results are in {out}"
+            f"Stopped; run the same command to resume. Results are in {file_run.results}"
         ) from error
-    typer.echo(f"{tally.completed} completed, {tally.failed} failed; results: {out}", err=True)
-    if tally.failed:
-        raise typer.Exit(1)
 
 
 def with_client(

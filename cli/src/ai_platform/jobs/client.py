@@ -3,7 +3,7 @@
 import asyncio
 import json
 import time
-from collections.abc import AsyncIterator, Mapping
+from collections.abc import AsyncIterator, Mapping, Sequence
 from typing import Any
 from uuid import uuid4
 
@@ -14,6 +14,7 @@ from ai_platform.errors import CommandFailed
 Json = dict[str, Any]
 
 _TIMEOUT = httpx2.Timeout(15.0)
+_BATCH_TIMEOUT = httpx2.Timeout(120.0, connect=15.0)
 _LONG_POLL = 30
 _MAX_STREAM_FAILURES = 8
 _MAX_RETRY_DELAY = 4.0
@@ -25,11 +26,14 @@ FINAL = frozenset({"COMPLETED", "FAILED", "CANCELLED"})
 class RequestRejected(CommandFailed):
     """An error response from the server."""
 
-    def __init__(self, sentence: str, *, status: int, code: str | None, detail: str) -> None:
+    def __init__(
+        self, sentence: str, *, status: int, code: str | None, detail: str, data: Json | None = None
+    ) -> None:
         super().__init__(sentence)
         self.status = status
         self.code = code
         self.detail = detail
+        self.data = data or {}
 
 
 class JobsClient:
@@ -75,6 +79,31 @@ class JobsClient:
         return await self._request_with_retries(
             "POST", "/v1/jobs", json=dict(job), headers={"Idempotency-Key": key}
         )
+
+    async def submit_batch(self, request: Json, *, key: str) -> Json:
+        """Create a batch or add to one, retrying as `submit_with_retry` does."""
+        return await self._request_with_retries(
+            "POST",
+            "/v1/jobs/batch",
+            json=request,
+            headers={"Idempotency-Key": key},
+            timeout=_BATCH_TIMEOUT,
+        )
+
+    async def batch(self, batch_id: str) -> Json:
+        return await self._request("GET", f"/v1/batches/{batch_id}")
+
+    async def cancel_batch(self, batch_id: str) -> Json:
+        return await self._request("POST", f"/v1/batches/{batch_id}/cancel", timeout=_BATCH_TIMEOUT)
+
+    async def steps(self, job_id: str) -> Sequence[Json]:
+        """Return a job's steps, or none if the server is older than that route."""
+        try:
+            return [step async for step in self._items(f"/v1/jobs/{job_id}/steps", {})]
+        except RequestRejected as error:
+            if error.status != 404:
+                raise
+            return []
 
     async def find(self, name: str, value: str) -> str | None:
         """Return the id of the newest job with this metadata value, if any."""
@@ -129,17 +158,9 @@ class JobsClient:
     async def progress(self, selection: Json) -> Json:
         return await self._request_with_retries("GET", "/v1/jobs/progress", params=selection)
 
-    async def results(self, selection: Json) -> AsyncIterator[Json]:
+    def results(self, selection: Json) -> AsyncIterator[Json]:
         """Yield each job of a batch or a period with its newest retry."""
-        query = selection | {"limit": 200}
-        page = await self._request("GET", "/v1/jobs/results", params=query)
-        while True:
-            for result in page["data"]:
-                yield result
-            if page["next_cursor"] is None:
-                return
-            query["cursor"] = page["next_cursor"]
-            page = await self._request_with_retries("GET", "/v1/jobs/results", params=query)
+        return self._items("/v1/jobs/results", selection)
 
     async def events(self, job_id: str) -> AsyncIterator[tuple[str, Json]]:
         """Yield server-sent events as (name, data) until the job ends, reconnecting on errors."""
@@ -156,6 +177,17 @@ class JobsClient:
                 if failures == _MAX_STREAM_FAILURES:
                     raise self._unreachable() from error
                 await asyncio.sleep(min(2.0**failures / 4, 5))
+
+    async def _items(self, path: str, filters: Json) -> AsyncIterator[Json]:
+        query = filters | {"limit": 200}
+        page = await self._request("GET", path, params=query)
+        while True:
+            for item in page["data"]:
+                yield item
+            if page["next_cursor"] is None:
+                return
+            query["cursor"] = page["next_cursor"]
+            page = await self._request_with_retries("GET", path, params=query)
 
     async def _stream(self, path: str) -> AsyncIterator[tuple[str, Json]]:
         timeout = httpx2.Timeout(_TIMEOUT.connect, read=60.0)
@@ -202,10 +234,12 @@ class JobsClient:
         try:
             problem = response.json()
             code = problem.get("code")
+            data = problem.get("data")
             detail = str(problem["detail"])
             detail += "".join(f"; {each['detail']}" for each in problem.get("errors", ()))
         except (ValueError, KeyError, TypeError, AttributeError):
             code = None
+            data = None
             detail = ""
         status = response.status_code
         if status == 401:
@@ -216,7 +250,7 @@ class JobsClient:
             sentence = f"{self.base_url} answered {status}: is it an AI Platform?"
         else:
             sentence = f"The platform refused: {detail} ({code})"
-        return RequestRejected(sentence, status=status, code=code, detail=detail)
+        return RequestRejected(sentence, status=status, code=code, detail=detail, data=data)
 
 
 def _is_temporary(error: CommandFailed) -> bool:

@@ -1,8 +1,11 @@
 """Terminal display of jobs, and of the progress of a batch."""
 
+import json
+import re
 import sys
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import UTC, datetime, timedelta
+from operator import itemgetter
 from types import TracebackType
 from typing import Any, Self
 
@@ -19,6 +22,7 @@ from rich.progress import (
 )
 from rich.status import Status
 from rich.table import Table
+from rich.text import Text
 
 from ai_platform.jobs.batch import BatchCounts
 from ai_platform.jobs.client import FINAL, JobsClient
@@ -39,6 +43,9 @@ _MAX_MODEL_WIDTH = 20
 _FIXED_WIDTH = 36 + 12 + 6 + 6 + 5 * 2
 """The width of the job table's fixed columns and padding."""
 _SIGNS = {"COMPLETED": "✓", "FAILED": "✗", "CANCELLED": "∅"}
+_CONTROLS = re.compile("[\0-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]")
+"""Characters that command a terminal or reorder its text. Tab and line feed are harmless."""
+_EXCERPT_LENGTH = 120
 
 
 def screen() -> Console:
@@ -110,10 +117,55 @@ def describe_result(job: Json) -> str:
     return " [dim]·[/] ".join(parts)
 
 
+def describe_batch(batch: Json) -> str:
+    """Summarise a batch in one line of plain text."""
+    cost = f"cost ${batch['cost']['amount']}"
+    if batch["cancelled_at"] is None:
+        return f"batch {batch['batch_id']} {cost}"
+    stopped = batch["counts"].get("CANCELLED", 0)
+    return f"batch {batch['batch_id']} is cancelled: {stopped} jobs stopped, {cost}"
+
+
+def describe_first_failure(results: Iterable[Json]) -> str | None:
+    """Return the error of a batch's first failed line, as plain text."""
+    failures = [result for result in results if result["status"] in ("FAILED", "REFUSED")]
+    if not failures:
+        return None
+    first = min(failures, key=itemgetter("line"))
+    return f"first failure, line {first['line']}: {_error_text(first)}"
+
+
+def describe_steps(job: Json, steps: Sequence[Json]) -> list[Text]:
+    """Return a line for each step of a finished job, unless one good call was all."""
+    if len(steps) == 1 and steps[0]["outcome"] == "ok":
+        return []
+
+    agent_width = max((len(step["agent"]) for step in steps), default=0)
+    lines = []
+    for step in steps:
+        is_ok = step["outcome"] == "ok"
+        is_result = is_ok and step is steps[-1] and job["status"] == "COMPLETED"
+        facts = [(step["verdict"] or "ok") if is_ok else step["outcome"]]
+        if step["model"]:
+            facts += [step["model"], f"{step['milliseconds']} ms", f"${step['cost']['amount']}"]
+        line = Text.assemble(
+            ("✓ ", "green") if is_ok else ("✗ ", "red"),
+            (f"{step['agent']:{agent_width}}  ", "bold"),
+            _one_line(" · ".join(facts)),
+        )
+        for detail in () if is_result else filter(None, (step["error"], step["output"])):
+            excerpt = Text(_one_line(detail), style="dim")
+            excerpt.truncate(_EXCERPT_LENGTH, overflow="ellipsis")
+            line += Text("\n" + " " * (agent_width + 4)) + excerpt
+        lines.append(line)
+    return lines
+
+
 class JobWatchDisplay:
     """Displays a job until it ends.
 
-    A terminal gets a spinner, the streamed text and a summary. A pipe gets only the result.
+    A terminal gets a spinner, the streamed text and a summary. A pipe gets only the result, and
+    any tool calls as a line of JSON. The steps go to standard error in both cases.
     """
 
     def __init__(self, client: JobsClient, out: Console, err: Console) -> None:
@@ -125,7 +177,7 @@ class JobWatchDisplay:
     async def until_ended(self, job_id: str) -> Json:
         """Follow the job and return its final state."""
         if not self._out.is_terminal:
-            return self._end(await self._client.ended(job_id))
+            return await self._end(await self._client.ended(job_id))
         self._err.print(f"[dim]job {job_id}[/]", highlight=False)
         job: Json = {}
         with self._err.status("[dim]asking[/]") as status:
@@ -137,12 +189,16 @@ class JobWatchDisplay:
                     self._append(status, data["text"])
                 elif name == "reset":
                     self._reset(status)
-        return self._end(job)
+        return await self._end(job)
 
     def _append(self, status: Status, text: str) -> None:
         status.stop()
         self._written += text
-        self._out.print(text, end="", markup=False, highlight=False, soft_wrap=True)
+        self._print(text, end="")
+
+    def _print(self, text: str, end: str = "\n") -> None:
+        shown = _CONTROLS.sub("", text) if self._out.is_terminal else text
+        self._out.print(shown, end=end, markup=False, highlight=False, soft_wrap=True)
 
     def _reset(self, status: Status) -> None:
         if self._written:
@@ -150,14 +206,19 @@ class JobWatchDisplay:
             self._written = ""
         status.start()
 
-    def _end(self, job: Json) -> Json:
+    async def _end(self, job: Json) -> Json:
         result = job["result"] or ""
         if self._written and self._written.strip() == result.strip():
             self._out.print()
         elif result:
             if self._written:
                 self._err.print("\n[dim]…the answer is:[/]")
-            self._out.print(result, markup=False, highlight=False, soft_wrap=True)
+            self._print(result)
+        if job.get("tool_calls"):
+            self._print(json.dumps({"tool_calls": job["tool_calls"]}))
+
+        for line in describe_steps(job, await self._client.steps(job["job_id"])):
+            self._err.print(line, soft_wrap=True)
         if self._out.is_terminal or job["status"] != "COMPLETED":
             self._err.print(describe_result(job), highlight=False)
         return job
@@ -173,7 +234,12 @@ def _progress_text(job: Json) -> str:
 
 def _error_text(job: Json) -> str:
     error = job["error"]
-    return f"{error['detail'] or ''} ({error['code']})" if error["code"] else str(error["detail"])
+    detail = _one_line(error["detail"] or "")
+    return f"{detail} ({error['code']})" if error["code"] else detail
+
+
+def _one_line(text: str) -> str:
+    return _CONTROLS.sub("", " ".join(text.split()))
 
 
 def _one_line_result(job: Json, now: datetime) -> str:
@@ -182,7 +248,7 @@ def _one_line_result(job: Json, now: datetime) -> str:
         return f"again in {ago(wait)}: {_error_text(job)}"
     if job["status"] == "FAILED" and job["error"] is not None:
         return _error_text(job)
-    return " ".join((job["result"] or "").split())
+    return _one_line(job["result"] or "")
 
 
 class BatchProgress:
@@ -217,6 +283,10 @@ class BatchProgress:
         trace: TracebackType | None,
     ) -> None:
         self._progress.stop()
+
+    def print(self, text: str) -> None:
+        """Print a line above the bar."""
+        self._progress.console.print(text, markup=False, highlight=False, soft_wrap=True)
 
     def show(self, tally: BatchCounts) -> None:
         """Move the bar."""

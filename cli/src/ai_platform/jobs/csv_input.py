@@ -1,0 +1,156 @@
+"""Turns the rows of a CSV file into jobs."""
+
+import re
+import unicodedata
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+import typer
+
+from ai_platform.errors import CommandFailed
+from ai_platform.jobs.client import Json
+from ai_platform.jobs.journal import Line
+from commerce_agent.application.services.imports.report import Warnings
+from commerce_agent.application.services.imports.table import Record
+from commerce_agent.infrastructure.imports.csv_reader import read_csv
+from commerce_agent.infrastructure.imports.encoding import decode
+from llm_worker.domain.services.template_renderer import (
+    InvalidTemplate,
+    RenderedTooLong,
+    find_placeholders,
+    render,
+)
+from shared.kernel.errors import DomainError
+
+_NO_SEPARATOR = "sep=\x1f\n"
+"""A first line that makes the reader take each row as one cell."""
+
+
+@dataclass(frozen=True)
+class Sheet:
+    """A table of text. Every row has a cell for each header."""
+
+    headers: Sequence[str]
+    rows: Mapping[int, Sequence[str]]
+    """By row number, as a spreadsheet shows it."""
+
+
+def read_sheet(path: Path) -> Sheet:
+    """Read a CSV file whose first row is its header. Raises `CommandFailed`."""
+    records = _read_records(path)
+    if len(records) < 2:
+        raise CommandFailed(f"{path} has no rows below its header")
+
+    headers = _cells(records[0])
+    while not headers[-1]:
+        headers.pop()
+    if "" in headers[1:]:  # pandas and R leave the first, their index, without a name
+        raise CommandFailed(f"{path}: column {headers.index('', 1) + 1} has no header")
+
+    rows = {}
+    for record in records:
+        cells = _cells(record)
+        if record.problem:
+            raise CommandFailed(f"{path}, row {record.number}: {record.problem}")
+        if len(cells) < len(headers) or any(cells[len(headers) :]):
+            raise CommandFailed(
+                f"{path}, row {record.number} does not have the header's {len(headers)} column(s). "
+                "The header must be the first row, and a cell with a separator needs quotes"
+            )
+        rows[record.number] = cells[: len(headers)]
+    del rows[records[0].number]
+    return Sheet(headers, rows)
+
+
+def _read_records(path: Path) -> list[Record]:
+    warnings = Warnings()
+    try:
+        text = decode(path.read_bytes(), None, warnings)
+    except DomainError as error:
+        raise CommandFailed(f"{path} cannot be read; save it as CSV UTF-8") from error
+    if warnings.summary():
+        typer.echo(f"{path} is not UTF-8. If letters look wrong, save it as CSV UTF-8.", err=True)
+
+    records = list(read_csv(text).records())
+    widths = [len(record.cells) for record in records]
+    # In a single column, commas are text. Rows that all split are a table below a title instead.
+    if widths[1:] and widths[0] == 1 and max(widths) > 1 and not _is_table(widths[1:]):
+        return list(read_csv(_NO_SEPARATOR + text).records())
+    return records
+
+
+def _is_table(widths: Sequence[int]) -> bool:
+    """Return whether all rows below any further titles have the same number of cells."""
+    start = next(index for index, width in enumerate(widths) if width > 1)
+    return len(widths[start:]) > 1 and len(set(widths[start:])) == 1
+
+
+def _cells(record: Record) -> list[str]:
+    return [str(cell or "") for cell in record.cells]
+
+
+def lines_of(sheet: Sheet, prompt: str | None, *, has_template: bool) -> list[Line]:
+    """Return a job for each row. With a template, the cells are its variables too.
+
+    Raises:
+        CommandFailed: two columns have one name, or ``prompt`` does not fit the columns.
+    """
+    names = _variable_names(sheet.headers)
+    if prompt is not None:
+        _check_prompt(prompt, names, has_template=has_template)
+    prompt_column = next((name for name in names if name.lower() == "prompt"), None)
+
+    lines = []
+    for number, cells in sheet.rows.items():
+        variables = dict(zip(names, cells, strict=True))
+        if prompt is not None:
+            text = _render(prompt, variables, number)
+        elif prompt_column is not None:
+            text = variables[prompt_column]
+        else:
+            pairs = zip(sheet.headers, cells, strict=True)
+            text = "\n".join(f"{header}: {cell}" for header, cell in pairs if header)
+        job: Json = {"prompt": text, "variables": variables} if has_template else {"prompt": text}
+        lines.append(Line(number, job))
+    return lines
+
+
+def _variable_names(headers: Sequence[str]) -> list[str]:
+    """Name the columns as a placeholder can: ``Price (Rp)`` is ``Price_Rp``."""
+    columns: dict[str, int] = {}
+    for position, header in enumerate(headers, start=1):
+        unaccented = re.sub("[\u0300-\u036f]", "", unicodedata.normalize("NFKD", header))
+        name = "_".join(re.findall(r"\w+", unaccented, re.ASCII))
+        if not name or name[0].isdigit():
+            name = f"column_{position}"
+        if name in columns:
+            raise CommandFailed(
+                f"Columns {columns[name]} and {position} are both named {name}; rename one"
+            )
+        columns[name] = position
+    return list(columns)
+
+
+def _check_prompt(prompt: str, names: Sequence[str], *, has_template: bool) -> None:
+    columns = "The columns are " + ", ".join(f"{{{{ {name} }}}}" for name in names)
+    try:
+        placeholders = find_placeholders(prompt)
+    except InvalidTemplate as error:
+        position = error.data["position"] + 1
+        raise CommandFailed(
+            f"--prompt has an invalid placeholder at character {position}. {columns}"
+        ) from error
+
+    for placeholder in placeholders:
+        if placeholder.name not in names and not placeholder.optional:
+            raise CommandFailed(f"There is no column {placeholder.name} for --prompt. {columns}")
+    if not has_template and not any(each.name in names for each in placeholders):
+        raise CommandFailed(f"--prompt uses no column, so every job would be the same. {columns}")
+
+
+def _render(prompt: str, variables: Mapping[str, str], row: int) -> str:
+    try:
+        return render(prompt, variables)
+    except RenderedTooLong as error:
+        raise CommandFailed(f"Row {row} is too long for a prompt") from error
