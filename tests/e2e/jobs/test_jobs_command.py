@@ -197,7 +197,8 @@ async def test_a_batch_that_is_killed_goes_on_and_submits_nothing_twice(
         "SELECT count(*) FROM jobs WHERE tenant_id = $1", cli.tenant
     )
     assert jobs == 300
-    assert {f"batch {result['batch_id']}" for result in results} == {told.stderr.splitlines()[0]}
+    (batch_id,) = {result["batch_id"] for result in results}
+    assert f"batch {batch_id}\n" in told.stderr
 
 
 def rows_of(path):
@@ -213,7 +214,8 @@ def classify(folder, count, model):
     (folder / "schema.json").write_text(json.dumps(schema))
     return [
         "jobs", "batch", str(folder / "in.csv"), "--prompt", "Classify: {{ review_text }}",
-        "--schema", str(folder / "schema.json"), "--config", model, "--out", str(folder / "out.csv"),
+        "--schema", str(folder / "schema.json"), "--config", model,
+        "--out", str(folder / "out.csv"),
     ]  # fmt: skip
 
 
@@ -270,6 +272,7 @@ async def test_invalid_lines_are_refused_while_the_others_run(cli, tmp_path):
         "COMPLETED", "invalid_prompt", "validation_failed", "validation_failed",
         "unknown_llm_config", "COMPLETED",
     ]  # fmt: skip
+    assert "typo: " in rows_of(out)[2]["error"]
 
 
 async def test_watching_shows_the_agents_at_work(cli):

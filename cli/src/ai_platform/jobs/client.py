@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import re
 import time
 from collections.abc import AsyncIterator, Mapping, Sequence
 from typing import Any
@@ -236,7 +237,7 @@ class JobsClient:
             code = problem.get("code")
             data = problem.get("data")
             detail = str(problem["detail"])
-            detail += "".join(f"; {each['detail']}" for each in problem.get("errors", ()))
+            detail += "".join(f"; {_field_error(each)}" for each in problem.get("errors", ()))
         except (ValueError, KeyError, TypeError, AttributeError):
             code = None
             data = None
@@ -251,6 +252,12 @@ class JobsClient:
         else:
             sentence = f"The platform refused: {detail} ({code})"
         return RequestRejected(sentence, status=status, code=code, detail=detail, data=data)
+
+
+def _field_error(error: Json) -> str:
+    """Name the field as the user wrote it, without the job's place in a batch request."""
+    field = re.sub(r"^#(/jobs/\d+)?/?", "", error.get("pointer") or error.get("parameter", ""))
+    return f"{field}: {error['detail']}" if field else str(error["detail"])
 
 
 def _is_temporary(error: CommandFailed) -> bool:
