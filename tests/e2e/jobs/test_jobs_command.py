@@ -13,9 +13,10 @@ from uuid import UUID, uuid4
 
 import pytest
 import pytest_asyncio
+from PIL import Image
 
 from shared.kernel.ids import TenantId, new_id
-from tests.support.fakes.fake_llm import FakeLlm, Fault
+from tests.support.fakes.fake_llm import FakeLlm, Fault, Say
 from tests.support.fakes.receiver import Receiver, verified
 from tests.support.servers.postgres import PostgresForTests
 from tests.support.servers.stack import Stack
@@ -273,6 +274,46 @@ async def test_invalid_lines_are_refused_while_the_others_run(cli, tmp_path):
         "unknown_llm_config", "COMPLETED",
     ]  # fmt: skip
     assert "typo: " in rows_of(out)[2]["error"]
+
+
+async def test_a_table_fills_a_draft_template(cli, tmp_path):
+    template = {"name": "cashier", "body": "Published"}
+    await cli.stack.call("POST", "/v1/prompt-templates", template, key=cli.key, status=201)
+    draft = {"body": "Draft for {{ shop_name }}", "publish": False}
+    await cli.stack.call("PUT", "/v1/prompt-templates/cashier", draft, key=cli.key)
+    (tmp_path / "in.csv").write_text("shop name,prompt\nBraga,Halo\n")
+
+    async with FakeLlm(rule=lambda _: Say("=1+1")) as llm:
+        told = await cli.types(
+            "jobs", "batch", str(tmp_path / "in.csv"), "--out", str(tmp_path / "out.csv"),
+            "--config", await cli.stack._model(llm), "--temperature", "0.5",
+            "--template", "cashier", "--template-version", "2",
+        )  # fmt: skip
+
+    assert told.returncode == 0, told.stderr
+    sent = llm.requests[0].body
+    assert [message["content"] for message in sent["messages"]] == ["Draft for Braga", "Halo"]
+    assert sent["temperature"] == 0.5
+    assert rows_of(tmp_path / "out.csv")[0]["result"] == "'=1+1"
+
+
+async def test_an_image_and_a_pdf_reach_the_model(cli, tmp_path):
+    files = []
+    for name in ("a.png", "a.pdf"):
+        Image.new("RGB", (64, 64), "red").save(tmp_path / name)
+        files += ["--file", str(tmp_path / name)]
+
+    async with FakeLlm(rule=lambda _: Say("Red")) as llm:
+        model = await cli.stack._model(llm)
+        await cli.stack.database.execute(
+            "UPDATE llm_configs SET sees_images = true WHERE name = $1", model
+        )
+        told = await cli.types("jobs", "submit", "Colour?", "-w", "--config", model, *files)
+
+    assert (told.stdout, told.stderr) == ("Red\n", "")
+    system, user = llm.requests[0].body["messages"]
+    assert system["role"] == "system"
+    assert [part["type"] for part in user["content"]].count("image_url") == 2
 
 
 async def test_watching_shows_the_agents_at_work(cli):
