@@ -8,14 +8,33 @@ JOB_STORE = "tests/integration/llm_worker/jobs/test_job_store.py"
 HANDLER = f"{WORKER}/interface/handlers/message_handler.py"
 STATEMENTS = f"{WORKER}/infrastructure/persistence/jobs.py"
 RETRY = f"{WORKER}/domain/services/job_retry.py"
+REQUESTS = "tests/e2e/jobs/test_job_requests.py"
 
 JOBS = (
+    Mutant(
+        name="unknown-ending-is-whole",
+        breaks="half an answer completes a job or reaches a customer",
+        file=f"{WORKER}/infrastructure/llm/endings.py",
+        old="else Ending.UNFINISHED",
+        new="else Ending.WHOLE",
+        tests=("tests/integration/llm_worker/test_unfinished_answers.py",),
+        says="ValueError: not enough values to unpack",
+    ),
+    Mutant(
+        name="schema-unchecked",
+        breaks="a result that does not fit its schema completes the job",
+        file=f"{WORKER}/infrastructure/llm/job_output.py",
+        old='        JsonSchema.of(options.response_format["schema"]).check(text)\n',
+        new="",
+        tests=(f"{REQUESTS}::test_a_job_fails_if_its_result_does_not_fit",),
+        says='assert (job["status"], job["result"]) == ("FAILED", None)',
+    ),
     Mutant(
         name="validator-off",
         breaks="any model response is accepted",
         file=f"{WORKER}/infrastructure/llm/response_validator.py",
-        old="    if is_refusal(ended):\n",
-        new="    return ValidationResult(ResponseQuality.VALID)\n    if is_refusal(ended):\n",
+        old="    ending = ending_of(ended)\n",
+        new="    return ValidationResult(ResponseQuality.VALID)\n    ending = None\n",
         tests=(f"{PATHS}::test_permanent_error_fails_the_job_without_a_retry",),
         says='assert (job["status"], job["error_code"], job["result"]) == ("FAILED", code, None)',
     ),

@@ -1,11 +1,7 @@
 """LLM jobs over HTTP: submitted, watched, answered by a worker of their own."""
 
-import asyncio
-import os
 import re
-import subprocess
 from collections.abc import AsyncIterator
-from pathlib import Path
 from uuid import UUID, uuid4
 
 import orjson
@@ -13,10 +9,10 @@ import pytest
 import pytest_asyncio
 
 from shared.kernel.ids import TenantId
+from tests.support.llm.recipes import run_recipes
 from tests.support.servers.postgres import PostgresForTests
 from tests.support.servers.stack import Json, Stack
 
-GUIDE = Path(__file__).parents[3] / "docs" / "jobs.md"
 OFFLINE = {"prompt": "Jam berapa toko buka?", "config_name": "offline"}
 
 
@@ -127,30 +123,6 @@ async def test_a_model_is_tried_out(stack: Stack, key: str) -> None:
     outcome = await stack.call("POST", "/v1/llm-configs/claude-fast/test", key=key)
     assert outcome["ok"] is False
     assert outcome["error"]["code"]
-
-
-def recipes(heading: str) -> str:
-    """The commands of a part of the guide, but for those that say where the platform is."""
-    part = GUIDE.read_text().partition(f"\n## {heading}\n")[2].partition("\n## ")[0]
-    blocks = re.findall(r"^```sh\n(.*?)^```", part, re.MULTILINE | re.DOTALL)
-    commands = [block for block in blocks if not block.startswith("export URL=")]
-    return "set -eu\n" + "echo ---\n".join(commands)
-
-
-async def run_recipes(stack: Stack, key: str, heading: str) -> list[str]:
-    """Run a part of the guide, and return each command's output."""
-    script = recipes(heading)
-    ran = await asyncio.to_thread(
-        subprocess.run,
-        ["bash", "-c", script],
-        env={"PATH": os.environ["PATH"], "URL": stack.base_url, "KEY": key},
-        capture_output=True,
-        text=True,
-        timeout=120,
-        check=False,
-    )
-    assert ran.returncode == 0, ran.stdout + ran.stderr
-    return ran.stdout.split("---\n")
 
 
 async def test_the_guides_pipeline_uses_the_agent_that_it_configures(

@@ -39,7 +39,7 @@ def ask(factory, settings, streams):
 
 
 def raw(body, streams):
-    event = f"data: {json.dumps(body)}\n\n"
+    event = f"data: {json.dumps(body)}\n\ndata: [DONE]\n\n"
     return Raw(event, content_type="text/event-stream") if streams else Raw(body)
 
 

@@ -23,7 +23,7 @@ TOO_MUCH = {
 
 def _stream(*events: dict[str, Any]) -> Raw:
     written = "".join(f"data: {json.dumps(event)}\n\n" for event in events)
-    return Raw(written, content_type="text/event-stream")
+    return Raw(f"{written}data: [DONE]\n\n", content_type="text/event-stream")
 
 
 def _word(text: str) -> dict[str, Any]:

@@ -479,9 +479,8 @@ def _anthropic_body(request: LlmRequest, step: Step) -> Json:
         if step.reasoning is not None:
             content.append({"type": "thinking", "thinking": step.reasoning, "signature": "x"})
         content.append({"type": "text", "text": step.text})
-        stop = {"stop": "end_turn", "length": "max_tokens", "content_filter": "refusal"}[
-            step.finish
-        ]
+        reasons = {"stop": "end_turn", "length": "max_tokens", "content_filter": "refusal"}
+        stop = reasons.get(step.finish, step.finish)
     elif isinstance(step, CallTools):
         stop = "tool_use"
         if step.text:

@@ -18,6 +18,7 @@ from shared.security.crypto import KeyRing
 from tests.support import rows
 from tests.support.audit.databases import a_demo_shop, rows_of, violations
 from tests.support.audit.story import ASKED, BODY, SAID
+from tests.support.llm.job_path import submit_job
 from tests.support.servers.up import ai_platform
 
 EVERYTHING = dict.fromkeys(KINDS, 0)
@@ -251,3 +252,20 @@ async def test_the_command_shows_what_would_go_and_removes_nothing(story, tmp_pa
     assert "RETENTION_RAW_EVENTS_DAYS 50 days 0" in await show("--days", "50")
     assert "RETENTION_JOBS_DAYS: Input should be greater" in await show(RETENTION_JOBS_DAYS="0")
     assert await column(story, "SELECT body FROM inbox_events") == [BODY]
+
+
+async def test_a_jobs_file_goes_with_its_last_retry(database, story):
+    own, shared = (f"{story.tenant}/chats/{new_id()}.jpg" for _ in range(2))
+    first, retry = [
+        await submit_job(story.db, story.tenant, config_name="offline") for _ in range(2)
+    ]
+    cancel = "UPDATE jobs SET status = 'CANCELLED', finished_at = platform_now() WHERE id = $1"
+    files = "UPDATE jobs SET file_paths = $2 WHERE id = $1"
+    await story.db.execute(files, first, [own, shared])
+    await story.db.execute(files, retry, [shared])
+    removed = "SELECT key FROM queue_messages WHERE kind = 'file.remove'"
+
+    for job_id, expected in ((first, {own}), (retry, {own, shared})):
+        await story.db.execute(cancel, job_id)
+        await SqlRetention(database, {"jobs": 0}).remove_expired()
+        assert set(await column(story, removed)) == expected

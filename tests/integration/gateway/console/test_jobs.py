@@ -1,5 +1,6 @@
 """Jobs, failed work and the models' breakers in the console."""
 
+import json
 from dataclasses import replace
 
 import pytest
@@ -13,6 +14,7 @@ from llm_worker.domain.value_objects.temperature import Temperature
 from shared.breakers import BreakerSnapshot, WorkerSnapshot, publish_snapshot
 from shared.cache.memory import MemoryCache
 from tests.support.gateway.app import a_key
+from tests.support.llm.job_api import user
 
 
 @pytest.mark.quick
@@ -52,3 +54,32 @@ async def test_a_breaker_belongs_only_to_the_model_with_that_key():
     cache = MemoryCache()
     await publish_snapshot(cache, WorkerSnapshot("worker", [broken]))
     assert [each.state for each in await breakers_of(cache, [mine, theirs])] == ["unused", "open"]
+
+
+async def test_a_jobs_page_shows_its_messages_and_steps(http, gateway_db, shop, owner):
+    messages = [{"role": "system", "content": "Be <b>brief</b>"}, user("Baca")]
+    body = {"messages": messages, "config_name": "offline", "pipeline": "multi"}
+    job = (await http.post("/v1/jobs", json=body, headers=await a_key(gateway_db, shop))).json()
+    messages[1]["content"].append({"type": "stored_file", "path": "a.jpg"})
+    options = json.dumps({"messages": messages})
+    await gateway_db.execute("UPDATE jobs SET options = $1 WHERE id = $2", options, job["job_id"])
+    await gateway_db.execute(
+        """
+        INSERT INTO job_attempts (tenant_id, id, job_id, run, number, agent, config_name, model,
+            started_at, milliseconds, cost_nanos, outcome, output, verdict, route_reason)
+        SELECT $1, gen_random_uuid(), $2, 1, number, agent, 'offline', 'demo', now(), 12, 5000000,
+               outcome, output, verdict, reason
+        FROM (VALUES (1, 'moderation', 'ok', NULL, 'allowed', NULL),
+                     (2, 'main', 'model_answer_truncated', '<i>Sete', NULL, 'no_history'))
+            AS step (number, agent, outcome, output, verdict, reason)
+        """,
+        shop.id,
+        job["job_id"],
+    )
+
+    page = (await http.get(f"/console/jobs/{job['job_id']}", headers=owner)).text
+    shown = ["Be &lt;b&gt;brief", "Image or file", "Moderation", "12 ms", "Allowed", "Router"]
+    shown += ["no earlier conversation", "Main agent", "&lt;i&gt;Sete", "Failed"]
+    for text in shown:
+        assert text in page
+        page = page.partition(text)[2]

@@ -75,6 +75,8 @@ async def test_a_job_reads_as_it_was_asked_for(
         "job_id": job["job_id"],
         "status": "QUEUED",
         "result": None,
+        "tool_calls": None,
+        "reasoning": None,
         "agent_type": None,
         "error": None,
         "retry_count": 0,
@@ -539,6 +541,8 @@ async def test_attempts_are_listed_in_order(
             "cost": {"amount": "0.0000015", "currency": "USD"},
             "outcome": "model_timeout",
             "error": "It took too long.",
+            "output": None,
+            "verdict": None,
         }
     ]
     rest = await http.get(path, params={"cursor": first["next_cursor"]}, headers=key)
@@ -569,6 +573,8 @@ async def test_a_batch_is_accepted_as_a_whole(
         "counts": {"QUEUED": 1000},
         "metadata": {"file": "a.jsonl"},
         "created_at": "",
+        "cost": {"amount": "0", "currency": "USD"},
+        "cancelled_at": None,
     }
     rows = await gateway_db.fetch("SELECT id, prompt FROM jobs WHERE tenant_id = $1", shop.id)
     prompts = {str(row["id"]): row["prompt"] for row in rows}
@@ -597,7 +603,7 @@ async def test_a_batch_has_bounds(
         "/v1/jobs/batch", json={"jobs": [ASKED], "metadata": {"a": "x" * 10_001}}, headers=key
     )
     is_problem(answer, 422, "invalid_job_data")
-    huge = await http.post("/v1/jobs/batch", content=b" " * 5_000_001, headers=key)
+    huge = await http.post("/v1/jobs/batch", content=b" " * 22_000_001, headers=key)
     is_problem(huge, 413, "content_too_large")
     assert await belongings(gateway_db, shop) == before
 

@@ -450,7 +450,7 @@ async def test_a_job_cancelled_while_it_is_answered_is_stopped_and_its_use_kept(
             await working
     job = await path.job(job_id)
     assert (job["status"], job["result"], job["run"]) == ("CANCELLED", None, 1)
-    assert await path.outcomes(job_id) == ["ok", "cancelled"]
+    assert await path.outcomes(job_id) == ["model_answer_invalid", "cancelled"]
     assert job["tokens_in"] + job["tokens_out"] == TOKENS
     assert await path.usage() == (TOKENS, 0, 2)
     assert await path.events(job_id) == ["created", "cancelled"]
@@ -533,10 +533,10 @@ async def test_a_worker_that_ends_gives_its_job_back_with_what_it_used(path: Job
         await working
     job = await path.job(job_id)
     assert (job["status"], job["retry_count"]) == ("QUEUED", 0)
-    assert await path.outcomes(job_id) == ["ok", "cancelled"]
+    assert await path.outcomes(job_id) == ["model_answer_invalid", "cancelled"]
     await path.work.queue.release(claim)
     await path.settle()
-    assert await path.outcomes(job_id) == ["ok", "cancelled", "ok"]
+    assert await path.outcomes(job_id) == ["model_answer_invalid", "cancelled", "ok"]
     assert (await path.job(job_id))["run"] == 2
     assert await path.usage() == (2 * TOKENS, 0, 3)
     await path.assert_clean()

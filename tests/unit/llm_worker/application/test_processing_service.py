@@ -123,7 +123,7 @@ async def test_agents_that_see_a_long_history_get_a_model_that_fits_it() -> None
     assert {kind: names(agent.models) for kind, agent in runner.asked["agents"].items()} == {
         AgentType.MAIN: ["roomy"],
         AgentType.FOLLOWUP: ["roomy"],
-        AgentType.MODERATION: ["smart", "roomy"],
+        AgentType.MODERATION: ["roomy"],
         AgentType.FALLBACK: ["smart", "roomy"],
     }
 

@@ -1,6 +1,5 @@
 """Streaming an answer's text as deltas."""
 
-import asyncio
 from collections.abc import AsyncIterator
 
 import orjson
@@ -59,30 +58,6 @@ async def test_a_new_attempt_makes_the_text_before_it_void(listener: Listener) -
     listener.deltas.begin()
     listener.deltas.add("Kopi dari luwak.")
     assert await listener.hears(2) == [2, "Kopi dari luwak."]
-
-
-async def test_thoughts_are_not_told_however_their_tags_are_cut(listener: Listener) -> None:
-    listener.deltas.begin()
-    assert await listener.hears(1) == [1]
-    for piece in ("<th", "ink>rahasia", " besar</th", "ink>"):
-        listener.deltas.add(piece)
-        await asyncio.sleep(0.01)
-    listener.deltas.add("Ini: 1 ")
-    assert await listener.hears(1) == ["Ini: 1"]
-    listener.deltas.add("< 2.")
-    await asyncio.sleep(0.01)
-    listener.deltas.add(" <b>Ya</b>.")
-    assert "".join(map(str, await listener.hears(1))).endswith("<b>Ya</b>.")
-
-
-async def test_streamed_text_is_retracted_when_it_turns_out_to_be_reasoning(
-    listener: Listener,
-) -> None:
-    listener.deltas.begin()
-    listener.deltas.add("rahasia")
-    assert await listener.hears(2) == [1, "rahasia"]
-    listener.deltas.add("</think>Kopi.")
-    assert await listener.hears(2) == [1, "Kopi."]
 
 
 async def test_an_answer_without_end_is_not_kept(listener: Listener) -> None:

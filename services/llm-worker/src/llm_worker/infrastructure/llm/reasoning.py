@@ -14,7 +14,7 @@ _BLOCKS: Final = {
     "[THINK]": "[/THINK]",  # Magistral
     "<|channel>thought": "<channel|>",  # Gemma
 }
-_LONGEST_MARK: Final = max(map(len, (*_BLOCKS, *_BLOCKS.values())))
+_LONGEST_OPENING: Final = max(map(len, _BLOCKS))
 _END_WITHOUT_START: Final = re.compile(r"(?<![^\n])</think>|</think>(?=\r?\n)")
 """Some chat templates put ``<think>`` into the prompt. Within a line, the tag is only quoted."""
 
@@ -46,8 +46,8 @@ class AnswerStream:
 
     def add(self, text: str) -> None:
         self._text += text
-        start = self._text.lstrip()[:_LONGEST_MARK]
-        if any(opening.startswith(start) for opening in _BLOCKS):
+        start = self._text.lstrip()[: _LONGEST_OPENING + 1]
+        if any(opening.startswith(start) for opening in _BLOCKS):  # not yet known
             return
 
         _, answer = split_reasoning(self._text)

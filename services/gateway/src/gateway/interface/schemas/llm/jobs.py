@@ -255,7 +255,7 @@ class JobResponse(ResponseBody):
     config_name: str
     template_name: str = Field(
         description=(
-            "The template used, or empty. For `multi`, the agent's template once an agent has replied."
+            "The template used, or empty. For `multi`, that of the agent that has replied."
         )
     )
     template_version: int | None = Field(description="The version of the template used.")
@@ -306,9 +306,7 @@ class AttemptResponse(ResponseBody):
     tokens_in: int
     tokens_out: int
     cost: Cost
-    outcome: str = Field(
-        description="`ok` for a usable output, an error code, `cancelled` or `interrupted`."
-    )
+    outcome: str = Field(description="`ok` if usable, an error code, `cancelled` or `interrupted`.")
     error: str | None
     output: str | None = Field(default=None, description="What the model wrote.")
     verdict: str | None = Field(

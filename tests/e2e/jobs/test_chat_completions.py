@@ -1,0 +1,98 @@
+"""Chat completions on the wire: who waits for a job, and what a stream may take back."""
+
+import asyncio
+import json
+
+import pytest
+
+from tests.support.fakes.fake_llm import Raw, Say
+from tests.support.waiting import until
+
+ASKED = {"model": "fake", "messages": [{"role": "user", "content": "Hai"}]}
+PATH = "/v1/chat/completions"
+
+
+def post(api, body=ASKED, **headers):
+    named = {name.replace("_", "-"): value for name, value in headers.items()}
+    return api.stack.http.post(
+        PATH, json=body, headers={"Authorization": f"Bearer {api.key}"} | named
+    )
+
+
+async def statuses(api):
+    return [job["status"] for job in (await api.call("GET", "/v1/jobs"))["data"]]
+
+
+def text_of(chunks):
+    return "".join(json.loads(each)["choices"][0]["delta"].get("content", "") for each in chunks)
+
+
+@pytest.mark.parametrize("stream", [False, True])
+async def test_a_client_that_leaves_cancels_its_job(api, stream):
+    api.llm.script(Say("Never", after=asyncio.Event()))
+    waiting = asyncio.create_task(post(api, ASKED | {"stream": stream}))
+    await until(lambda: api.llm.requests)
+    waiting.cancel()
+
+    async def is_cancelled():
+        return await statuses(api) == ["CANCELLED"]
+
+    await until(is_cancelled)
+
+
+async def test_equal_requests_are_jobs_of_their_own_unless_one_is_a_retry(api):
+    api.llm.script("Satu", "Dua")
+    answers = [await post(api, x_stainless_retry_count=count) for count in "001"]
+    texts = [answer.json()["choices"][0]["message"]["content"] for answer in answers]
+    assert texts == ["Satu", "Dua", "Dua"]
+    assert await statuses(api) == ["COMPLETED"] * 2
+
+
+async def test_an_idempotency_key_returns_the_same_job(api):
+    first, second = [await post(api, idempotency_key="one") for _ in range(2)]
+    assert first.json() == second.json()
+    assert len(api.llm.requests) == 1
+
+
+async def test_the_fast_path_and_the_route_answer_alike(api):
+    await post(api)  # the key is now in memory
+    for body in (ASKED, ASKED | {"model": "nobody"}, ASKED | {"n": 2}):
+        fast, slow = [
+            await post(api, body, content_type=kind)
+            for kind in ("application/json", "application/json; charset=utf-8")
+        ]
+        own = {"id": "", "created": 0}
+        assert (fast.status_code, fast.json() | own) == (slow.status_code, slow.json() | own)
+        assert sorted(fast.headers) == sorted(slow.headers)
+
+
+async def test_a_spent_budget_refuses_at_once_although_jobs_may_wait(api):
+    await post(api)
+    await api.call("PUT", "/v1/llm-budget", {"tokens_per_day": 1, "over_budget": "queue"})
+    refused = await asyncio.gather(*(post(api) for _ in range(3)))
+    assert {(each.status_code, each.json()["error"]["code"]) for each in refused} == {
+        (429, "llm_budget_spent")
+    }
+
+
+@pytest.mark.parametrize(("second", "is_continued"), [("Kopi dari luwak.", True), ("Teh.", False)])
+async def test_a_stream_goes_on_only_if_the_next_attempt_continues_it(api, second, is_continued):
+    sent = asyncio.Event()
+    half = json.dumps({"choices": [{"delta": {"content": "Kopi dari"}}]})
+    api.llm.script(Raw(f"data: {half}\n\n", content_type="text/event-stream"))
+    api.llm.script(Say(second, after=sent))
+
+    headers = {"Authorization": f"Bearer {api.key}"}
+    body = ASKED | {"stream": True}
+    received = []
+    async with api.stack.http.stream("POST", PATH, json=body, headers=headers) as answer:
+        async for line in answer.aiter_lines():
+            sent.set()
+            received += [line.removeprefix("data: ")] if line else []
+
+    *chunks, last = received
+    if is_continued:
+        assert (text_of(chunks), last) == (second, "[DONE]")
+    else:
+        assert text_of(chunks) == "Kopi dari"
+        assert json.loads(last)["error"]["code"] == "stream_interrupted"
