@@ -38,7 +38,6 @@ UNITS = {
     "added_p50": "ms",
     "added_p95": "ms",
     "first_token_p50": "ms",
-    "first_token_p95": "ms",
 }
 _PERCENTILES = {"p50": 0.5, "p95": 0.95}
 _PATH = "/v1/chat/completions"
@@ -106,13 +105,16 @@ class Endpoint:
         self.responses += measured.accepted
 
     def _request(self) -> bytes:
-        headers = [("Authorization", f"Bearer {self.key}")]
-        return request_bytes(_PATH, json.dumps(_BODY).encode(), headers)
+        return request_bytes(_PATH, json.dumps(_BODY).encode(), list(self._headers().items()))
+
+    def _headers(self) -> dict[str, str]:
+        """OpenAI's SDKs send the retry count, and it makes us hash the body."""
+        return {"Authorization": f"Bearer {self.key}", "x-stainless-retry-count": "0"}
 
     def _client(self) -> httpx2.AsyncClient:
         return httpx2.AsyncClient(
             base_url=f"http://127.0.0.1:{self.port}",
-            headers={"Authorization": f"Bearer {self.key}"},
+            headers=self._headers(),
             timeout=_TIMEOUT_SECONDS,
             trust_env=False,
         )
@@ -199,13 +201,13 @@ async def _measure(
         await endpoint.under_load(options.seconds(WARM_UP_SECONDS))
 
     figures: dict[tuple[str, str], list[float]] = defaultdict(list)
+    streaming = {"direct": direct, **endpoints}
     for number in range(options.rounds):
         baseline = await direct.one_at_a_time(options.count(SINGLE_REQUESTS))
         # latencies first, so that none is measured while a server catches up after the load
-        for name, endpoint in {"direct": direct, **endpoints}.items():
-            streams = await endpoint.first_tokens(options.count(STREAMS))
-            for label, share in _PERCENTILES.items():
-                figures[name, f"first_token_{label}"].append(streams.milliseconds(share))
+        for name in in_turn(streaming, number):
+            streams = await streaming[name].first_tokens(options.count(STREAMS))
+            figures[name, "first_token_p50"].append(streams.milliseconds(0.5))
         for name in in_turn(endpoints, number):
             single = await endpoints[name].one_at_a_time(options.count(SINGLE_REQUESTS))
             for label, share in _PERCENTILES.items():
