@@ -102,6 +102,9 @@ JOB_TEXT = 1_000_000
 JOB_FILES = 10
 JOB_FILE_BYTES = 10_000_000
 JOB_TOOLS = 128
+JOB_DESCRIPTION = 10_000
+"""Of a tool or a schema."""
+JOB_STOP_TEXTS = 4
 
 # Orders and payments
 ORDER_NUMBER = 30

@@ -8,6 +8,7 @@ JOB_STORE = "tests/integration/llm_worker/jobs/test_job_store.py"
 HANDLER = f"{WORKER}/interface/handlers/message_handler.py"
 STATEMENTS = f"{WORKER}/infrastructure/persistence/jobs.py"
 RETRY = f"{WORKER}/domain/services/job_retry.py"
+ENDINGS = "tests/integration/llm_worker/test_unfinished_answers.py"
 REQUESTS = "tests/e2e/jobs/test_job_requests.py"
 
 JOBS = (
@@ -17,8 +18,8 @@ JOBS = (
         file=f"{WORKER}/infrastructure/llm/endings.py",
         old="else Ending.UNFINISHED",
         new="else Ending.WHOLE",
-        tests=("tests/integration/llm_worker/test_unfinished_answers.py",),
-        says="ValueError: not enough values to unpack",
+        tests=(f"{ENDINGS}::test_a_stream_that_just_closes_is_unfinished",),
+        says="assert reply.answer.text == WHOLE",
     ),
     Mutant(
         name="schema-unchecked",
@@ -77,9 +78,8 @@ JOBS = (
         name="outage-excused-by-the-fallback",
         breaks="an outage of the main agent is treated as an invalid response",
         file=f"{WORKER}/infrastructure/llm/agent_nodes.py",
-        old="except (InvalidResponse, ModelRefused) as error:\n"
-        '        return {"error": error.code}',
-        new='except Exception:\n        return {"error": "x"}',
+        old="except (InvalidResponse, ModelRefused) as error:",
+        new="except Exception as error:",
         tests=(
             "tests/fault/test_job_faults.py"
             "::test_20_pipeline_outage_is_retried_instead_of_using_the_fallback_agent[whole-openai-main]",

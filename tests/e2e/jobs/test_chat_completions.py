@@ -96,3 +96,13 @@ async def test_a_stream_goes_on_only_if_the_next_attempt_continues_it(api, secon
     else:
         assert text_of(chunks) == "Kopi dari"
         assert json.loads(last)["error"]["code"] == "stream_interrupted"
+
+
+@pytest.mark.parametrize("model", ["fake", "multi/fake"])
+@pytest.mark.parametrize("text", ["Kopi da", ""])
+async def test_an_answer_at_the_callers_limit_is_returned_as_it_is(api, model, text):
+    api.llm.script(Say(text, finish="length"))
+    body = ASKED | {"model": model, "max_tokens": 2, "needs_moderation": False}
+    [choice] = (await post(api, body)).json()["choices"]
+    assert (choice["finish_reason"], choice["message"]["content"]) == ("length", text)
+    assert len(api.llm.requests) == 1

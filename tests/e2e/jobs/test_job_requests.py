@@ -8,7 +8,7 @@ import pytest
 from pydantic import BaseModel
 
 from tests.support.commerce.documents import a_pdf
-from tests.support.fakes.fake_llm import CallTools, Say
+from tests.support.fakes.fake_llm import CallTools, Fault, Say
 from tests.support.llm.job_api import SHAPES, a_photo, file_part, image_part, user
 from tests.support.waiting import until
 
@@ -277,3 +277,19 @@ async def test_a_cancelled_batch_stops_and_shows_its_cost(api):
     assert await api.call("POST", f"{url}/cancel") == cancelled
     refused = await api.call("POST", "/v1/jobs/batch", more, status=409)
     assert refused["code"] == "job_batch_cancelled"
+
+
+async def test_one_jobs_refused_option_changes_no_other_request(api):
+    claude = await api.add_model("claude", "anthropic", temperature=0.2)
+    api.llm.script(Fault(400, message="`temperature` and `top_p` cannot both be specified"))
+    for options in ({"top_p": 0.9}, {}):
+        assert (await api.run(prompt="Hai", config_name=claude, **options))["status"] == "COMPLETED"
+    assert [each.body.get("temperature") for each in api.llm.requests] == [0.2, None, 0.2]
+
+
+async def test_the_offline_model_gives_up_on_a_schema_without_end(api):
+    fields = {f"f{number}": {"$ref": "#/$defs/n"} for number in range(60)}
+    schema = {"$ref": "#/$defs/n", "$defs": {"n": {"type": "object", "properties": fields}}}
+    form = {"type": "json_schema", "json_schema": {"name": "n", "schema": schema}}
+    job = await api.run(prompt="Hai", config_name="offline", response_format=form)
+    assert job["error"]["code"] == "model_answer_off_schema"

@@ -274,6 +274,6 @@ BLOCKERS: Final = (
     Blocker("0200", "Proposed expenses, refunds and days to pay", "fail to read them",
             proposals.c.kind.in_(FURTHER_KINDS)),
     Blocker("0202", "Unfinished jobs with messages or options", "run them with only their prompt",
-            jobs.c.options.is_not(None) & jobs.c.finished_at.is_(None)
-            & ~jobs.c.context.has_key("history"), "Let them finish, or cancel them."),
+            jobs.c.options.is_not(None) & jobs.c.finished_at.is_(None),
+            "Let them finish, or cancel them."),
 )  # fmt: skip

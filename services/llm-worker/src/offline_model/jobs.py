@@ -1,7 +1,7 @@
 """The offline model's placeholder text and structured output for LLM jobs."""
 
 import math
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 from typing import Any
 
@@ -44,19 +44,29 @@ _FORMATS: Mapping[str, str] = {
     "uuid": "00000000-0000-4000-8000-000000000000",
 }
 _MAX_DEPTH = 12
+_MAX_VALUES = 2000
+"""A recursive schema could otherwise ask for millions."""
 
 
 def fill(schema: Mapping[str, Any], text: str) -> dict[str, Any]:
     """Generate a value for every required property, preferring harmless enum options."""
     definitions = {**schema.get("definitions", {}), **schema.get("$defs", {})}
-    value = _value("", {"type": "object", **schema}, definitions, text, _MAX_DEPTH)
+    budget = iter(range(1, _MAX_VALUES))
+    value = _value("", {"type": "object", **schema}, definitions, text, _MAX_DEPTH, budget)
     return value if isinstance(value, dict) else {}
 
 
-def _value(name: str, schema: Any, definitions: Mapping[str, Any], text: str, depth: int) -> Any:
-    if not depth or not isinstance(schema, Mapping):
+def _value(
+    name: str,
+    schema: Any,
+    definitions: Mapping[str, Any],
+    text: str,
+    depth: int,
+    budget: Iterator[int],
+) -> Any:
+    if not (depth and next(budget, 0) and isinstance(schema, Mapping)):
         return None
-    inner = partial(_value, definitions=definitions, text=text, depth=depth - 1)
+    inner = partial(_value, definitions=definitions, text=text, depth=depth - 1, budget=budget)
     if "$ref" in schema:
         return inner(name, definitions.get(str(schema["$ref"]).rpartition("/")[2]))
     for choice in ("anyOf", "oneOf", "allOf"):
@@ -76,7 +86,9 @@ def _value(name: str, schema: Any, definitions: Mapping[str, Any], text: str, de
             lowest = schema.get("minimum", schema.get("exclusiveMinimum", -1) + 1)
             return min(max(lowest, 0), schema.get("maximum", math.inf))
         case "array":
-            return [inner(name, schema.get("items"))] * min(schema.get("minItems", 0), 3)
+            return [
+                inner(name, schema.get("items")) for _ in range(min(schema.get("minItems", 0), 3))
+            ]
         case "object":
             properties = schema.get("properties", {})
             required = schema.get("required", list(properties))

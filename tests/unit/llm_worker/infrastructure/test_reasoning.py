@@ -3,7 +3,11 @@
 import pytest
 
 from llm_worker.infrastructure.llm.completions import strip_reasoning
-from llm_worker.infrastructure.llm.reasoning import AnswerStream, split_reasoning
+from llm_worker.infrastructure.llm.reasoning import (
+    AnswerStream,
+    has_unmarked_start,
+    split_reasoning,
+)
 
 WITH_REASONING = [
     "<think>Rahasia.</think>Kopi.",
@@ -18,6 +22,8 @@ WITHOUT = [
     "For example:\n<think>\nnotes\n</think>\nanswer",
     "<table><tr><td>1 < 2</td></tr></table>",
     "[1, 2]",
+    "Step 1: find the closing tag </think>\nStep 2: cut there.",
+    "It ends like this:\n```\n</think>\n```",
     "thought\nbought",
 ]
 
@@ -33,9 +39,9 @@ class Screen:
         self.shown[-1] += text
 
 
-def streamed(text, size):
+def streamed(text, size, **options):
     screen = Screen()
-    stream = AnswerStream(screen)
+    stream = AnswerStream(screen, **options)
     stream.begin()
     for start in range(0, len(text), size):
         stream.add(text[start : start + size])
@@ -63,6 +69,11 @@ def test_a_stream_ends_as_the_whole_text_does(text, size):
 @pytest.mark.parametrize("size", [1, 3, 7])
 def test_marked_reasoning_is_never_shown(size):
     assert streamed(WITH_REASONING[0], size) == ["Kopi."]
+
+
+def test_unmarked_reasoning_is_held_back_once_it_is_expected():
+    assert has_unmarked_start(WITH_REASONING[2])
+    assert streamed(WITH_REASONING[2], 3, expects_reasoning=True) == ["\nKopi."]
 
 
 def test_thoughts_that_have_lost_their_marks_reach_no_customer():

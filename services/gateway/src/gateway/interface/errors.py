@@ -1,7 +1,6 @@
 """Map errors to HTTP problem responses (RFC 9457), or to OpenAI's form on its routes."""
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Mapping
 from datetime import timedelta
 from decimal import Decimal
 from http import HTTPStatus
@@ -21,6 +20,8 @@ from gateway.application.ports.idempotency import (
     OutcomeUnknown,
     RequestInProgress,
 )
+from gateway.interface.openai_errors import OPENAI_PATHS, as_openai_error
+from gateway.interface.problem import Problem
 from shared.kernel.errors import (
     Conflict,
     DomainError,
@@ -34,7 +35,6 @@ from shared.kernel.errors import (
 
 MEDIA_TYPE = "application/problem+json"
 
-OPENAI_PATHS = ("/v1/chat/completions", "/v1/models")
 
 _STATUS: tuple[tuple[type[DomainError], int], ...] = (
     (IdempotencyKeyReused, 422),
@@ -58,25 +58,12 @@ _CODES = {
     413: "content_too_large",
     415: "unsupported_media_type",
 }
-_OPENAI_TYPES = {401: "authentication_error", 403: "permission_error", 429: "rate_limit_error"}
 _RETRY_AFTER = timedelta(seconds=1)
 _MAX_ERRORS = 100
 """Invalid fields listed in a response. ``detail`` still counts all of them."""
 _MAX_NAME_LENGTH = 100
 
 HandledError: TypeAlias = DomainError | HTTPException | RequestValidationError
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Problem:
-    """An error response's content. The meaning of a ``code`` never changes."""
-
-    status: int
-    code: str
-    detail: str
-    errors: Sequence[Mapping[str, str]] = ()
-    more: Mapping[str, Any] = field(default_factory=dict)
-    headers: Mapping[str, str] = field(default_factory=dict)
 
 
 class ProblemRaised(HTTPException):
@@ -111,31 +98,6 @@ def response(problem: Problem, scope: Scope) -> Response:
         media_type=MEDIA_TYPE,
         headers=dict(problem.headers),
     )
-
-
-def as_openai_error(problem: Problem) -> tuple[int, dict[str, Any]]:
-    """Return the status and the body by which OpenAI's clients recognise an error."""
-    status = 400 if problem.status == 422 else problem.status
-    code = problem.code
-    message = problem.detail
-    field = problem.more.get("data", {}).get("field")
-    if problem.errors:
-        names = [_field_name(each) for each in problem.errors]
-        causes = zip(names, problem.errors, strict=True)
-        message = "; ".join(f"{name}: {each['detail']}".lstrip(": ") for name, each in causes)
-        field = names[0] or None
-    if code == "unknown_llm_config":
-        status, code, field = 404, "model_not_found", "model"
-        message += " GET /v1/models lists the names."
-    kind = _OPENAI_TYPES.get(status, "server_error" if status >= 500 else "invalid_request_error")
-    return status, {"error": {"message": message, "type": kind, "param": field, "code": code}}
-
-
-def _field_name(error: Mapping[str, str]) -> str:
-    """Return the place of an invalid field, such as ``messages[0].content``."""
-    steps = error.get("pointer", "#").split("/")[1:]
-    path = "".join(f"[{step}]" if step.isdigit() else f".{step}" for step in steps)
-    return path.removeprefix(".") or error.get("parameter", "")
 
 
 def from_domain_error(error: DomainError, *, conditional: bool = False) -> Problem:

@@ -18,6 +18,7 @@ from starlette.routing import Route, request_response
 from gateway.domain.entities.api_key import Scope
 from gateway.interface import errors
 from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.openai_errors import OPENAI_PATHS
 from gateway.interface.openapi_examples import EXAMPLES
 from shared.kernel import limits
 
@@ -238,7 +239,7 @@ def _completed(
             str(status): problem
             for status, problem in errors.errors(*_common_error_statuses(method, operation)).items()
         }
-        if path in errors.OPENAI_PATHS:
+        if path in OPENAI_PATHS:
             _describe_openai_errors(responses)
         if _accepts_idempotency_key(method, operation):
             operation.setdefault("parameters", []).append(_IDEMPOTENCY_KEY)

@@ -98,13 +98,10 @@ class AwaitedJobs:
         job = await self._earlier_job(request)
         job_id = job.job_id if job else _new_id(request)
         text = _ContinuedText()
-        is_refused = False
         try:
             async with self._watcher.subscribe_to_text(tenant_id, job_id) as heard:
                 if job is None:
-                    is_refused = True
                     job = await self._submissions.submit(tenant_id, request.dto, request.key)
-                    is_refused = False
                 yield job
                 updates = self._watcher.stream_updates(
                     tenant_id, job, seen=None, lasting=request.time_limit, heard=heard
@@ -118,8 +115,8 @@ class AwaitedJobs:
                         elif piece := text.add(update.text):
                             yield piece
             yield job
-        finally:
-            if not is_refused and not (job and job.status.is_final):
+        finally:  # also without a job, since the insert may outlive a cancelled request
+            if not (job and job.status.is_final):
                 self._leave(request, job_id, may_repeat=not text.sent)
 
     async def _earlier_job(self, request: WaitingRequest) -> JobStatusDTO | None:

@@ -31,8 +31,10 @@ class JobFiles:
     store: MediaStore
     pdfs: PdfReader
 
-    async def keep(self, tenant_id: TenantId, options: JobOptions) -> JobOptions:
+    async def keep(self, tenant_id: TenantId, options: JobOptions, paths: list[str]) -> JobOptions:
         """Return the options with a path in place of each file. Nothing is stored if one is bad.
+
+        Each path is added to ``paths`` before it is written, for `discard`.
 
         Raises:
             InvalidJob: a file cannot be read; ``data["field"]`` is its part's ``field``.
@@ -40,12 +42,20 @@ class JobFiles:
         """
         parts = list(options.parts())
         contents = [await self._read(part) if "data" in part else () for part in parts]
+        texts = (each for files in contents for each in files if not image_type(each))
+        if sum(map(len, texts)) > limits.JOB_TEXT:
+            raise InvalidJob(
+                f"the PDFs may have at most {limits.JOB_TEXT} bytes of text", field="messages"
+            )
 
-        media = ShopMedia(self.store, tenant_id)
         replacements: list[list[Json]] = []
         for part, files in zip(parts, contents, strict=True):
-            paths = [await _put(media, content) for content in files]
-            replacements.append([{"type": STORED_FILE, "path": path} for path in paths] or [part])
+            stored: list[Json] = []
+            for content in files:
+                paths.append(private_path(tenant_id, new_id(), image_type(content) or "text/plain"))
+                await ShopMedia(self.store, tenant_id).put(paths[-1], content)
+                stored.append({"type": STORED_FILE, "path": paths[-1]})
+            replacements.append(stored or [part])
         return options.with_parts(replacements)
 
     async def discard(self, tenant_id: TenantId, paths: Iterable[str]) -> None:
@@ -78,14 +88,8 @@ class JobFiles:
             raise _unusable(part, error.detail) from error
         if pdf.pages_skipped:
             raise _unusable(part, f"A PDF may have at most {limits.LIST_PICTURES} scanned pages.")
-        text = pdf.text or "Its pages follow as images."
+        text = pdf.text + ("\nIts scanned pages follow as images." if pdf.pictures else "")
         return [f"<file name={part.get('name', '')!r}>\n{text}\n</file>".encode(), *pdf.pictures]
-
-
-async def _put(media: ShopMedia, content: bytes) -> str:
-    path = private_path(media.tenant_id, new_id(), image_type(content) or "text/plain")
-    await media.put(path, content)
-    return path
 
 
 def _unusable(part: Json, reason: str) -> InvalidJob:

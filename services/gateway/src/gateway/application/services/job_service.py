@@ -92,7 +92,7 @@ class JobService:
 
     async def find_jobs(self, job_ids: Collection[JobId]) -> Mapping[JobId, JobStatusDTO]:
         """Return the status of each of these jobs that exists."""
-        jobs = await self._job_repository.find_all(job_ids)
+        jobs = await self._job_repository.find_all(job_ids, with_options=False)
         return {job.id: JobStatusDTO.of(job) for job in jobs}
 
     async def list_jobs(

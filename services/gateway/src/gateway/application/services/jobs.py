@@ -189,18 +189,26 @@ class JobSubmissions:
             yield dtos
             return
         stored: list[JobDTO] = []
+        paths: list[str] = []
         try:
             for dto in dtos:
-                options = await files.keep(tenant_id, dto.options) if _has_files(dto) else None
-                stored.append(replace(dto, options=options) if options else dto)
-            yield stored
-        except CommitUnclear:
-            raise
-        except (DomainError, KeyTaken) as error:
-            paths = [path for each in stored for path in each.options.file_paths]
+                if _has_files(dto):
+                    stored.append(
+                        replace(dto, options=await files.keep(tenant_id, dto.options, paths))
+                    )
+                else:
+                    stored.append(dto)
+        except BaseException as error:
             await files.discard(tenant_id, paths)
-            if is_batch and isinstance(error, Invalid) and len(stored) < len(dtos):
+            if is_batch and isinstance(error, Invalid):
                 raise InvalidBatch.by(error, len(stored)) from error
+            raise
+
+        try:
+            yield stored
+        except (DomainError, KeyTaken) as error:
+            if not isinstance(error, CommitUnclear):
+                await files.discard(tenant_id, paths)
             raise
 
     def _with_default_moderation(self, dto: JobDTO) -> JobDTO:

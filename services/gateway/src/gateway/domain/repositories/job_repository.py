@@ -117,7 +117,7 @@ class JobRepository(Protocol):
         ...
 
     async def unfinished_in_batch(self, batch_id: UUID, *, limit: int) -> Sequence[Job]:
-        """Load and lock unfinished jobs of a batch, and retries of its jobs."""
+        """Lock unfinished jobs and retries of a batch, and load them without their options."""
         ...
 
     async def add_waiter(self, request_digest: UUID, *, finished_within: timedelta) -> Job | None:
@@ -134,8 +134,10 @@ class JobRepository(Protocol):
         """An alias of `find`."""
         ...
 
-    async def find_all(self, job_ids: Collection[JobId]) -> Sequence[Job]:
-        """Return the jobs that exist, in no particular order."""
+    async def find_all(
+        self, job_ids: Collection[JobId], *, with_options: bool = True
+    ) -> Sequence[Job]:
+        """Return the jobs that exist, in no particular order. A status needs no options."""
         ...
 
     async def get(self, job_id: JobId) -> Job:
@@ -149,7 +151,7 @@ class JobRepository(Protocol):
     async def list(
         self, which: JobFilter, *, limit: int, after: tuple[datetime, JobId] | None = None
     ) -> Sequence[Job]:
-        """List jobs, newest first; ``after`` is the last seen job's creation time and id."""
+        """List jobs without their options, newest first, ``after`` a creation time and id."""
         ...
 
     async def list_attempts(

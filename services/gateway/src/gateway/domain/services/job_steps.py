@@ -6,11 +6,12 @@ from typing import Final
 
 from gateway.domain.repositories.job_repository import JobAttempt
 from shared.jobs import RouteReason
+from shared.kernel.errors import Detail
 
 _REASONS: Final = {
-    RouteReason.MODERATION: "Moderation did not allow the request.",
-    RouteReason.IS_FOLLOWUP: "The job's context.is_followup decides.",
-    RouteReason.NO_HISTORY: "There is no earlier conversation to follow up.",
+    RouteReason.MODERATION: Detail("Moderation did not allow the request."),
+    RouteReason.IS_FOLLOWUP: Detail("The job's context.is_followup decides."),
+    RouteReason.NO_HISTORY: Detail("There is no earlier conversation to follow up."),
 }
 
 

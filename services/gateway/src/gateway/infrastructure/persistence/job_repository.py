@@ -88,8 +88,10 @@ _ACCEPT = SingleStatement(
     tasks=JSONB,
 )
 
+_WITHOUT_OPTIONS = select(*(each for each in jobs.c if each is not jobs.c.options))
+"""For a job's status and life cycle. Its options can have megabytes."""
 # An array instead of an IN list, so that one prepared statement serves any number of ids.
-_FIND_ALL = select(jobs).where(
+_FIND_ALL = _WITHOUT_OPTIONS.where(
     jobs.c.tenant_id == bindparam("tenant", type_=PG_UUID),
     jobs.c.id == any_(bindparam("ids", type_=ARRAY(PG_UUID))),
 )
@@ -138,7 +140,7 @@ class SqlJobRepository:
         await self._tx.connection.execute(change.values(cancelled_at=NOW))
 
     async def unfinished_in_batch(self, batch_id: UUID, *, limit: int) -> Sequence[Job]:
-        query = select(jobs).where(
+        query = _WITHOUT_OPTIONS.where(
             jobs.c.tenant_id == self.tenant_id,
             jobs.c.id.in_(select(self._with_retries(batch_id).c.id)),
             jobs.c.finished_at.is_(None),
@@ -171,9 +173,12 @@ class SqlJobRepository:
 
     get_by_id = find
 
-    async def find_all(self, job_ids: Collection[JobId]) -> Sequence[Job]:
+    async def find_all(
+        self, job_ids: Collection[JobId], *, with_options: bool = True
+    ) -> Sequence[Job]:
+        query = _FIND_ALL.add_columns(jobs.c.options) if with_options else _FIND_ALL
         wanted = {"tenant": self.tenant_id, "ids": list(job_ids)}
-        found = await self._tx.connection.execute(_FIND_ALL, wanted)
+        found = await self._tx.connection.execute(query, wanted)
         return [self._load(row) for row in found.mappings()]
 
     async def get(self, job_id: JobId) -> Job:
@@ -190,8 +195,7 @@ class SqlJobRepository:
         if after is not None:
             wanted.append(sort_key < tuple_(literal(after[0]), literal(after[1])))
         found = await self._tx.connection.execute(
-            select(jobs)
-            .where(jobs.c.tenant_id == self.tenant_id, *wanted)
+            _WITHOUT_OPTIONS.where(jobs.c.tenant_id == self.tenant_id, *wanted)
             .order_by(jobs.c.created_at.desc(), jobs.c.id.desc())
             .limit(limit)
         )
@@ -410,7 +414,7 @@ def _to_job(row: Mapping[Any, Any]) -> Job:
         batch_id=None if row["batch_id"] is None else UUID(str(row["batch_id"])),
         status=JobStatus(row["status"]),
         run=row["run"],
-        options=JobOptions.from_json(row["options"]),
+        options=JobOptions.from_json(row.get("options")),
         request_digest=row["request_digest"],
         result=row["result"],
         tool_calls=row["tool_calls"],

@@ -21,7 +21,9 @@ from gateway.domain.value_objects.job_status import JobStatus
 from gateway.interface import errors
 from gateway.interface.controllers.job_controller import Reader, Writer, job_key, keyed_job_id
 from gateway.interface.http.api_route import ApiRoute, PendingKey, PreviousResponse
-from gateway.interface.http.disconnect import while_connected
+from gateway.interface.http.disconnect import CLIENT_HAS_LEFT, while_connected
+from gateway.interface.openai_errors import as_openai_error
+from gateway.interface.problem import Problem
 from gateway.interface.schemas.llm.chat_completions import (
     MULTI_PREFIX,
     ChatCompletion,
@@ -53,7 +55,6 @@ _STATUS_OF_FAILURE: Final = {
     "job_deadline_exceeded": 504,
 }
 """Any other failure is the provider's or the model's, and a 502."""
-_CLIENT_HAS_LEFT: Final = 499
 _STREAM_HEADERS: Final = {"cache-control": "no-cache", "x-accel-buffering": "no"}
 
 
@@ -89,7 +90,7 @@ async def create_chat_completion(
         waiting = replace(waiting, key=job_key(key, waiting.dto.job_id))
 
     respond = _stream if body.stream else _respond
-    left = Response(status_code=_CLIENT_HAS_LEFT)
+    left = Response(status_code=CLIENT_HAS_LEFT)
     return await while_connected(request, respond(awaited, open_jobs, waiting, body), left)
 
 
@@ -200,11 +201,11 @@ async def _with_errors(first: bytes, events: AsyncGenerator[bytes, None]) -> Asy
             async for event in events:
                 yield event
         except (DomainError, errors.ProblemRaised) as error:
-            _, content = errors.as_openai_error(errors.error_response(error, {"headers": ()}))
+            _, content = as_openai_error(errors.error_response(error, {"headers": ()}))
             yield event_of(content)
 
 
-def _problem_of(job: JobStatusDTO) -> errors.Problem:
+def _problem_of(job: JobStatusDTO) -> Problem:
     may_retry = False
     if job.error_code is not None:
         code, detail = job.error_code, job.error or ""
@@ -219,4 +220,4 @@ def _problem_of(job: JobStatusDTO) -> errors.Problem:
         may_retry = True
     # The job has had its retries. A client's would repeat them all.
     headers = {JOB_HEADER: str(job.job_id), "x-should-retry": str(may_retry).lower()}
-    return errors.Problem(status=status, code=code, detail=detail, headers=headers)
+    return Problem(status=status, code=code, detail=detail, headers=headers)

@@ -27,6 +27,7 @@ from gateway.domain.entities.api_key import Caller, ConfirmationRequired
 from gateway.domain.entities.second_factor import TwoFactorRequired
 from gateway.interface import errors
 from gateway.interface.currency import amounts_in, takes_money
+from gateway.interface.http.disconnect import CLIENT_HAS_LEFT
 from gateway.interface.http.fresh_caller import refresh_caller
 from gateway.interface.http.query_parameters import QueryParameters
 from gateway.interface.http.route_matching import PrefilteredRoute
@@ -226,7 +227,7 @@ async def _handle_with_claim(
 
 
 def _is_temporary(response: Response) -> bool:
-    return response.status_code >= 500 or response.status_code == 429
+    return response.status_code >= 500 or response.status_code in (429, CLIENT_HAS_LEFT)
 
 
 def _replayed(stored: StoredResponse) -> Response:

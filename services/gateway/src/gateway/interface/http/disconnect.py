@@ -8,6 +8,8 @@ from fastapi import Request
 
 T = TypeVar("T")
 
+CLIENT_HAS_LEFT = 499
+"""The status of a response that nobody waits for, as nginx logs it."""
 _WATCH_DELAY_SECONDS = 0.5
 """Delay before watching the connection: clients rarely disconnect sooner."""
 

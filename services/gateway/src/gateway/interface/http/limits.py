@@ -12,7 +12,7 @@ from gateway.interface import errors
 
 MAX_BODY_BYTES = 1_000_000
 MAX_BATCH_BODY_BYTES = 5_000_000
-"""Enough for 1000 jobs of 5 kB each. Only files may make a batch larger."""
+"""Enough for 1000 jobs of 5 kB each. A larger batch may have no more values than fit in this."""
 BATCH_PATH = "/v1/jobs/batch"
 MAX_PRODUCT_IMAGE_BYTES = 25_000_000
 MAX_SHEET_BYTES = 25_000_000

@@ -123,7 +123,7 @@ class ProcessingService:
         system_prompt += context_block(request.context)
 
         options = await self._with_files(request)
-        if not options.messages and request.context.get("history"):  # stored by an earlier release
+        if not options.messages and request.context.get("history"):
             options = replace(options, messages=messages_of(request.prompt, request.context))
         tokens = estimated_tokens([system_prompt]) + _input_tokens(request.prompt, options)
         config, *fallbacks = settings.chain(request.config_name, prompt_tokens=tokens)

@@ -4,8 +4,7 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
-from llm_worker.domain.value_objects.job_options import Json
-from shared.kernel.errors import Invalid
+from llm_worker.domain.value_objects.job_options import Json, text_of
 
 _CONTROL_KEYS = frozenset({"history", "is_followup"})
 """Context keys that control the pipeline and are left out of the prompt."""
@@ -13,39 +12,35 @@ _ROLES = {"assistant": "assistant", "ai": "assistant", "system": "system", "deve
 """Any other role is the user's, such as ``human`` or ``customer``."""
 
 
-class UnusableHistory(Invalid):
-    code = "invalid_job"
-    message = "context.history must be a list of messages, each with a role and a content."
+def history_of(context: Json) -> dict[int, Json | None]:
+    """Return the history's entries as messages, by their position; ``None`` if one is no message.
 
-    def __init__(self, *position: int) -> None:
-        super().__init__(field="context.history" + "".join(f"[{each}]" for each in position))
-        self.position = position
-
-
-def history_messages(context: Json) -> dict[int, Json]:
-    """Return the history's messages in OpenAI's form, by their position. Blank ones are left out.
-
-    Raises:
-        UnusableHistory: ``data["field"]`` names what is no message.
+    Blank messages are left out.
     """
     history = context.get("history") or []
-    if not isinstance(history, list):
-        raise UnusableHistory
-
-    messages: dict[int, Json] = {}
-    for position, each in enumerate(history):
-        is_message = isinstance(each, Mapping) and isinstance(each.get("content"), str | list)
-        if not is_message or each.get("tool_calls"):
-            raise UnusableHistory(position)
-        if each["content"]:
-            role = _ROLES.get(str(each.get("role")), "user")
-            messages[position] = {"role": role, "content": each["content"]}
-    return messages
+    entries = enumerate(map(_message, history)) if isinstance(history, list) else [(0, None)]
+    return {position: each for position, each in entries if each is None or each["content"]}
 
 
 def messages_of(prompt: str, context: Json) -> list[Json]:
-    """Return the messages of a job that has a prompt. Raises `UnusableHistory`."""
-    return [*history_messages(context).values(), {"role": "user", "content": prompt}]
+    """Return the texts of the history, followed by the prompt.
+
+    The gateway stores the messages of a history with files, and refuses an entry that is no
+    message. Only a job that an earlier release has stored can still have either.
+    """
+    history = (each for each in history_of(context).values() if each is not None)
+    texts = [{"role": each["role"], "content": text_of(each)} for each in history]
+    return [*(each for each in texts if each["content"]), {"role": "user", "content": prompt}]
+
+
+def _message(entry: object) -> Json | None:
+    if not isinstance(entry, Mapping) or entry.get("tool_calls"):
+        return None
+    content = entry.get("content", ...)
+    is_parts = isinstance(content, list) and all(isinstance(part, Mapping) for part in content)
+    if not (is_parts or isinstance(content, str | None)):
+        return None
+    return {"role": _ROLES.get(str(entry.get("role")), "user"), "content": content}
 
 
 def context_block(context: Mapping[str, Any]) -> str:

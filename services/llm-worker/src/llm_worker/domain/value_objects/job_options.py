@@ -23,7 +23,7 @@ class JobOptions:
     """A job's messages and options, with OpenAI's names and forms."""
 
     messages: Sequence[Json] = field(default=(), repr=False)
-    """Empty if the job's prompt is its only message."""
+    """Empty if they follow from the job's prompt and history, as `messages_of` says."""
     response_format: Json | None = None
     """``name``, ``schema``, ``strict`` and ``description`` of the JSON that the result must be."""
     tools: Sequence[Json] = ()
@@ -89,4 +89,4 @@ def text_of(message: Json) -> str:
     content = message["content"]
     if isinstance(content, str):
         return content
-    return "\n".join(part["text"] for part in content if part.get("type") == "text")
+    return "\n".join(str(part.get("text")) for part in content if part.get("type") == "text")

@@ -25,7 +25,7 @@ from llm_worker.domain.value_objects.job_options import Json
 from llm_worker.infrastructure.llm.agent_state import AgentState
 from llm_worker.infrastructure.llm.errors import ModelRefused
 from llm_worker.infrastructure.llm.pipeline_run import PipelineRun
-from llm_worker.infrastructure.llm.response_validator import InvalidResponse
+from llm_worker.infrastructure.llm.response_validator import AnswerTruncated, InvalidResponse
 from llm_worker.infrastructure.llm.structured import OutputSchema
 from shared.jobs import RouteReason
 from shared.kernel import limits
@@ -132,7 +132,9 @@ async def main_agent_node(state: AgentState, runtime: Runtime[PipelineRun]) -> d
             AgentType.MAIN, state["messages"], prompt=context_block(state["context"])
         )
     except (InvalidResponse, ModelRefused) as error:
-        if run.options.response_format:  # an apology would not fit the schema
+        # an apology would not fit the schema, and a caller's own limit is no failure of the agent
+        is_at_own_limit = run.options.max_tokens and isinstance(error, AnswerTruncated)
+        if run.options.response_format or is_at_own_limit:
             raise
         return {"error": error.code}
     return {"final_response": text, "agent_type": "main"}

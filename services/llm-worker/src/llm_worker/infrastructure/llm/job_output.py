@@ -77,5 +77,6 @@ def _object_in(text: str) -> str:
     start = text.find("{")
     if start < 0:
         raise ValueError("there is no JSON object in the answer")
-    is_in_list = text[:start].rstrip().endswith("[")
-    return text if is_in_list else text[start : text.rfind("}") + 1]
+    end = text.rfind("}") + 1
+    is_in_list = text.count("[", 0, start) > text.count("]", 0, start)
+    return text if is_in_list else text[start:end]

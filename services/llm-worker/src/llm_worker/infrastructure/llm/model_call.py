@@ -51,7 +51,7 @@ from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.prepared import PreparedModel, ToolSet, ToolSets
 from llm_worker.infrastructure.llm.prompts import messages_for_model
 from llm_worker.infrastructure.llm.provider_data import carrying, provider_data_of
-from llm_worker.infrastructure.llm.reasoning import AnswerStream
+from llm_worker.infrastructure.llm.reasoning import AnswerStream, has_unmarked_start
 from llm_worker.infrastructure.llm.response_validator import (
     AnswerTooLarge,
     InvalidResponse,
@@ -108,9 +108,23 @@ class ModelReply:
         return _finish_reason(self.sent)
 
     @property
+    def is_cut_off(self) -> bool:
+        return ending_of(self.ended) is Ending.CUT_OFF
+
+    @property
     def message(self) -> AIMessage:
         """The completion as a message that is safe to store."""
         return _clean_message(self.sent, self.answer)
+
+
+@record
+class JobCall:
+    """Marks a call whose text is a job's result, and so is not searched for reasoning or calls."""
+
+    parameters: Mapping[str, Any]
+    """The job's options for the provider, such as ``top_p``."""
+    has_own_limit: bool
+    """True if the job has set ``max_tokens``. Reaching it is then no reason for another call."""
 
 
 def breaker_config(settings: LlmSettings) -> CircuitBreakerConfig:
@@ -181,8 +195,7 @@ class ModelCaller:
         speaker: str = "main",
         stream: TextStream | None = None,
         end_user: str | None = None,
-        as_written: bool = False,
-        parameters: Mapping[str, Any] | None = None,
+        job: JobCall | None = None,
     ) -> ModelReply:
         """Try ``configs`` in order until one responds, all within ``deadline``.
 
@@ -201,8 +214,6 @@ class ModelCaller:
             stream: receives the text as it is generated.
             end_user: a pseudonym of the customer, so that a provider can block one abuser
                 instead of the account.
-            as_written: the text is a job's result, so it is not searched for reasoning or calls.
-            parameters: a job's options for the provider, such as ``top_p``.
 
         Raises:
             ModelUnavailable: all models are temporarily unavailable; includes `LLMTimeoutError`,
@@ -224,8 +235,7 @@ class ModelCaller:
             speaker,
             stream,
             end_user,
-            as_written,
-            parameters,
+            job,
         )
         failures: list[Failure] = []
         for config, following in zip_longest(configs, configs[1:]):
@@ -259,8 +269,7 @@ class _Run:
         speaker: str,
         stream: TextStream | None,
         end_user: str | None,
-        as_written: bool,
-        parameters: Mapping[str, Any] | None,
+        job: JobCall | None,
     ) -> None:
         self._caller = caller
         self._max_retries = max_retries
@@ -268,8 +277,7 @@ class _Run:
         self._speaker = speaker
         self._stream = stream
         self._end_user = end_user
-        self._as_written = as_written
-        self._parameters = parameters
+        self._job = job
         self._messages = messages
         self._tools = tools
         self._started = caller._monotonic()
@@ -323,7 +331,8 @@ class _Run:
 
     def _reject_unusable(self, reply: ModelReply, config: LLMConfig) -> bool:
         """Return whether the completion is unusable, and if so record that on its attempt."""
-        if reply.answer.tool_calls:
+        is_as_asked = self._job and self._job.has_own_limit and reply.is_cut_off
+        if reply.answer.tool_calls or is_as_asked:
             return False
         result = validate_response(reply.answer.text, config.min_answer_length)
         if result.quality not in _UNUSABLE:
@@ -359,13 +368,16 @@ class _Run:
         usage = TokenUsage()
         cost = 0
         answer = _NOTHING
+        output = None
         try:
             message = await with_timeout(
                 self._request(config, model), limit, f"The model {config.name}"
             )
             usage = usage_of(message, self._messages)  # a refusal is billed too
             cost = _cost_of(config, usage, started_at)
-            answer = self._read(config, message)
+            answer = self._read(config, model, message)
+            if not self._chat:
+                output = _output_of(answer, _finish_reason(message))
             _check_ending(message)
             outcome = "ok"
         except Exception as exc:
@@ -393,7 +405,7 @@ class _Run:
                     cost_nanos=cost,
                     outcome=outcome,
                     error=detail,
-                    output=None if self._chat else _output_of(answer),
+                    output=output,
                     reasoning=answer.reasoning or None,
                 )
             )
@@ -405,18 +417,21 @@ class _Run:
     def _request(self, config: LLMConfig, model: PreparedModel) -> Awaitable[AIMessage]:
         stream = self._stream
         if stream is not None and config.has_inline_reasoning:
-            stream = AnswerStream(stream)
+            stream = AnswerStream(stream, expects_reasoning=model.reasons_without_mark)
         messages = messages_for_model(config, self._messages)
-        is_demo_job = self._as_written and config.provider.is_offline
-        parameters = {"is_job": True} if is_demo_job else self._parameters
+        parameters: Mapping[str, Any] = {}
+        if self._job is not None:
+            parameters = {"is_job": True} if config.provider.is_offline else self._job.parameters
         return model.ask(
             messages, self._tools, stream, end_user=self._end_user, parameters=parameters
         )
 
-    def _read(self, config: LLMConfig, message: AIMessage) -> Completion:
-        if self._as_written:
-            return read_as_written(message, has_inline_reasoning=config.has_inline_reasoning)
-        return self._tools.read(message)
+    def _read(self, config: LLMConfig, model: PreparedModel, message: AIMessage) -> Completion:
+        if self._job is None:
+            return self._tools.read(message)
+        answer = read_as_written(message, has_inline_reasoning=config.has_inline_reasoning)
+        model.reasons_without_mark = bool(answer.reasoning) and has_unmarked_start(message.text)
+        return answer
 
     def _attempt_timeout(self, config: LLMConfig, remaining: float) -> tuple[float, bool]:
         """Return this attempt's timeout in seconds, and whether expiry blames the provider."""
@@ -468,13 +483,15 @@ def _check_ending(message: AIMessage) -> None:
         raise AnswerUnfinished(f"The model's provider did not finish its answer ({named})")
 
 
-def _output_of(completion: Completion) -> str | None:
-    """Return the text, followed by one line for each tool call."""
+def _output_of(completion: Completion, finish_reason: str | None) -> str | None:
+    """Return the text, followed by one line for each tool call of a whole answer."""
+    if not completion.tool_calls or ending_of(finish_reason) is not Ending.WHOLE:
+        return completion.text or None
     calls = (
         f"{call.name}({call.problem or json.dumps(call.args, ensure_ascii=False)})"
         for call in completion.tool_calls
     )
-    return "\n".join([completion.text, *calls]).strip() or None
+    return "\n".join([completion.text, *calls]).strip()
 
 
 def _cost_of(config: LLMConfig, usage: TokenUsage, at: datetime) -> int:

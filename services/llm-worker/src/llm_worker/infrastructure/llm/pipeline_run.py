@@ -16,10 +16,9 @@ from llm_worker.domain.entities.agent_config import AgentType
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.job_options import NO_OPTIONS, JobOptions
 from llm_worker.domain.value_objects.model_options import StructuredOutput
-from llm_worker.infrastructure.llm.endings import Ending, ending_of
 from llm_worker.infrastructure.llm.errors import ModelCannotSee
 from llm_worker.infrastructure.llm.job_output import JobOutput
-from llm_worker.infrastructure.llm.model_call import ModelCaller, ModelReply
+from llm_worker.infrastructure.llm.model_call import JobCall, ModelCaller, ModelReply
 from llm_worker.infrastructure.llm.response_validator import (
     AnswerOffSchema,
     AnswerTruncated,
@@ -107,8 +106,7 @@ class PipelineRun:
                 must_call=output.must_call,
                 by_schema=output.by_schema,
                 stream=None if options.response_format else self.stream,  # it may need a repair
-                as_written=True,
-                parameters=options.parameters,
+                job=JobCall(parameters=options.parameters, has_own_limit=bool(options.max_tokens)),
             )
             try:
                 self._validate(speaker, agent, reply)
@@ -164,6 +162,8 @@ class PipelineRun:
         )
 
     def _validate(self, speaker: AgentType, agent: Agent, reply: ModelReply) -> None:
+        if reply.is_cut_off:
+            raise AnswerTruncated("the answer is cut off")
         if not reply.answer.tool_calls:
             checked_response(
                 reply.answer.text,
@@ -172,8 +172,6 @@ class PipelineRun:
                 # the fallback's task is to say what is not possible
                 may_decline=self.may_decline or speaker is AgentType.FALLBACK,
             )
-        elif ending_of(reply.ended) is Ending.CUT_OFF:
-            raise AnswerTruncated
 
     def _reject(self, error: DomainError) -> DomainError:
         """Record on the latest attempt that its output has this error."""

@@ -93,6 +93,8 @@ class PreparedModel:
 
     def __init__(self, model: BaseChatModel) -> None:
         self.model = model
+        self.reasons_without_mark = False
+        """True if its last answer to a job began with reasoning that had no opening tag."""
         self._bindings: WeakKeyDictionary[ToolSet, _Bound] = WeakKeyDictionary()
 
     async def ask(

@@ -15,8 +15,8 @@ _BLOCKS: Final = {
     "<|channel>thought": "<channel|>",  # Gemma
 }
 _LONGEST_OPENING: Final = max(map(len, _BLOCKS))
-_END_WITHOUT_START: Final = re.compile(r"(?<![^\n])</think>|</think>(?=\r?\n)")
-"""Some chat templates put ``<think>`` into the prompt. Within a line, the tag is only quoted."""
+_END_WITHOUT_START: Final = re.compile(r"^</think>\r?\n", re.MULTILINE)
+"""Some chat templates put ``<think>`` into the prompt. The model ends it on a line of its own."""
 
 
 def split_reasoning(text: str) -> tuple[str, str]:
@@ -27,15 +27,24 @@ def split_reasoning(text: str) -> tuple[str, str]:
             reasoning, _, answer = start.removeprefix(opening).partition(closing)
             return reasoning.strip(), answer
     end = _END_WITHOUT_START.search(text) if "</think>" in text else None
-    if end and "<think>" not in text[: end.start()]:
-        return text[: end.start()].strip(), text[end.end() :]
-    return "", text
+    before = text[: end.start()] if end else ""
+    is_quoted = "<think>" in before or before.count("```") % 2
+    return (before.strip(), text[end.end() :]) if end and not is_quoted else ("", text)
+
+
+def has_unmarked_start(text: str) -> bool:
+    """Return whether the text opens with reasoning that only its end reveals."""
+    return not text.lstrip().startswith(tuple(_BLOCKS)) and bool(split_reasoning(text)[0])
 
 
 class AnswerStream:
-    """A `TextStream` that passes on only what follows the reasoning."""
+    """A `TextStream` that passes on only what follows the reasoning.
 
-    def __init__(self, target: TextStream) -> None:
+    With ``expects_reasoning`` it passes on nothing until some reasoning has ended.
+    """
+
+    def __init__(self, target: TextStream, *, expects_reasoning: bool = False) -> None:
+        self._expects_reasoning = expects_reasoning
         self._target = target
         self._text = ""
         self._passed = ""
@@ -51,6 +60,8 @@ class AnswerStream:
             return
 
         _, answer = split_reasoning(self._text)
+        if self._expects_reasoning and len(answer) == len(self._text):
+            return
         if not answer.startswith(self._passed):  # what was passed on turns out to be reasoning
             self._passed = ""
             self._target.begin()

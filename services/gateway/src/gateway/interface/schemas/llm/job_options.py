@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from typing import Annotated, Any, ClassVar, Literal, Self
 
+import orjson
 from pydantic import AfterValidator, Field, model_validator
 
 from gateway.domain.value_objects.prompt import MAX_PROMPT_LENGTH
@@ -36,7 +37,7 @@ def _usable_schema(schema: dict[str, Any]) -> dict[str, Any]:
 
 Schema = Annotated[dict[str, Any], AfterValidator(_usable_schema)]
 Identifier = Annotated[str, Field(pattern=r"^[A-Za-z0-9_-]{1,64}$")]
-Description = Annotated[str, Field(max_length=10_000)]
+Description = Annotated[str, Field(max_length=limits.JOB_DESCRIPTION)]
 Penalty = Annotated[float, Field(ge=-2, le=2)]
 MaxTokens = Annotated[int, Field(strict=True, ge=1, le=10_000_000)]
 StopText = Annotated[str, Field(min_length=1, max_length=limits.NAME)]
@@ -121,7 +122,9 @@ class JobOptionsBody(RequestBody):
     frequency_penalty: Penalty | None = None
     presence_penalty: Penalty | None = None
     seed: Annotated[int, Field(ge=-(2**63), lt=2**63)] | None = None
-    stop: StopText | Annotated[list[StopText], Field(max_length=4)] | None = None
+    stop: StopText | Annotated[list[StopText], Field(max_length=limits.JOB_STOP_TEXTS)] | None = (
+        None
+    )
 
     def _options(self, messages: Sequence[Json], **more: Any) -> JobOptions:
         tools, must_call = self._offered_tools()
@@ -155,7 +158,10 @@ class JobOptionsBody(RequestBody):
             refuse("names no tool that is in tools", "tool_choice")
         if len(names) < len(tools):
             refuse("two tools have the same name", "tools")
-        return tuple(each.value() for each in tools), must_call
+        values = tuple(each.value() for each in tools)
+        if values and len(orjson.dumps(values)) > limits.JOB_TEXT:
+            refuse(f"the tools may have at most {limits.JOB_TEXT} bytes", "tools")
+        return values, must_call
 
 
 def shown_prompt(messages: Sequence[Json]) -> str:

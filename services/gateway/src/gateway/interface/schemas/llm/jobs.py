@@ -31,7 +31,7 @@ from gateway.interface.schemas.llm.messages import (
     refuse,
 )
 from llm_worker.domain.entities.agent_config import AgentType
-from llm_worker.domain.services.job_context import UnusableHistory, history_messages
+from llm_worker.domain.services.job_context import history_of
 from llm_worker.domain.value_objects.job_options import NO_OPTIONS, NO_TEMPLATE, JobOptions, Json
 from shared.kernel import limits
 
@@ -168,24 +168,27 @@ class JobCreate(JobOptionsBody):
         return JobDTO(**values, options=options, job_id=job_id)
 
     def _job_options(self) -> JobOptions:
-        if self.model_fields_set.isdisjoint(_OPTIONS) and "history" not in self.context:
-            return NO_OPTIONS
         given = enumerate(self.messages or ())
         messages = [message.value(f"messages[{index}]") for index, message in given]
-        return self._options(messages or self._history(), template_version=self.template_version)
+        if "history" in self.context and not messages:
+            messages = self._history_with_files()
+        if not messages and self.model_fields_set.isdisjoint(_OPTIONS):
+            return NO_OPTIONS
+        return self._options(messages, template_version=self.template_version)
 
-    def _history(self) -> list[Json]:
-        """Return the history followed by the prompt, or nothing if there is no history."""
-        try:
-            history = history_messages(self.context)
-        except UnusableHistory as error:
-            refuse(error.detail, "context", "history", *error.position)
-        if not history:
-            return []
+    def _history_with_files(self) -> list[Json]:
+        """Validate the history. If it has files to store, return it, followed by the prompt."""
+        history = history_of(self.context)
+        for position, message in history.items():
+            if message is None:
+                refuse(
+                    "must be a message with a role and a content", "context", "history", position
+                )
         place = {"context": {"history": history}}
         messages = _HISTORY.validate_python(place)["context"]["history"]
         values = [each.value(f"context.history[{index}]") for index, each in messages.items()]
-        return [*values, {"role": "user", "content": self.prompt}]
+        has_files = any(isinstance(each["content"], list) for each in values)
+        return [*values, {"role": "user", "content": self.prompt}] if has_files else []
 
     def _template_for_messages(self) -> str:
         is_named = "template_name" in self.model_fields_set
@@ -198,6 +201,8 @@ class JobCreate(JobOptionsBody):
         has_template = self._template_for_messages() != NO_TEMPLATE
         if self.pipeline is Pipeline.MULTI and has_template:
             refuse("multi has a template for each agent: see agent_config_name", "template_name")
+        if self.pipeline is Pipeline.SINGLE and "is_followup" in self.context:
+            refuse("requires pipeline=multi", "context", "is_followup")
         if self.pipeline is Pipeline.SINGLE and not has_template:
             for name in ("variables", "template_version"):
                 if getattr(self, name):

@@ -5,6 +5,7 @@ through the transport that checks addresses. Loading this module loads the SDK; 
 imports it, when a model needs it.
 """
 
+import re
 from collections.abc import AsyncGenerator, Iterator
 from contextlib import suppress
 from itertools import groupby
@@ -86,7 +87,8 @@ class Messages:
             model=str(config.model),
             max_tokens=config.max_tokens,
             system=_system(request),
-            messages=_turns(request),
+            # OpenAI's programs may send nothing but a system message
+            messages=_turns(request) or [{"role": "user", "content": "Follow the instructions."}],
             tools=[convert_to_anthropic_tool(tool) for tool in request.tools] or None,
             tool_choice=choice or None,
             output_config=_output_config(request) or None,
@@ -194,12 +196,17 @@ def _content(blocks: list[Json]) -> str | list[Json]:
 def _blocks(replayed: Replayed) -> list[Json]:
     message = replayed.message
     if isinstance(message, ToolMessage):
-        result = {"tool_use_id": message.tool_call_id, "content": message.text}
+        result = {"tool_use_id": _call_id(message.tool_call_id), "content": message.text}
         return [{"type": "tool_result", **result}]
     if not isinstance(message, AIMessage):
         return list(_user_blocks(message))
     calls = [
-        {"type": "tool_use", "id": call["id"], "name": call["name"], "input": call["args"]}
+        {
+            "type": "tool_use",
+            "id": _call_id(call["id"]),
+            "name": call["name"],
+            "input": call["args"],
+        }
         for call in message.tool_calls
     ]
     sent: list[Json] = replayed.data.get("blocks", [])
@@ -208,6 +215,11 @@ def _blocks(replayed: Replayed) -> list[Json]:
         return sent
     thinking = [block for block in sent if block["type"] in _THINKING]
     return [*thinking, {"type": "text", "text": message.text}, *calls]
+
+
+def _call_id(given: str | None) -> str:
+    """Replace the signs that Anthropic refuses in the id of another provider's call."""
+    return re.sub(r"[^A-Za-z0-9_-]", "_", given or "")
 
 
 def _user_blocks(message: BaseMessage) -> Iterator[Json]:

@@ -44,6 +44,9 @@ log = structlog.get_logger()
 
 RESPONSES_PARAMETERS = {"top_p": "top_p", "parallel_tool_calls": "parallel_tool_calls"}
 """The `Request.parameters` that OpenAI's Responses API has. Others need chat completions."""
+_MIN_RESPONSES_TOKENS = 16
+_CAUSED_BY_JOBS = frozenset({Quirk.NO_JSON_SCHEMA, Quirk.NO_STRICT_FIELD, Quirk.NO_TEMPERATURE})
+"""One job's schema or options can call for these, so other requests do not inherit them."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -80,6 +83,16 @@ class Request:
     @property
     def has_jobs_form(self) -> bool:
         return self.form is not None and "strict" in self.form
+
+    @property
+    def has_jobs_options(self) -> bool:
+        has_strict_tool = any("strict" in tool["function"] for tool in self.tools)
+        return bool(self.parameters) or self.has_jobs_form or has_strict_tool
+
+    @property
+    def fits_responses_api(self) -> bool:
+        has_parameters = self.parameters.keys() <= RESPONSES_PARAMETERS.keys()
+        return has_parameters and self.config.max_tokens >= _MIN_RESPONSES_TOKENS
 
     def renamed_parameters(self, names: Mapping[str, str]) -> Json:
         """Return the parameters under an API's names. Raises `ModelRequestInvalid` for others."""
@@ -223,9 +236,8 @@ class ProviderChatModel(BaseChatModel):
                 log.info("model_request_adapted", config=self.config.name, quirk=quirk.value)
                 quirks |= {quirk}
             else:
-                # a server that refuses one job's schema may take the next one
-                of_schema = {Quirk.NO_JSON_SCHEMA} if request.has_jobs_form else set()
-                self.quirks |= quirks - {Quirk.NO_REPLAY} - of_schema
+                passing = _CAUSED_BY_JOBS if request.has_jobs_options else frozenset()
+                self.quirks |= quirks - {Quirk.NO_REPLAY} - passing
                 return result
 
     def _remedies(self, error: Exception) -> Iterator[Quirk]:
@@ -240,8 +252,9 @@ class ProviderChatModel(BaseChatModel):
     def _write(
         self, messages: list[BaseMessage], request: Request, quirks: Quirks
     ) -> tuple[Api, Json]:
-        needs_chat_api = not request.parameters.keys() <= RESPONSES_PARAMETERS.keys()
-        api = self.choose_api(quirks | {Quirk.NO_RESPONSES_API} if needs_chat_api else quirks)
+        api = self.choose_api(
+            quirks if request.fits_responses_api else quirks | {Quirk.NO_RESPONSES_API}
+        )
         request = replace(request, quirks=quirks)
         if Quirk.NO_END_USER in quirks:
             request = replace(request, end_user=None)
