@@ -107,6 +107,8 @@ async def watched(job, steps, *, terminal=False):
             return httpx2.Response(200, json=job)
         if steps is None:
             return httpx2.Response(404, json={"code": "not_found", "detail": "Not Found"})
+        if steps == "broken":
+            return httpx2.Response(500, json={"code": "internal", "detail": "Broken"})
         return httpx2.Response(200, json={"data": steps, "next_cursor": None})
 
     out = Console(file=io.StringIO(), force_terminal=terminal)
@@ -140,6 +142,12 @@ async def test_watching_shows_each_step_and_the_result_once():
 @pytest.mark.parametrize("steps", [[step("main")], [], None])
 async def test_a_plain_job_or_an_older_server_adds_no_lines(steps):
     assert await watched(JOB | {"result": "Halo"}, steps) == ("Halo\n", "")
+
+
+async def test_a_job_is_shown_although_its_steps_cannot_be_read():
+    out, err = await watched(JOB | {"result": "Halo"}, "broken")
+    assert out == "Halo\n"
+    assert err.startswith("The job's steps are unknown.")
 
 
 async def test_model_text_cannot_command_the_terminal():

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 from datetime import UTC, datetime, timedelta
 from operator import itemgetter
 from types import TracebackType
-from typing import Any, Self
+from typing import Self
 
 from rich.console import Console
 from rich.markup import escape
@@ -24,11 +24,10 @@ from rich.status import Status
 from rich.table import Table
 from rich.text import Text
 
+from ai_platform.errors import CommandFailed
 from ai_platform.jobs.batch import BatchCounts
-from ai_platform.jobs.client import FINAL, JobsClient
+from ai_platform.jobs.client import FINAL, JobsClient, Json
 from ai_platform.terminal import new_console
-
-Json = dict[str, Any]
 
 _COLOURS = {
     "QUEUED": "cyan",
@@ -217,7 +216,11 @@ class JobWatchDisplay:
         if job.get("tool_calls"):
             self._print(json.dumps({"tool_calls": job["tool_calls"]}))
 
-        for line in describe_steps(job, await self._client.steps(job["job_id"])):
+        try:
+            lines = describe_steps(job, await self._client.steps(job["job_id"]))
+        except CommandFailed as error:  # the result is complete without them
+            lines = [Text(f"The job's steps are unknown. {error}")]
+        for line in lines:
             self._err.print(line, soft_wrap=True)
         if self._out.is_terminal or job["status"] != "COMPLETED":
             self._err.print(describe_result(job), highlight=False)
