@@ -202,9 +202,9 @@ async def test_a_batch_that_is_killed_goes_on_and_submits_nothing_twice(
     assert f"batch {batch_id}\n" in told.stderr
 
 
-def rows_of(path):
+def rows_of(path, separator=","):
     with path.open(encoding="utf-8-sig", newline="") as file:
-        return list(csv.DictReader(file))
+        return list(csv.DictReader(file, delimiter=separator))
 
 
 def classify(folder, count, model):
@@ -229,6 +229,10 @@ async def test_a_table_is_classified_in_one_batch_across_an_interruption(cli, tm
     running.send_signal(signal.SIGINT)
     _, stopped = await asyncio.to_thread(running.communicate)
     assert "run the same command to resume" in stopped
+    assert {row["status"] for row in rows_of(tmp_path / "out.csv", ";")} == {
+        "COMPLETED",
+        "UNFINISHED",
+    }
 
     told = await cli.types(*words, timeout=150)
 
@@ -236,7 +240,7 @@ async def test_a_table_is_classified_in_one_batch_across_an_interruption(cli, tm
     batch_id = stopped.split()[1]
     assert f"batch {batch_id} cost $0" in told.stderr
     assert (await cli.stack.call("GET", f"/v1/batches/{batch_id}", key=cli.key))["total"] == count
-    found = [(row["id"], row["mood"], row["status"]) for row in rows_of(tmp_path / "out.csv")]
+    found = [(row["id"], row["mood"], row["status"]) for row in rows_of(tmp_path / "out.csv", ";")]
     assert found == [(f"{number:04}", "good", "COMPLETED") for number in range(count)]
 
 
@@ -250,7 +254,20 @@ async def test_a_cancelled_batch_ends_its_command(cli, tmp_path):
 
     assert told.stdout == f"batch {batch_id} is cancelled: 32 jobs stopped, cost $0\n"
     assert running.returncode == 1
-    assert [row["status"] for row in rows_of(tmp_path / "out.csv")] == ["CANCELLED"] * 50
+    assert [row["status"] for row in rows_of(tmp_path / "out.csv", ";")] == ["CANCELLED"] * 50
+
+
+async def test_a_cancelled_batch_is_not_retried_from_its_file(cli, tmp_path):
+    async with FakeLlm(rule=lambda _: Fault(400)) as llm:
+        words = classify(tmp_path, 2, await cli.stack._model(llm))
+        batch_id = (await cli.types(*words)).stderr.split()[1]
+        await cli.types("jobs", "cancel", "--batch", batch_id)
+        failed = rows_of(tmp_path / "out.csv", ";")
+        told = await cli.types(*words, "--retry-failed")
+
+    assert f"batch {batch_id} is cancelled" in told.stderr
+    assert [row["status"] for row in failed] == ["FAILED"] * 2
+    assert rows_of(tmp_path / "out.csv", ";") == failed
 
 
 async def test_invalid_lines_are_refused_while_the_others_run(cli, tmp_path):

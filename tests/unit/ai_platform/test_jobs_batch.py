@@ -1,6 +1,7 @@
 """Batches: whatever stops them and when, every line is submitted under one key and ends once."""
 
 import asyncio
+import csv
 import hashlib
 import json
 from contextlib import ExitStack
@@ -12,6 +13,7 @@ import pytest
 from ai_platform.errors import CommandFailed
 from ai_platform.jobs.batch import BatchFiles, read_lines, run_batch
 from ai_platform.jobs.client import RequestRejected
+from ai_platform.jobs.file_run import FileRun
 
 
 class Killed(BaseException):
@@ -31,7 +33,7 @@ class Platform:
         self.steps = 0
         self.refuses = None
         self.hides_jobs = False
-        self.batch_fields = {"cancelled_at": None}
+        self.batch_fields = {"cancelled_at": None, "cost": {"amount": "0"}}
 
     def _step(self):
         self.steps += 1
@@ -44,7 +46,7 @@ class Platform:
         if self.refuses is not None:
             raise self.refuses
         for index, job in enumerate(request["jobs"]):
-            if job["prompt"] == "":
+            if job.get("prompt") == "":
                 raise rejection(
                     422, "invalid_job_batch", f"job {index}: Empty", reason="invalid_prompt"
                 )
@@ -73,6 +75,9 @@ class Platform:
 
     async def batch(self, batch_id):
         return {"batch_id": batch_id, **self.batch_fields}
+
+    async def is_cancelled(self, batch_id):
+        return self.batch_fields["cancelled_at"] is not None
 
     async def ended(self, job_id):
         self._step()
@@ -196,6 +201,57 @@ async def test_slow_workers_get_few_jobs_so_that_no_deadline_passes(tmp_path, mo
     assert platform.max_unfinished == 32
 
 
+class OneWorker(Platform):
+    """Finishes one job at a time."""
+
+    def __init__(self):
+        super().__init__()
+        self.worker = asyncio.Lock()
+
+    async def ended(self, job_id):
+        async with self.worker:
+            await asyncio.sleep(0.001)
+            return await super().ended(job_id)
+
+
+async def test_a_part_waits_for_a_quarter_of_the_window(tmp_path):
+    platform = OneWorker()
+    source = tmp_path / "in.jsonl"
+    source.write_text('"a"\n' * 103)
+    await batch(platform, source, tmp_path / "out.jsonl", at_once=40)
+    assert [len(part["jobs"]) for part in platform.parts] == [40, 10, 10, 10, 10, 10, 10, 3]
+
+
+async def test_a_short_deadline_shortens_the_queue(tmp_path):
+    platform = OneWorker()
+    source = tmp_path / "in.jsonl"
+    deadlines = [*[None] * 200, "invalid", -1, 0.02]
+    source.write_text(
+        "\n".join(json.dumps({"prompt": "a", "deadline_seconds": each}) for each in deadlines)
+    )
+    await batch(platform, source, tmp_path / "out.jsonl", at_once=None)
+    assert 32 <= platform.max_unfinished <= 32 + 6
+
+
+async def test_cancelling_a_batch_stops_its_retries(tmp_path):
+    class CancelledAtFirstRetry(Platform):
+        async def ended(self, job_id):
+            job = await super().ended(job_id)
+            if job["result"] != "retried":
+                return job
+            self.batch_fields["cancelled_at"] = "now"
+            return job | {"status": "CANCELLED"}
+
+    platform = CancelledAtFirstRetry()
+    source = tmp_path / "in.jsonl"
+    out = tmp_path / "out.jsonl"
+    source.write_text('"fail"\n' * 3)
+    await batch(platform, source, out)
+    await batch(platform, source, out, retry_failed=True)
+    assert [result["status"] for result in results(out)] == ["CANCELLED", "FAILED", "FAILED"]
+    assert len(platform.jobs) == 4
+
+
 async def test_an_older_server_gets_a_batch_for_each_part(source, tmp_path):
     platform = Platform()
     platform.batch_fields = {}
@@ -277,13 +333,28 @@ async def test_a_line_that_cannot_be_accepted_is_a_result(tmp_path: Path) -> Non
     assert {"line": 4, "status": "REFUSED", "error": error} in results(out)
 
 
-@pytest.mark.parametrize("status", [401, 403, 429, 502])
-async def test_an_error_that_no_line_caused_stops_the_batch(
-    source: Path, tmp_path: Path, status: int
-) -> None:
+@pytest.mark.parametrize("status", [404, 408, 409])
+async def test_an_error_about_a_line_refuses_it(source, tmp_path, status):
     platform = Platform()
     out = tmp_path / "out.jsonl"
-    platform.refuses = RequestRejected("no", status=status, code="x", detail="x")
+    platform.refuses = rejection(status, "x")
+    await batch(platform, source, out, at_once=None)
+    assert [result["status"] for result in results(out)] == ["REFUSED"] * 4
+
+
+@pytest.mark.parametrize(
+    ("status", "code"),
+    [
+        *((status, "x") for status in (401, 403, 429, 502)),
+        (404, None),
+        (404, "not_found"),
+        (409, "request_in_progress"),
+    ],
+)
+async def test_an_error_that_no_line_caused_stops_the_batch(source, tmp_path, status, code):
+    platform = Platform()
+    out = tmp_path / "out.jsonl"
+    platform.refuses = rejection(status, code)
     with pytest.raises(RequestRejected):
         await batch(platform, source, out)
     assert results(out) == []
@@ -333,3 +404,87 @@ def test_a_file_saved_on_windows_is_read(tmp_path: Path, encoding: str) -> None:
     source = tmp_path / "in.jsonl"
     source.write_bytes('{"prompt": "é"}\r\n"b"\r\n'.encode(encoding))
     assert [line.job for line in read_lines(source)] == [{"prompt": "é"}, {"prompt": "b"}]
+
+
+async def run_file(platform, source, out, **defaults):
+    await FileRun(source, out, None, defaults).run(platform, at_once=1, retry_failed=False)
+
+
+def table(path):
+    with path.open(encoding="utf-8-sig", newline="") as file:
+        return list(csv.DictReader(file))
+
+
+@pytest.mark.parametrize("option", ["config_name", "template_name"])
+async def test_a_run_resumes_only_with_its_model_and_template(tmp_path, option):
+    source = tmp_path / "in.jsonl"
+    source.write_text('"a"\n')
+    await run_file(Platform(), source, tmp_path / "out.jsonl", **{option: "one"})
+    with pytest.raises(CommandFailed, match="other options"):
+        await run_file(Platform(), source, tmp_path / "out.jsonl", **{option: "two"})
+
+
+async def test_a_released_run_stays_jsonl_under_any_name_and_options(tmp_path):
+    source = tmp_path / "in.csv"
+    source.write_text('"a"\n"b"\n')
+    head = {"run": "r", "source_sha256": hashlib.sha256(source.read_bytes()).hexdigest()}
+    (tmp_path / "out.csv.progress").write_text(json.dumps(head) + "\n")
+    await run_file(Platform(), source, tmp_path / "out.csv", config_name="other")
+    assert [result["result"] for result in results(tmp_path / "out.csv")] == ["a", "b"]
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+async def test_json_objects_are_jsonl_under_any_name(tmp_path, encoding):
+    source = tmp_path / "in.csv"
+    source.write_text('{"prompt": "a"}\r\n"b"\r\n', encoding=encoding)
+    await run_file(Platform(), source, tmp_path / "out.jsonl")
+    assert [result["result"] for result in results(tmp_path / "out.jsonl")] == ["a", "b"]
+
+
+async def test_the_input_is_never_overwritten(tmp_path):
+    source = tmp_path / "in.csv"
+    source.write_text("a\n1\n")
+    with pytest.raises(CommandFailed, match="is there already"):
+        await run_file(Platform(), source, source)
+    assert source.read_text() == "a\n1\n"
+
+
+@pytest.mark.parametrize(
+    ("read", "name", "written"), [(",", "o.csv", ","), (";", "o.csv", ";"), (";", "o.tsv", "\t")]
+)
+async def test_a_table_is_quoted_and_keeps_its_separator(tmp_path, read, name, written):
+    source = tmp_path / "in.csv"
+    source.write_text(f'id{read}prompt\n1{read}"ok;=1+1;"\n')
+    await run_file(Platform(), source, tmp_path / name)
+    row = (tmp_path / name).read_text(encoding="utf-8").splitlines()[1]
+    assert row == '"1"|"ok;=1+1;"|"ok;=1+1;"|"COMPLETED"|""|"job-0"'.replace("|", written)
+
+
+async def test_a_table_shows_messages_and_tool_calls(tmp_path):
+    calls = [{"id": "1", "function": {"name": "stock"}}]
+
+    class CallsTools(Platform):
+        async def ended(self, job_id):
+            return {"job_id": job_id, "status": "COMPLETED", "result": "", "tool_calls": calls}
+
+    parts = [{"type": "text", "text": "Parts"}, {"type": "image_url"}]
+    chats = [
+        [{"role": "user", "content": "First"}, {"role": "user", "content": "Last"}, {"role": "x"}],
+        [{"role": "user", "content": parts}],
+        7,
+    ]
+    source = tmp_path / "in.jsonl"
+    source.write_text("\n".join(json.dumps({"messages": chat}) for chat in chats))
+    await run_file(CallsTools(), source, tmp_path / "out.csv")
+    rows = table(tmp_path / "out.csv")
+    assert [row["prompt"] for row in rows] == ["Last", "Parts", ""]
+    assert json.loads(rows[0]["result"]) == {"tool_calls": calls}
+
+
+async def test_a_run_that_stops_early_writes_its_table(source, tmp_path):
+    platform = Platform()
+    platform.dies_at = 4
+    with pytest.raises(Killed):
+        await run_file(platform, source, tmp_path / "out.csv")
+    statuses = [row["status"] for row in table(tmp_path / "out.csv")]
+    assert statuses == ["COMPLETED", "UNFINISHED", "UNFINISHED", "UNFINISHED"]

@@ -4,19 +4,20 @@ import csv
 import json
 
 import pytest
+from openpyxl import load_workbook
 
 from ai_platform.errors import CommandFailed
 from ai_platform.jobs.csv_input import Sheet, lines_of, read_sheet
 from ai_platform.jobs.csv_output import write_results
-from ai_platform.jobs.file_run import FileRun
 
 
 @pytest.fixture
 def jobs_of(tmp_path):
-    def read(content, prompt=None, *, encoding="utf-8", has_template=False):
-        path = tmp_path / "in.csv"
+    def read(content, prompt=None, *, encoding="utf-8", has_template=False, name="in.csv"):
+        path = tmp_path / name
         path.write_bytes(content.encode(encoding))
-        return [line.job for line in lines_of(read_sheet(path), prompt, has_template=has_template)]
+        sheet = read_sheet(path, prompt)
+        return [line.job for line in lines_of(sheet, prompt, has_template=has_template)]
 
     return read
 
@@ -39,10 +40,27 @@ def test_cells_stay_text_however_the_file_was_saved(jobs_of, separator, encoding
         (",review\n0,Enak", ["review: Enak"]),
         ("a,b,,\n1,2,,", ["a: 1\nb: 2"]),
         ('prompt\nEnak, murah\n"a, b, c"\nx; y', ["Enak, murah", "a, b, c", "x; y"]),
+        ("name;price, Rp\nKopi;1,5", ["name: Kopi\nprice, Rp: 1,5"]),
+        ("name\tprice, Rp\nKopi\t1,5", ["name: Kopi\nprice, Rp: 1,5"]),
+        ('id,"a;b;c"\n1,x;y;z', ["id: 1\na;b;c: x;y;z"]),
+        ("id,a;b\n1,x", ["id: 1\na;b: x"]),
+        ('id,size 5"\n1,the "best"', ['id: 1\nsize 5": the "best"']),
+        ("prompt\nGood, cheap\nBad, late", ["Good, cheap", "Bad, late"]),
+        ("sep=;\nreview\na;b", ["review: a;b"]),
+        ("sep=,\na;b,c\n1;2,3", ["a;b: 1;2\nc: 3"]),
     ],
 )
 def test_the_prompt_is_a_column_or_the_whole_row(jobs_of, content, prompts):
     assert [job["prompt"] for job in jobs_of(content)] == prompts
+
+
+def test_a_tsv_file_is_split_only_at_tabs(jobs_of):
+    assert jobs_of("a, b\n1, 2", name="in.tsv") == [{"prompt": "a, b: 1, 2"}]
+
+
+def test_a_header_that_the_prompt_names_is_not_a_title(jobs_of):
+    jobs = jobs_of("review\nGreat\nGood, cheap\nBad, late", "{{review}}")
+    assert [job["prompt"] for job in jobs] == ["Great", "Good, cheap", "Bad, late"]
 
 
 def test_the_columns_are_a_templates_variables(jobs_of):
@@ -55,6 +73,9 @@ def test_the_columns_are_a_templates_variables(jobs_of):
     [
         ("a,b c\n1,2", "{{ d }}", "no column d .* are {{ a }}, {{ b_c }}"),
         ("a,b c\n1,2", "{{ b c }}", "invalid placeholder .* {{ b_c }}"),
+        ("review\n1", "{{ review }} {{ reveiw? }}", "no column reveiw"),
+        ('id,review\n1,"a\nb"\n2,"Best" coffee ever', None, "row 3: .* quote"),
+        ('review\n"Best" coffee ever', None, "row 2: .* quote"),
         ("a\n1", "{ a }", "uses no column"),
         ("a,b,a\n1,2,3", None, "Columns 1 and 3 are both named a"),
         ("a b,a_b\n1,2", None, "both named a_b"),
@@ -108,8 +129,9 @@ async def test_a_result_without_fields_is_one_column(tmp_path, schema, result):
     ]
 
 
-def test_the_input_is_never_overwritten(tmp_path):
-    source = tmp_path / "in.csv"
-    source.write_text("a\n1\n")
-    with pytest.raises(CommandFailed, match="is there already"):
-        FileRun(source, source, None, {})
+async def test_a_workbook_has_no_formulas_and_keeps_ids_as_text(tmp_path):
+    sheet = Sheet(["=id", "card\x01"], {2: ["007", "1234567890123456"]})
+    await write_results(tmp_path / "out.xlsx", sheet, {2: completed("=1+1")}, None)
+    header, row = load_workbook(tmp_path / "out.xlsx").active.iter_rows(max_col=3)
+    assert [cell.value for cell in row] == ["007", "1234567890123456", "=1+1"]
+    assert {cell.data_type for cell in (*header, *row)} == {"s"}

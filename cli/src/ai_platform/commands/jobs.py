@@ -303,7 +303,10 @@ def batch(
         ),
     ],
     out: Annotated[
-        Path, typer.Option("--out", dir_okay=False, help="The results: a .csv, or else JSONL.")
+        Path,
+        typer.Option(
+            "--out", dir_okay=False, help="The results: .csv, .tsv, .xlsx, or else JSONL."
+        ),
     ],
     config: ConfigOption = None,
     template: TemplateOption = None,
@@ -328,7 +331,7 @@ def batch(
 ) -> None:
     """Run every row of a CSV file, or every line of a JSONL file, as one batch.
 
-    If interrupted, the same command resumes without submitting a job twice. CSV results keep the
+    If interrupted, the same command resumes without submitting a job twice. A table keeps the
     input's order. JSONL results are written as jobs finish, each with its input `line`; jobs carry
     `batch_line` in their metadata. Exits with 0 if every job completed, otherwise with 1.
     """
@@ -346,7 +349,7 @@ def batch(
         with_client(work, url, key, data_dir, connections=(at_once or DEFAULT_WAITERS) + 1)
     except KeyboardInterrupt as error:
         raise CommandFailed(
-            f"Stopped; run the same command to resume. Results are in {file_run.results}"
+            f"Stopped; run the same command to resume. Results are in {out}"
         ) from error
 
 

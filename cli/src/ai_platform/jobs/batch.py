@@ -20,6 +20,7 @@ DEFAULT_WAITERS = 32
 """Jobs that are waited for at once, each on its own connection."""
 _MAX_UNFINISHED = 2000
 _PACE_SECONDS = 60
+_CANCEL_CHECK_SECONDS = 1
 
 
 @dataclass
@@ -123,6 +124,13 @@ async def run_batch(
     return run.counts
 
 
+def _pace_seconds(lines: list[Line]) -> float:
+    """Return how many seconds of work to queue. A job's deadline runs while it is queued."""
+    given = (line.job.get("deadline_seconds") for line in lines)
+    deadlines = [each for each in given if isinstance(each, int | float) and each > 0]
+    return min([4 * _PACE_SECONDS, *deadlines]) / 4
+
+
 class _Run:
     """One task submits lines while there is room, and the others collect results."""
 
@@ -145,7 +153,11 @@ class _Run:
         self._submitted: asyncio.Queue[Line] = asyncio.Queue()
         self._unfinished = 0
         self._end_times: deque[float] = deque(maxlen=_MAX_UNFINISHED - DEFAULT_WAITERS)
+        self._pace_seconds = _pace_seconds(self._open_lines)
         self._has_room = asyncio.Event()
+        self._cancel_check = asyncio.Lock()
+        self._next_cancel_check = 0.0
+        self._was_cancelled = False
         self.counts = BatchCounts(total=len(lines))
         for result in ledger.ended.values():
             self.counts.count(result)
@@ -176,20 +188,24 @@ class _Run:
     def _room(self) -> int:
         """Return how many jobs to submit now.
 
-        A job's deadline runs while it is queued, so by default only a minute's work is queued.
+        The server counts the whole batch for each part, so wait for a quarter of the window.
         """
-        if self._at_once is not None:
-            return self._at_once - self._unfinished
+        window = self._at_once or self._paced_window()
+        room = window - self._unfinished
+        return room if room >= min(window // 4, len(self._sender.unsent)) else 0
 
-        while self._end_times and self._end_times[0] < time.monotonic() - _PACE_SECONDS:
+    def _paced_window(self) -> int:
+        while self._end_times and self._end_times[0] < time.monotonic() - self._pace_seconds:
             self._end_times.popleft()
-        return DEFAULT_WAITERS + len(self._end_times) - self._unfinished
+        return DEFAULT_WAITERS + len(self._end_times)
 
     def _follow(self, line: Line) -> None:
         self._unfinished += 1
         self._submitted.put_nowait(line)
 
     def _end(self, line: Line, result: Json) -> None:
+        if result["status"] == "CANCELLED":
+            self._next_cancel_check = 0.0
         self._ledger.end(line, result)
         self.counts.count(result)
         self._show(self.counts)
@@ -208,7 +224,17 @@ class _Run:
         if job_id is None:
             return None
 
-        if (await self._client.ended(job_id))["status"] == "FAILED":
+        job = await self._client.ended(job_id)
+        if job["status"] == "FAILED" and not await self._is_cancelled():
             job_id = str((await self._client.retry_once(job_id))["job_id"])
         self._ledger.accepted(line, job_id)
         return job_id
+
+    async def _is_cancelled(self) -> bool:
+        """The server accepts retries in a cancelled batch, so ask it now and then."""
+        async with self._cancel_check:
+            is_due = time.monotonic() >= self._next_cancel_check
+            if is_due and self._ledger.batch_id and not self._was_cancelled:
+                self._next_cancel_check = time.monotonic() + _CANCEL_CHECK_SECONDS
+                self._was_cancelled = await self._client.is_cancelled(self._ledger.batch_id)
+            return self._was_cancelled

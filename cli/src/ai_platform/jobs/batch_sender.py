@@ -16,7 +16,6 @@ from ai_platform.jobs.journal import LINE_METADATA_KEY, BatchFiles, Line
 _MAX_PART_JOBS = 1000
 _MAX_PART_BYTES = 4_000_000
 """Below every release's body limit. A larger line is sent alone."""
-_INVALID_REQUEST = (400, 413, 422)
 
 
 @dataclass
@@ -96,8 +95,8 @@ class BatchSender:
         elif error.code == "job_batch_not_found":  # retention has removed it
             self.ledger.batch_id = None
             await self._send(part)
-        elif error.status not in _INVALID_REQUEST:
-            raise error  # it is not the lines' fault
+        elif not _is_about_lines(error):
+            raise error
         elif len(part) == 1:
             self.on_refused(part[0], _result("REFUSED", error))
         else:  # not every error names its job, so halve the part until it stands alone
@@ -117,6 +116,12 @@ class BatchSender:
         if line.job.get("template_name") not in (None, defaults.get("template_name")):
             defaults.pop("template_version", None)  # it is a version of another template
         return defaults | self.ledger.marked(line)
+
+
+def _is_about_lines(error: RequestRejected) -> bool:
+    if error.status in (404, 409):  # unless the URL is wrong, or the part may have been stored
+        return error.code not in (None, "not_found", "request_in_progress", "outcome_unknown")
+    return error.status in (400, 408, 413, 422)
 
 
 def _result(status: str, error: RequestRejected) -> Json:

@@ -75,14 +75,8 @@ class JobsClient:
             if job["status"] in FINAL:
                 return job
 
-    async def submit_with_retry(self, job: Mapping[str, Any], *, key: str) -> Json:
-        """Submit a job, retrying while the server is unavailable or rate limiting."""
-        return await self._request_with_retries(
-            "POST", "/v1/jobs", json=dict(job), headers={"Idempotency-Key": key}
-        )
-
     async def submit_batch(self, request: Json, *, key: str) -> Json:
-        """Create a batch or add to one, retrying as `submit_with_retry` does."""
+        """Create a batch or add to one, retrying while the server is unavailable or busy."""
         return await self._request_with_retries(
             "POST",
             "/v1/jobs/batch",
@@ -93,6 +87,16 @@ class JobsClient:
 
     async def batch(self, batch_id: str) -> Json:
         return await self._request("GET", f"/v1/batches/{batch_id}")
+
+    async def is_cancelled(self, batch_id: str) -> bool:
+        """Return whether a batch is cancelled. One that retention has removed is not."""
+        try:
+            batch = await self._request_with_retries("GET", f"/v1/batches/{batch_id}")
+        except RequestRejected as error:
+            if error.status != 404:
+                raise
+            return False
+        return batch["cancelled_at"] is not None
 
     async def cancel_batch(self, batch_id: str) -> Json:
         return await self._request("POST", f"/v1/batches/{batch_id}/cancel", timeout=_BATCH_TIMEOUT)

@@ -1,9 +1,11 @@
 """Turns the rows of a CSV file into jobs."""
 
+import csv
 import re
 import unicodedata
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from itertools import dropwhile, islice
 from pathlib import Path
 
 import typer
@@ -12,7 +14,7 @@ from ai_platform.errors import CommandFailed
 from ai_platform.jobs.client import Json
 from ai_platform.jobs.journal import Line
 from commerce_agent.application.services.imports.report import Warnings
-from commerce_agent.application.services.imports.table import Record
+from commerce_agent.application.services.imports.table import Record, Table
 from commerce_agent.infrastructure.imports.csv_reader import read_csv
 from commerce_agent.infrastructure.imports.encoding import decode
 from llm_worker.domain.services.template_renderer import (
@@ -23,8 +25,10 @@ from llm_worker.domain.services.template_renderer import (
 )
 from shared.kernel.errors import DomainError
 
-_NO_SEPARATOR = "sep=\x1f\n"
-"""A first line that makes the reader take each row as one cell."""
+_SEPARATORS = "\t;,|"
+"""If several fit, the first wins: headers and cells often hold commas."""
+_NO_SEPARATOR = "\x1f"
+_SAMPLE_ROWS = 60
 
 
 @dataclass(frozen=True)
@@ -34,11 +38,13 @@ class Sheet:
     headers: Sequence[str]
     rows: Mapping[int, Sequence[str]]
     """By row number, as a spreadsheet shows it."""
+    separator: str = ","
 
 
-def read_sheet(path: Path) -> Sheet:
+def read_sheet(path: Path, prompt: str | None) -> Sheet:
     """Read a CSV file whose first row is its header. Raises `CommandFailed`."""
-    records = _read_records(path)
+    table = _read_table(path, prompt)
+    records = list(table.records())
     if len(records) < 2:
         raise CommandFailed(f"{path} has no rows below its header")
 
@@ -60,10 +66,33 @@ def read_sheet(path: Path) -> Sheet:
             )
         rows[record.number] = cells[: len(headers)]
     del rows[records[0].number]
-    return Sheet(headers, rows)
+    _check_quotes(path, table)
+    return Sheet(headers, rows, table.separator)
 
 
-def _read_records(path: Path) -> list[Record]:
+def _read_table(path: Path, prompt: str | None) -> Table:
+    text = _read_text(path)
+    whole = read_csv(text)
+    separators = "\t" if path.suffix.lower() == ".tsv" else _SEPARATORS
+    if re.match('"?sep=', text, re.IGNORECASE):
+        separators = whole.separator
+    tables = [_split(whole, separator) for separator in separators]
+    best = max(tables, key=_fit)
+    header = next(best.records(), None)
+    if header is None or len(header.cells) > 1:
+        return best
+
+    (name,) = _variable_names(_cells(header))
+    is_named = name.lower() == "prompt" or re.search(r"\{\{\s*" + name + r"\b", prompt or "")
+    if not is_named and any(map(_is_below_title, tables)):
+        raise CommandFailed(
+            f"{path}: the header must be the first row. "
+            f"If this is a single column, use {{{{ {name} }}}} in --prompt"
+        )
+    return _split(whole, _NO_SEPARATOR)  # in a single column, separators are text
+
+
+def _read_text(path: Path) -> str:
     warnings = Warnings()
     try:
         text = decode(path.read_bytes(), None, warnings)
@@ -71,19 +100,40 @@ def _read_records(path: Path) -> list[Record]:
         raise CommandFailed(f"{path} cannot be read; save it as CSV UTF-8") from error
     if warnings.summary():
         typer.echo(f"{path} is not UTF-8. If letters look wrong, save it as CSV UTF-8.", err=True)
-
-    records = list(read_csv(text).records())
-    widths = [len(record.cells) for record in records]
-    # In a single column, commas are text. Rows that all split are a table below a title instead.
-    if widths[1:] and widths[0] == 1 and max(widths) > 1 and not _is_table(widths[1:]):
-        return list(read_csv(_NO_SEPARATOR + text).records())
-    return records
+    return text
 
 
-def _is_table(widths: Sequence[int]) -> bool:
-    """Return whether all rows below any further titles have the same number of cells."""
-    start = next(index for index, width in enumerate(widths) if width > 1)
-    return len(widths[start:]) > 1 and len(set(widths[start:])) == 1
+def _split(table: Table, separator: str) -> Table:
+    return read_csv(f"sep={separator}\n" + "".join(table.lines))
+
+
+def _fit(table: Table) -> tuple[bool, int, int]:
+    """Score a separator: it splits the header, leaves no quotes there, and gives even rows."""
+    rows = [_cells(record) for record in islice(table.records(), _SAMPLE_ROWS)]
+    header = rows[0] if rows else []
+    even_rows = sum(len(row) == len(header) for row in rows)
+    return len(header) > 1, -"".join(header).count('"'), even_rows
+
+
+def _is_below_title(table: Table) -> bool:
+    """Return whether all rows below the titles split into the same number of cells."""
+    sample = (len(record.cells) for record in table.records())
+    widths = list(dropwhile(lambda width: width == 1, sample))
+    return len(widths) > 1 and len(set(widths)) == 1
+
+
+def _check_quotes(path: Path, table: Table) -> None:
+    """Refuse a cell like ``"Best" coffee``, whose quotes the reader drops."""
+    rows = csv.reader(table.lines, delimiter=table.separator, skipinitialspace=True, strict=True)
+    number = 1
+    try:
+        for _ in rows:
+            number += 1
+    except csv.Error as error:
+        raise CommandFailed(
+            f"{path}, row {number}: text follows a closing quote. "
+            "Put the whole cell in quotes, and double those inside it"
+        ) from error
 
 
 def _cells(record: Record) -> list[str]:
@@ -143,9 +193,9 @@ def _check_prompt(prompt: str, names: Sequence[str], *, has_template: bool) -> N
         ) from error
 
     for placeholder in placeholders:
-        if placeholder.name not in names and not placeholder.optional:
+        if placeholder.name not in names:
             raise CommandFailed(f"There is no column {placeholder.name} for --prompt. {columns}")
-    if not has_template and not any(each.name in names for each in placeholders):
+    if not has_template and not placeholders:
         raise CommandFailed(f"--prompt uses no column, so every job would be the same. {columns}")
 
 

@@ -1,6 +1,9 @@
-"""Writes a batch's input rows with their results as CSV."""
+"""Writes a batch's input rows with their results as a table."""
 
+import csv
+import io
 import json
+import re
 from collections.abc import AsyncIterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
@@ -8,30 +11,43 @@ from typing import Any
 from ai_platform.errors import CommandFailed
 from ai_platform.jobs.client import Json
 from ai_platform.jobs.csv_input import Sheet
+from ai_platform.jobs.journal import Line
 from commerce_agent.application.ports.imports.sheets import Value
-from commerce_agent.infrastructure.sheets.writing import write_csv
+from commerce_agent.infrastructure.imports.csv_reader import FORMULA_SIGNS
+from commerce_agent.infrastructure.sheets.writing import write_xlsx
+
+_UNFINISHED = {"status": "UNFINISHED"}
+
+
+def sheet_of(lines: Sequence[Line]) -> Sheet:
+    """Return the input columns for JSONL lines."""
+    rows = {line.number: [str(line.number), _prompt_of(line.job)] for line in lines}
+    return Sheet(["line", "prompt"], rows)
+
+
+def _prompt_of(job: Json) -> str:
+    """Return the prompt, or the text of the last user message."""
+    try:
+        content = [each for each in job["messages"] if each["role"] == "user"][-1]["content"]
+        if isinstance(content, str):
+            return content
+        return "\n".join(part["text"] for part in content if "text" in part)
+    except (LookupError, TypeError):  # it has no messages, or invalid ones
+        return str(job.get("prompt") or "")
 
 
 async def write_results(
     out: Path, sheet: Sheet, results: Mapping[int, Json], schema: Json | None
 ) -> None:
     """Replace ``out``. A crash leaves the old file whole. Raises `CommandFailed`."""
-    objects = {number: _object_of(results[number]) if schema else None for number in sheet.rows}
-    # The results' own keys cover a schema whose fields are behind `$ref` or `anyOf`.
-    keys = [key for each in objects.values() for key in each or ()]
-    declared = (schema or {}).get("properties")
-    fields = list(dict.fromkeys([*(declared if isinstance(declared, dict) else ()), *keys]))
-    texts = {number: results[number].get("result") for number in objects if objects[number] is None}
-    has_text = not fields or any(texts.values())
+    headers, *rows = _rows(sheet, results, schema)
+    if out.suffix.lower() == ".xlsx":
+        content = await _workbook(headers, rows)
+    elif out.suffix.lower() == ".tsv":
+        content = _separated([headers, *rows], "\t")
+    else:
+        content = _separated([headers, *rows], ";" if sheet.separator == ";" else ",")
 
-    async def pages() -> AsyncIterator[Sequence[Sequence[Value]]]:
-        for number, cells in sheet.rows.items():
-            values = [_cell((objects[number] or {}).get(field)) for field in fields]
-            text = [texts.get(number)] if has_text else []
-            yield [[*cells, *values, *text, *_outcome(results[number])]]
-
-    added = [*fields, *(["result"] if has_text else []), "status", "error", "job_id"]
-    content = b"".join([chunk async for chunk in write_csv(_unique(sheet.headers, added), pages())])
     rewritten = out.with_name(out.name + ".rewriting")
     try:
         rewritten.write_bytes(content)
@@ -40,6 +56,53 @@ async def write_results(
         raise CommandFailed(
             f"{out} cannot be written ({error.strerror}); close it, and run the same command"
         ) from error
+
+
+def _rows(sheet: Sheet, ended: Mapping[int, Json], schema: Json | None) -> list[list[Value]]:
+    """Return the header and the rows."""
+    results = {number: ended.get(number, _UNFINISHED) for number in sheet.rows}
+    objects = {number: _object_of(results[number]) if schema else None for number in results}
+    # The results' own keys cover a schema whose fields are behind `$ref` or `anyOf`.
+    keys = [key for each in objects.values() for key in each or ()]
+    declared = (schema or {}).get("properties")
+    fields = list(dict.fromkeys([*(declared if isinstance(declared, dict) else ()), *keys]))
+    texts = {number: _text_of(results[number]) for number in objects if objects[number] is None}
+    has_text = not fields or any(texts.values())
+
+    added = [*fields, *(["result"] if has_text else []), "status", "error", "job_id"]
+    rows: list[Sequence[Any]] = [_unique(sheet.headers, added)]
+    for number, cells in sheet.rows.items():
+        values = [(objects[number] or {}).get(field) for field in fields]
+        text = [texts.get(number)] if has_text else []
+        rows.append([*cells, *values, *text, *_outcome(results[number])])
+    return [[_cell(value) for value in row] for row in rows]
+
+
+def _separated(rows: Sequence[Sequence[Value]], separator: str) -> bytes:
+    """Quote all text, since a spreadsheet may also split at other separators."""
+    text = io.StringIO(newline="")
+    writer = csv.writer(text, delimiter=separator, quoting=csv.QUOTE_NONNUMERIC)
+    writer.writerows(map(_escape_formula, row) for row in rows)
+    return text.getvalue().encode("utf-8-sig")  # Excel needs the BOM to detect UTF-8
+
+
+async def _workbook(headers: Sequence[Value], rows: Sequence[Sequence[Value]]) -> bytes:
+    async def pages() -> AsyncIterator[Sequence[Sequence[Value]]]:
+        yield rows
+
+    # `write_xlsx` trusts its columns, but these come from the input and the model
+    columns = [re.sub("[\0-\x1f\ufffe\uffff]", " ", str(_escape_formula(each))) for each in headers]
+    return b"".join([chunk async for chunk in write_xlsx(columns, pages())])
+
+
+def _escape_formula(value: Value) -> Value:
+    return f"'{value}" if isinstance(value, str) and value.startswith(FORMULA_SIGNS) else value
+
+
+def _text_of(result: Json) -> str:
+    """Return the model's text, and any tool calls as a line of JSON."""
+    calls = result.get("tool_calls") and json.dumps({"tool_calls": result["tool_calls"]})
+    return "\n".join(filter(None, (result.get("result"), calls)))
 
 
 def _object_of(result: Json) -> Json | None:

@@ -10,13 +10,12 @@ from ai_platform.errors import CommandFailed
 from ai_platform.jobs.batch import BatchCounts, read_lines, run_batch
 from ai_platform.jobs.client import JobsClient, Json
 from ai_platform.jobs.display import BatchProgress, describe_batch, describe_first_failure
-from ai_platform.jobs.journal import BatchFiles, journal_of
+from ai_platform.jobs.journal import BatchFiles, first_object, is_released_run, journal_of
 
 if TYPE_CHECKING:
     from ai_platform.jobs.csv_input import Sheet
 
-_MAY_CHANGE_FOR_JSONL = {"config_name", "template_name"}
-"""Released runs resume with other values of these, and their journals do not record them."""
+_TABLE_SUFFIXES = (".csv", ".tsv", ".xlsx")
 
 
 class FileRun:
@@ -28,39 +27,40 @@ class FileRun:
         self._out = out
         self._defaults = defaults
         self._sheet: Sheet | None = None
-        if source.suffix.lower() in (".csv", ".tsv"):
+        self._options = defaults | {"prompt": prompt}
+        # Releases to 0.7.0 read and wrote JSONL under any name.
+        is_csv = source.suffix.lower() in (".csv", ".tsv")
+        if is_csv and not is_released_run(out) and first_object(source) is None:
             from ai_platform.jobs.csv_input import lines_of, read_sheet
 
-            self._sheet = read_sheet(source)
+            self._sheet = read_sheet(source, prompt)
             self._lines = lines_of(self._sheet, prompt, has_template="template_name" in defaults)
-            self._options = defaults | {"prompt": prompt}
         elif prompt is not None:
-            raise typer.BadParameter("--prompt needs a .csv file")
+            raise typer.BadParameter("--prompt needs a CSV file, not JSONL")
         else:
             self._lines = read_lines(source)
-            self._options = {k: v for k, v in defaults.items() if k not in _MAY_CHANGE_FOR_JSONL}
 
-        # A journal beside a .csv is from a release that wrote JSONL under any name.
-        writes_csv = out.suffix.lower() == ".csv" and not journal_of(out).exists()
-        self.results = out.with_name(out.name + ".jsonl") if writes_csv else out
-        """The JSONL file that gets each result at once."""
-        if out.exists() and out.stat().st_size and not journal_of(self.results).exists():
-            raise CommandFailed(f"{out} is there already; choose another --out")
+        writes_table = out.suffix.lower() in _TABLE_SUFFIXES and not journal_of(out).exists()
+        self._table = out if writes_table else None
+        self._results = out.with_name(out.name + ".jsonl") if writes_table else out
 
     async def run(self, client: JobsClient, *, at_once: int | None, retry_failed: bool) -> None:
         """Run or resume the batch. Exit with 1 unless all jobs complete."""
         with ExitStack() as files:
             ledger = BatchFiles.open(
                 self._source,
-                self.results,
+                self._results,
                 files,
                 retry_failed=retry_failed,
-                options=self._options or None,
+                options=self._options,
+                table=self._table,
             )
-            counts = await self._run_with_progress(client, ledger, at_once)
+            try:
+                counts = await self._run_with_progress(client, ledger, at_once)
+            finally:
+                if self._table is not None:
+                    await self._write_table(ledger)
 
-        if self.results != self._out:
-            await self._write_csv(ledger)
         if failure := describe_first_failure(ledger.ended.values()):
             typer.echo(failure, err=True)
         await _print_cost(client, ledger.batch_id)
@@ -86,17 +86,10 @@ class FileRun:
                 client, self._lines, ledger, at_once=at_once, defaults=self._defaults, show=show
             )
 
-    async def _write_csv(self, ledger: BatchFiles) -> None:
-        from ai_platform.jobs.csv_input import Sheet
-        from ai_platform.jobs.csv_output import write_results
+    async def _write_table(self, ledger: BatchFiles) -> None:
+        from ai_platform.jobs.csv_output import sheet_of, write_results
 
-        sheet = self._sheet or Sheet(
-            ["line", "prompt"],
-            {
-                each.number: [str(each.number), str(each.job.get("prompt", ""))]
-                for each in self._lines
-            },
-        )
+        sheet = self._sheet or sheet_of(self._lines)
         response_format = self._defaults.get("response_format")
         schema = response_format["json_schema"]["schema"] if response_format else None
         await write_results(self._out, sheet, ledger.ended, schema)

@@ -34,6 +34,21 @@ def journal_of(results: Path) -> Path:
     return results.with_name(results.name + ".progress")
 
 
+def is_released_run(results: Path) -> bool:
+    """Return whether a release to 0.7.0 began these results. Its journal records no options."""
+    head = first_object(journal_of(results))
+    return head is not None and "options" not in head
+
+
+def first_object(path: Path) -> Json | None:
+    """Return a file's first line, if that is a JSON object."""
+    try:
+        value = json.loads(path.read_bytes().lstrip().partition(b"\n")[0])
+    except (OSError, ValueError, RecursionError):
+        return None
+    return value if isinstance(value, dict) else None
+
+
 @dataclass
 class BatchFiles:
     """A batch's journal and results files. A line left partial by a crash is truncated on open."""
@@ -61,19 +76,22 @@ class BatchFiles:
         *,
         retry_failed: bool = False,
         options: Json | None = None,
+        table: Path | None = None,
     ) -> Self:
         """Start a run, or resume the one in these files.
 
         With ``retry_failed``, the results of failed jobs are removed, so their lines run again.
-        A run resumes only with the ``options`` that it began with.
+        A run resumes only with the ``options`` that it began with, if its journal has them.
+        ``table`` is another file that the run will write.
 
         Raises:
             CommandFailed: the files belong to another input, or the results have no journal.
         """
         journal = journal_of(out)
         digest = hashlib.sha256(source.read_bytes()).hexdigest()
-        if out.exists() and out.stat().st_size and not journal.exists():
-            raise CommandFailed(f"{out} is there already; choose another --out")
+        for path in filter(None, (table, out)):
+            if path.exists() and path.stat().st_size and not journal.exists():
+                raise CommandFailed(f"{path} is there already; choose another --out")
         writing_journal, entries = _open(journal, files)
         if entries:
             head, *rest = entries
@@ -81,7 +99,7 @@ class BatchFiles:
                 raise CommandFailed(
                     f"{source} is not what it was when {out} was begun; choose another --out"
                 )
-            if head.get("options") != options:
+            if head.get("options", options) != options:
                 raise CommandFailed(
                     f"{out} was begun with other options; repeat them, or choose another --out"
                 )
