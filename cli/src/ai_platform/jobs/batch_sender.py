@@ -93,7 +93,7 @@ class BatchSender:
                 self.on_refused(line, _result("CANCELLED", error))
             self.unsent.clear()
         elif error.code == "job_batch_not_found":  # retention has removed it
-            self.ledger.batch_id = None
+            self.ledger.use_batch(None)
             await self._send(part)
         elif not _is_about_lines(error):
             raise error
@@ -105,7 +105,7 @@ class BatchSender:
 
     def _join(self, batch: Json) -> None:
         if "cancelled_at" in batch:  # a server to 0.7.0 lacks this, and cannot add to a batch
-            self.ledger.batch_id = batch["batch_id"]
+            self.ledger.use_batch(batch["batch_id"])
 
     def _accept(self, line: Line, job_id: str) -> None:
         self.ledger.accepted(line, job_id)

@@ -136,6 +136,10 @@ class BatchFiles:
             return line.job  # the server reports the invalid metadata
         return {**line.job, "metadata": {**metadata, LINE_METADATA_KEY: self.key(line)}}
 
+    def use_batch(self, batch_id: str | None) -> None:
+        """Add later parts to this batch, or to a new one."""
+        self.batch_id = batch_id
+
     def begin(self, line: Line, part: str | None = None) -> None:
         _append(self._journal, {"line": line.number, "part": part})
 
