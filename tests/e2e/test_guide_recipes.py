@@ -122,7 +122,8 @@ async def test_a_payment_provider_is_added_as_documented_and_keeps_all_promises(
 async def test_a_tool_of_the_agent_is_added_as_documented_and_is_offered(tree: Path) -> None:
     steps = recipe("add-a-tool")
     [proved] = await follow(steps, tree)
-    assert "1 passed" in proved
+    assert " passed" in proved
+    assert "failed" not in proved
     await _is_in_our_style(steps, tree)
 
 
