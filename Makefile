@@ -19,6 +19,10 @@ BIN := .venv/bin
 # Biome formats and lints JavaScript and CSS. Its makers publish it on npm, not on PyPI.
 BIOME_VERSION := 2.6.11
 BIOME := .tools/biome/.installed-$(BIOME_VERSION)
+# OpenAI's JavaScript SDK, for the tests of chat completions. Version 7 needs Node.js 22.
+OPENAI_JS_VERSION := 6.49.0
+ZOD_VERSION := 4.7.2
+OPENAI_JS := .tools/openai-js/.installed-$(OPENAI_JS_VERSION)-$(ZOD_VERSION)
 # Three workers keep two cores busy while tests wait. They take whole modules, in the order of
 # testpaths in pyproject.toml. Without cached bytecode, every process that a test starts would
 # compile its imports again.
@@ -56,12 +60,12 @@ test: $(ENVIRONMENT) ## Run every feature's main path and the quick unit tests; 
 	$(PYTEST) -m "quick and not whole" $(ARGS)
 
 SINCE ?= HEAD
-test-changed: $(ENVIRONMENT) ## Run every test that the changes since a commit can affect: SINCE=main
+test-changed: $(ENVIRONMENT) $(OPENAI_JS) ## Run every test that the changes since a commit can affect: SINCE=main
 	@mkdir -p build
 	@$(BIN)/python -m tests.changed '$(SINCE)' > build/changed-tests.txt
 	@test ! -s build/changed-tests.txt || $(PYTEST) @build/changed-tests.txt $(ARGS)
 
-test-all: $(ENVIRONMENT) ## Run all tests that CI runs: also the exhaustive, browser, RabbitMQ, fault and upgrade ones
+test-all: $(ENVIRONMENT) $(OPENAI_JS) ## Run all tests that CI runs: also the exhaustive, browser, RabbitMQ, fault and upgrade ones
 	$(PYTEST) $(ARGS)
 
 test-long: $(ENVIRONMENT) ## Run the upgrade, end-to-end and integration tests that are too long for CI
@@ -167,12 +171,14 @@ env -u UV_DEFAULT_INDEX -u UV_INDEX_URL -u UV_EXTRA_INDEX_URL $(UV) sync --locke
 	| xargs -P $$(getconf _NPROCESSORS_ONLN) -n 400 $(BIN)/python -W ignore -m compileall -qq || true; }
 endef
 
-$(BIOME):
+$(BIOME): PACKAGES = @biomejs/biome@$(BIOME_VERSION)
+$(OPENAI_JS): PACKAGES = openai@$(OPENAI_JS_VERSION) zod@$(ZOD_VERSION)
+$(BIOME) $(OPENAI_JS):
 	@command -v npm >/dev/null || { \
-		echo "Checking JavaScript and CSS needs Node.js with npm, and npm was not found."; \
+		echo "Installing $(PACKAGES) needs Node.js with npm, and npm was not found."; \
 		echo "Install it and try again, on Debian and Ubuntu: apt install npm"; exit 1; }
 	rm -rf $(@D) && mkdir -p $(@D)
-	npm install --prefix $(@D) --ignore-scripts --no-audit --no-fund @biomejs/biome@$(BIOME_VERSION)
+	npm install --prefix $(@D) --ignore-scripts --no-audit --no-fund $(PACKAGES)
 	@touch $@
 
 .tools/bin/uv:
