@@ -28,6 +28,8 @@ from tests.support.servers.postgres import TestDatabase
 
 MAIN = AgentType.MAIN
 MODERATION = AgentType.MODERATION
+BUILT_IN = (AgentType.FALLBACK, AgentType.FOLLOWUP, MAIN, MODERATION)
+"""The types that the migrations give a row. An added type needs none."""
 
 
 @pytest.fixture
@@ -68,7 +70,7 @@ async def test_the_platform_has_one_of_each_with_a_template_that_exists(
         templates = await SqlPromptTemplateRepository(tx.connection, tenant).list()
     found = _agents_for("default-smart", published)
     assert {kind: agent.template_name for kind, agent in found.items()} == {
-        kind: f"{kind}-agent" for kind in AgentType
+        kind: f"{kind}-agent" for kind in BUILT_IN
     }
     assert {agent.template_name for agent in found.values()} <= {each.name for each in templates}
     # as the job's own model has it: some models take one temperature only
@@ -85,7 +87,7 @@ async def test_every_field_that_goes_in_comes_out(database: Database, tenant: Te
         assert await repository.get("bare", MODERATION) == bare
         assert [(each.name, each.type) for each in await repository.list()] == [
             ("bare", "moderation"),
-            *(("default", kind) for kind in sorted(AgentType)),
+            *(("default", kind) for kind in BUILT_IN),
         ]
 
 
@@ -100,7 +102,7 @@ async def test_an_agent_of_the_configurations_own_wins_then_the_tenants(
     async def main_of(config: str) -> str:
         async with agents(database, tenant) as repository:
             found = _agents_for(config, await repository.list())
-        assert set(found) == set(AgentType)
+        assert set(found) == set(BUILT_IN)
         return found[MAIN].template_name
 
     assert [await main_of("coder"), await main_of("other")] == ["platform-coder", "main-agent"]

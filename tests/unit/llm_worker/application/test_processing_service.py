@@ -121,10 +121,10 @@ async def test_agents_that_see_a_long_history_get_a_model_that_fits_it() -> None
     history = [{"role": "user", "content": "kopi " * 2000}]
     await service.process_multi_agent(a_request(), {"history": history})
     assert {kind: names(agent.models) for kind, agent in runner.asked["agents"].items()} == {
+        **{kind: ["smart", "roomy"] for kind in AgentType},
         AgentType.MAIN: ["roomy"],
         AgentType.FOLLOWUP: ["roomy"],
         AgentType.MODERATION: ["roomy"],
-        AgentType.FALLBACK: ["smart", "roomy"],
     }
 
 

@@ -20,8 +20,8 @@ MODEL = LLMConfig(
 AGENT = AgentConfig(name="default", type=AgentType.MAIN, template_name="main-agent")
 
 
-def test_the_types_are_those_of_the_guide() -> None:
-    assert [kind.value for kind in AgentType] == ["main", "fallback", "followup", "moderation"]
+def test_the_types_begin_with_those_of_the_guide() -> None:
+    assert [kind.value for kind in AgentType][:4] == ["main", "fallback", "followup", "moderation"]
 
 
 def test_agent_without_overrides_keeps_the_models_settings() -> None:
