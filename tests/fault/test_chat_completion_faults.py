@@ -23,7 +23,7 @@ async def caller(tmp_path, embedded_postgres, llm):
         services=("gateway", "llm-worker"),
         settings=KILL_LEASES,
     ) as stack:
-        yield await Caller.create(stack, llm)
+        yield await Caller.of_new_shop(stack, llm)
 
 
 async def kill_and_restart(stack, service):

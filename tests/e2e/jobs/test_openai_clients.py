@@ -86,7 +86,7 @@ async def stack(tmp_path_factory, embedded_postgres):
 
 @pytest_asyncio.fixture(loop_scope="session")
 async def caller(stack, llm):
-    return await Caller.create(stack, llm)
+    return await Caller.of_new_shop(stack, llm)
 
 
 @pytest.fixture
@@ -202,7 +202,7 @@ async def test_a_completion_is_answered_and_stored_as_a_job(client, caller, llm)
     assert (completion.model, counts(completion.usage.to_dict())) == (MODEL, USAGE)
     [request] = llm.requests
     assert (request.messages, request.body["temperature"]) == (messages, 0.3)
-    job = await caller.stack.call("GET", f"/v1/jobs/{response.headers['x-job-id']}", key=caller.key)
+    job = await caller.call("GET", f"/v1/jobs/{response.headers['x-job-id']}")
     assert (job["status"], job["result"]) == ("COMPLETED", ANSWER)
 
 
