@@ -29,6 +29,7 @@ class RouteReason(StrEnum):
     """Why the router chose an agent without calling a model."""
 
     MODERATION = "moderation"
+    NO_VERDICT = "no_verdict"
     IS_FOLLOWUP = "is_followup"
     NO_HISTORY = "no_history"
 

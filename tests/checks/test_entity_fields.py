@@ -30,7 +30,6 @@ NOT_ENTITIES = {
     "agent_tools/context.py": {"result"},
     "services/imports/": {"product", "listing", "changes"},
     "src/llm_worker/": {"record"},
-    "src/ai_platform/jobs/": {"ledger"},
     "src/ai_platform/scenarios/": {"played"},
 }
 """Variables, by a part of their file's path, that only share a field's name with an entity."""

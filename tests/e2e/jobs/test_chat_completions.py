@@ -106,3 +106,17 @@ async def test_an_answer_at_the_callers_limit_is_returned_as_it_is(api, model, t
     [choice] = (await post(api, body)).json()["choices"]
     assert (choice["finish_reason"], choice["message"]["content"]) == ("length", text)
     assert len(api.llm.requests) == 1
+
+
+async def test_only_a_violation_is_a_content_filter(api):
+    api.llm.script('{"verdict": "violation"}', "Maaf.", "No idea", "No idea", "Maaf.")
+    rejected, unread = [await post(api, ASKED | {"model": "multi/fake"}) for _ in range(2)]
+    assert rejected.json()["choices"][0]["finish_reason"] == "content_filter"
+    assert unread.json()["choices"][0]["finish_reason"] == "stop"
+    assert unread.json()["agent_type"] == "fallback"
+
+
+async def test_a_listed_model_can_be_retrieved(api):
+    assert (await api.call("GET", "/v1/models/multi/fake"))["id"] == "multi/fake"
+    missing = await api.call("GET", "/v1/models/nobody", status=404)
+    assert missing["error"]["code"] == "model_not_found"

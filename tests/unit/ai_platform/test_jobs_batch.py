@@ -488,3 +488,15 @@ async def test_a_run_that_stops_early_writes_its_table(source, tmp_path):
         await run_file(platform, source, tmp_path / "out.csv")
     statuses = [row["status"] for row in table(tmp_path / "out.csv")]
     assert statuses == ["COMPLETED", "UNFINISHED", "UNFINISHED", "UNFINISHED"]
+
+
+async def test_a_run_without_a_job_starts_again_with_other_options(source, tmp_path):
+    platform = Platform()
+    out = tmp_path / "out.jsonl"
+    platform.refuses = rejection(422, "invalid_job_batch", "job 0: No model", reason="unknown")
+    await batch(platform, source, out, options={"config_name": "nope"})
+    assert {result["status"] for result in results(out)} == {"REFUSED"}
+
+    platform.refuses = None
+    tally = await batch(platform, source, out, options={"config_name": "offline"})
+    assert (tally.completed, len(results(out))) == (3, 4)

@@ -135,3 +135,15 @@ async def test_a_workbook_has_no_formulas_and_keeps_ids_as_text(tmp_path):
     header, row = load_workbook(tmp_path / "out.xlsx").active.iter_rows(max_col=3)
     assert [cell.value for cell in row] == ["007", "1234567890123456", "=1+1"]
     assert {cell.data_type for cell in (*header, *row)} == {"s"}
+
+
+async def test_a_table_shows_the_versions_of_a_template_only_if_they_differ(tmp_path):
+    sheet = Sheet(["id"], {2: ["a"], 3: ["b"]})
+    out = tmp_path / "out.csv"
+    for versions, last_column in (((1, 1), ["job_id"]), ((1, 2), ["template_version", "1", "2"])):
+        used = [{"template_name": "t", "template_version": each} for each in versions]
+        await write_results(
+            out, sheet, {2: completed("x") | used[0], 3: completed("y") | used[1]}, None
+        )
+        rows = csv.reader(out.read_text("utf-8-sig").splitlines())
+        assert [row[-1] for row in rows][: len(last_column)] == last_column

@@ -3,7 +3,6 @@
 import csv
 import io
 import json
-import re
 from collections.abc import AsyncIterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
@@ -69,12 +68,18 @@ def _rows(sheet: Sheet, ended: Mapping[int, Json], schema: Json | None) -> list[
     texts = {number: _text_of(results[number]) for number in objects if objects[number] is None}
     has_text = not fields or any(texts.values())
 
-    added = [*fields, *(["result"] if has_text else []), "status", "error", "job_id"]
+    # a retry uses the template of its own time
+    used = {(each.get("template_name"), each.get("template_version")) for each in results.values()}
+    names = [name for name, version in used if version]
+    versions = ["template_version"] if len(set(names)) < len(names) else []
+
+    added = [*fields, *(["result"] if has_text else []), "status", "error", "job_id", *versions]
     rows: list[Sequence[Any]] = [_unique(sheet.headers, added)]
     for number, cells in sheet.rows.items():
         values = [(objects[number] or {}).get(field) for field in fields]
         text = [texts.get(number)] if has_text else []
-        rows.append([*cells, *values, *text, *_outcome(results[number])])
+        result = results[number]
+        rows.append([*cells, *values, *text, *_outcome(result), *map(result.get, versions)])
     return [[_cell(value) for value in row] for row in rows]
 
 
@@ -90,8 +95,7 @@ async def _workbook(headers: Sequence[Value], rows: Sequence[Sequence[Value]]) -
     async def pages() -> AsyncIterator[Sequence[Sequence[Value]]]:
         yield rows
 
-    # `write_xlsx` trusts its columns, but these come from the input and the model
-    columns = [re.sub("[\0-\x1f\ufffe\uffff]", " ", str(_escape_formula(each))) for each in headers]
+    columns = [str(each) for each in headers]
     return b"".join([chunk async for chunk in write_xlsx(columns, pages())])
 
 

@@ -81,7 +81,8 @@ class BatchFiles:
         """Start a run, or resume the one in these files.
 
         With ``retry_failed``, the results of failed jobs are removed, so their lines run again.
-        A run resumes only with the ``options`` that it began with, if its journal has them.
+        A run resumes only with the ``options`` that it began with, if its journal has them and it
+        has created a job.
         ``table`` is another file that the run will write.
 
         Raises:
@@ -93,6 +94,10 @@ class BatchFiles:
             if path.exists() and path.stat().st_size and not journal.exists():
                 raise CommandFailed(f"{path} is there already; choose another --out")
         writing_journal, entries = _open(journal, files)
+        if entries and entries[0].get("options", options) != options and _has_no_job(out, entries):
+            out.write_bytes(b"")
+            writing_journal.truncate(0)
+            entries = []
         if entries:
             head, *rest = entries
             if head.get("source_sha256") != digest:
@@ -150,6 +155,14 @@ class BatchFiles:
     def end(self, line: Line, result: Json) -> None:
         self.ended[line.number] = {"line": line.number, **result}
         _append(self._results, self.ended[line.number])
+
+
+def _has_no_job(out: Path, entries: list[Json]) -> bool:
+    """Return whether the server refused every line that was sent, as for a mistyped model."""
+    with ExitStack() as files:
+        _, results = _open(out, files)
+    refused = {result["line"] for result in results if result["status"] == "REFUSED"}
+    return all(entry["line"] in refused for entry in entries[1:])
 
 
 def _remove_failed(out: Path) -> None:

@@ -19,7 +19,7 @@ def nested_choices(depth):
 def test_a_recursive_schema_holds_at_every_depth():
     schema = JsonSchema.of(Node.model_json_schema())
     schema.check('{"name": "a", "children": [{"name": "b", "children": []}]}')
-    with pytest.raises(ValueError, match="does not fit"):
+    with pytest.raises(ValueError, match=r"children\.0\.name"):
         schema.check('{"name": "a", "children": [{"name": 1, "children": []}]}')
 
 

@@ -19,6 +19,7 @@ def as_openai_error(problem: Problem) -> tuple[int, dict[str, Any]]:
         names = [_field_name(each) for each in problem.errors]
         causes = zip(names, problem.errors, strict=True)
         message = "; ".join(f"{name}: {each['detail']}".lstrip(": ") for name, each in causes)
+        message = message.replace("Extra inputs are not permitted", "this field is not supported")
         field = names[0] or None
     if code == "unknown_llm_config":
         status, code, field = 404, "model_not_found", "model"

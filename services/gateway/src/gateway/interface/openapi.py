@@ -239,7 +239,7 @@ def _completed(
             str(status): problem
             for status, problem in errors.errors(*_common_error_statuses(method, operation)).items()
         }
-        if path in OPENAI_PATHS:
+        if path.startswith(OPENAI_PATHS):
             _describe_openai_errors(responses)
         if _accepts_idempotency_key(method, operation):
             operation.setdefault("parameters", []).append(_IDEMPOTENCY_KEY)

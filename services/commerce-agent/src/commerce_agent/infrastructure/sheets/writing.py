@@ -41,7 +41,7 @@ def _escape_formula(value: Value) -> Value:
 async def write_xlsx(columns: Sequence[str], pages: RowBatches) -> AsyncIterator[bytes]:
     book = await asyncio.to_thread(_new_workbook)
     table = book.create_sheet("Sheet1")
-    table.append(columns)
+    _append(table, [columns])
     async for page in pages:
         await asyncio.to_thread(_append, table, page)
     with tempfile.TemporaryFile() as file:

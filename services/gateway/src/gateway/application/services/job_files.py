@@ -54,7 +54,7 @@ class JobFiles:
             for content in files:
                 paths.append(private_path(tenant_id, new_id(), image_type(content) or "text/plain"))
                 await ShopMedia(self.store, tenant_id).put(paths[-1], content)
-                stored.append({"type": STORED_FILE, "path": paths[-1]})
+                stored.append({"type": STORED_FILE, "path": paths[-1], "name": part.get("name")})
             replacements.append(stored or [part])
         return options.with_parts(replacements)
 

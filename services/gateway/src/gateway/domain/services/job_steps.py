@@ -10,6 +10,7 @@ from shared.kernel.errors import Detail
 
 _REASONS: Final = {
     RouteReason.MODERATION: Detail("Moderation did not allow the request."),
+    RouteReason.NO_VERDICT: Detail("Moderation gave no readable verdict."),
     RouteReason.IS_FOLLOWUP: Detail("The job's context.is_followup decides."),
     RouteReason.NO_HISTORY: Detail("There is no earlier conversation to follow up."),
 }

@@ -14,6 +14,7 @@ from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from gateway.application.dto.job_dto import JobStatusDTO
 from gateway.application.services.awaited_jobs import AwaitedJobs, WaitingRequest, rest_of
 from gateway.application.services.job_service import JobUnitOfWorkFactory
+from gateway.application.services.jobs import UnknownModel
 from gateway.application.services.llm.configs import LLMConfigs
 from gateway.crm.dependencies import CurrentCaller, Service
 from gateway.domain.entities.api_key import Caller
@@ -97,18 +98,29 @@ async def create_chat_completion(
 @router.get("/v1/models")
 async def list_models(tenant: Reader, configs: Service[LLMConfigs]) -> ModelList:
     """List the names that a chat completion takes as its `model`, as OpenAI does."""
+    return ModelList(data=await _models(configs, tenant))
+
+
+@router.get("/v1/models/{model:path}")
+async def get_model(model: str, tenant: Reader, configs: Service[LLMConfigs]) -> ListedModel:
+    """Get one of the names that a chat completion takes as its `model`."""
+    for each in await _models(configs, tenant):
+        if each.id == model:
+            return each
+    raise UnknownModel
+
+
+async def _models(configs: LLMConfigs, tenant: TenantId) -> list[ListedModel]:
     page = await configs.list(tenant, inactive=False, limit=MAX_PAGE_SIZE, cursor=None)
     found = list(page.data)
     while cursor := page.next_cursor:
         page = await configs.list(tenant, inactive=False, limit=MAX_PAGE_SIZE, cursor=cursor)
         found += page.data
-    return ModelList(
-        data=[
-            ListedModel(id=prefix + config.name, owned_by=config.provider)
-            for prefix in ("", MULTI_PREFIX)
-            for config in found
-        ]
-    )
+    return [
+        ListedModel(id=prefix + config.name, owned_by=config.provider)
+        for prefix in ("", MULTI_PREFIX)
+        for config in found
+    ]
 
 
 def waiting_request(

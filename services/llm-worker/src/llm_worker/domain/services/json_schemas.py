@@ -1,6 +1,5 @@
 """Validation against the JSON schemas that jobs bring. A schema never makes a request."""
 
-import math
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import lru_cache
@@ -15,7 +14,7 @@ MAX_SCHEMA_BYTES: Final = 100_000
 MAX_SCHEMA_NODES: Final = 5000
 """Counted with each reference expanded, since a few nested ones can multiply the work."""
 _MAX_DESCRIBED_WORK: Final = 10_000_000
-"""Nodes times characters. Listing errors costs that much at worst, and more with recursion."""
+"""Nodes times characters. Listing errors can cost that much, again for each recursion."""
 _MAX_PROBLEMS: Final = 5
 _MAX_PROBLEM_LENGTH: Final = 200
 _DEFINITIONS: Final = ("$defs", "definitions")
@@ -26,8 +25,8 @@ class JsonSchema:
     """A compiled schema of a JSON object."""
 
     _validator: Any
-    _nodes: float
-    """Infinite for a recursive schema."""
+    _nodes: int
+    _is_recursive: bool
 
     @staticmethod
     def of(schema: Mapping[str, Any]) -> "JsonSchema":
@@ -46,8 +45,9 @@ class JsonSchema:
             raise ValueError("it is not a JSON object")
         if self._validator.is_valid(value):
             return
-        if self._nodes * len(text) > _MAX_DESCRIBED_WORK:
-            raise ValueError("it does not fit the schema")
+        levels = _depth(value) if self._is_recursive else 1
+        if self._nodes**levels * len(text) > _MAX_DESCRIBED_WORK:
+            raise ValueError("a value is missing, or not allowed")
         errors = islice(self._validator.iter_errors(value), _MAX_PROBLEMS)
         raise ValueError("; ".join(map(_describe, errors)))
 
@@ -75,7 +75,7 @@ def _compile(text: bytes) -> JsonSchema:
         )
     except jsonschema_rs.ValidationError as error:
         raise ValueError(f"this is not valid JSON Schema: {_describe(error)}") from error
-    return JsonSchema(validator, math.inf if size.is_recursive else nodes)
+    return JsonSchema(validator, nodes, size.is_recursive)
 
 
 class _Size:
@@ -119,6 +119,17 @@ class _Size:
         if node is None:
             raise ValueError(f"$ref {reference[:100]} does not point to a part of this schema")
         return node
+
+
+def _depth(value: object) -> int:
+    level = [value]
+    depth = 0
+    while containers := [each for each in level if isinstance(each, dict | list)]:
+        level = [
+            x for each in containers for x in (each.values() if isinstance(each, dict) else each)
+        ]
+        depth += 1
+    return depth
 
 
 def _describe(error: jsonschema_rs.ValidationError) -> str:

@@ -117,7 +117,8 @@ async def router_node(state: AgentState, runtime: Runtime[PipelineRun]) -> dict[
 def _route_by_rule(state: AgentState, *, has_history: bool) -> tuple[str, RouteReason] | None:
     moderation = state["moderation_result"]
     if moderation is not None and moderation["verdict"] != "allowed":
-        return "fallback", RouteReason.MODERATION
+        is_violation = moderation["verdict"] == "violation"
+        return "fallback", RouteReason.MODERATION if is_violation else RouteReason.NO_VERDICT
     is_followup = state["context"].get("is_followup")
     if isinstance(is_followup, bool):
         return "followup" if is_followup else "main", RouteReason.IS_FOLLOWUP
@@ -166,12 +167,15 @@ async def fallback_answer(
     if was_refused and run.agents[AgentType.FALLBACK].answers_after is not None:
         raise ModelRefused
 
-    if moderation is not None and moderation["verdict"] == "violation":
+    is_violation = moderation is not None and moderation["verdict"] == "violation"
+    if moderation is not None and is_violation:
         why = f"it breaks the rules of use ({', '.join(moderation['categories']) or 'unspecified'})"
     else:
         why = "no usable answer to it was found"
     if run.options.response_format:  # an apology would not fit the schema
-        raise RequestNotAllowed(f"Moderation did not allow the request: {why}")
+        if is_violation:
+            raise RequestNotAllowed(f"Moderation did not allow the request: {why}")
+        raise InvalidResponse("Moderation gave no readable verdict.")
     text = f"The request cannot be answered because {why}.\n<request>\n{user_prompt}\n</request>"
     return await run.answer(AgentType.FALLBACK, [HumanMessage(text)])
 

@@ -327,7 +327,8 @@ class _Run:
             return reply
         if budget.take() and not self._reject_unusable(reply := await once(), config):
             return reply
-        raise InvalidResponse(f"{config.name} sent no usable answer")
+        cause = ", and has used up max_tokens" if reply.is_cut_off else ""
+        raise InvalidResponse(f"The model {config.name} sent no usable answer{cause}")
 
     def _reject_unusable(self, reply: ModelReply, config: LLMConfig) -> bool:
         """Return whether the completion is unusable, and if so record that on its attempt."""

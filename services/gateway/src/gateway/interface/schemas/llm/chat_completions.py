@@ -59,15 +59,17 @@ class ChatCompletionCreate(JobOptionsBody):
     @model_validator(mode="before")
     @classmethod
     def _without_nulls(cls, value: Any) -> Any:
-        """Some clients send null for every option that OpenAI has."""
+        """Some clients send null or ``{}`` for every option that OpenAI has."""
         if not isinstance(value, dict):
             return value
-        return {name: each for name, each in value.items() if each is not None}
+        return {name: each for name, each in value.items() if each not in (None, {})}
 
     @model_validator(mode="after")
     def _is_usable(self) -> Self:
         if len({self.max_tokens, self.max_completion_tokens} - {None}) > 1:
             refuse("differs from max_completion_tokens", "max_tokens")
+        if self.needs_moderation and not self.model.startswith(MULTI_PREFIX):
+            refuse(f"needs the model {MULTI_PREFIX}{self.model}", "needs_moderation")
         self._offered_tools()
         return self
 
@@ -126,6 +128,7 @@ class ChatCompletionResponse(ResponseBody):
     model: str
     choices: list[CompletionChoice]
     usage: CompletionUsage
+    agent_type: str | None = Field(description="The agent that wrote it. `fallback` apologises.")
 
 
 class ListedModel(ResponseBody):
@@ -181,7 +184,8 @@ class ChatCompletion:
     def _head(self, kind: str) -> dict[str, Any]:
         created = int(self.job.created_at.timestamp())
         completion_id = f"chatcmpl-{self.job.job_id}"
-        return {"id": completion_id, "object": kind, "created": created, "model": self.model}
+        head = {"id": completion_id, "object": kind, "created": created, "model": self.model}
+        return head | {"agent_type": self.job.agent_type}
 
     def _further(self) -> dict[str, Any]:
         fields = {"tool_calls": self.job.tool_calls, "reasoning_content": self.job.reasoning}
@@ -191,7 +195,7 @@ class ChatCompletion:
         job = self.job
         if self.cut_off_text is not None:
             return "length"
-        if job.moderation and job.moderation["verdict"] != "allowed":
+        if job.moderation and job.moderation["verdict"] == "violation":
             return "content_filter"
         return "tool_calls" if job.tool_calls else "stop"
 
