@@ -1,6 +1,7 @@
 """``python plain_jobs.py SECONDS``: print how fast jobs complete with a model that answers at once.
 
-It runs on the code in PYTHONPATH, today's or the release's, with that code's own `jobs` scenario.
+It measures once for each line of its input. It runs on the code in PYTHONPATH, today's or the
+release's, with that code's own `jobs` scenario.
 """
 
 import asyncio
@@ -19,20 +20,21 @@ our_engine = vars(jobs).get("our_engine") or vars(jobs)["_ours"]
 run_jobs = vars(jobs).get("run_jobs") or vars(jobs)["_load"]
 
 
-async def measure(folder: Path, seconds: float) -> dict[str, float]:
+async def serve(folder: Path, seconds: float) -> None:
     async with AsyncExitStack() as entered:
         stubs = await entered.enter_async_context(model_and_waha(0))
         engine = await our_engine(entered, folder, "ours", {_MODEL: stubs.model_url})
         await engine.check()
-        await run_jobs(engine, _MODEL, seconds / 2)  # warm-up
-        run = await run_jobs(engine, _MODEL, seconds)
-    return {
-        "rate": run.measured.rate,
-        "cpu": run.services + run.stores,
-        "violations": abs(run.without_result),
-    }
+        while await asyncio.to_thread(sys.stdin.readline):
+            run = await run_jobs(engine, _MODEL, seconds)
+            figures = {
+                "rate": run.measured.rate,
+                "cpu": run.services + run.stores,
+                "violations": abs(run.without_result),
+            }
+            print(json.dumps(figures), flush=True)
 
 
 if __name__ == "__main__":
     with tempfile.TemporaryDirectory(prefix="aip-bench-") as scratch:
-        print(json.dumps(asyncio.run(measure(Path(scratch), float(sys.argv[1])))))
+        asyncio.run(serve(Path(scratch), float(sys.argv[1])))

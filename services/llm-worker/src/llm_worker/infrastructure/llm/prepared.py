@@ -18,6 +18,7 @@ from llm_worker.infrastructure.llm.completions import (
     read_completion,
     read_text,
 )
+from llm_worker.infrastructure.llm.providers.chat_model import ProviderChatModel
 
 _MAX_SETS = 64
 
@@ -111,6 +112,8 @@ class PreparedModel:
         takes_end_user = getattr(self.model, "takes_end_user", False)
         options: dict[str, Any] = {"end_user": end_user} if takes_end_user else {}
         options.update(parameters or {})
+        if stream is None and isinstance(self.model, ProviderChatModel):
+            return await self.model.complete(messages, **getattr(model, "kwargs", {}), **options)
         if stream is None:
             return await model.ainvoke(messages, **options)
         streamed = StreamedCompletion(has_tools=bool(tools.names))

@@ -4,9 +4,11 @@ LangChain's `ChatOpenAI` is not used here because it drops the fields that other
 message (signatures, reasoning) and refuse to go on without.
 """
 
+import asyncio
 import json
 from collections.abc import AsyncGenerator, AsyncIterator, Iterator
-from typing import Any
+from contextlib import aclosing, suppress
+from typing import Any, cast
 
 import httpx2
 import openai
@@ -29,7 +31,6 @@ from llm_worker.infrastructure.llm.providers.chat_model import (
     Request,
     present,
     read_response,
-    sdk_arguments,
 )
 from llm_worker.infrastructure.llm.providers.quirks import Quirk, Quirks
 from llm_worker.infrastructure.llm.providers.request_hints import hint_fields, with_breakpoint
@@ -38,6 +39,9 @@ _STANDARD_IN_MESSAGE = frozenset(
     {"role", "content", "name", "refusal", "tool_calls", "function_call", "annotations", "audio"}
 )
 _STANDARD_IN_CALL = frozenset({"id", "index", "type", "function"})
+_DONE = "[DONE]"
+_DRAIN_SECONDS = 0.05
+"""How long to wait for the end of the body after that, so that the connection can be reused."""
 _NO_SIGNATURE = {"google": {"thought_signature": "skip_thought_signature_validator"}}
 """Google's documented placeholder for a call that its model did not make."""
 
@@ -48,7 +52,7 @@ class ChatCompletions:
     name = "chat_completions"
 
     def __init__(self, client: openai.AsyncOpenAI) -> None:
-        self._completions = client.chat.completions
+        self._client = client
 
     def write(self, request: Request) -> Json:
         quirks = request.quirks
@@ -66,14 +70,11 @@ class ChatCompletions:
             response_format={"type": "json_schema", "json_schema": form} if form else None,
             stream_options={"include_usage": True} if asks_usage else None,
             **{"max_completion_tokens" if is_newer else "max_tokens": request.config.max_tokens},
-            extra_body=_effort(request) | hint_fields(request) | request.parameters,
+            **_effort(request) | hint_fields(request) | request.parameters,
         )
 
     async def send(self, body: Json) -> tuple[AIMessage, Json]:
-        # raw: servers send values that the SDK's types do not allow
-        response = await self._completions.with_raw_response.create(
-            **sdk_arguments(body), stream=False
-        )
+        response = await self._post(body, stream=False)
         payload = read_response(response.content)
         choice = _first_choice(payload)
         reason = _finish_reason(payload)
@@ -97,12 +98,10 @@ class ChatCompletions:
         usage = None
         reason = None
         has_started = is_done = False
-        # raw: the SDK does not tell a stream that ended with [DONE] from one that just closed
-        create = self._completions.with_streaming_response.create
-        async with create(**sdk_arguments(body), stream=True) as response:
-            async for data in _event_data(response.http_response):
-                if is_done := data.startswith("[DONE]"):
-                    break
+        async with aclosing(await self._post(body, stream=True)) as response:
+            async for data in _event_data(response):
+                if is_done := data == _DONE:
+                    continue
                 sent: Json = json.loads(data)
                 choice = _choice(sent)
                 has_started = True
@@ -120,10 +119,30 @@ class ChatCompletions:
                 content="", usage_metadata=_usage(usage), response_metadata=metadata
             )
 
+    async def _post(self, body: Json, *, stream: bool) -> httpx2.Response:
+        """Send the request without the SDK's typed method.
+
+        Servers send values that its types do not allow, it hides whether a stream ended with
+        ``[DONE]``, and it converts every value of the request again.
+        """
+        body = body | {"stream": stream}
+        response: Any = await self._client.post(
+            "/chat/completions", body=body, cast_to=httpx2.Response, stream=stream
+        )
+        return cast(httpx2.Response, response)
+
 
 async def _event_data(response: httpx2.Response) -> AsyncIterator[str]:
+    """Yield the data of each event, up to ``[DONE]``."""
     response.headers["content-type"] = "text/event-stream"  # some servers name another type
-    async for event in httpx2.EventSource(response, max_event_size=None):
+    events = aiter(httpx2.EventSource(response, max_event_size=None))
+    async for event in events:
+        if event.data.startswith(_DONE):
+            with suppress(TimeoutError, httpx2.HTTPError):
+                async with asyncio.timeout(_DRAIN_SECONDS):
+                    await anext(events, None)
+            yield _DONE
+            return
         if event.data:
             yield event.data
 

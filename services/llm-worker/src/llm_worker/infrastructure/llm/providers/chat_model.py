@@ -152,6 +152,10 @@ class ProviderChatModel(BaseChatModel):
             **kwargs,
         )
 
+    async def complete(self, messages: list[BaseMessage], **options: Any) -> AIMessage:
+        """Do what `ainvoke` does, without the cost of LangChain's callbacks, which are not used."""
+        return await self._negotiate(self._send, messages, self._request(**options))
+
     def _generate(
         self,
         messages: list[BaseMessage],
@@ -168,8 +172,7 @@ class ProviderChatModel(BaseChatModel):
         run_manager: AsyncCallbackManagerForLLMRun | None = None,
         **kwargs: Any,
     ) -> ChatResult:
-        request = self._request(**kwargs, **present(stop=stop))
-        message = await self._negotiate(self._send, messages, request)
+        message = await self.complete(messages, **kwargs, **present(stop=stop))
         return ChatResult(generations=[ChatGeneration(message=message)])
 
     async def _astream(
