@@ -55,11 +55,12 @@ COLUMNS = {
     "tickets": "opened_by source_key",
     "turn_steps": "name passages",
     "turns": "outcome llm_config_name model prompt_version",
-    # Jobs are the API caller's own. Of the staff assistant's, the prompt and result are erased
-    "job_attempts": "agent config_name model outcome error",
+    # Jobs are the API caller's own. Of the staff assistant's, the prompt and result are erased,
+    # and outputs and reasoning are not stored
+    "job_attempts": "agent config_name model outcome error output verdict route_reason",
     "job_batches": "metadata",
     "jobs": "config_name template_name context variables metadata callback_url agent_type"
-    " agent_config_name moderation error error_code",
+    " agent_config_name moderation error error_code options file_paths tool_calls reasoning",
     # Encrypted responses, which expire after a day
     "idempotency_keys": "route key fingerprint body",
     # The shop's own settings, content, staff and bookkeeping

@@ -54,7 +54,6 @@ class _SubmittingFastPath(ABC):
     status: ClassVar[int]
 
     def __init__(self, container: Container) -> None:
-        self.begins = f"POST {self.route}".encode()
         self._container = container
         self._tasks: dict[FastPathReply, asyncio.Task[None]] = {}
 
@@ -120,6 +119,7 @@ class _SubmittingFastPath(ABC):
 
 class ChatCompletionFastPath(_SubmittingFastPath):
     route = chat.ROUTE
+    begins = f"POST {route}".encode()
     status = 200
 
     def _read(
@@ -146,6 +146,7 @@ class ChatCompletionFastPath(_SubmittingFastPath):
 
 class JobFastPath(_SubmittingFastPath):
     route = _ROUTE
+    begins = f"POST {route}".encode()
     status = 202
 
     def _read(

@@ -332,8 +332,10 @@ class BatchResponse(ResponseBody):
     )
     metadata: Mapping[str, Any]
     created_at: datetime
-    cost: Cost = Field(description="Of its jobs and their retries.")
-    cancelled_at: datetime | None
+    cost: Cost = Field(
+        default_factory=lambda: Cost.of(0), description="Of its jobs and their retries."
+    )
+    cancelled_at: datetime | None = None
 
     @classmethod
     def of(cls, batch: BatchDTO) -> Self:
