@@ -258,3 +258,35 @@ async def test_a_rounded_up_receipt_goes_on_its_order(shop):
     await receipt(shop, order.subtotal.amount + 1_000)
 
     assert await queued(shop) == [order.id]
+
+
+async def statuses(shop, *orders):
+    return [(await shop.orders.get(shop.tenant_id, each.id)).status for each in orders]
+
+
+@pytest.mark.parametrize("decision", [pytest.param("approve", marks=pytest.mark.quick), "reject"])
+async def test_an_unread_proof_holds_all_unpaid_orders_until_staff_decide(shop, decision):
+    others = [await placed(shop, method) for method in ("bank_transfer", "link")]
+    [newest] = await transfers(shop, 1)
+    await prove(shop)
+    assert await queued(shop) == [newest.id]
+
+    for _ in range(3):
+        await passes(shop, days=2)
+    assert await statuses(shop, *others) == ["confirmed", "confirmed"]
+
+    reason = {"reason": "Belum masuk"} if decision == "reject" else {}
+    await getattr(shop.proofs, decision)(shop.tenant_id, newest.id, actor="Ani", **reason)
+    await passes(shop, minutes=5)
+    assert await statuses(shop, *others) == ["confirmed", "confirmed"]
+    await passes(shop, days=2)
+    assert await statuses(shop, *others) == ["expired", "expired"]
+
+
+async def test_a_receipt_with_one_orders_amount_holds_only_that_order(shop):
+    older, newer = await transfers(shop, 1, 2)
+    await receipt(shop, newer.total.amount)
+
+    await passes(shop, days=2)
+
+    assert await statuses(shop, older, newer) == ["expired", "confirmed"]

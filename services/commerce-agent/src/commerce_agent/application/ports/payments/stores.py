@@ -97,6 +97,9 @@ class PaymentProofStore(Protocol):
         """Return the proofs that wait on an order, or else the unmatched ones that may pay it."""
         ...
 
+    async def unread_beside(self, order: Order) -> Sequence[PaymentProof]:
+        """List the proofs without an amount on the customer's other orders that may pay it too."""
+
     async def latest_orders(self, customer_id: CustomerId) -> Sequence[OrderId]:
         """Return the placed orders that a customer's proof may be for: unpaid, then the newest."""
         ...

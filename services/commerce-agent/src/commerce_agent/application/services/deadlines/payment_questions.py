@@ -2,7 +2,7 @@
 
 Staff who write in a chat may have taken the money there without recording it. Code does not read
 their words: any message raises the question. An order also waits for staff to approve its change,
-or to record a proposal about it.
+to record a proposal about it, or to check an unread proof of its customer.
 """
 
 from dataclasses import dataclass, replace
@@ -31,10 +31,32 @@ async def wait_for_staff(uow: UnitOfWork, order: Order, *, at: datetime) -> date
 
     The caller holds the order's lock and commits.
     """
-    for wait in (_wait_for_answer, _wait_for_approval, _wait_for_card):
+    for wait in (_wait_for_answer, _wait_for_approval, _wait_for_card, _wait_for_proof):
         if until := await wait(uow, order, at=at):
             return until
     return None
+
+
+async def _wait_for_proof(uow: UnitOfWork, order: Order, *, at: datetime) -> datetime | None:
+    """Wait while an unread proof on another of the customer's orders may pay this one too.
+
+    From the decision of staff, she has her whole time to pay again.
+    """
+    is_unpaid = order.awaits_payment and not order.is_walk_in
+    proofs = await uow.payment_proofs.unread_beside(order) if is_unpaid else ()
+    if not proofs:
+        return None
+    tenant = await uow.tenants.get(order.tenant_id)
+    start = max(proof.decided_at or at for proof in proofs)
+    deadline = order.reservation_start(start) + hold_for(tenant, order, start)
+    is_extended = order.can_expire and order.is_overdue(deadline) and deadline > at
+    if is_extended:
+        order.hold_until(deadline, at=at)
+        await uow.tx.enqueue(expiry_task(order))
+    if any(proof.decided_at is None for proof in proofs):
+        # A reminder looks again early enough to leave her time to pay.
+        return at + tenant.hold(order.payment_method) / 2
+    return at if is_extended else None
 
 
 async def _wait_for_card(uow: UnitOfWork, order: Order, *, at: datetime) -> datetime | None:

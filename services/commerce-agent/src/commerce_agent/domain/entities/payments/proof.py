@@ -63,6 +63,11 @@ class ProofFile(NamedTuple):
     read_paid_at: datetime | None = None
 
 
+class _Placed(Protocol):
+    @property
+    def confirmed_at(self) -> datetime | None: ...
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Proof:
     """A customer's claim to have paid. It never pays an order: only staff do."""
@@ -84,6 +89,11 @@ class Proof:
             self.id, self.path, self.mimetype, self.digest, self.read_amount, self.read_paid_at
         )
 
+    def may_pay(self, order: _Placed) -> bool:
+        """Check that it is recent enough for a placed order, whose money is then not asked for."""
+        placed_at = order.confirmed_at
+        return placed_at is not None and self.created_at > placed_at - PROOF_WINDOW
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PaymentProof(Proof):
@@ -95,11 +105,6 @@ class PaymentProof(Proof):
     decided_at: datetime | None = None
     reason: str = ""
     """Why it was rejected. The customer is told."""
-
-
-class _Placed(Protocol):
-    @property
-    def confirmed_at(self) -> datetime | None: ...
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -116,8 +121,3 @@ class UnmatchedProof(Proof):
     @property
     def is_waiting(self) -> bool:
         return self.dismissed_at is None
-
-    def may_pay(self, order: _Placed) -> bool:
-        """Check that it is recent enough for a placed order, whose money is then not asked for."""
-        placed_at = order.confirmed_at
-        return placed_at is not None and self.created_at > placed_at - PROOF_WINDOW

@@ -92,6 +92,16 @@ class SqlPaymentProofStore(TenantStore):
         query = _select(self._tenant_id).where(proofs.c.order_id == order.id, _IS_WAITING)
         return await _read(self._connection, query)
 
+    async def unread_beside(self, order: Order) -> Sequence[PaymentProof]:
+        others = select(orders.c.id).where(
+            orders.c.tenant_id == self._tenant_id,
+            orders.c.customer_id == order.customer_id,
+            orders.c.id != order.id,
+        )
+        is_unread = func.coalesce(proofs.c.read_amount, 0) == 0
+        query = _select(self._tenant_id).where(proofs.c.order_id.in_(others), is_unread)
+        return [proof for proof in await _read(self._connection, query) if proof.may_pay(order)]
+
     async def latest_orders(self, customer_id: CustomerId) -> Sequence[OrderId]:
         query = (
             select(orders.c.id)
