@@ -566,3 +566,18 @@ async def test_an_erased_private_contact_blocks_until_their_mode_is_removed(stor
     assert contact["id"] != str(chat.customer_id)
     await store.must("PATCH", f"/customers/{contact['id']}", {"ai_mode": None, "blocked": True})
     assert await blockers("0154") == set()
+
+
+async def test_free_delivery_by_zone_or_distance_blocks_until_it_is_removed(store, blockers):
+    async def save(zone, tier):
+        zone = {"name": "Dekat", "area": {"cities": ["Bandung"]}, "fee": 9_000} | zone
+        tiers = [{"kilometres": 5, "fee": 9_000} | tier]
+        shipping = {"tiers": tiers, "origin": {"latitude": -6.9, "longitude": 107.6}}
+        await store.must("PUT", "/delivery-rules", {"zones": [zone]})
+        await store.must("PUT", "/selling", {"shipping": shipping})
+        return await blockers("0194")
+
+    free = {"free_from": 100_000}
+    blocked = {"Zones or distances with their own free delivery"}
+    assert [await save(free, {}), await save({}, free)] == [blocked, blocked]
+    assert await save({}, {}) == set()

@@ -276,4 +276,8 @@ BLOCKERS: Final = (
     Blocker("0202", "Unfinished jobs with messages or options", "run them with only their prompt",
             jobs.c.options.is_not(None) & jobs.c.finished_at.is_(None),
             "Let them finish, or cancel them."),
+    Blocker("0203", "Zones or distances with their own free delivery", "fail to read the shop",
+            _has(tenants.c.delivery, "$.zones[*].free_from")
+            | _has(tenants.c.selling, "$.shipping.tiers[*][2]"),
+            "Remove those amounts."),
 )  # fmt: skip

@@ -75,10 +75,11 @@ class ZoneSpec(StrictModel):
     places: tuple[str, ...]
     fee: int
     fee_per_kg: int = 0
+    free_from: int | None = None
 
     def zone(self) -> Zone:
         area = Area.parse(self.places)
-        return Zone(name=self.name, area=area, fee=self.fee, fee_per_kg=self.fee_per_kg)
+        return Zone(area=area, **self.model_dump(exclude={"places"}))
 
 
 class ShippingSpec(StrictModel):
@@ -91,6 +92,8 @@ class ShippingSpec(StrictModel):
     """Latitude and longitude."""
     by_kilometres: Mapping[float, int] = Field(default_factory=dict)
     """Fees by maximum distance in kilometres."""
+    free_by_kilometres: Mapping[float, int] = Field(default_factory=dict)
+    """The subtotal from which one of those distances is free."""
     area: tuple[str, ...] = ()
     outside: OutsideArea = OutsideArea.DECLINE
     zones: tuple[ZoneSpec, ...] = ()
@@ -170,7 +173,10 @@ class ShopSpec(StrictModel):
             delivers=rule.delivers,
             service_fee=rule.service_fee,
             origin=Location(*rule.origin) if rule.origin else None,
-            tiers=tuple(DistanceTier(reach, fee) for reach, fee in rule.by_kilometres.items()),
+            tiers=tuple(
+                DistanceTier(reach, fee, rule.free_by_kilometres.get(reach))
+                for reach, fee in rule.by_kilometres.items()
+            ),
         )
 
     def drafts(self) -> list[ProductDraft]:

@@ -2,6 +2,8 @@
 
 from datetime import timedelta
 
+import pytest
+
 from shared.kernel.clock import utc_now
 from tests.support.gateway.corrections import charges, rupiah
 from tests.support.gateway.payments import ACCOUNT
@@ -30,6 +32,28 @@ async def test_shipping_is_priced_again_only_for_another_zone_or_kilogram(clothe
 
     assert moved["changed"] == ["address", "shipping"]
     assert moved["order"]["amount_due"] == rupiah(25_000 - 10_000)
+
+
+@pytest.mark.quick
+async def test_free_delivery_is_limited_to_its_zone_also_after_a_move(clothes):
+    near, far = ZONES
+    await clothes.must("PUT", "/delivery-rules", {"zones": [near | {"free_from": 200_000}, far]})
+    surabaya = "Jl. Darmo 5, Wonokromo, Surabaya"
+    order = await clothes.paid((M, 2))
+
+    async def shipping(*items, **body):
+        done = await clothes.correct(order, *items, **body)
+        return charges(done["order"]).get("shipping", 0)
+
+    async def estimate(address):
+        body = {"address": address, "items": [clothes.item(M, 2)]}
+        return (await clothes.must("POST", "/shipping-rates", body))["rates"][0]["fee"]["amount"]
+
+    assert "shipping" not in charges(order)
+    assert [await estimate("Coblong, Bandung"), await estimate(surabaya)] == [0, 25_000]
+    assert await shipping(clothes.line(M, 1), preview=True) == 10_000
+    assert await shipping(address=surabaya) == 25_000
+    assert await shipping(address="Jl. Braga 1, Sumur Bandung, Bandung") == 0
 
 
 async def test_included_tax_stays_included_at_its_rate(clothes):

@@ -364,6 +364,22 @@ async def test_shipping_is_read_as_people_type_it(rina):
     assert (rule["free_from"], rule["pick_up"]) == (200_000, False)
 
 
+async def test_a_zone_and_a_distance_keep_their_own_free_delivery(rina):
+    zone = {"name": "Dekat", "places": "Bandung", "included_grams": "1000", "free_from": "2jt"}
+    tiers = {"kilometres": ["10", "3"], "fee": ["15rb", "8rb"], "tier_free_from": ["", "100rb"]}
+    await rina.post("/console/settings/delivery/zone", data=zone)
+    form = {"by_distance": "true", "origin": "-6.9175, 107.6091"}
+    await rina.post("/console/settings/shipping", data=form | tiers)
+
+    assert (await rina.rest("/delivery-rules"))["zones"][0]["free_from"] == 2_000_000
+    assert (await rina.rest("/selling"))["shipping"]["tiers"] == [
+        {"kilometres": 3, "fee": 8000, "free_from": 100_000},
+        {"kilometres": 10, "fee": 15000},
+    ]
+    assert "100.000" in (await rina.get("/console/settings/shipping")).text
+    assert "2.000.000" in (await rina.get("/console/settings/delivery/zone?name=Dekat")).text
+
+
 async def test_only_keys_that_the_provider_accepts_are_kept(rina, servers):
     url = "/console/settings/payment-accounts"
     form = {"provider": "midtrans", "is_production": "false"}

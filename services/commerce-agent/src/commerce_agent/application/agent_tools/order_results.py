@@ -38,6 +38,7 @@ from commerce_agent.domain.services.customer_texts.orders import (
 from commerce_agent.domain.services.customer_texts.payment_methods import offers_other_methods
 from commerce_agent.domain.services.customer_texts.prices import minimum_text
 from commerce_agent.domain.services.customer_texts.vouchers import voucher_notice
+from commerce_agent.domain.services.delivery.routes import free_shipping_from
 from commerce_agent.domain.services.orders.changes import has_same_goods
 from commerce_agent.domain.services.orders.recap_content import recap_content
 from commerce_agent.domain.services.payments.deposits import dues_of
@@ -388,9 +389,9 @@ def _until_free_shipping(context: AgentContext, order: Order) -> Money | None:
     """Return how much an open basket lacks for free shipping, or ``None`` if not applicable."""
     if order.is_pick_up or not (order.is_open and order.lines):
         return None
-    return until_free_shipping(
-        order.subtotal, context.shipping, has_zones=context.delivery.has_fees
-    )
+    threshold = free_shipping_from(order.delivery, context.delivery, context.shipping)
+    rule = replace(context.shipping, free_from=threshold)
+    return until_free_shipping(order.subtotal, rule, has_zones=context.delivery.has_fees)
 
 
 def order_data(context: AgentContext, order: Order) -> dict[str, Any]:

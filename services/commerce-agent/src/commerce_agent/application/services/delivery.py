@@ -61,7 +61,13 @@ from commerce_agent.domain.services.delivery.routes import (
 from commerce_agent.domain.services.delivery.rules import DeliveryRules
 from commerce_agent.domain.services.delivery.schedule import opening_hours
 from commerce_agent.domain.services.payments.rules import for_delivery
-from commerce_agent.domain.services.pricing import ChargeKind, PriceTerms, charges, sum_of
+from commerce_agent.domain.services.pricing import (
+    ChargeKind,
+    PriceTerms,
+    charges,
+    free_threshold,
+    sum_of,
+)
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.payments import PaymentMethod
@@ -305,6 +311,7 @@ async def add_shipping_terms(
     route = accept_route(regions, delivery, warnings)
     quote = delivery.quote if route.by_courier else None
     order.set_delivery(replace(delivery, quote=quote))
+    terms = replace(terms, place_free_from=route.free_from(basic, delivery.location))
     if route.zone is not None:
         fee = route.zone.fee_for(await weigh(uow, order.lines))
         return replace(terms, shipping_fee=fee, shipping_label=route.zone.name)
@@ -438,7 +445,8 @@ class DeliveryService:
             method = for_delivery(payment_method or methods[0], delivery)
             is_cod = method is PaymentMethod.COD
 
-        is_free = basic.free_from is not None and subtotal >= basic.free_from
+        threshold = free_threshold(route.free_from(basic, delivery.location), basic.free_from)
+        is_free = threshold is not None and subtotal >= threshold
         is_cheapest_only = is_free and not is_for_staff
         if is_cod and (is_cheapest_only or len(methods) == 1):
             rates = collecting_cash(rates)

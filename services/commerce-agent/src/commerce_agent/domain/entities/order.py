@@ -330,14 +330,19 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook, Undo):
 
     def drop_free_shipping_threshold(self) -> None:
         """Let the shipping fee stand whatever the corrected subtotal is."""
-        self.terms = replace(self.terms, free_from=None)
+        self.terms = replace(self.terms, free_from=None, place_free_from=None)
 
     def charge_parcel(self, fee: ParcelFee) -> None:
         """Give a corrected order the shipping fee of its parcel."""
         assert self.delivery is not None
         self.delivery = replace(self.delivery, quote=fee.quote)
         self.adjustments = replace(self.adjustments, shipping_fee=fee.by_staff)
-        self.terms = replace(self.terms, shipping_fee=fee.amount, shipping_label=fee.label)
+        self.terms = replace(
+            self.terms,
+            shipping_fee=fee.amount,
+            shipping_label=fee.label,
+            place_free_from=fee.free_from,
+        )
         if self.terms.payment_label == PaymentMethod.COD.name:
             self.terms = replace(self.terms, min_payment_fee=self.delivery.courier_cod_fee)
 

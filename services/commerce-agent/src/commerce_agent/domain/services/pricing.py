@@ -103,6 +103,8 @@ class PriceTerms:
     """The parcel's fee unless shipping is free; ``None`` while it is not known."""
     shipping_label: str = ""
     free_from: int | None = None
+    place_free_from: int | None = None
+    """The threshold of the parcel's zone or distance, which replaces the shop's ``free_from``."""
     payment_fee: int = 0
     payment_rate: Percent = field(default_factory=Percent)
     min_payment_fee: int = 0
@@ -137,18 +139,25 @@ class PriceTerms:
     def under(self, rule: ShippingRule, delivery: Delivery, given: Adjustments) -> "PriceTerms":
         """Add a shop's rule. A zone's or a courier's fee replaces its own. Raises as `price`."""
         fee = self.shipping_fee
+        place_free_from = self.place_free_from
         if delivery.method is DeliveryMethod.PICK_UP:
             if not rule.pick_up:
                 raise BadShippingRule("this shop does not offer pick-up")
             fee = 0
         elif fee is None and given.shipping_fee is None:
             fee = rule.fee_to(delivery.location)
+            place_free_from = rule.tier_free_from(delivery.location)
         return replace(
-            self, shipping_fee=fee, free_from=rule.free_from, service_fee=rule.service_fee
+            self,
+            shipping_fee=fee,
+            free_from=rule.free_from,
+            place_free_from=place_free_from,
+            service_fee=rule.service_fee,
         )
 
     def ships_free(self, subtotal: Money) -> bool:
-        return self.free_from is not None and subtotal.amount >= self.free_from
+        threshold = free_threshold(self.place_free_from, self.free_from)
+        return threshold is not None and subtotal.amount >= threshold
 
     def shipping(self, subtotal: Money, adjustments: Adjustments) -> Charge:
         """Return the shipping charge. A fee that staff set is never free."""
@@ -287,6 +296,11 @@ def charges(subtotal: Money, delivery: Delivery, rule: ShippingRule) -> tuple[Ch
 def sum_of(charged: Iterable[Charge], *kinds: ChargeKind) -> int:
     """Return the signed sum of the charges of some kinds, in minor units."""
     return sum(each.amount.amount for each in charged if each.kind in kinds)
+
+
+def free_threshold(of_place: int | None, of_shop: int | None) -> int | None:
+    """Return the subtotal from which shipping is free: a zone's or tier's, or else the shop's."""
+    return of_shop if of_place is None else of_place
 
 
 def until_free_shipping(

@@ -32,7 +32,7 @@ def delivery_rules_row(rules: DeliveryRules) -> Row:
         "area": asdict(rules.area),
         "outside": rules.outside.value,
         "home_city": rules.home_city,
-        "zones": [asdict(each) for each in rules.zones],
+        "zones": [_zone_row(each) for each in rules.zones],
         "default_grams": rules.default_grams,
         "takes_times": rules.takes_times,
         "lead_minutes": rules.lead_time // timedelta(minutes=1),
@@ -49,6 +49,11 @@ def delivery_rules_row(rules: DeliveryRules) -> Row:
             "collection": account.collection.value,
         },
     }
+
+
+def _zone_row(zone: Zone) -> Row:
+    """Leave out what is not set, because earlier releases accept no unknown field."""
+    return {name: value for name, value in asdict(zone).items() if value is not None}
 
 
 def to_delivery_rules(stored: Mapping[str, Any]) -> DeliveryRules:

@@ -24,7 +24,7 @@ from commerce_agent.domain.services.delivery.rules import (
 )
 from commerce_agent.domain.value_objects.ids import CustomerId
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody, from_attributes
-from gateway.interface.schemas.orders import Fee, ItemAdd
+from gateway.interface.schemas.orders import Fee, ItemAdd, OwnFreeFrom
 from shared.kernel import limits
 
 Grams = Annotated[int, Field(strict=True, ge=1, le=10**6)]
@@ -67,6 +67,7 @@ class ZoneBody(RequestBody):
     is_fallback: bool = Field(
         default=False, description="Couriers serve the zone; its fee applies without their rates."
     )
+    free_from: OwnFreeFrom = None
 
     def zone(self) -> Zone:
         return Zone(area=self.area.area(), **self.model_dump(exclude={"area"}))

@@ -60,6 +60,14 @@ from gateway.interface.schemas.units import (
 from shared.kernel import limits
 from shared.kernel.money import Money
 
+FreeFrom = Annotated[int, Field(strict=True, ge=0, le=10**12), MoneyInput()]
+OwnFreeFrom = Annotated[
+    FreeFrom | None,
+    Field(
+        description="The subtotal from which shipping is free here, in place of the shop's.",
+        exclude_if=lambda amount: amount is None,
+    ),
+]
 Fee = Annotated[int, Field(strict=True, ge=0, le=10**9), MoneyInput()]
 ClockTime = Annotated[str, Field(pattern=r"^([01][0-9]|2[0-3]):[0-5][0-9]$")]
 Digest = Annotated[str, Field(pattern=r"^[0-9a-f]{64}$")]
@@ -80,6 +88,7 @@ class TierBody(RequestBody):
 
     kilometres: float = Field(gt=0, le=20_000)
     fee: Fee
+    free_from: OwnFreeFrom = None
 
 
 class ShippingBody(RequestBody):
@@ -88,7 +97,7 @@ class ShippingBody(RequestBody):
     flat_fee: Fee = 0
     tiers: list[TierBody] = Field(default=[], max_length=MAX_TIERS)
     origin: LocationBody | None = None
-    free_from: Annotated[int, Field(strict=True, ge=0, le=10**12), MoneyInput()] | None = None
+    free_from: FreeFrom | None = None
     pick_up: bool = True
     service_fee: Fee = 0
     delivers: bool = True
@@ -96,7 +105,7 @@ class ShippingBody(RequestBody):
     def rule(self) -> ShippingRule:
         return self.build(
             ShippingRule,
-            tiers=tuple(DistanceTier(tier.kilometres, tier.fee) for tier in self.tiers),
+            tiers=tuple(DistanceTier(**tier.model_dump()) for tier in self.tiers),
             origin=self.origin.location() if self.origin else None,
             free_by_choice=bool(self.model_fields_set) and not (self.flat_fee or self.tiers),
         )
@@ -106,7 +115,7 @@ class ShippingBody(RequestBody):
         return from_attributes(
             cls,
             rule,
-            tiers=[TierBody(kilometres=tier.kilometres, fee=tier.fee) for tier in rule.tiers],
+            tiers=[from_attributes(TierBody, tier) for tier in rule.tiers],
             origin=rule.origin
             and LocationBody(latitude=rule.origin.latitude, longitude=rule.origin.longitude),
         )

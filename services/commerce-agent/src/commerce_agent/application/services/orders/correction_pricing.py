@@ -213,6 +213,7 @@ async def _ship(
         label=terms.shipping_label,
         quote=had,
         by_staff=order.adjustments.shipping_fee,
+        free_from=terms.place_free_from,
     )
     old = await _parcel_key(uow, order)
     new = await _parcel_key(uow, after)
@@ -228,7 +229,7 @@ async def _ship(
         fee = replace(fee, by_staff=choice.fee)
     elif choice.keeps_fee:
         if terms.ships_free(after.subtotal) != terms.ships_free(order.subtotal):
-            fee = replace(fee, amount=sum_of(order.charges, ChargeKind.SHIPPING))
+            fee = replace(fee, amount=sum_of(order.charges, ChargeKind.SHIPPING), free_from=None)
             after.drop_free_shipping_threshold()
     else:
         is_other_service = choice.service not in ("", had and had.code)
@@ -260,7 +261,10 @@ async def _todays_fee(
     terms = await add_shipping_terms(uow, basket, NO_TERMS, at=at, warnings=warnings)
     terms = terms.under(tenant.selling.shipping, basket.delivery, basket.adjustments)
     return ParcelFee(
-        amount=terms.shipping_fee, label=terms.shipping_label, quote=basket.delivery.quote
+        amount=terms.shipping_fee,
+        label=terms.shipping_label,
+        quote=basket.delivery.quote,
+        free_from=terms.place_free_from,
     )
 
 
@@ -297,7 +301,7 @@ def _fee_basis(tenant: Tenant, delivery: Delivery, grams: int) -> tuple[object, 
     try:
         route = RegionChooser(tenant.delivery, basic).route(delivery)
         if route.by_courier:
-            return courier_place(places_of(delivery)), -(-grams // 1000)
+            return route, courier_place(places_of(delivery)), -(-grams // 1000)
     except (PlaceUnclear, OutsideDeliveryArea):
         return None
     if route.zone is not None:

@@ -111,6 +111,7 @@ async def show_recorded_sale(
         terms,
         sheets=order.terms.sheets,
         shipping_fee=shipping.shipping_fee,
+        place_free_from=shipping.place_free_from,
         shipping_label="" if order.adjustments.shipping_fee else shipping.shipping_label,
         ready=None if time else await ready_day_of(uow, order, at=order.created_at),
     )

@@ -5,10 +5,11 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import Final
 
-from commerce_agent.domain.services.delivery.places import Place
+from commerce_agent.domain.services.delivery.places import Place, places_of
 from commerce_agent.domain.services.delivery.regions import Level
 from commerce_agent.domain.services.delivery.rules import Coverage, DeliveryRules, Zone
-from commerce_agent.domain.services.pricing import ShippingRule
+from commerce_agent.domain.services.pricing import ShippingRule, free_threshold
+from commerce_agent.domain.value_objects.delivery import Delivery, Location
 from shared.kernel.errors import Invalid
 
 MAX_CHOICES: Final = 5
@@ -36,6 +37,14 @@ class Route:
 
     zone: Zone | None = None
     by_courier: bool = False
+    courier_free_from: int | None = None
+    """The ``free_from`` of the zone that the couriers serve."""
+
+    def free_from(self, basic: ShippingRule, location: Location | None) -> int | None:
+        """Return the threshold for free shipping of the zone or the distance, if it has its own."""
+        if self.by_courier:
+            return self.courier_free_from
+        return self.zone.free_from if self.zone else basic.tier_free_from(location)
 
 
 class Charge(StrEnum):
@@ -83,6 +92,25 @@ def route_to(places: Sequence[Place], rules: DeliveryRules, basic: ShippingRule)
     return route
 
 
+def free_shipping_from(
+    delivery: Delivery | None, rules: DeliveryRules, basic: ShippingRule
+) -> int | None:
+    """Return the subtotal from which a delivery is free; ``None`` if never, or not known yet."""
+    if all(each.free_from is None for each in rules.zones) and all(
+        each.free_from is None for each in basic.tiers
+    ):
+        return basic.free_from
+    if delivery is None:
+        return None
+    try:
+        route = route_to(places_of(delivery), rules, basic)
+    except (PlaceUnclear, OutsideDeliveryArea):
+        return None
+    if route == Route() and basic.tiers and delivery.location is None:
+        return None
+    return free_threshold(route.free_from(basic, delivery.location), basic.free_from)
+
+
 def fallback_zone(places: Sequence[Place], rules: DeliveryRules) -> Zone | None:
     """Return the zone that certainly applies to an address while couriers give no rates."""
     zones = {zone for place in places for zone in _zones(place, rules.zones)}
@@ -117,7 +145,7 @@ def _routes(place: Place, rules: DeliveryRules, basic: ShippingRule) -> set[Rout
 
 def _route(zone: Zone | None, rules: DeliveryRules, basic: ShippingRule) -> Route | None:
     if rules.account and (zone is None or zone.is_fallback):
-        return Route(by_courier=True)
+        return Route(by_courier=True, courier_free_from=zone.free_from if zone else None)
     # A shop with only zones has not offered free delivery to everywhere else.
     is_served = zone or rules.area or basic.flat_fee or basic.tiers
     return Route(zone) if is_served else None

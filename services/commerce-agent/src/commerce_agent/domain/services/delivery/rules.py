@@ -187,6 +187,8 @@ class Zone:
     """Added for each further kilogram or part of one."""
     is_fallback: bool = False
     """True if couriers serve the zone, and its fee applies only without their rates."""
+    free_from: int | None = None
+    """The subtotal from which shipping to the zone is free, in place of the shop's."""
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "name", line(self.name, field="name", longest=limits.ZONE_NAME))
@@ -194,6 +196,8 @@ class Zone:
             raise BadDeliveryRules("a zone needs at least one place")
         if not (0 <= self.fee <= MAX_FEE and 0 <= self.fee_per_kg <= MAX_FEE):
             raise BadDeliveryRules("a fee must be between 0 and one billion")
+        if (self.free_from or 0) < 0:
+            raise BadDeliveryRules("free_from must not be negative")
         _validate_weight(self.included_grams)
 
     def fee_for(self, grams: int) -> int:

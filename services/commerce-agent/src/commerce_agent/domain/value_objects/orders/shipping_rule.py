@@ -33,6 +33,8 @@ class DistanceTier:
 
     kilometres: float
     fee: int
+    free_from: int | None = None
+    """The subtotal from which this distance is free, in place of the shop's."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -47,7 +49,7 @@ class ShippingRule:
     tiers: tuple[DistanceTier, ...] = ()
     origin: Location | None = None
     free_from: int | None = None
-    """The subtotal from which shipping is free."""
+    """The subtotal from which shipping is free, where no zone or tier has its own."""
     pick_up: bool = True
     """True if customers may pick up their orders."""
     service_fee: int = 0
@@ -63,7 +65,7 @@ class ShippingRule:
         fees = [self.flat_fee, self.service_fee, *(tier.fee for tier in self.tiers)]
         if any(not 0 <= fee <= MAX_FEE for fee in fees):
             raise BadShippingRule("a fee must be between 0 and one billion")
-        if self.free_from is not None and self.free_from < 0:
+        if any((each or 0) < 0 for each in (self.free_from, *(t.free_from for t in self.tiers))):
             raise BadShippingRule("free_from must not be negative")
         if len(self.tiers) > MAX_TIERS:
             raise BadShippingRule(Detail("at most %(limit)s tiers", limit=MAX_TIERS))
@@ -81,10 +83,19 @@ class ShippingRule:
         """Return the fee of a delivery that is not free. Raises `LocationNeeded`, `TooFar`."""
         if not self.tiers:
             return self.flat_fee
-        if location is None or self.origin is None:
+        if location is None:
             raise LocationNeeded
+        if (tier := self._tier_to(location)) is None:
+            raise TooFar(kilometres=self.tiers[-1].kilometres)
+        return tier.fee
+
+    def tier_free_from(self, location: Location | None) -> int | None:
+        """Return the threshold for free shipping of a location's tier, if it has its own."""
+        tier = self._tier_to(location) if location else None
+        return tier.free_from if tier else None
+
+    def _tier_to(self, location: Location) -> DistanceTier | None:
+        if self.origin is None:
+            return None
         metres = self.origin.metres_to(location)
-        for tier in self.tiers:
-            if metres <= tier.kilometres * 1000:
-                return tier.fee
-        raise TooFar(kilometres=self.tiers[-1].kilometres)
+        return next((tier for tier in self.tiers if metres <= tier.kilometres * 1000), None)

@@ -94,3 +94,5 @@ class ParcelFee:
     label: str = ""
     quote: ShippingQuote | None = None
     by_staff: StaffShippingFee | None = None
+    free_from: int | None = None
+    """The threshold of that address's zone or distance, if it has its own."""

@@ -166,7 +166,10 @@ def _selling_row(rules: SellingRules) -> Row:
         "most_holds": rules.most_holds,
         "shipping": {
             "flat_fee": shipping.flat_fee,
-            "tiers": [[tier.kilometres, tier.fee] for tier in shipping.tiers],
+            "tiers": [
+                [tier.kilometres, tier.fee, *(() if tier.free_from is None else (tier.free_from,))]
+                for tier in shipping.tiers
+            ],
             "origin": [shipping.origin.latitude, shipping.origin.longitude]
             if shipping.origin
             else None,

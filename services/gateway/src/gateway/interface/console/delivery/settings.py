@@ -55,6 +55,7 @@ class ZoneForm(FormModel):
     included_grams: Grams
     fee_per_kg: str = "0"
     is_fallback: bool = False
+    free_from: str = ""
 
 
 class CourierForm(FormModel):
@@ -77,6 +78,11 @@ class TimesForm(FormModel):
 class TrialForm(FormModel):
     address: str = Field(min_length=1, max_length=limits.ADDRESS)
     grams: Grams
+
+
+def read_threshold(field: str, text: str, currency: str) -> int | None:
+    """Read the subtotal from which delivery is free. An empty field means none."""
+    return parse_money(field, text, currency).amount if text else None
 
 
 @router.get("")
@@ -105,7 +111,7 @@ async def zone_dialog(view: CurrentView, name: str = "") -> Response:
     return view.fragment(
         "console/delivery/zone.html",
         zone_to_edit=next((each for each in rules.zones if each.name == name), None),
-        amount=lambda value: Money(value, view.shop.currency),
+        amount=lambda value: None if value is None else Money(value, view.shop.currency),
     )
 
 
@@ -121,6 +127,7 @@ async def save_zone(
         included_grams=form.included_grams,
         fee_per_kg=parse_money("fee_per_kg", form.fee_per_kg, view.shop.currency).amount,
         is_fallback=form.is_fallback,
+        free_from=read_threshold("free_from", form.free_from, view.shop.currency),
     )
 
     def with_zone(rules: DeliveryRules) -> DeliveryRules:

@@ -17,7 +17,13 @@ from commerce_agent.domain.services.text.map_links import find_map_link
 from commerce_agent.domain.value_objects.delivery import Location
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.delivery.settings import AreaForm, TimesForm, save_area, save_times
+from gateway.interface.console.delivery.settings import (
+    AreaForm,
+    TimesForm,
+    read_threshold,
+    save_area,
+    save_times,
+)
 from gateway.interface.console.forms import FieldError, FormModel, errors_on, parse_money
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.setup.steps import is_from_setup, step_done
@@ -44,6 +50,7 @@ class ShippingForm(FormModel):
     origin: str = Field(default="", max_length=limits.URL)
     kilometres: list[str] = Field(default=[], max_length=MAX_TIERS)
     fee: list[str] = Field(default=[], max_length=MAX_TIERS)
+    tier_free_from: list[str] = Field(default=[], max_length=MAX_TIERS)
 
     @property
     def offers_pick_up(self) -> bool:
@@ -118,12 +125,11 @@ async def _shipping_rule(view: CurrentView, form: ShippingForm) -> ShippingRule:
         raise FieldError("charge", _("First add a zone or connect a courier, below."))
     if charge is Charge.FREE and has_zones:
         raise FieldError("charge", _("First remove your zones and switch courier rates off."))
-    free_from = parse_money("free_from", form.free_from, currency) if form.free_from else None
     return ShippingRule(
         pick_up=form.offers_pick_up,
         flat_fee=flat_fee,
         service_fee=_fee("service_fee", form.service_fee, currency),
-        free_from=free_from.amount if free_from is not None else None,
+        free_from=read_threshold("free_from", form.free_from, currency),
         origin=_location(form.origin) if charge is Charge.DISTANCE else None,
         tiers=_tiers(form, currency) if charge is Charge.DISTANCE else (),
         free_by_choice=charge is Charge.FREE,
@@ -153,15 +159,17 @@ def _location(text: str) -> Location:
 
 
 def _tiers(form: ShippingForm, currency: str) -> tuple[DistanceTier, ...]:
-    fees: dict[float, int] = {}
-    for distance, fee in zip_longest(form.kilometres, form.fee, fillvalue=""):
-        if not (distance or fee):
+    tiers: dict[float, DistanceTier] = {}
+    rows = zip_longest(form.kilometres, form.fee, form.tier_free_from, fillvalue="")
+    for distance, fee, free_from in rows:
+        if not (distance or fee or free_from):
             continue
         is_number = re.fullmatch(r"[0-9]+([.,][0-9]+)?", distance)
         kilometres = float(distance.replace(",", ".")) if is_number else 0
-        if not (0 < kilometres <= _MAX_KILOMETRES and fee) or kilometres in fees:
+        if not (0 < kilometres <= _MAX_KILOMETRES and fee) or kilometres in tiers:
             raise FieldError("kilometres", _("Give each row its own distance and a fee."))
-        fees[kilometres] = _fee("fee", fee, currency)
-    if not fees:
+        threshold = read_threshold("tier_free_from", free_from, currency)
+        tiers[kilometres] = DistanceTier(kilometres, _fee("fee", fee, currency), threshold)
+    if not tiers:
         raise FieldError("kilometres", _("Fill in at least one distance and its fee."))
-    return tuple(DistanceTier(*tier) for tier in sorted(fees.items()))
+    return tuple(tiers[kilometres] for kilometres in sorted(tiers))
