@@ -77,19 +77,54 @@ async def test_a_tap_chooses(shop):
 @pytest.mark.parametrize(
     "arguments", [{"region": "Buleleng"}, {"address": f"{SINGARAJA}, Kabupaten Buleleng"}]
 )
-async def test_a_region_that_only_the_model_names_needs_the_customers_yes(shop, arguments):
-    assert "Kalau di *Kabupaten Buleleng*" in await order_to(shop, SINGARAJA, **arguments)
-    assert "Rp40.000" in await shop.say("iya betul")
+async def test_a_region_that_only_the_model_names_is_taken(shop, arguments):
+    recap = await order_to(shop, SINGARAJA, **arguments)
+    await shop.say("ya")
+
+    assert f"{SINGARAJA} (Kabupaten Buleleng)" in recap
+    assert await shop.status() == "confirmed"
 
 
 async def test_a_place_that_the_model_added_is_gone_once_she_rejects_it(shop):
     await order_to(shop, "jl melati 5", address="Jl. Melati 5, Kec. Coblong, Bandung")
     again = quote(address="Jl. Melati No. 5, Kec. Coblong, Bandung")
-    assert "Kalau di *Coblong" in await shop.say("gimana?", again, BLOCK)
+    assert "(Coblong, Kota Bandung)" in await shop.say("gimana?", again, BLOCK)
 
     await shop.say("bukan, di buleleng", quote(region="Buleleng"), BLOCK)
 
     assert await stored(shop) == ("Jl. Melati No. 5", "51.08")
+
+
+@pytest.mark.parametrize("arguments", [{}, {"region": "Bandung"}, {"region": "Kota Bandung"}])
+async def test_a_street_is_in_the_place_that_she_chose_for_an_estimate(shop, arguments):
+    estimate = asks(("quote_shipping", {"place": "Bandung"}))
+    await shop.say("ongkir ke Bandung?", estimate, says("[[shipping]]"))
+    await shop.say("1")
+
+    assert "(Kabupaten Bandung)" in await order_to(shop, "Jl. Melati 5 pagar biru", **arguments)
+
+
+async def test_a_street_is_in_the_place_that_she_named_before(shop):
+    await shop.say("halo, saya di buleleng", says("Halo, Kak."))
+
+    assert "(Kabupaten Buleleng)" in await order_to(shop, "Jl. Melati 5")
+
+
+async def test_a_proposal_that_her_earlier_words_contradict_is_one_of_two_choices(shop):
+    await shop.say("halo, saya di buleleng", says("Halo, Kak."))
+
+    question = await order_to(shop, "Jl. Melati 5", region="Kota Bandung")
+
+    assert "1. Kota Bandung\n2. Kabupaten Buleleng" in question
+    assert "Rp40.000" in await shop.say("2")
+
+
+async def test_a_yes_with_a_house_number_is_not_asked_about_again(shop):
+    assert QUESTION in await order_to(shop, "Jl. Kenanga")
+
+    completed = quote(address="Jl. Kenanga no 7", region="Kota Bandung")
+
+    assert "Jl. Kenanga no 7 (Kota Bandung)" in await shop.say("ya, no 7", completed, BLOCK)
 
 
 @pytest.mark.parametrize(
@@ -118,7 +153,7 @@ async def test_another_address_drops_the_chosen_region(shop):
     await order_to(shop, "Jl. Braga 5")
     await shop.say("1")
 
-    moved = quote(address=SINGARAJA, region="Kota Bandung")
+    moved = quote(address=SINGARAJA)
 
     assert QUESTION in await shop.say(f"ganti ke {SINGARAJA}", moved, BLOCK)
     assert await stored(shop) == (SINGARAJA, None)
@@ -137,14 +172,14 @@ async def test_the_customer_may_correct_her_choice(shop):
     ("words", "arguments"),
     [("eh salah pencet", {}), ("bukan, singaraja yg di bali", {"address": SINGARAJA})],
 )
-async def test_a_correction_that_only_the_model_understands_is_asked_about(shop, words, arguments):
+async def test_a_correction_that_only_the_model_understands_is_taken(shop, words, arguments):
     await order_to(shop, SINGARAJA)
     await shop.say("ya")
 
-    question = await shop.say(words, quote(region="Buleleng, Bali", **arguments), BLOCK)
+    recap = await shop.say(words, quote(region="Buleleng, Bali", **arguments), BLOCK)
 
-    assert "Buleleng" in question
-    assert "Rp40.000" in await shop.say("ya")
+    assert "Buleleng)" in recap
+    assert "Rp40.000" in recap
 
 
 async def test_a_street_that_follows_its_town_is_in_that_town(shop):

@@ -119,7 +119,8 @@ def test_a_namesake_in_the_home_city_is_offered_first():
     [
         ("Jl. Riau 5 Baranangsiang", "", 50_000, "Bogor Timur, Kota Bogor"),
         ("Jl. Riau 5, Kel. Bantarjati, pagar hitam", "Bogor", 50_000, "Bogor Utara, Kota Bogor"),
-        ("Jl. Riau 5 Baranangsiang", "Bandung Barat", 50_000, ""),
+        ("Jl. Riau 5 Baranangsiang", "Bandung Barat", 50_000, "Kabupaten Bandung Barat"),
+        ("Jl. Riau 5 Baranangsiang", "Kota Medan", 50_000, ""),
         ("Jl. Baranangsiang 5", "", 50_000, ""),
         ("Jl. Riau 5, Sukadamai", "", 50_000, ""),
         ("Jl. Riau 5, Sukadamai", "", 0, "Tanah Sareal, Kota Bogor"),
@@ -147,7 +148,68 @@ def test_a_choice_that_would_need_another_question_is_not_offered():
     delivery = BY_COURIER.read(to("Jl. Kenanga No. 7 Singaraja"))
 
     assert offered(BY_COURIER, delivery, "Kabupaten Buleleng") == []
-    assert offered(BY_COURIER, delivery, "Kec. Sawan, Buleleng") == ["Sawan, Kabupaten Buleleng"]
+
+
+def district_shop(*districts, home=""):
+    """Build a shop that delivers only to these districts, each for another fee."""
+    areas = {each: Area(districts=(each,)) for each in districts}
+    own = (Zone(name=each, area=area, fee=1000 * len(each)) for each, area in areas.items())
+    return RegionChooser(DeliveryRules(home_city=home, zones=(*own,)), ShippingRule())
+
+
+MLATI = "Mlati, Kabupaten Sleman"
+DEPOK = "Depok, Kabupaten Sleman"
+BY_THE_SCHOOL = "Jl. Kebon Agung, ngarep SD Tlogoadi, Mlati"
+
+
+@pytest.mark.parametrize("home", ["", "Kabupaten Sleman"])
+@pytest.mark.parametrize(
+    ("address", "proposed", "region"),
+    [
+        (BY_THE_SCHOOL, "Mlati, Sleman", MLATI),
+        (BY_THE_SCHOOL, "Sleman", MLATI),
+        (BY_THE_SCHOOL, "", MLATI),
+        ("jl kebon agung 5 pagar biru mlati mas", "", MLATI),
+        (BY_THE_SCHOOL, "Depok, Sleman", ""),
+        ("jl kaliurang km 5 no 3, depok", "Depok, Sleman", DEPOK),
+        ("jl kaliurang km 5 no 3, depok", "Depok", DEPOK),
+        ("jl kaliurang km 5 no 3, depok", "", DEPOK),
+        ("jl kaliurang km 5 no 3", "Depok, Sleman", DEPOK),
+        ("jl kaliurang km 5 no 3", "Kota Medan", ""),
+        ("jl kaliurang km 5 no 3", "", ""),
+        ("Jl. Margonda 3, Kota Depok", "Depok, Sleman", ""),
+        ("Jl. Darmo 5, Wonokromo, Surabaya", "Mlati, Sleman", "Wonokromo, Kota Surabaya"),
+        ("Jl. Raya 5, ngarep pasar gede, Godean", "Godean, Sleman", "Godean, Kabupaten Sleman"),
+    ],
+)
+def test_a_served_place_is_taken_unless_her_words_contradict_it(home, address, proposed, region):
+    shop = district_shop(MLATI, DEPOK, home=home)
+    named = shop.read_answer(to(address), proposed) if proposed else ()
+
+    assert shop.read(to(address), named).region == region
+
+
+@pytest.mark.parametrize(
+    ("address", "region"),
+    [("Jl. Braga 5", HOME), ("Jl. Riau 5, Bandung", HOME), ("Jl. Kenanga 7 Singaraja", "")],
+)
+def test_a_shop_with_one_place_asks_only_about_an_unknown_name(address, region):
+    shop = RegionChooser(DeliveryRules(zones=zones(HOME)), ShippingRule())
+    assert shop.read(to(address)).region == region
+
+
+@pytest.mark.parametrize(
+    ("message", "places"),
+    [
+        ("rumah saya di mlati mas", [MLATI]),
+        ("saya di Surabaya", ["Kota Surabaya"]),
+        ("semen", []),
+        ("nasi padang ada?", []),
+        ("kemarin ke Jl. Magelang 5, Mlati", []),
+    ],
+)
+def test_goods_and_other_addresses_name_no_place_for_a_street(message, places):
+    assert [each.region.label for each in district_shop(MLATI).named_in(message)] == places
 
 
 def test_the_home_city_is_not_offered_for_a_distant_pin():

@@ -96,10 +96,10 @@ _ADVICE: Final = {
 _STAFF_ASKED: Final = "The block says that staff were asked for the fee. Name no fee yourself."
 
 
-def estimate(context: AgentContext, offer: ShippingOffer) -> ToolOutcome:
+def estimate(context: AgentContext, offer: ShippingOffer, region_code: str = "") -> ToolOutcome:
     """Build the result of rates that were asked for before the checkout."""
-    details = {"rates": _rates(context, offer)}
-    data: dict[str, Any] = dict(details)
+    data: dict[str, Any] = {"rates": _rates(context, offer)}
+    details = data | {"region_code": region_code}
     if offer.is_minimum:
         data["for_grams"] = offer.grams
     if any(isinstance(each.question, Question) for each in context.blocks):
@@ -294,7 +294,10 @@ class DeliveryTools:
             return await self._explain(context, error, destination.delivery.full_address, None)
         if not offer.place and is_harmless(place, context.written, currency=context.currency):
             offer = replace(offer, place=" ".join(place.split()))
-        return estimate(context, offer)
+        quoted = RegionChooser(context.delivery, context.shipping, is_estimate=True).assume(
+            destination.delivery
+        )
+        return estimate(context, offer, quoted.region_code)
 
     async def check_out(
         self,

@@ -21,7 +21,7 @@ from commerce_agent.application.ports.inbound import LocationFinder, MapLinkReso
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.domain.entities.order import Order, OrderIncomplete
 from commerce_agent.domain.services.customer_texts.orders import point_text
-from commerce_agent.domain.services.delivery.places import find_places, keeps_region
+from commerce_agent.domain.services.delivery.places import keeps_region
 from commerce_agent.domain.services.delivery.schedule import (
     TimeNotAvailable,
     check_time,
@@ -65,8 +65,10 @@ class DeliveryResolver:
         if found.method is DeliveryMethod.PICK_UP:
             return regions.Destination(found)
         if address and (own := await self._without_added_place(context, before, address)):
-            unconfirmed = replace(found, address=own).without_region(needs_region=True)
-            return regions.Destination(unconfirmed, find_places(address))
+            found = replace(found, address=own).without_region()
+            if before and keeps_region(own, before):
+                found = found.with_region_of(before)
+            region = region or address
         return regions.with_region(
             context, before, found, region or answer, is_with_address=bool(address)
         )
@@ -124,8 +126,8 @@ class DeliveryResolver:
         self, context: AgentContext, before: Delivery | None, address: str
     ) -> str | None:
         """Return the customer's part of an address to which the model added a place, if it did."""
-        stored = [each.full_address for each in (before, context.last_delivery) if each]
-        own = [context.written, *stored]
+        last = context.last_delivery
+        own = [context.written, before.address if before else "", last.full_address if last else ""]
         if not (context.delivery.needs_place and regions.has_added_place(address, own)):
             return None
         own.append(await self._profile_address(context))

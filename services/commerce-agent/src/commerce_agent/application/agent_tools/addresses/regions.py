@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
+from commerce_agent.application.agent_tools.addresses.text import is_same
 from commerce_agent.application.agent_tools.context import AgentContext
 from commerce_agent.domain.services.customer_texts.delivery import place_question, region_choices
 from commerce_agent.domain.services.delivery.address_words import (
@@ -18,7 +19,6 @@ from commerce_agent.domain.services.delivery.places import (
     find_places,
     overlap,
     places_of,
-    read_places,
 )
 from commerce_agent.domain.services.delivery.region_choice import RegionChooser
 from commerce_agent.domain.services.delivery.regions import Level
@@ -63,27 +63,32 @@ def with_region(
     is_estimate: bool = False,
     is_with_address: bool = True,
 ) -> Destination:
-    """Store the region that the customer has answered, or else what a new address settles.
+    """Store the region that the model names, unless the customer's words contradict it.
 
-    A region that only the model names is proposed. If it contradicts the stored one, the customer
-    is asked again, unless the model only repeats its guess with the address.
+    The recap names it, so she is not asked about it. A guess that only comes with the address
+    again does not replace a stored region, which she may have chosen.
     """
     chooser = RegionChooser(context.delivery, context.shipping, is_estimate)
-    is_new = not delivery.region_code and (before is None or before.address != delivery.address)
     named = chooser.read_answer(delivery, region) if region else ()
-    if region and named and _is_answer(context, before, delivery, region, named):
+    if named and _is_answer(context, chooser, before, delivery, named):
         return _answered(chooser, delivery, named)
-    stored = places_of(delivery) if delivery.region_code else ()
-    is_other = bool(stored and named) and not overlap(named, stored)
-    if is_other and (not is_with_address or _names_part_of(context.said, named, stored)):
-        reopened = replace(delivery.without_region(needs_region=True), quote=None)
-        return Destination(reopened, named)
-    if not is_new:
-        return Destination(delivery, named)
-    if before and context.delivery.needs_place and _is_street_in(before, delivery.address):
-        town = chooser.read_answer(delivery, before.region_code or before.address)
-        return _answered(chooser, delivery, town)
-    return Destination(chooser.read(delivery, named), named)
+    if delivery.region_code:
+        stored = places_of(delivery)
+        if overlap(named, stored):
+            is_news = not chooser.settles(stored)
+        else:
+            is_news = not is_with_address or _names_part_of(context.said, named, stored)
+        is_taken = named and is_news and chooser.allows(delivery, named)
+        return _answered(chooser, delivery, named) if is_taken else Destination(delivery)
+    if before and before.address == delivery.address and not named:
+        return Destination(delivery)
+    earlier = _earlier_places(context, chooser, before, delivery)
+    if len(earlier) == 1 and {e.region.bare_name for e in named} == {earlier[0].region.bare_name}:
+        named = earlier  # she has said which "Bandung" she means
+    elif not is_estimate and any(_is_named(context.written, each) for each in named):
+        earlier = earlier if overlap(earlier, named) else named
+    read = chooser.read(delivery, named, earlier)
+    return Destination(read, () if read.region_code else chooser.fitting(delivery, named, earlier))
 
 
 def has_added_place(address: str, own_texts: Sequence[str]) -> bool:
@@ -97,7 +102,7 @@ def has_added_place(address: str, own_texts: Sequence[str]) -> bool:
 
 
 def without_added_place(address: str, own_texts: Sequence[str]) -> str:
-    """Remove the names of its place that the customer did not write. She may reject that place."""
+    """Remove the names of its place that the customer did not write. They are only a proposal."""
     places = find_places(address)
     labels = " ".join(f"{each.region.label} {each.postal_code}" for each in places)
     added = (_words(labels) | set(TITLES)) - _words("\n".join(own_texts))
@@ -128,40 +133,60 @@ def _answered(chooser: RegionChooser, delivery: Delivery, named: Sequence[Place]
     stored = places_of(delivery)[0].region if delivery.region_code else None
     if stored and any(e.region.contains(stored) and not e.postal_code for e in named):
         return Destination(delivery)
-    if len(named) == 1:
+    if len(named) == 1 or chooser.settles(named):
         return Destination(chooser.in_place(delivery, named[0]))
     return Destination(replace(delivery.without_region(needs_region=True), quote=None), (*named,))
 
 
 def _is_answer(
     context: AgentContext,
+    chooser: RegionChooser,
     before: Delivery | None,
     delivery: Delivery,
-    region: str,
     named: Sequence[Place],
 ) -> bool:
-    """Check for a choice that was offered, or a region that the customer has just named."""
-    question = _open_question(context, delivery)
-    if question and any(e.region.code.startswith(question.codes) for e in named):
-        return True
+    """Check for a region that follows the question for it, or that she has just named herself."""
     said = context.said
+    if _open_question(context, delivery):
+        return True
+    if (
+        before
+        and _open_question(context, before)
+        and is_same(delivery.address, before.address, said)
+    ):
+        return chooser.allows(delivery, named)
     address = _words(delivery.address)
-    is_typed_now = 2 * len(address & _words(said)) > len(address)
-    if is_typed_now and not (before and _open_question(context, before)):
+    if 2 * len(address & _words(said)) > len(address):  # she has just typed the address
         said = re.sub(r"\w+", lambda word: "," if word[0].lower() in address else word[0], said)
-    return any(names_region(said, each.region) for each in find_places(region) or named)
+    return any(_is_named(said, each) for each in named)
+
+
+def _earlier_places(
+    context: AgentContext, chooser: RegionChooser, before: Delivery | None, delivery: Delivery
+) -> tuple[Place, ...]:
+    """Return the place that the chat has given without a street. Another street's is not it."""
+    if chooser.is_estimate or not context.delivery.needs_place:
+        return ()
+    if before and is_place_only(before.address):
+        return chooser.read_answer(delivery, before.region_code or before.address)
+    if before and before.address and not before.needs_region:
+        return ()
+    if quoted := next((e.region_code for e in context.background.lookups if e.region_code), ""):
+        return chooser.read_answer(delivery, quoted)
+    lines = (e for e in reversed(context.written.splitlines()) if delivery.address not in e)
+    return next(filter(None, map(chooser.named_in, lines)), ())
+
+
+def _is_named(text: str, place: Place) -> bool:
+    """Check for the name of a place, or of the district that a village is in."""
+    regions = {place.region, place.region.ancestor(Level.DISTRICT)}
+    return any(names_region(text, each) for each in regions)
 
 
 def _names_part_of(text: str, named: Sequence[Place], stored: Sequence[Place]) -> bool:
     """Check for the name of a region around these places, in which the stored one is not."""
     around = {each.region.ancestor(level) for each in named for level in Level}
     return any(names_region(text, e) for e in around if not overlap([Place(e)], stored))
-
-
-def _is_street_in(before: Delivery, address: str) -> bool:
-    """Check for a street that follows its town, which was given alone."""
-    reading = read_places(address)
-    return is_place_only(before.address) and not (reading.places or reading.unexplained)
 
 
 def _open_question(context: AgentContext, delivery: Delivery) -> RegionQuestion | None:

@@ -29,6 +29,8 @@ class Lookup:
     shown: Mapping[str, Any]
     """The part that the model sees again. Empty if only the reply check needs it."""
     known: TurnFacts
+    region_code: str = ""
+    """The region that a shipping fee was estimated for."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -196,6 +196,11 @@ def is_place_only(text: str) -> bool:
     return not words.other_names and (is_named or bool(words.postal_code))
 
 
+def has_street(text: str) -> bool:
+    """Check for a word that begins a street's name, such as "Jl."."""
+    return any(map(STREET.fullmatch, re.findall(r"[a-z]+", text.lower())))
+
+
 def names_region(text: str, region: Region) -> bool:
     """Check that a text has a region's name, nickname or postal code, other than as a street's."""
     mentions = (each for each in read_address(text).mentions if not each.follows)

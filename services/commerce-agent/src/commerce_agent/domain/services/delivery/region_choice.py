@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
+from commerce_agent.domain.services.delivery.address_words import has_street, read_address
 from commerce_agent.domain.services.delivery.places import (
     Place,
     Reading,
@@ -29,7 +30,7 @@ from commerce_agent.domain.services.delivery.routes import (
     courier_place,
     route_to,
 )
-from commerce_agent.domain.services.delivery.rules import DeliveryRules
+from commerce_agent.domain.services.delivery.rules import Coverage, DeliveryRules
 from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.value_objects.delivery import Delivery
 
@@ -44,24 +45,61 @@ class RegionChooser:
     basic: ShippingRule
     is_estimate: bool = False
 
-    def read(self, delivery: Delivery, proposed: Sequence[Place] = ()) -> Delivery:
-        """Settle the region of a customer's new address, or mark it as one to ask about.
-
-        A ``proposed`` place counts as one more that the address can be in.
-        """
+    def read(
+        self, delivery: Delivery, proposed: Sequence[Place] = (), earlier: Sequence[Place] = ()
+    ) -> Delivery:
+        """Settle the region of a customer's address, or mark it as one to ask about."""
         if not (self.rules.needs_place or self.rules.home_city):
             return delivery
-        reading = read_places(delivery.address)
+        written = find_places(delivery.address)
         if not self.rules.needs_place:
-            return delivery.without_region(needs_region=not reading.places)
-        places = reading.places if reading.is_certain else self._home_village(delivery)
+            return delivery.without_region(needs_region=not written)
+        places = self.fitting(delivery, proposed, earlier)
         if not places:
             return delivery.without_region(needs_region=True)
-        rivals = self._namesakes(reading)
-        is_supported = not reading.is_certain and overlap(proposed, places)
-        if not (reading.has_district_and_city or is_supported):
-            rivals += [e for e in proposed if not overlap([e], places)]
-        return self._in_one_of(delivery, places, rivals)
+        own = written if len(written) > 1 and {*written} <= {*places} else places[:1]
+        return self._in_one_of(delivery, own, [each for each in places if each not in own])
+
+    def fitting(
+        self, delivery: Delivery, proposed: Sequence[Place], earlier: Sequence[Place]
+    ) -> tuple[Place, ...]:
+        """Return the places that an address can be in, the likeliest first.
+
+        The model's ``proposed`` place holds if it is served and nothing contradicts it. Otherwise
+        it is one more that fits. The ``earlier`` place of the chat fills in what the address lacks.
+        """
+        reading = read_places(delivery.address)
+        meant = self._meanings(delivery)
+        hers = _inside(meant, earlier) or _inside(earlier, meant) or meant or tuple(earlier)
+        served = self._served(proposed)
+        is_allowed = self.allows(delivery, served) if meant else not hers or overlap(hers, served)
+        if served and is_allowed:
+            return _inside(hers, served) or served
+        if proposed and not (served or meant):  # only her own words get an address declined
+            return tuple(proposed) if overlap(proposed, (*reading.places, *earlier)) else ()
+        if meant or served:
+            return hers if reading.has_district_and_city else (*hers, *served)
+        return self._served(hers) or self._only_place(delivery)
+
+    def allows(self, delivery: Delivery, proposed: Sequence[Place]) -> bool:
+        """Check that the text of an address does not contradict a place."""
+        reading = read_places(delivery.address)
+        meant = self._meanings(delivery)
+        if not meant or overlap(proposed, (*meant, *reading.places)):
+            return True
+        is_namesake = overlap(proposed, reading.local_namesakes)
+        has_part = is_namesake or _within(delivery.address, proposed)
+        return bool(has_part) and not reading.has_district_and_city
+
+    def named_in(self, message: str) -> tuple[Place, ...]:
+        """Return the places of a message without a street. Many goods share a district's name."""
+        if has_street(message):
+            return ()
+        reading = read_places(message)
+        is_city = all(each.region.level <= Level.CITY for each in reading.places)
+        if reading.is_certain and (is_city or reading.has_district_and_city):
+            return (*filter(self._is_local, self._namesakes(reading)),) or reading.places
+        return self._local_in(message, Level.DISTRICT) or self._local_in(message, Level.CITY)
 
     def assume(self, delivery: Delivery, *, may_be_home: bool = True) -> Delivery:
         """Take the likeliest region of an address that came as text only, as from the API.
@@ -107,17 +145,17 @@ class RegionChooser:
             pass
         return True
 
-    def choices(self, delivery: Delivery, proposed: Sequence[Place] = ()) -> list[Region]:
-        """List the regions to offer: the proposed ones, or else the likely ones.
+    def choices(self, delivery: Delivery, rivals: Sequence[Place] = ()) -> list[Region]:
+        """List the regions to offer: the ``rivals``, or else the likely ones.
 
         Each settles the question, so a city is left out where its district matters.
         """
-        stored = places_of(delivery) if delivery.region_code else proposed
-        offered = self._settling([each for each in proposed if overlap([each], stored)])
-        # Of "Bandung", the regency alone would be taken for the only place that it can mean.
-        named = places_of(delivery)
-        if not offered and len(self._settling(named)) == len(named):
-            offered = self._settling(self._candidates(delivery))
+        offered = self._settling(sorted(rivals, key=lambda each: each.region.level))
+        if len(offered) < 2:
+            # Of "Bandung", the regency alone would be taken for the only place that it can mean.
+            named = places_of(delivery)
+            is_complete = len(self._settling(named)) == len(named)
+            offered = self._settling(self._candidates(delivery)) if is_complete else []
         home_first = sorted(offered, key=lambda each: not self._is_home(each))
         return home_first[:MAX_CHOICES]
 
@@ -134,17 +172,66 @@ class RegionChooser:
             named = tuple(fitting) or named
         if not named:
             return ()
+        namesakes = () if region else self._namesakes(read_places(answer))
+        if local := [e for e in namesakes if self._is_local(e) and not overlap([e], named)]:
+            return self._served((*local, *named)) or named
 
         # The address may name a village or a postal code there.
         together = find_places(f"{delivery.address}, {region.label if region else answer}")
-        exact = [e for e in together if any(each.region.contains(e.region) for each in named)]
+        exact = _inside(together, named)
         is_exact = len(exact) == 1 and _has_own_name(exact[0])
-        return tuple(exact) if is_exact else self._merged(named)
+        return exact if is_exact else self._merged(named)
 
     def is_out_of_town(self, delivery: Delivery) -> bool:
         """Check that an address has places, and none in the shop's home city."""
         places = places_of(delivery) if self.rules.home_city else ()
         return bool(places) and not any(self._is_home(each.region) for each in places)
+
+    def _meanings(self, delivery: Delivery) -> tuple[Place, ...]:
+        """Return the places that an address names. One that is not served is no rival.
+
+        A name among unknown words counts only if it is a district near the shop.
+        """
+        reading = read_places(delivery.address)
+        places = reading.places
+        if not reading.is_certain:
+            near = self._local_in(delivery.address, Level.DISTRICT)
+            places = _inside(places, near) if places else self._home_village(delivery) or near
+        return places and (self._served((*places, *self._namesakes(reading))) or places)
+
+    def _only_place(self, delivery: Delivery) -> tuple[Place, ...]:
+        """Return the place of a bare street, if the shop delivers to no other."""
+        reading = read_places(delivery.address)
+        is_bare = not reading.unexplained and (
+            not reading.places or may_be_street(delivery.address)
+        )
+        if not is_bare or self._serves_everywhere or self._has_distant_pin(delivery):
+            return ()
+        listed = {place for entry in self.rules.served_places for place in find_places(entry)}
+        places = self._merged(sorted(listed)) if listed else ()
+        return places if len(places) == 1 and places[0].region.level >= Level.CITY else ()
+
+    @property
+    def _serves_everywhere(self) -> bool:
+        has_general_fee = self.rules.account or self.basic.flat_fee or self.basic.tiers
+        return bool(has_general_fee) and not self.rules.area
+
+    def _is_local(self, place: Place) -> bool:
+        """Check for a place in the home city, or in one that the shop's rules single out."""
+        largest = Level.DISTRICT if self._serves_everywhere else Level.CITY
+        areas = (self.rules.area, *(zone.area for zone in self.rules.zones))
+        parts = (part for area in areas for at, part in area.by_level().items() if at >= largest)
+        is_listed = any(part.match_place(place) is Coverage.INSIDE for part in parts)
+        return is_listed or self._is_home(place.region)
+
+    def _local_in(self, text: str, level: Level) -> tuple[Place, ...]:
+        """Return the local regions of one level that a text names, whatever else it says."""
+        mentions = (each for each in read_address(text).mentions if not each.follows)
+        regions = (region for each in mentions for region in each.regions if region.level is level)
+        return tuple(filter(self._is_local, map(Place, dict.fromkeys(regions))))
+
+    def _served(self, places: Iterable[Place]) -> tuple[Place, ...]:
+        return tuple(each for each in dict.fromkeys(places) if self._may_serve(each))
 
     def _home_village(self, delivery: Delivery) -> tuple[Place, ...]:
         """Return the village of the home city that an address names, if it names no other place.
@@ -160,7 +247,7 @@ class RegionChooser:
             return ()
         village = found[0].region
         namesakes = villages_with_shared_names().get(name_key(village.name), ())
-        return () if any(e != village and self._may_serve(e) for e in namesakes) else found
+        return () if any(e != village and self._may_serve(Place(e)) for e in namesakes) else found
 
     def _only_served_city(self) -> tuple[Place, ...]:
         """Return the city, with its regency, in which all of the shop's places lie."""
@@ -168,9 +255,9 @@ class RegionChooser:
         cities = {place.region.ancestor(Level.CITY) for place in served}
         return tuple(map(Place, cities)) if len({city.bare_name for city in cities}) == 1 else ()
 
-    def _may_serve(self, region: Region) -> bool:
+    def _may_serve(self, place: Place) -> bool:
         try:
-            route_to([Place(region)], self.rules, self.basic)
+            route_to([place], self.rules, self.basic)
         except OutsideDeliveryArea:
             return False
         except PlaceUnclear:
@@ -181,8 +268,7 @@ class RegionChooser:
         """List what else an address may mean in this shop. Its own city's name means that city."""
         if any(place in self._homes() for place in reading.places):
             return []
-        at_home = [place for place in reading.local_namesakes if self._is_home(place.region)]
-        return [*reading.namesakes, *at_home]
+        return [*reading.namesakes, *filter(self._is_local, reading.local_namesakes)]
 
     def _in_one_of(
         self, delivery: Delivery, places: Sequence[Place], rivals: Sequence[Place]
@@ -257,6 +343,10 @@ def _has_own_name(place: Place) -> bool:
     """Check that a place is no part of a city with that city's name, which is easily said twice."""
     city = place.region.ancestor(Level.CITY)
     return place.region == city or name_key(place.region.name) != name_key(city.bare_name)
+
+
+def _inside(places: Sequence[Place], around: Sequence[Place]) -> tuple[Place, ...]:
+    return tuple(e for e in places if any(each.region.contains(e.region) for each in around))
 
 
 def _within(text: str, places: Sequence[Place]) -> tuple[Place, ...]:

@@ -248,7 +248,8 @@ def _result_lookup(
     if rates := data.get("rates"):
         place = args.get("place") or args.get("address") or "their pin or address"
         shown = {"shipping_to": place, "rates": rates}
-        return Lookup(shown=shown, known=TurnFacts(amounts=known.amounts))
+        fees = TurnFacts(amounts=known.amounts)
+        return Lookup(shown=shown, known=fees, region_code=data.get("region_code", ""))
 
     if data.get("if_approved"):
         shown = {key: data[key] for key in ("order", "if_approved")}
