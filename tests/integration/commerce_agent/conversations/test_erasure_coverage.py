@@ -186,6 +186,7 @@ class Shop:
             tracking=word,
             terms={"earlier_parcels": {word: {"amount": 0}}},
             requested={"request": {"words": word}, "at": utc_now().isoformat()},
+            open_lines=[{"words": word, "candidates": []}],
             called_off=reason | {"at": utc_now().isoformat()},
             write_offs=[reason | {"kind": "waived", "amount": 0, "at": utc_now().isoformat()}],
             adjustments={"discount": reason, "shipping_fee": reason | {"amount": 0}},

@@ -134,7 +134,7 @@ async def test_no_word_overrules_the_checking_model_or_becomes_the_note(text) ->
                 "methods": (PaymentMethod.QRIS, PaymentMethod.BANK_TRANSFER),
             },
         ),
-        ("hajar", {"asked": LATER, "history": chat_with(("staff", "ganti L ya"))}),
+        ("hajar", {"asked": LATER, "history": chat_with(("staff", "jadi 45rb ya"))}),
         ("hajar", {"asked": replace(ASKED, at=AT + timedelta(seconds=9))}),
     ],
 )

@@ -29,7 +29,7 @@ def search(*queries):
 
 
 def add_clear_lines(messages, *then):
-    lines = [line for line in results(messages)[0]["list"] if line["match"] == "one"]
+    lines = [line for line in results(messages)[-1]["list"] if line["match"] == "one"]
     codes = [line["products"][0]["variants"][0]["code"] for line in lines]
     return asks(("add_to_order", {"items": [{"product": c, "quantity": 2} for c in codes]}), *then)
 

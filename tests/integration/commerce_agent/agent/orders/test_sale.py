@@ -76,13 +76,13 @@ async def test_a_changed_price_is_told_and_asked_again(open_shop: OpenShop) -> N
         assert (placed["status"], placed["total"]) == ("confirmed", 55_000)
 
 
-async def test_a_late_yes_counts_for_nothing_however_often_the_model_confirms(
+async def test_a_lapsed_yes_counts_for_nothing_however_often_the_model_confirms(
     open_shop: OpenShop,
 ) -> None:
     confirm = ("confirm_order", {})
     async with open_shop(a_sale(asks(confirm, confirm), says("Masih mau, Kak?"))) as chat_env:
         await recap_sent(chat_env)
-        await chat_env.db.jump(31 * 60)
+        await chat_env.db.execute("UPDATE orders SET shown_at = shown_at - interval '73 hours'")
         again = "\n".join(await ask(chat_env, "ya"))
         assert "Balas *YA*" in again
         assert (await order(chat_env))["status"] == "draft"

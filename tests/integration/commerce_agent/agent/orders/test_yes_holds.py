@@ -202,14 +202,20 @@ async def test_next_mornings_yes_holds_if_the_checking_model_agrees(chat, text, 
     assert (await chat.status(), last_check(chat)["delay"]) == ("confirmed", "about 14 h")
 
 
-@pytest.mark.parametrize(
-    ("minutes", "verdicts"),
-    [pytest.param(31, ["?"], marks=pytest.mark.quick), (24 * 60 + 1, [YES])],
-)
-async def test_a_late_yes_without_a_verdict_or_after_a_day_is_asked_again(chat, minutes, verdicts):
+@pytest.mark.parametrize(("hours", "verdict"), [(1, "?"), (30, "?"), (60, YES)])
+async def test_a_plain_yes_to_the_last_message_holds_for_days(chat, hours, verdict):
     await recap(chat)
-    await chat.wait(minutes=minutes)
-    chat.model.verdicts(*verdicts)
+    await chat.wait(hours=hours)
+    chat.model.verdicts(verdict)
+    await chat.say("ya")
+    assert await chat.status() == "confirmed"
+
+
+@pytest.mark.quick
+async def test_a_yes_after_three_days_is_asked_again(chat):
+    await recap(chat)
+    await chat.wait(hours=73)
+    chat.model.verdicts(YES)
     assert "Ringkasan" in await chat.say("ya")
     assert await chat.status() == "draft"
     await chat.say("ya")
@@ -262,7 +268,7 @@ async def test_an_unpaid_pick_up_is_kept_until_its_time(chat):
 @pytest.mark.parametrize(
     ("text", "answers"), [("ya", []), ("ya, tunai", [asks(quote(payment="cash"))])]
 )
-async def test_a_yes_that_quotes_the_recap_does_not_hold_after_staff_wrote(chat, text, answers):
+async def test_a_yes_that_quotes_the_recap_needs_a_verdict_after_staff_wrote(chat, text, answers):
     env = chat.chat_env
     await recap(chat)
     where = (env.tenant, await env.conversation_id())
@@ -274,6 +280,31 @@ async def test_a_yes_that_quotes_the_recap_does_not_hold_after_staff_wrote(chat,
 
 
 @pytest.mark.quick
+@pytest.mark.parametrize(
+    ("staff", "verdict", "status"),
+    [
+        ("garansi 6 bulan kak, tahan 3 hari", YES, "confirmed"),
+        ("betul, totalnya Rp50.000", YES, "confirmed"),
+        pytest.param("boleh 45rb aja", YES, "draft", marks=pytest.mark.quick),
+        ("halal kak", "?", "draft"),
+    ],
+)
+async def test_a_yes_after_staff_holds_if_they_changed_no_term(chat, staff, verdict, status):
+    env = chat.chat_env
+    await recap(chat)
+    where = (env.tenant, await env.conversation_id())
+    await env.people.send_as_staff(*where, staff, actor="Ani")
+    await env.people.return_to_ai(*where, actor="Ani")
+    await chat.deliver()
+    chat.model.verdicts(verdict)
+
+    await chat.say(
+        "oke jadi", asks(("confirm_order", {"reply": ""})), *["[[order]]"][: status == "draft"]
+    )
+
+    assert (await chat.status(), last_check(chat)["staff"]) == (status, staff)
+
+
 async def test_a_thumbs_up_on_the_recap_places_the_order_once(chat):
     await recap(chat)
     hooks = chat.chat_env.hooks

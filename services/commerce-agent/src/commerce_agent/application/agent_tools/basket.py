@@ -3,6 +3,7 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
+from functools import partial
 from typing import Any, Final
 from zoneinfo import ZoneInfo
 
@@ -11,6 +12,7 @@ from commerce_agent.application.agent_tools.basket_lines import WantedChange
 from commerce_agent.application.agent_tools.basket_sources import BasketSources
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, refusal
 from commerce_agent.application.agent_tools.customer_orders import customer_may
+from commerce_agent.application.agent_tools.open_lines import OpenLines
 from commerce_agent.application.agent_tools.order_requests import needs_staff
 from commerce_agent.application.agent_tools.orders import OrderTools
 from commerce_agent.application.services.orders.correction_pricing import unpriced_order
@@ -60,6 +62,7 @@ class BasketTool:
 
     orders: OrderTools
     sources: BasketSources
+    open_lines: OpenLines
 
     async def __call__(
         self,
@@ -68,6 +71,7 @@ class BasketTool:
         items: Sequence[WantedChange] = (),
         repeat: str | None = None,
         new_order: bool = False,
+        open: Sequence[str] | None = None,
         **details: Any,
     ) -> ToolOutcome | None:
         """Set goods and ``details`` of the basket, and open one if there is none.
@@ -90,18 +94,27 @@ class BasketTool:
             filled = await self.sources.repeat(context, repeat)
             return await self._go_on(context, filled, **details) if details else filled
 
-        if basket is not None:
-            return await self.orders.quote_total(context, basket=basket, items=items, **details)
-        if not any(item.quantity != 0 for item in items):
+        if basket is None and not any(item.quantity != 0 for item in items):
             raise EmptyBasket
-
         if unpaid:
             await self._reopen(context, unpaid, items, details)
-            return await self.orders.quote_total(context, items=items, **details)
+            basket = await self.orders.customer_orders.basket(context)
+        if items:
+            basket = await self.orders.change_lines(context, basket, items)
+        assert basket is not None
+        finish = partial(self._finish, details, has_items=bool(items) or open is not None)
+        return await self.open_lines.settle(context, basket, open, finish)
 
-        basket = await self.orders.change_lines(context, None, items)
-        opened = order_results.basket(context, basket)
-        return await self._go_on(context, opened, basket=basket, **details) if details else opened
+    async def _finish(
+        self, details: Mapping[str, Any], context: AgentContext, basket: Order, *, has_items: bool
+    ) -> ToolOutcome | None:
+        """Apply the details, and show the basket or its recap."""
+        if not has_items:
+            return await self.orders.quote_total(context, basket=basket, **details)
+        saved = order_results.basket(context, basket)
+        if not (basket.lines and (details or basket.delivery)):
+            return saved
+        return await self._go_on(context, saved, basket=basket, is_changed=True, **details)
 
     async def _go_on(
         self, context: AgentContext, opened: ToolOutcome, **fields: Any

@@ -10,7 +10,12 @@ from typing import Any
 from commerce_agent.application.agent_tools.basket_lines import options_data, surcharge_facts
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
 from commerce_agent.application.agent_tools.prices import derived_prices, offered_price, terms_data
-from commerce_agent.application.agent_tools.products.shopping_list import ListLine, list_data
+from commerce_agent.application.agent_tools.products.shopping_list import (
+    LISTED,
+    ListLine,
+    list_data,
+    orderable_lines,
+)
 from commerce_agent.application.agent_tools.products.variants import (
     Interest,
     stock_data,
@@ -195,7 +200,7 @@ class CatalogueTools:
         rows = {row.id: replace(row, description=_cut(row, _MAX_SUMMARY_LENGTH)) for row in priced}
         outcome = _outcome(context, list_data(context, lines, rows), list(rows.values()))
         not_found = [line.query for line in lines if not line.shown]
-        details = {"not_found": not_found} if not_found else {}
+        details = {LISTED: orderable_lines(lines), "not_found": not_found}
         return replace(outcome, kind=CallOutcome.done_if(rows), details=details)
 
     async def _row(self, context: AgentContext, product: str) -> ProductRow:

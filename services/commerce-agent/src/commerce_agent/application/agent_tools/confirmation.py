@@ -38,8 +38,10 @@ from commerce_agent.domain.services.intents.payment_words import (
     names_other_method,
     without_method,
 )
+from commerce_agent.domain.services.reply_check.claims import find_claims
 from commerce_agent.domain.services.text.message_text import without_quote
 from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.domain.value_objects.replies import FactKind
 from shared.kernel.errors import Conflict
 
 DECLINED: Final = "declined"
@@ -108,9 +110,7 @@ def _without_receipts(
 def is_plain_answer(turn: Turn, heard: Sequence[CustomerMessageStep]) -> bool:
     """Check for a plain yes to a recap that has not lapsed, also beside its receipts."""
     asked = turn.asked
-    if asked is None or has_lapsed(asked, turn.history, turn.now):
-        return False
-    if _staff_answers(asked, turn.history):
+    if asked is None or has_lapsed(asked, turn.now) or _staff_text(asked, turn.history):
         return False
     return confirmed_recap(asked, _without_receipts(asked, turn.background, heard)) is not None
 
@@ -131,22 +131,19 @@ def replies_to_recap(asked: PendingRecap, heard: Sequence[CustomerMessageStep]) 
     return may_answer(asked, heard) and (names_code or asked.is_answered_by(heard))
 
 
-def has_staff_written_since(asked: PendingRecap, history: Sequence[HistoryMessage]) -> bool:
-    """Check for a staff message after the recap. It may have asked or agreed anything."""
-    return any(message.by == "staff" and message.at > asked.at for message in history)
+def _staff_text(asked: PendingRecap, history: Sequence[HistoryMessage]) -> str:
+    """Return what staff have written since the recap. It may have asked or agreed anything.
 
-
-def _staff_answers(asked: PendingRecap, history: Sequence[HistoryMessage]) -> str:
-    """Return what staff have answered the AI since the recap was last shown in full."""
+    The AI may ask to go on in the reply that passes on their answer, so that counts from the recap.
+    """
     shown_at = asked.shown_at or asked.at
-    return "\n".join(each.text for each in history if each.answers_ai and each.at > shown_at)
+    of_staff = (each for each in history if each.by == "staff")
+    return "\n".join(e.text for e in of_staff if e.at > (shown_at if e.answers_ai else asked.at))
 
 
-def has_lapsed(asked: PendingRecap, history: Sequence[HistoryMessage], now: datetime) -> bool:
+def has_lapsed(asked: PendingRecap, now: datetime) -> bool:
     """Check that no yes holds for this recap any more, so that it must be shown again."""
-    is_too_old = now - (asked.shown_at or asked.at) > MAX_RECAP_AGE
-    without_answers = [message for message in history if not message.answers_ai]
-    return is_too_old or has_staff_written_since(asked, without_answers)
+    return now - (asked.shown_at or asked.at) > MAX_RECAP_AGE
 
 
 def _is_late(asked: PendingRecap, now: datetime) -> bool:
@@ -240,7 +237,7 @@ class ProposedConsent:
         _require_no_veto(context, order.payment_method, quote)
         words = _without_receipts(asked, context.background, context.heard)
         heard = [_confirm_tap_as_code(asked, each) for each in words]
-        if has_lapsed(asked, context.history, context.now) or not may_answer(asked, heard):
+        if has_lapsed(asked, context.now) or not may_answer(asked, heard):
             raise AnswersSomethingElse
         recap = unsent_recap(context.blocks)
         if order.shown is None or (recap and not covers(asked, recap)):
@@ -249,11 +246,10 @@ class ProposedConsent:
         is_open = replies_to_recap(asked, heard)
         since = "" if is_open else last_reply(context.history)
         unusual = _unusual(context, asked, order)
-        verdict = await context.ask_consent(
-            recap_text(order, (), context.language), since, text, **unusual
-        )
-        if answers := _staff_answers(asked, context.history):
-            _require_same_terms(answers, verdict)
+        shown = recap_text(order, (), context.language)
+        verdict = await context.ask_consent(shown, since, text, **unusual)
+        if staff_text := _staff_text(asked, context.history):
+            _require_same_terms(staff_text, shown, verdict, order.currency)
         if verdict is Consent.NO and recap:
             raise NotAgreed("Not placed: this is no yes. Answer them, and end with the block.")
         if verdict is Consent.NO:
@@ -262,9 +258,8 @@ class ProposedConsent:
                 " to pay or any other change, call update_basket. Otherwise answer what they said.",
                 reason=DECLINED,
             )
-        is_prompt = is_open and not _is_late(asked, context.now)
         if verdict is Consent.YES or (
-            is_prompt and is_yes_with_details(asked, text, order.payment_method)
+            is_open and is_yes_with_details(asked, text, order.payment_method)
         ):
             return ", ".join(
                 each
@@ -280,24 +275,29 @@ class ProposedConsent:
         raise UnclearConsent
 
 
-def _require_same_terms(staff_answers: str, verdict: Consent) -> None:
-    """Raise `NotAgreed` unless it is sure that the answers of staff left the recap as it is."""
+def _require_same_terms(staff_text: str, recap: str, verdict: Consent, currency: str) -> None:
+    """Raise `NotAgreed` unless it is sure that the messages of staff left the recap as it is."""
     if verdict is Consent.NO:
         raise NotAgreed(
             "Not placed: this is no yes to the recap as it stands. If staff changed a price or a"
             " fee, give that to propose_deal. Make any other change, or answer the customer.",
             reason=DECLINED,
         )
-    # A number may be a price, so no verdict is enough.
-    if verdict is Consent.UNSURE or any(map(str.isdigit, staff_answers)):
+    # Another amount may be the price that she agrees to, so no verdict is enough.
+    if verdict is Consent.UNSURE or _amounts(staff_text, currency) - _amounts(recap, currency):
         raise AnswersSomethingElse
+
+
+def _amounts(text: str, currency: str) -> set[str]:
+    claims = find_claims(text, currency=currency)
+    return {claim.value for claim in claims if claim.kind is FactKind.AMOUNT}
 
 
 def _unusual(context: AgentContext, asked: PendingRecap, order: Order) -> dict[str, str]:
     """Describe a long pause, and what the recap has gained since the customer read it."""
     unusual = {}
-    if answers := _staff_answers(asked, context.history):
-        unusual["staff"] = answers
+    if staff_text := _staff_text(asked, context.history):
+        unusual["staff"] = staff_text
     if _is_late(asked, context.now):
         hours = (context.now - asked.at) / timedelta(hours=1)
         unusual["delay"] = f"about {hours:.0f} h"
@@ -321,9 +321,7 @@ def plain_yes_line(context: AgentContext, asked: PendingRecap, order: Order) -> 
     """Return the line that asks for a plain yes, or ``None`` if the recap must be shown again."""
     is_current = order.asked_in is not None and order.recap == asked.question.recap
     is_fresh = order.shown_at is not None and context.now - order.shown_at <= RECAP_TTL
-    if not (is_current and is_fresh) or has_staff_written_since(asked, context.history):
-        return None
-    if _staff_answers(asked, context.history):
+    if not (is_current and is_fresh) or _staff_text(asked, context.history):
         return None
     text = PLAIN_YES_LINES[language_of(context.language, None)]
     buttons = recap_buttons(asked.question, context.language)

@@ -1,6 +1,6 @@
 """The context passed to every tool call, and the types that tools return."""
 
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
@@ -58,6 +58,8 @@ AskConsent: TypeAlias = Callable[..., Awaitable[Consent]]
 Keywords say what is unusual about them."""
 AskCancellation: TypeAlias = Callable[[str, str, str], Awaitable[Consent]]
 """Takes an order's text, the shop's last reply and the customer's unanswered words."""
+AskDropped: TypeAlias = Callable[[str, str, str], Awaitable[Consent]]
+"""Takes an open line's words, the shop's last reply and the customer's unanswered words."""
 AskSafety: TypeAlias = Callable[[str, str], Awaitable[Consent]]
 """Takes the customer's earlier messages and the unanswered ones."""
 AskSilence: TypeAlias = Callable[[], Awaitable[Consent]]
@@ -131,11 +133,14 @@ class AgentContext:
     ask_consent: AskConsent = always_unsure
     """Calls a model and writes to the journal, so it must not run inside a transaction."""
     ask_cancellation: AskCancellation = always_unsure
+    ask_dropped: AskDropped = always_unsure
     ask_safety: AskSafety = always_unsure
     ask_silence: AskSilence = always_unsure
     """Like `ask_consent`, these must not run inside a transaction."""
     requested_tools: frozenset[str] = frozenset()
     """The tools that this turn has called, or is about to call."""
+    listed: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    """The ids of the products found for each line of a list, until the basket has taken it."""
     is_foreign: bool = False
     """True if the customer writes in another language than the shop."""
     has_checking_model: bool = False

@@ -162,6 +162,8 @@ BASKET_BLOCK = "order"
 """The name of the basket's block. Its contents, recap and removal replace each other."""
 NEEDS_DELIVERY: Final = "needs_delivery"
 """The detail of a basket whose block does not ask for the delivery that it lacks."""
+HAS_OPEN_LINES: Final = "has_open_lines"
+"""The detail of a basket about whose open lines the reply must ask."""
 LEFT_OUT: Final = "left_out"
 """The name of the block that lists the goods which a filled basket lacks."""
 SHIPPING_BLOCK: Final = "shipping"
@@ -178,6 +180,8 @@ def basket(context: AgentContext, order: Order) -> ToolOutcome:
         Block(name=BASKET_BLOCK, text=_basket_text(context, order) if order.lines else ""),
         state=ConversationState.ORDERING if order.lines else ConversationState.BROWSING,
     )
+    if order.open_lines:
+        return replace(outcome, details={HAS_OPEN_LINES: True})
     if order.lines and not (order.delivery or context.last_delivery):
         return replace(outcome, details={NEEDS_DELIVERY: True})
     return outcome
@@ -353,7 +357,7 @@ def several_orders(context: AgentContext, orders: Sequence[Order]) -> ToolOutcom
 def _basket_text(context: AgentContext, order: Order) -> str:
     """Format the basket. Until it has a destination, offer the customer's last address."""
     text = basket_text(order, context.language)
-    if order.delivery is None and context.last_delivery is not None:
+    if order.delivery is None and context.last_delivery is not None and not order.open_lines:
         return f"{text}\n\n{last_address_text(context.last_delivery, context.language)}"
     return text
 
@@ -401,6 +405,8 @@ def order_data(context: AgentContext, order: Order) -> dict[str, Any]:
     }
     if order.replaces_number:
         card["replaces"] = order.replaces_number
+    if order.open_lines:
+        card["open"] = [line.words for line in order.open_lines]
     if order.number:
         card |= {"number": order.number, "status": order.customer_status.value}
     if order.ready is not None:

@@ -84,6 +84,7 @@ from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.corrections import ItemChange
 from commerce_agent.domain.value_objects.orders.deals import DealWaiting
+from commerce_agent.domain.value_objects.orders.open_line import LineOpen
 from commerce_agent.domain.value_objects.orders.stages import Action
 from commerce_agent.domain.value_objects.questions import CancelQuestion
 from shared.kernel.errors import Conflict
@@ -154,6 +155,7 @@ class OrderTools:
         *,
         basket: Order | None = None,
         items: Sequence[WantedChange] = (),
+        is_changed: bool = False,
         delivery: str | None = None,
         address: str | None = None,
         region: str | None = None,
@@ -199,7 +201,7 @@ class OrderTools:
             )
         if voucher and (error := await self._vouchers.set_code(context, draft, voucher)):
             return error
-        if (voucher or items) and destination is None:  # the recap needs the delivery
+        if (voucher or items or is_changed) and destination is None:  # the recap needs the delivery
             return order_results.basket(context, await self._draft(context))
         if details.is_time_unclear:
             return shipping_results.time_unclear(context, draft)
@@ -385,6 +387,8 @@ class OrderTools:
             await show()
         except BelowMinimum as error:
             return order_results.below_minimum(context, await self._draft(context), error)
+        except LineOpen:
+            return order_results.basket(context, await self._draft(context))
         except DealWaiting:
             return waiting_for_staff(context, await self._draft(context))
         return None

@@ -17,6 +17,7 @@ from commerce_agent.application.agent_tools.context import AgentContext, ToolOut
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
 from commerce_agent.application.agent_tools.products.shopping_list import MAX_LIST_PRODUCTS
 from commerce_agent.application.agent_tools.products.variants import Interest
+from commerce_agent.application.ports.catalogue import CatalogueSearch
 from commerce_agent.application.queries.product_queries import ProductQueries, for_sale
 from commerce_agent.application.services.knowledge.prompt_passages import best_passages
 from commerce_agent.application.services.knowledge.search import KnowledgeSearch
@@ -24,14 +25,20 @@ from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return
+from commerce_agent.domain.services.search.query_terms import words_of
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.replies import NO_FACTS, TurnFacts
 
 SALE_OVERVIEW: Final = "sale_overview"
 """The name of the executor. The runner calls it; it is not a tool."""
 
+NAMED_GOODS: Final = "named_goods"
+"""The detail with the goods that the customer names and that the prompt does not show."""
+
 MAX_EARLIER_PRODUCTS: Final = 10
 _MAX_CANDIDATES: Final = MAX_LIST_PRODUCTS + 20
+_MAX_NAMED_GOODS: Final = 5
+"""A longer list has lines that only a model can read, so the model searches for all of it."""
 _RECENT_MESSAGES: Final = 8
 _TOPIC_MESSAGES: Final = 2
 
@@ -45,6 +52,7 @@ class SaleOverview:
     price_lists: PriceListService | None = None
     uow: UnitOfWorkFactory | None = None
     knowledge: KnowledgeSearch | None = None
+    search: CatalogueSearch | None = None
 
     async def __call__(self, context: AgentContext) -> ToolOutcome:
         basket = None
@@ -68,7 +76,16 @@ class SaleOverview:
             known=reduce(or_, (each.known for each in parts), NO_FACTS),
             handles=tuple(handle for each in parts for handle in each.handles),
             passages=knowledge.passages,
+            details={NAMED_GOODS: await self._named_goods(context, products.known)},
         )
+
+    async def _named_goods(self, context: AgentContext, shown: TurnFacts) -> list[str]:
+        if self.search is None or context.background.catalogue or context.agreed:
+            return []
+        named = await self.search.named_goods(context.tenant_id, context.said)
+        names = [set(words_of(f"{each.name} {each.variant}")) for each in shown.products]
+        new = [each for each in named if not any(name >= set(each.split()) for name in names)]
+        return new if len(new) <= _MAX_NAMED_GOODS else []
 
     async def _knowledge(self, context: AgentContext, basket: Order | None) -> ToolOutcome:
         """Give the facts of small knowledge, which the system text has, or the best passages."""

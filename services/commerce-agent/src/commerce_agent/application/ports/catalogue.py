@@ -17,6 +17,9 @@ from shared.kernel.errors import Conflict
 from shared.kernel.exact import Exact
 from shared.kernel.ids import TenantId
 
+LARGE_CATALOGUE = 100
+"""The number of products from which code searches before it calls the model."""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SearchResult:
@@ -58,6 +61,10 @@ class CatalogueSearch(Protocol):
         self, tenant_id: TenantId, *, category: str | None = None, limit: int
     ) -> SearchResult:
         """List the products in an order that sales, stock and new products do not change."""
+        ...
+
+    async def named_goods(self, tenant_id: TenantId, text: str) -> list[str]:
+        """List the parts of a customer's text that are made of words of a `LARGE_CATALOGUE`."""
         ...
 
     async def names_product(

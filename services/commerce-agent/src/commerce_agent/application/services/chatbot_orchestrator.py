@@ -16,6 +16,7 @@ from commerce_agent.application.agent_tools.delivery import DeliveryTools
 from commerce_agent.application.agent_tools.destination import DeliveryResolver
 from commerce_agent.application.agent_tools.helpdesk import HandOverTools, HelpdeskTools
 from commerce_agent.application.agent_tools.knowledge import KnowledgeTools
+from commerce_agent.application.agent_tools.open_lines import OpenLines
 from commerce_agent.application.agent_tools.order_changes import OrderChangeTool
 from commerce_agent.application.agent_tools.order_requests import OrderRequestTools
 from commerce_agent.application.agent_tools.order_results import CURRENT_ORDERS, CurrentOrders
@@ -110,6 +111,7 @@ class ChatbotOrchestrator:
         self._payments = PaymentTools(payments, customer_orders, self._orders.show_recap)
         self._deals = DealTools(DealService(orders.uow), customer_orders, products)
         self._sources = BasketSources(orders, customer_orders)
+        self._open_lines = OpenLines(orders, search)
         self._current_orders = CurrentOrders(customer_orders.orders)
         self._overview = SaleOverview(
             customer_orders,
@@ -117,6 +119,7 @@ class ChatbotOrchestrator:
             price_lists,
             orders.uow,
             knowledge.search if knowledge else None,
+            search,
         )
         self._helpdesk = HelpdeskTools(labels=labels, tickets=tickets)
         self._hand_over = HandOverTools(conversations)
@@ -157,7 +160,7 @@ class ChatbotOrchestrator:
             "create_ticket": self._helpdesk.create_ticket,
             "get_ticket_status": self._helpdesk.get_ticket_status,
             "add_to_order": self._orders.add_to_order,
-            "update_basket": BasketTool(self._orders, self._sources),
+            "update_basket": BasketTool(self._orders, self._sources, self._open_lines),
             "confirm_order": self._orders.confirm_order,
             "cancel_order": self._orders.cancel_order,
             "change_order": OrderChangeTool(self._orders, self._sources, self._requests),

@@ -17,6 +17,7 @@ from langgraph.types import Command
 
 from commerce_agent.application.agent_tools.context import ToolExecutor, ToolOutcome
 from commerce_agent.application.agent_tools.order_results import CURRENT_ORDERS
+from commerce_agent.application.agent_tools.sale_overview import NAMED_GOODS
 from commerce_agent.application.ports.turns.shop_agent import (
     AgentOutcome,
     Block,
@@ -161,6 +162,7 @@ class _AgentRun:
         checker = CheckingModel(turn, journal, llm, caller)
         self._is_checked = checker.is_on()
         config = llm.models.get(turn.llm_config_name)
+        self._is_offline = bool(config and config.provider.is_offline)  # its calls cost nothing
         self._calls = ToolCalls(
             turn,
             journal,
@@ -170,6 +172,7 @@ class _AgentRun:
             sees_images=bool(config and config.sees_images),
             ask_consent=partial(checker.consent, left=self._time_left),
             ask_cancellation=partial(checker.cancellation, left=self._time_left),
+            ask_dropped=partial(checker.dropped, left=self._time_left),
             ask_safety=partial(checker.safety, left=self._time_left),
             ask_silence=partial(checker.silence, left=self._time_left),
         )
@@ -231,6 +234,7 @@ class _AgentRun:
             language=self._language,
             is_too_long=self._is_too_long,
             has_checking_model=self._is_checked,
+            named_goods=() if self._is_offline else self._overview.details.get(NAMED_GOODS, ()),
         )
 
     async def _run_tool(self, response: ModelResponseStep, call: int, request: ToolRequest) -> None:

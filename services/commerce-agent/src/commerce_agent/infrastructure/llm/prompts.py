@@ -10,7 +10,7 @@ from commerce_agent.application.ports.turns.background import PromptPassage
 from commerce_agent.application.ports.turns.shop_agent import ShopInfo, Turn
 from commerce_agent.domain.services.text.untrusted import neutralize
 
-PROMPT_VERSION: Final = "shop-agent-13"
+PROMPT_VERSION: Final = "shop-agent-14"
 
 _LANGUAGE_NAMES: Final = {"id": "Indonesian (Bahasa Indonesia)", "en": "English"}
 
@@ -26,15 +26,15 @@ that they list; for more, send the price list.
 5. A result's "block" is text for the customer. It follows your reply, or stands where you put \
 its mark, such as [[order]], on its own line. Repeat none of it. A "confirmed" order is placed \
 and not fully paid.
-6. Search in one call for all products that you do not know. If variant or quantity is unclear, \
-ask with numbered choices. Ask only for required options.
-7. Only update_basket takes an order: call it as soon as they name goods, with all that they have \
-said of the delivery. Without pick-up or an address, a `reply` of only "[[order]]" shows the \
-basket and asks which; with words, ask it yourself. Do not ask how they will pay.
+6. Search in one call for all products that you do not know. Never ask what they have told you. If \
+variant, quantity or a required option is unclear, ask with numbered choices.
+7. Only update_basket takes an order: call it as soon as they name goods, with the unclear ones as \
+`open` and all that they have said of the delivery. While a line is open, ask only about it. \
+Otherwise a `reply` of only "[[order]]" shows the recap, or the basket and asks for the delivery; \
+with words, ask for it yourself. Do not ask how they will pay.
 8. If your last call takes `reply`, give your message there. If you then see results, it was \
 not sent.
-9. A recap stands alone: its `reply` is only "[[order]]", unless you must answer something else. \
-Ask nothing after it. After a side question do not repeat it: end with "Lanjut pesan?" \
+9. Ask nothing after a recap. After a side question do not repeat it: end with "Lanjut pesan?" \
 or "Shall I place the order?", unless they want to wait.
 10. Totals apply listed prices and shipping rules, but no bundle or promotion that only \
 a text of the shop states. If the basket earns one and has no deal, call propose_deal with its \

@@ -16,6 +16,7 @@ from commerce_agent.application.agent_tools.context import (
     AgentContext,
     AskCancellation,
     AskConsent,
+    AskDropped,
     AskSafety,
     AskSilence,
     ErrorResult,
@@ -99,10 +100,12 @@ class ToolCalls:
         ask_safety: AskSafety = always_unsure,
         ask_silence: AskSilence = always_unsure,
         sees_images: bool = False,
+        ask_dropped: AskDropped = always_unsure,
     ) -> None:
         self._sees_images = sees_images
         self._ask_consent = ask_consent
         self._ask_cancellation = ask_cancellation
+        self._ask_dropped = ask_dropped
         self._ask_safety = ask_safety
         self._ask_silence = ask_silence
         self._has_checking_model = has_checking_model
@@ -126,10 +129,14 @@ class ToolCalls:
 
     @property
     def schemas(self) -> list[dict[str, Any]]:
-        """The schemas of the tools on offer, which are the same for all of the shop's customers."""
+        """The schemas of the tools on offer."""
         shop = self._turn.shop
-        is_large = self._turn.background.has_large_knowledge
-        settings = ToolSettings.of(shop, has_large_knowledge=is_large)
+        background = self._turn.background
+        settings = ToolSettings.of(
+            shop,
+            has_large_knowledge=background.has_large_knowledge,
+            has_orders=background.may_have_orders or self._handles.has_orders,
+        )
         return schemas_with(self._tools, shop.custom_tools, settings)
 
     async def read_overview(self) -> ToolOutcome:
@@ -298,9 +305,11 @@ class ToolCalls:
             storefront_url=turn.shop.storefront_url,
             ask_consent=self._ask_consent,
             ask_cancellation=self._ask_cancellation,
+            ask_dropped=self._ask_dropped,
             ask_safety=self._ask_safety,
             ask_silence=self._ask_silence,
             requested_tools=view.requested_tools(self._journal.steps),
+            listed=view.listed_lines(steps),
             has_checking_model=self._has_checking_model,
             blocks=view.reply_blocks(self._journal.steps, turn.history),
             parting_words=change.parting_words,

@@ -13,8 +13,11 @@ from offline_model.turn import next_step
 from shared.compat.tools import REMOVED_TOOLS, offered_call
 
 _BASKET: Final = REMOVED_TOOLS[QUOTE]
-_RUN_WITHOUT_OFFER: Final = (ADD, "search_knowledge")
-"""The offline model cannot work out a total, nor read the knowledge in its prompt."""
+_RUN_WITHOUT_OFFER: Final = (
+    *(ADD, "search_knowledge", "change_order", "request_return", "get_order_status"),
+    *("get_customer_orders", "initiate_payment", "check_payment_status"),
+)
+"""The offline model cannot work out a total, nor read the knowledge and orders in its prompt."""
 _ERRORS_OF_RECAP: Final = ("order_incomplete", "not_their_words", "out_of_stock")
 """``quote_total`` has changed the lines before it fails with one of these, or with a block."""
 
@@ -28,8 +31,8 @@ def next_offered_step(dialogue: Dialogue, offered: Collection[str]) -> tuple[Seq
     for result in dialogue.results:
         results += _as_old_results(result, tuple(results))
 
-    old_names = [name for name, tool in REMOVED_TOOLS.items() if tool in offered]
-    tools = [*offered, *old_names, *_RUN_WITHOUT_OFFER]
+    tools = [*offered, *_RUN_WITHOUT_OFFER]
+    tools += [name for name, tool in REMOVED_TOOLS.items() if tool in tools]
     calls, text = next_step(replace(dialogue, results=tuple(results)), tools)
     return _as_offered_calls(calls), text
 

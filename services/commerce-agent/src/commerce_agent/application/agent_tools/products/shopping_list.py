@@ -19,10 +19,13 @@ from commerce_agent.domain.value_objects.ids import ProductId
 MAX_LIST_PRODUCTS: Final = 100
 """The lines share this many products. With `MAX_ROWS` variants each, a chat keeps all codes."""
 
+LISTED: Final = "listed"
+"""The detail of a search that `orderable_lines` gives."""
+
 _MAX_DESCRIBED: Final = 20
 _NOTE: Final = (
-    "If they are ordering, add all clear lines now, in one call. Then name every line that is"
-    " missing, short of stock or unclear, in one message. Never drop or replace a line silently."
+    "If they are ordering, add all clear lines now, in one call, with the unclear ones as `open`."
+    " Name every line that is missing, short of stock or unclear. Replace none unasked."
 )
 
 
@@ -50,6 +53,16 @@ class ListLine:
         if found.near:
             return cls(query, found, shown, "only similar")
         return cls(query, found, shown, "one" if found.total == 1 else "several")
+
+
+def orderable_lines(lines: Sequence[ListLine]) -> dict[str, list[str]]:
+    """Map each line that the shop can supply to the ids of the products that it may mean."""
+    return {
+        line.query: [str(row.id) for row in line.found.products]
+        for line in lines
+        if line.match in ("one", "several")
+        and any(variant.in_stock for row in line.shown for variant in row.variants)
+    }
 
 
 def list_data(

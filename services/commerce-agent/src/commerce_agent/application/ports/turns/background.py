@@ -79,6 +79,8 @@ class Background:
     more_follows: bool = False
     """The model has said that a further order follows the basket."""
     may_have_basket: bool = True
+    may_have_orders: bool = True
+    """False if the customer has never placed an order."""
     has_returns: bool = False
     may_lack_orders: bool = False
     """The shop was restored from a backup, and is not yet reviewed."""

@@ -9,8 +9,9 @@ from commerce_agent.domain.value_objects.ids import ReplyId
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.questions import OpenQuestion, Question
 
-MAX_RECAP_AGE: Final = timedelta(hours=24)
-"""The time for which a yes in the chat can place a recap's order."""
+MAX_RECAP_AGE: Final = timedelta(days=3)
+"""The time for which a yes in the chat can place a recap's order. It spans a weekend."""
+_REMEMBERED_FOR: Final = timedelta(hours=24)
 
 
 class Answer(Protocol):
@@ -78,9 +79,9 @@ def answered_question(
 
 
 def last_recap(questions: Sequence[SentQuestion], now: datetime) -> Question | None:
-    """Return the newest recap that the customer first received within `MAX_RECAP_AGE`."""
+    """Return the newest recap, if the customer can be expected to remember its terms."""
     recaps = [sent.question for sent in questions if isinstance(sent.question, Question)]
     if not recaps:
         return None
     shown_at = min(sent.at for sent in questions if sent.question == recaps[-1])
-    return recaps[-1] if now - shown_at <= MAX_RECAP_AGE else None
+    return recaps[-1] if now - shown_at <= _REMEMBERED_FOR else None

@@ -25,6 +25,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactor
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.customer_texts.deals import decision_line, go_on_line
+from commerce_agent.domain.services.customer_texts.open_lines import open_lines_question
 from commerce_agent.domain.services.customer_texts.orders import (
     basket_text,
     cancelled_text,
@@ -161,6 +162,8 @@ async def _end_needless_change(uow: UnitOfWork, conversation: Conversation, bask
 
 async def _send_recap(uow: UnitOfWork, conversation: Conversation, basket: Order) -> None:
     """Queue the recap with its open question, so that a yes confirms it. Raises `_NoRecap`."""
+    if basket.open_lines:
+        raise _NoRecap
     try:
         shown = await preview_order(uow, basket)
     except (Conflict, Invalid, NotFound) as error:
@@ -186,11 +189,10 @@ async def _send_basket(uow: UnitOfWork, conversation: Conversation, basket: Orde
     language = await language_for(uow, conversation)
     tenant = await uow.tenants.get(basket.tenant_id)
     needs_address = basket.delivery is None and tenant.selling.shipping.delivers
-    paragraphs = (
-        decision_line(basket, language),
-        basket_text(basket, language),
-        go_on_line(language, needs_address=needs_address),
-    )
+    question = go_on_line(language, needs_address=needs_address)
+    if basket.open_lines:
+        question = open_lines_question(language)
+    paragraphs = (decision_line(basket, language), basket_text(basket, language), question)
     await send_notice(uow, conversation, "\n\n".join(paragraphs), [])
     basket.drop_owed_recap()
     conversation.enter_state(ConversationState.ORDERING)

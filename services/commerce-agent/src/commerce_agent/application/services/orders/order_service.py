@@ -57,6 +57,7 @@ from commerce_agent.domain.value_objects.ids import (
 )
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.corrections import ItemChange
+from commerce_agent.domain.value_objects.orders.open_line import LineOpen, OpenLine
 from commerce_agent.domain.value_objects.orders.recap_content import RecapContent
 from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.payments import PaymentMethod
@@ -312,6 +313,16 @@ class OrderService:
             await uow.commit()
         return order
 
+    async def set_open_lines(
+        self, tenant_id: TenantId, order_id: OrderId, lines: Sequence[OpenLine], *, fence: EffectKey
+    ) -> Order:
+        """Replace the basket's open lines. Raises `OrderNotFound`, `OrderNotOpen`."""
+        async with self.uow(tenant_id, fence) as uow:
+            order = await uow.orders.get(order_id)
+            order.set_open_lines(lines)
+            await uow.commit()
+        return order
+
     async def set_payment_method(
         self,
         tenant_id: TenantId,
@@ -344,9 +355,13 @@ class OrderService:
             BelowMinimum: it has too few of a product.
             BadShippingRule, LocationNeeded, TooFar: the delivery fee cannot be calculated.
             DealWaiting: staff have yet to decide a deal.
+            LineOpen: it is for the chat, which gives an ``effect``, and a line is open.
         """
         async with self.uow(tenant_id, effect) as uow:
-            preview = await preview_order(uow, await uow.orders.get(order_id))
+            order = await uow.orders.get(order_id)
+            if effect and order.open_lines:
+                raise LineOpen
+            preview = await preview_order(uow, order)
             await uow.commit(journal_step_for(effect, preview))
         return preview
 

@@ -71,6 +71,12 @@ def payment_step(last: view.Exchange | None) -> ModelResponseStep | None:
     return _call("placed", PAY, reply="\n".join((strip_placeholders(reply), *marks)))
 
 
+def search_step(goods: Sequence[str]) -> ModelResponseStep:
+    args = {"query": goods[0]} if len(goods) == 1 else {"queries": list(goods)}
+    request = ToolRequest(id=view.FIRST_SEARCH, name="search_products", args=args)
+    return ModelResponseStep(text="", tool_calls=(request,))
+
+
 def cart_step(steps: Sequence[JournalStep]) -> ModelResponseStep | None:
     """Return the step if the customer's latest cart has not been taken yet."""
     carts = [each for each in steps if isinstance(each, CustomerMessageStep) and each.cart]

@@ -3,6 +3,8 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
+from commerce_agent.application.agent_tools.order_results import BASKET_BLOCK, HAS_OPEN_LINES
+from commerce_agent.application.agent_tools.products.shopping_list import LISTED
 from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.ports.turns.shop_agent import (
     Block,
@@ -15,7 +17,13 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolRequest,
     ToolResultStep,
 )
-from commerce_agent.application.ports.turns.tool_names import CONFIRM, HAND_OVER, PAY, REPLY
+from commerce_agent.application.ports.turns.tool_names import (
+    CONFIRM,
+    HAND_OVER,
+    PAY,
+    REPLY,
+    UPDATE_BASKET,
+)
 from commerce_agent.domain.services.text.blocks import (
     latest_blocks,
     strip_placeholders,
@@ -25,6 +33,8 @@ from commerce_agent.domain.value_objects.catalogue.shown import ShownProduct
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 
 MAX_IMAGES = 4
+FIRST_SEARCH = "first_search"
+"""The id of the search that code makes before it calls the model."""
 
 
 @dataclass(slots=True)
@@ -101,7 +111,8 @@ def tool_calls(steps: Sequence[JournalStep]) -> int:
 
 def requested_tools(steps: Sequence[JournalStep]) -> frozenset[str]:
     responses = (step for step in steps if isinstance(step, ModelResponseStep))
-    return frozenset(call.name for response in responses for call in response.tool_calls)
+    calls = (call for response in responses for call in response.tool_calls)
+    return frozenset(call.name for call in calls if call.id != FIRST_SEARCH)
 
 
 def blocks(steps: Sequence[JournalStep]) -> tuple[Block, ...]:
@@ -152,6 +163,16 @@ def pointed_at(
     return (*earlier, *(product for each in customer_messages(steps) for product in each.shows))
 
 
+def listed_lines(steps: Sequence[JournalStep]) -> dict[str, list[str]]:
+    """Return the products found for each line of the lists that the basket has not yet taken."""
+    lines: dict[str, list[str]] = {}
+    for done in tool_result_steps(steps):
+        if done.request.name == UPDATE_BASKET and any(e.name == BASKET_BLOCK for e in done.blocks):
+            lines.clear()
+        lines |= done.details.get(LISTED, {})
+    return lines
+
+
 def called_tool_since_last_message(steps: Sequence[JournalStep], tool: str) -> bool:
     """Check whether a tool or an action was requested since the customer's last message."""
     for step in reversed(steps):
@@ -193,7 +214,7 @@ def prepared_reply(exchange: Exchange) -> str:
     It was written before the results, so it holds only if every call succeeded and has a block or
     an image to send, the check has not rejected it, and the customer has not written since.
     An empty one sends a question of code's, such as a recap, alone. One that only places a block
-    sends the blocks that came in its place.
+    sends the blocks that came in its place. An open line needs the model's question.
     """
     calls = exchange.spoken.tool_calls
     is_open = not (exchange.heard or exchange.checked or exchange.discarded)
@@ -204,7 +225,10 @@ def prepared_reply(exchange: Exchange) -> str:
     )
     if not (isinstance(reply, str) and has_succeeded):
         return ""
-    written = blocks(list(exchange.done.values()))
+    results = list(exchange.done.values())
+    if not strip_placeholders(reply) and results and results[-1].details.get(HAS_OPEN_LINES):
+        return ""
+    written = blocks(results)
     if not strip_placeholders(reply) and unknown_placeholders(reply, written):
         return "\n".join(block.mark for block in written if block.is_owed)
     asking = (block.mark for block in written if block.question)

@@ -202,6 +202,11 @@ def _answer_tap(now: Situation) -> Action | None:
     return Draft(text=reply_to_tap(tapped, asked.question if asked else None, now.language))
 
 
+def _search_for_named_goods(now: Situation) -> Action | None:
+    """Save the model call that would only ask for this search."""
+    return code_steps.search_step(now.named_goods) if now.named_goods and not now.last else None
+
+
 def _stop_at_size_limit(now: Situation) -> Action | None:
     return _tell_staff_of_limit(now) if now.is_too_long else None
 
@@ -270,5 +275,6 @@ POLICY: Final[tuple[Callable[[Situation], Action | None], ...]] = (
     _send_blocks_alone,
     _answer_tap,
     _stop_at_call_limit,
+    _search_for_named_goods,
 )
 """If no rule applies, the model is called."""

@@ -46,7 +46,7 @@ def allowed_silence(now: Situation) -> Silence | None:
 
 def _veto(context: AgentContext) -> str | None:
     asked = context.asked
-    if context.open_question or (asked and not has_lapsed(asked, context.history, context.now)):
+    if context.open_question or (asked and not has_lapsed(asked, context.now)):
         return "A question to the customer is open."
     if not all(map(is_plain, context.heard)):
         return "They sent more than words, such as a file that may be a receipt."

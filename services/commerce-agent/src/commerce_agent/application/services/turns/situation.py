@@ -6,7 +6,7 @@ from functools import cached_property
 
 from commerce_agent.application.agent_tools.confirmation import NotAgreed
 from commerce_agent.application.agent_tools.knowledge import NEEDS_PERSON
-from commerce_agent.application.agent_tools.order_results import NEEDS_DELIVERY
+from commerce_agent.application.agent_tools.order_results import HAS_OPEN_LINES, NEEDS_DELIVERY
 from commerce_agent.application.ports.turns.shop_agent import (
     Block,
     CustomerMessageStep,
@@ -25,6 +25,7 @@ from commerce_agent.application.services.turns.code_steps import (
 )
 from commerce_agent.domain.services.customer_texts.consent import GO_ON_LINES
 from commerce_agent.domain.services.customer_texts.delivery import method_question
+from commerce_agent.domain.services.customer_texts.open_lines import open_lines_question
 from commerce_agent.domain.services.customer_texts.orders import not_found_text
 from commerce_agent.domain.services.customer_texts.system import hand_over_after
 from commerce_agent.domain.services.intents.consent import is_quote
@@ -46,6 +47,8 @@ class Situation:
     has_checking_model: bool
     is_too_long: bool = False
     """The prompt or the completion has exceeded the model's size limit in this run."""
+    named_goods: Sequence[str] = ()
+    """The goods that the customer names and that the prompt does not show."""
 
     @cached_property
     def last(self) -> view.Exchange | None:
@@ -130,6 +133,8 @@ class Situation:
             written = customer_text(self.steps)
             names = [query for query in missing if is_quote(query, written)]
             lines.insert(0, not_found_text(len(missing), names, self.language))
+        if results[-1].details.get(HAS_OPEN_LINES):
+            lines.append(open_lines_question(self.language))
         if results[-1].details.get(NEEDS_DELIVERY):
             lines.append(method_question(self.turn.shop.shipping, self.language))
         return "\n".join(lines)

@@ -44,6 +44,7 @@ from commerce_agent.domain.value_objects.catalogue.units import MAX_STEPS, Pack
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.ids import LineId, ProductId, ReplyId, VariantId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.orders.open_line import OpenLine, still_open
 from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import MAX_AMOUNT, Adjustments, AppliedVoucher
@@ -157,6 +158,7 @@ class Basket(OrderState):
         if len(self.lines) >= MAX_LINES:
             raise BadOrder(Detail("an order has at most %(limit)s lines", limit=MAX_LINES))
         self._set_lines((*self.lines, added))
+        self.open_lines = still_open(self.open_lines, added.product_id)
         self._record_units(added.variant_id, at)
         return added
 
@@ -172,6 +174,8 @@ class Basket(OrderState):
         if changed != existing:
             self._set_lines(changed if each is existing else each for each in self.lines)
             self._record_units(existing.variant_id, at)
+        if changed.quantity > existing.quantity:
+            self.open_lines = still_open(self.open_lines, existing.product_id)
         return changed
 
     def remove(self, variant_id: VariantId | LineId, *, at: datetime) -> None:
@@ -200,6 +204,13 @@ class Basket(OrderState):
         cleaned = optional_line(note, field="note", longest=limits.ORDER_NOTE)
         if cleaned != self.note:
             self.note = cleaned
+            self._clear_recap()
+
+    def set_open_lines(self, lines: Sequence[OpenLine]) -> None:
+        """Replace the open lines. Adding one's goods closes it too. Raises `OrderNotOpen`."""
+        self._require_open()
+        self.open_lines = tuple(lines)
+        if lines:
             self._clear_recap()
 
     def set_payment_method(self, method: PaymentMethod | None) -> None:
@@ -351,6 +362,7 @@ class Basket(OrderState):
         """
         self._take_yes(agreed, at=at, in_chat=in_chat, note=note, scheduled_for=scheduled_for)
         self._move_to(OrderStatus.CONFIRMED)
+        self.open_lines = ()
         self.number = line(number, field="number", longest=limits.ORDER_NUMBER)
         deadline = self.reservation_start(at) + hold
         self.expires_at = deadline if self.kind.rules.expires else None
@@ -381,7 +393,7 @@ class Basket(OrderState):
         self._require_transition(OrderStatus.CONFIRMED)
         if self.shown is None or self.shown_at is None or agreed != self.shown:
             raise RecapOutdated
-        if in_chat and self.asked_in is None:
+        if in_chat and (self.asked_in is None or self.open_lines):
             raise RecapOutdated
         if self.recap != agreed or at - self.shown_at > RECAP_TTL:
             raise RecapOutdated

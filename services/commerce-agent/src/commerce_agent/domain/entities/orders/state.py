@@ -28,6 +28,7 @@ from commerce_agent.domain.value_objects.orders.corrections import (
 )
 from commerce_agent.domain.value_objects.orders.deals import Deal, DealStatus
 from commerce_agent.domain.value_objects.orders.due_date import DueDate
+from commerce_agent.domain.value_objects.orders.open_line import OpenLine
 from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay, not_before
 from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
 from commerce_agent.domain.value_objects.orders.selling import Recap
@@ -110,6 +111,8 @@ class OrderState(Aggregate):
     requested: RequestedCorrection | None = None
     terms: PriceTerms = NO_TERMS
     """The terms that it was priced on. An order of release 0.3.0 or earlier has none."""
+    open_lines: tuple[OpenLine, ...] = ()
+    """What the customer has asked for and the basket lacks. The chat shows no recap meanwhile."""
     deal: Deal | None = None
     recap_due_since: datetime | None = None
     """When staff set a price or decided a deal, until a recap has told the customer."""

@@ -17,6 +17,7 @@ from commerce_agent.domain.services.customer_texts.delivery import (
     people_lines,
     time_lines,
 )
+from commerce_agent.domain.services.customer_texts.open_lines import open_lines_text
 from commerce_agent.domain.services.customer_texts.payment_methods import (
     method_line,
     other_methods_text,
@@ -207,7 +208,8 @@ def basket_text(order: Order, language: str) -> str:
     discounts = [each for each in order.charges if each.kind is ChargeKind.DISCOUNT]
     off = _charges(order, discounts, language)
     head = (words["basket"], *_replaces(order, language))
-    return "\n".join((*head, *_lines(order.lines, language), subtotal, *off))
+    lacking = [open_lines_text(order.open_lines, language)] if order.open_lines else []
+    return "\n".join((*head, *_lines(order.lines, language), subtotal, *off, *lacking))
 
 
 def recap_text(

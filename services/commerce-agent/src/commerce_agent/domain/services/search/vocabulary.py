@@ -1,8 +1,9 @@
 """Query expansion against a shop's catalogue vocabulary: synonyms, prefixes and typos."""
 
+import re
 from bisect import bisect_left
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
 
@@ -35,6 +36,7 @@ MIN_PREFIX_LENGTH = 3
 _MAX_HINTS = 40
 _NAME_EVIDENCE = 3
 """So many pieces in a catalogue's order are taken for part of a name."""
+_CLAUSE_END = re.compile(r"[\n;?!]|[,.](?!\d)")
 _NEGATORS = frozenset({"non", "bukan", "tanpa"})
 
 
@@ -90,6 +92,9 @@ class CatalogueVocabulary:
         for written, word in {spelling for text in texts for spelling in text}:
             spelled[word].add(written)
         self._words = frozenset(spelled)
+        self.size = len(of_products) - len(categories)
+        """The number of products."""
+        self._first_words = {text[0][1] for text in of_products if text} - STOP_WORDS
         self._variant_words = self._words - {word for text in of_products for _, word in text}
         self._sorted = sorted(self._words.union(*map(segments_of, spelled)))
         self._accented: Mapping[str, tuple[Phrase, ...]] = {
@@ -170,6 +175,32 @@ class CatalogueVocabulary:
             if meant and allowed.isdisjoint(meant):
                 return True
         return False
+
+    def named_goods(self, text: str) -> list[str]:
+        """List the runs of catalogue words in a text that begin a name or stand as in one.
+
+        "ada semen tiga roda? 20 sak" gives "semen tiga roda".
+        """
+        clauses = map(words_of, _CLAUSE_END.split(text))
+        runs = (run for words in clauses for run in self._runs(words) if self._is_name(run))
+        return list(dict.fromkeys(map(" ".join, runs)))
+
+    def _runs(self, words: Sequence[str]) -> Iterator[list[str]]:
+        run: list[str] = []
+        for written in (*words, ""):
+            word = written if written in self._words else written.removesuffix("nya")
+            is_known = word in self._words or (not word.isalpha() and word and self._has(word))
+            if run and word and (self._has(run[-1], word) or (is_known and word not in STOP_WORDS)):
+                run.append(word)
+                continue
+            while len(run) > 1 and run[-1][0].isdigit() and not self._has(*run[-2:]):
+                run.pop()  # a quantity
+            yield run
+            run = [word] if is_known and word not in STOP_WORDS and not word[0].isdigit() else []
+
+    def _is_name(self, run: Sequence[str]) -> bool:
+        has_first_word = not self._first_words.isdisjoint(run)
+        return has_first_word or any(self._has(*pair) for pair in pairwise(run))
 
     def categories_meant(self, text: str) -> tuple[str, ...]:
         """Return the categories that a text names: exact matches, or else all that fit."""

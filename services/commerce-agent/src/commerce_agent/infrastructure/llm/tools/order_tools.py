@@ -3,7 +3,7 @@
 import re
 from collections.abc import Mapping
 from contextlib import suppress
-from typing import Annotated, Any, Literal, Self
+from typing import Annotated, Any, ClassVar, Literal, Self
 
 from langchain_core.tools import BaseTool
 from pydantic import Field, WithJsonSchema, model_validator
@@ -33,6 +33,11 @@ Options = Annotated[
 LineNote = Annotated[str, text("A wish for this item", limits.LINE_NOTE)]
 LineCode = Annotated[str | None, text("Its `line` code, if it has one", limits.AGENT_HANDLE)]
 _REPEAT = {"type": "string", "description": "To order the same again: an order's number, or 'last'"}
+_OpenLines = Annotated[
+    list[Annotated[str, Field(min_length=1, max_length=limits.PRODUCT_QUERY)]],
+    Field(max_length=MAX_LINES),
+]
+_OPEN = "All goods that they want and you must still ask about, in their words; [] if none is left"
 _WITH_UNIT = re.compile(r"(.+?) ?([A-Za-z]+)")
 
 
@@ -74,7 +79,14 @@ class ChangedItem(OrderedItem):
 
 
 class OrderFields(BasketChange):
-    clearable = ("note", "options", "recipient", "recipient_phone", "sender", "sender_phone")
+    clearable: ClassVar[tuple[str, ...]] = (
+        "note",
+        "options",
+        "recipient",
+        "recipient_phone",
+        "sender",
+        "sender_phone",
+    )
 
     items: Annotated[
         list[ChangedItem], Field(max_length=MAX_LINES, description="Other products stay")
@@ -102,11 +114,11 @@ class OrderFields(BasketChange):
 
 
 class UpdateBasket(OrderFields):
-    """Put goods into the basket or change them, and set its delivery. It shows the basket, or the
-    recap once it has pick-up or an address. Goods after an unpaid order join that order. For one
-    product with different options, give an item for each, those in the basket too. One refused
-    item saves none."""
+    """Put goods into the basket or change them, and set its delivery. Goods after an unpaid order
+    join that order. For one product with different options, give an item for each, those in the
+    basket too. One refused item saves none."""
 
+    clearable = (*OrderFields.clearable, "open")
     read_from_journal = (REPLY, "more_follows", "agreed")
 
     repeat: Annotated[OrderNumber | Literal["last", "cart"] | None, WithJsonSchema(_REPEAT)] = None
@@ -114,6 +126,7 @@ class UpdateBasket(OrderFields):
     new_order: Annotated[bool, Field(description="They want it apart from their unpaid order")] = (
         False
     )
+    open: Annotated[_OpenLines | None, Field(description=_OPEN)] = None
     more_follows: Annotated[bool, Field(description="They want a further order after it")] = False
     agreed: Annotated[bool, Field(description="They said yes to the recap, with this change")] = (
         False
@@ -127,7 +140,7 @@ class UpdateBasket(OrderFields):
 
 
 class ConfirmOrder(WithReply):
-    """Place the order if their latest message agrees to the recap, even hours later, or asks where
+    """Place the order if their latest message agrees to the recap, even a day later, or asks where
     to pay. A block confirms it and says how to pay; `reply` may be empty. For a yes with a change
     or another way to pay, call only update_basket."""
 

@@ -15,7 +15,7 @@ from sqlalchemy import select, text
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.ports.catalogue import SearchResult
+from commerce_agent.application.ports.catalogue import LARGE_CATALOGUE, SearchResult
 from commerce_agent.application.ports.knowledge import Corpus
 from commerce_agent.application.queries.product_queries import VariantRow
 from commerce_agent.application.services.knowledge.search import SemanticSearch
@@ -216,6 +216,11 @@ class SqlCatalogueSearch:
         async with Transaction(self._database, tenant_id) as tx:
             known = await self._words_of(tx.connection, tenant_id)
         return known.names_product(words, besides=besides)
+
+    async def named_goods(self, tenant_id: TenantId, text: str) -> list[str]:
+        async with Transaction(self._database, tenant_id) as tx:
+            known = await self._words_of(tx.connection, tenant_id)
+        return known.named_goods(text) if known.size >= LARGE_CATALOGUE else []
 
     async def categories(self, tenant_id: TenantId) -> tuple[str, ...]:
         async with Transaction(self._database, tenant_id) as tx:

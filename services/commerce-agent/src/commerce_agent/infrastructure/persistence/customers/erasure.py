@@ -76,7 +76,7 @@ _NUMBERS: Final = text(
 _CLEAR_FREE_TEXT: Final = """
     WITH bought AS (
         UPDATE orders SET delivery = NULL, note = '', tracking = '', version = version + 1,
-            requested = NULL, terms = NULL,
+            requested = NULL, terms = NULL, open_lines = NULL,
             called_off = jsonb_set(called_off, '{reason}', '""', false),
             write_offs = (SELECT coalesce(jsonb_agg(each || '{"reason": ""}'), '[]')
                           FROM jsonb_array_elements(write_offs) each),

@@ -43,6 +43,7 @@ from commerce_agent.domain.value_objects.ids import (
     VariantId,
 )
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.orders.open_line import OpenLine
 from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay
 from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.payments import PaymentMethod
@@ -556,6 +557,7 @@ def _to_row(order: Order) -> Row:
         adjustments=adjustments_row(order.adjustments),
         voucher_id=order.used_voucher.id if order.number and order.used_voucher else None,
         terms=terms_row(order.terms),
+        open_lines=[_open_line_row(line) for line in order.open_lines] or None,
         deal=deal_row(order.deal),
         refunds=refunds_row(order.refunds),
         write_offs=[asdict(each) | {"at": each.at.isoformat()} for each in order.write_offs],
@@ -571,6 +573,14 @@ def _to_row(order: Order) -> Row:
         ready_at=order.ready and order.ready.starts_at,
         lines=order.lines,
     )
+
+
+def _open_line_row(line: OpenLine) -> Row:
+    return {"words": line.words, "candidates": list(map(str, line.candidates))}
+
+
+def _to_open_line(row: Mapping[str, Any]) -> OpenLine:
+    return OpenLine(row["words"], tuple(ProductId(UUID(each)) for each in row["candidates"]))
 
 
 def _called_off_row(request: CancellationRequest | None) -> Row | None:
@@ -605,6 +615,7 @@ def to_order(row: Mapping[Any, Any], lines: Sequence[Mapping[Any, Any]]) -> Orde
         charges=to_charges(row["charges"], currency),
         included_charges=to_charges(row["included_charges"], currency),
         terms=to_terms(row["terms"]),
+        open_lines=tuple(map(_to_open_line, row["open_lines"] or ())),
         deal=to_deal(row["deal"]),
         refunds=to_refunds(row["refunds"]),
         write_offs=tuple(map(_to_write_off, row["write_offs"])),

@@ -99,6 +99,7 @@ orders = Table(
     Column("advanced", BigInteger, nullable=False, server_default="0"),
     timestamp_column("corrected_at"),
     Column("requested", JSONB(none_as_null=True)),
+    Column("open_lines", JSONB(none_as_null=True)),
     Column("deal", JSONB(none_as_null=True)),
     timestamp_column("recap_due_since"),
     timestamp_column("approval_requested_at"),

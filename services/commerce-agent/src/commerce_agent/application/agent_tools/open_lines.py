@@ -1,0 +1,145 @@
+"""Keeps the goods that a customer has asked for with her basket, until she chooses or drops them.
+
+The model names the lines that it must ask about. Code adds each line of a searched list that the
+model has left out of the basket, so that a slip cannot shorten an order.
+"""
+
+from collections.abc import Awaitable, Callable, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
+from typing import Final, TypeAlias, TypeVar
+from uuid import UUID
+
+from commerce_agent.application.agent_tools import order_results
+from commerce_agent.application.agent_tools.confirmation import last_reply
+from commerce_agent.application.agent_tools.context import (
+    AgentContext,
+    Consent,
+    ErrorResult,
+    ToolOutcome,
+    error_result,
+)
+from commerce_agent.application.agent_tools.free_text import adds_no_claim, validate_free_text
+from commerce_agent.application.ports.catalogue import CatalogueSearch
+from commerce_agent.application.ports.turns.actions import CallOutcome
+from commerce_agent.application.ports.turns.shop_agent import Effect
+from commerce_agent.application.services.orders.order_service import OrderService
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.services.customer_texts.open_lines import dropped_text
+from commerce_agent.domain.services.intents.consent import is_quote
+from commerce_agent.domain.services.intents.order_confirmation import is_plain_yes
+from commerce_agent.domain.value_objects.ids import ProductId
+from commerce_agent.domain.value_objects.orders.open_line import LineOpen, OpenLine
+from commerce_agent.domain.value_objects.replies import Block
+
+T = TypeVar("T")
+
+_DROPPED: Final = "dropped"
+"""The name of the block that names the lines which were dropped without a verdict."""
+_MAX_CANDIDATES: Final = 50
+
+
+Finish: TypeAlias = Callable[[AgentContext, Order], Awaitable[ToolOutcome | None]]
+"""Does the rest of a call whose items are saved."""
+
+
+@dataclass(frozen=True, slots=True)
+class OpenLines:
+    orders: OrderService
+    search: CatalogueSearch
+
+    async def settle(
+        self, context: AgentContext, basket: Order, named: Sequence[str] | None, finish: Finish
+    ) -> ToolOutcome | None:
+        """Save the lines that are open now, and ``finish`` the call.
+
+        ``named`` is the model's whole list, if it gave one. While a line is open, the basket takes
+        the place of a recap or a question of code's. Raises `UnsafeFreeText`.
+        """
+        left_out = [e for e in _left_out(context, basket) if not _find(basket.open_lines, e.words)]
+        lines = [*basket.open_lines, *left_out]
+        unexpected = left_out
+        if named is not None:
+            known = lines
+            lines = [_find(known, words) or await self._line(context, words) for words in named]
+            unexpected, unsure = await _judge(context, [e for e in known if e not in lines])
+            lines += unexpected
+            if unsure:
+                finish = partial(_with_notice, dropped_text(unsure, context.language), finish)
+
+        if (distinct := tuple(dict.fromkeys(lines))) != basket.open_lines:
+            basket = await self.orders.set_open_lines(
+                context.tenant_id, basket.id, distinct, fence=context.effect()
+            )
+        outcome = await finish(context, basket)
+        if outcome is None or not lines:
+            return outcome
+        return _with_open_lines(context, basket, outcome, is_unexpected=bool(unexpected))
+
+    async def _line(self, context: AgentContext, words: str) -> OpenLine:
+        found = await self.search.search(context.tenant_id, words, limit=_MAX_CANDIDATES)
+        return OpenLine(validate_free_text(context, words), tuple(e.id for e in found.products))
+
+
+def _with_open_lines(
+    context: AgentContext, basket: Order, outcome: ToolOutcome, *, is_unexpected: bool
+) -> ToolOutcome:
+    """Leave one question. An error keeps back a reply that the model wrote for a recap."""
+    if outcome.kind is CallOutcome.ASKED_CUSTOMER:
+        outcome = order_results.basket(context, basket)
+    if not is_unexpected or isinstance(outcome.result, ErrorResult):
+        return outcome
+    words = [line.words for line in basket.open_lines]
+    return replace(outcome, result=error_result(LineOpen.code, LineOpen.message, open=words))
+
+
+async def _with_notice(
+    text: str, finish: Finish, context: AgentContext, basket: Order
+) -> ToolOutcome | None:
+    """Put a block before those of the outcome, also of one that an effect journals."""
+
+    def noted(outcome: ToolOutcome) -> ToolOutcome:
+        return replace(outcome, blocks=(Block(name=_DROPPED, text=text), *outcome.blocks))
+
+    def change(describe: Callable[[T], ToolOutcome], /) -> Effect[T]:
+        return context.change(lambda changed: noted(describe(changed)))
+
+    outcome = await finish(replace(context, change=change), basket)
+    return outcome and noted(outcome)
+
+
+async def _judge(
+    context: AgentContext, closed: Sequence[OpenLine]
+) -> tuple[list[OpenLine], list[OpenLine]]:
+    """Of the lines that the model closes, list those that stay open and those without a verdict."""
+    kept, unsure = [], []
+    for line in closed:
+        verdict = await context.ask_dropped(line.words, last_reply(context.history), context.said)
+        # a bare "oke" chooses nothing
+        if verdict is Consent.NO or (verdict is Consent.UNSURE and is_plain_yes(context.said, "")):
+            kept.append(line)
+        elif verdict is Consent.UNSURE:
+            unsure.append(line)
+    return kept, unsure
+
+
+def _left_out(context: AgentContext, basket: Order) -> list[OpenLine]:
+    """List the lines of this turn's searches of which the basket has no product."""
+    held = {str(line.product_id) for line in basket.lines}
+    return [
+        OpenLine(_safe(context, query), tuple(ProductId(UUID(each)) for each in ids))
+        for query, ids in context.listed.items()
+        if held.isdisjoint(ids)
+    ]
+
+
+def _safe(context: AgentContext, query: str) -> str:
+    """Hide a query with a link, an amount or a claim of the model's, because a block shows it."""
+    return query if adds_no_claim(query, context.written, currency=context.currency) else "…"
+
+
+def _find(lines: Sequence[OpenLine], words: str) -> OpenLine | None:
+    """Return the line with these words, which may have gained or lost a quantity."""
+    same = (line for line in lines if line.words == words)
+    similar = (e for e in lines if is_quote(e.words, words) or is_quote(words, e.words))
+    return next(same, None) or next(similar, None)
