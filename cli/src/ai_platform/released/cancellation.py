@@ -7,7 +7,6 @@ from typing import Final
 from commerce_agent.application.agent_tools.cancellation import cancellation_consent
 from commerce_agent.application.agent_tools.confirmation import (
     ProposedConsent,
-    has_staff_written_since,
     last_reply,
     unquoted_customer_text,
 )
@@ -138,7 +137,7 @@ def returns_to_recap(
 ) -> bool:
     """Check that the messages speak of the order, and the shop's last reply asks nothing else."""
     return (
-        not has_staff_written_since(asked, history)
+        not any(each.by == "staff" and each.at > asked.at for each in history)
         and not asks_something_else(last_reply(history))
         and asked.precedes(heard)
         and refers_to_order(unquoted_customer_text(heard))

@@ -10,6 +10,7 @@ from gateway.application.services.setup.public_address import PROOF_PATH
 from gateway.crm.dependencies import Service, get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.interface import errors
+from gateway.interface.problem import Problem
 from gateway.interface.http.api_route import authenticate
 from gateway.interface.http.origin import is_local
 from gateway.interface.http.route_access import PUBLIC, controls_access
@@ -55,7 +56,7 @@ async def ready(
     missing = [name for name, state in checks.items() if state == "missing"]
     if not missing:
         return ReadinessResponse(status="ready", checks=checks)
-    problem = errors.Problem(
+    problem = Problem(
         status=503,
         code="not_ready",
         detail=f"waiting for {', '.join(missing)}",
