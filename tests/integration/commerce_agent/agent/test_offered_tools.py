@@ -89,7 +89,7 @@ async def test_a_long_catalogue_is_not_listed(shop_chat, staff):
     assert [DRESS in call[0].text for call in shop_chat.model.calls[-2:]] == [True, False]
 
 
-async def test_every_customer_gets_the_same_tools_and_system_text(shop_chat, staff):
+async def test_customers_share_the_system_text_and_differ_only_in_tools_for_orders(shop_chat, staff):
     await shop_chat.say("halo lagi", OK)
     await paid(shop_chat, staff)
     await shop_chat.say("where is my order, please?", says("One moment."))
@@ -98,15 +98,10 @@ async def test_every_customer_gets_the_same_tools_and_system_text(shop_chat, sta
     await shop_chat.settle()
 
     model = shop_chat.model
-    assert (
-        len(
-            {
-                (call[0].text, *names)
-                for call, names in zip(model.calls[-3:], model.offered[-3:], strict=True)
-            }
-        )
-        == 1
-    )
+    *_, with_orders, without = map(set, model.offered)
+    assert len({call[0].text for call in model.calls[-3:]}) == 1
+    assert {"change_order", "initiate_payment", "request_return"} <= with_orders - without
+    assert {"update_basket", "confirm_order", "cancel_order"} <= without < with_orders
 
 
 async def test_the_lines_of_a_basket_change_together_or_not_at_all(shop_chat, staff, say):
