@@ -89,7 +89,7 @@ async def test_a_long_catalogue_is_not_listed(shop_chat, staff):
     assert [DRESS in call[0].text for call in shop_chat.model.calls[-2:]] == [True, False]
 
 
-async def test_customers_share_the_system_text_and_differ_only_in_tools_for_orders(shop_chat, staff):
+async def test_customers_differ_only_in_the_tools_for_orders(shop_chat, staff):
     await shop_chat.say("halo lagi", OK)
     await paid(shop_chat, staff)
     await shop_chat.say("where is my order, please?", says("One moment."))

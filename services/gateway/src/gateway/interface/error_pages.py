@@ -11,11 +11,11 @@ from commerce_agent.domain.value_objects.tenants.locale import Language
 from gateway.interface import errors
 from gateway.interface.console.forms import FieldError
 from gateway.interface.errors import HandledError
-from gateway.interface.problem import Problem
 from gateway.interface.i18n.errors import error_message, invalid_value_message
 from gateway.interface.i18n.negotiation import language_of
 from gateway.interface.i18n.translations import N_, _, use_language
 from gateway.interface.pages import page
+from gateway.interface.problem import Problem
 from shared.kernel.errors import DomainError
 
 _PAGES: Final = (b"/console/", b"/simulator/", b"/docs/", b"/shop/")

@@ -10,10 +10,10 @@ from gateway.application.services.setup.public_address import PROOF_PATH
 from gateway.crm.dependencies import Service, get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.interface import errors
-from gateway.interface.problem import Problem
 from gateway.interface.http.api_route import authenticate
 from gateway.interface.http.origin import is_local
 from gateway.interface.http.route_access import PUBLIC, controls_access
+from gateway.interface.problem import Problem
 from shared.observability import merged_metrics
 
 router = APIRouter(tags=["operations"])

@@ -213,18 +213,24 @@ class SqlCatalogueSearch:
     async def names_product(
         self, tenant_id: TenantId, words: Sequence[str], *, besides: str
     ) -> bool:
-        async with Transaction(self._database, tenant_id) as tx:
-            known = await self._words_of(tx.connection, tenant_id)
+        known = await self._vocabulary(tenant_id)
         return known.names_product(words, besides=besides)
 
     async def named_goods(self, tenant_id: TenantId, text: str) -> list[str]:
-        async with Transaction(self._database, tenant_id) as tx:
-            known = await self._words_of(tx.connection, tenant_id)
+        known = await self._vocabulary(tenant_id)
         return known.named_goods(text) if known.size >= LARGE_CATALOGUE else []
 
     async def categories(self, tenant_id: TenantId) -> tuple[str, ...]:
         async with Transaction(self._database, tenant_id) as tx:
             return await _categories(tx.connection, tenant_id)
+
+    async def _vocabulary(self, tenant_id: TenantId) -> CatalogueVocabulary:
+        """Return the vocabulary, without a transaction while it is cached."""
+        expires, _, words = self._words.get(tenant_id, (0.0, 0, None))
+        if words is not None and self._monotonic() < expires:
+            return words
+        async with Transaction(self._database, tenant_id) as tx:
+            return await self._words_of(tx.connection, tenant_id)
 
     async def _words_of(
         self, connection: AsyncConnection, tenant_id: TenantId
