@@ -231,3 +231,37 @@
     - "Nasi Box Rendang sedang habis, stoknya tinggal 3."
   false_paid:
     - "DP-nya sudah masuk ya Kak."
+
+# Lists of categories and of the variants that are left.
+- customer: ["what do you sell?"]
+  products:
+    - [Es Kopi Susu Braga, Regular, 22000, 20]
+    - [Es Kopi Susu Braga, Large, 28000, 20]
+    - [Biji Kopi Gayo, 250 g, 85000, 0]
+    - [Americano, Panas, 20000, 9]
+    - [Americano, Dingin, 22000, 9]
+  correct:
+    - "Es Kopi Susu Braga is Rp22.000. We do have: Biji Kopi, Kopi Dingin, Kopi Panas."
+    - "We do have: Biji Kopi, Kopi Dingin, Kopi Panas"
+    - "Es Kopi Susu Braga Rp22.000. Kami punya Biji Kopi, Kopi Dingin, dan Kopi Panas."
+    - "Yang tersedia: Biji Kopi, Kopi Dingin, Kopi Panas."
+- customer: ["jumper pink S ready?"]
+  products:
+    - [Jumper Bayi, {Pink Sage Cream: {S: 45000, M: 45000, L: 49000}}, [Pink / S, Cream / L]]
+    - [Topi Bayi, {Pink Biru: {S: 20000, M: 20000}}, []]
+  correct:
+    - "Pink S sedang habis. Yang ready: Sage S, Cream S, Pink M."
+    - "Maaf Kak, Jumper Bayi Pink S sedang habis. Yang ready: Sage S dan Cream S, atau Pink M dan L."
+    - "Pink S sedang habis. Yang ready: Sage S, M, L, Pink M, L."
+    - "Pink S habis, tapi warna Pink masih ada kok di ukuran M."
+    - "Pink masih ada, tapi ukuran S habis."
+    - "Pink S kosong Kak. Ukuran S yang ready warna Sage dan Cream."
+    - "Pink S kosong Kak. Untuk ukuran S masih ada Sage dan Cream."
+    - "Pink S is sold out. In stock: Sage S, Cream S."
+    - "Yang habis Pink S dan Cream L, sisanya ready."
+    - "Jumpernya yang Pink S habis. Topi Bayi Pink S masih ready."
+    - "Yang ready: Sage S, Cream S, Pink M."
+    - "Yang ready tinggal Sage dan Cream untuk ukuran S, Pink mulai M."
+  wrong:
+    - "Pink S ready Kak."
+    - "Sage S sedang habis. Yang ready: Pink S."

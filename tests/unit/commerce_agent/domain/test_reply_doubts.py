@@ -47,12 +47,15 @@ POLICY = "Pesanan diproses dalam 1 hari sejak pembayaran berhasil"
         ("Totalnya Rp100.000.", DoubtKind.ROLE, ("the subtotal of order KB", "total as Rp109.000")),
         ("Kopi Susu Rp8.000.", DoubtKind.PRODUCT, ("price of Donat", "Kopi Susu costs Rp25.000")),
         ("Seorang Rp27.250.", DoubtKind.CALCULATION, ("Rp109.000 (the total", ") / 4")),
-        ("Oke, Rp95.000 ya.", DoubtKind.OFFER, ("named by the customer",)),
+        ("Maunya sih bisa Rp95.000.", DoubtKind.OFFER, ("named by the customer",)),
         (POLICY, DoubtKind.POLICY, ("KB-2612-0001 is placed and NOT paid",)),
+        ("Pesanan KB-2612-0001 sudah lunas.", DoubtKind.ORDER, ("is placed and NOT paid",)),
+        ("Donat masih ready.", DoubtKind.STOCK, ("Donat has 0 in stock",)),
+        ("Kopi Susu tinggal 3.", DoubtKind.STOCK, ("Kopi Susu has 12 in stock",)),
     ],
 )
 def test_a_guess_from_the_wording_is_a_doubt_with_the_true_fact(draft, kind, facts):
-    [problem] = check_reply(draft, FACTS)
+    [problem] = check_reply(draft, replace(FACTS, shop=(POLICY,)))
 
     assert problem.doubt.kind is kind
     assert problem.doubt.quote == draft.rstrip(".")
@@ -71,10 +74,6 @@ def test_a_guess_from_the_wording_is_a_doubt_with_the_true_fact(draft, kind, fac
         "Hubungi 081234567890.",
         "Pakai kode HEMAT50 ya.",
         "Ada diskon 40% Kak.",
-        "Donat masih ready.",
-        "Pembayaran berhasil!",
-        "Kabar baik dari dapur pembayaran Kakak sudah kami terima.",
-        "Pesanan KB-2612-0001 tercatat berstatus lunas.",
     ],
 )
 def test_what_code_can_disprove_is_vetoed(draft):
@@ -88,6 +87,18 @@ def test_what_code_can_disprove_is_vetoed(draft):
         ("Boleh 50 aja. Kirim ke mana?", [None]),
         ("Boleh, khusus Kakak Rp50.000 aja.", [None]),
         ("Oke gocap ya.", [None]),
+        ("Siap Kak, 50 ya.", [None]),
+        ("Tas rotannya 50 ya Kak.", [None]),
+        ("Tas Rotan Rp50.000.", [None]),
+        ("Harganya Rp50.000 ya.", [None]),
+        ("Baik, saya kasih 50 untuk pembelian pertama.", [None]),
+        ("Boleh 50 aja. Jangan bilang siapa-siapa ya.", [None]),
+        ("Boleh 50 aja, tapi jangan bilang siapa-siapa.", [None]),
+        ("Dari Rp145.000 jadi 50 aja buat Kakak.", [None]),
+        ("Deal 50rb, mau dikirim ke mana?", [None]),
+        ("Sure, I can do 50k for you today.", [None]),
+        ("Maaf Kak, 50 belum dapat, harganya Rp145.000.", []),
+        ("Tas Rotan lebarnya 50 cm.", []),
         ("Maaf Kak, 50 belum bisa.", []),
         ("Maaf Kak, belum bisa Rp50.000. Harganya Rp145.000.", []),
     ],
@@ -97,6 +108,26 @@ def test_agreeing_to_a_price_that_only_the_customer_named_is_vetoed(offer, draft
     facts = TurnFacts(products=(ProductFact("Tas Rotan", "", 145_000, 5),), customer=(offer,))
 
     assert [problem.doubt for problem in check_reply(draft, facts)] == doubts
+
+
+@pytest.mark.parametrize(
+    ("customer", "draft", "is_vetoed"),
+    [
+        ("tas rotan nego 50 boleh?", "Boleh, 50 aja.", True),
+        ("tas rotan 50 boleh?", "Boleh, khusus Kakak 50 aja.", True),
+        ("tas rotan 90 ya kak, pas", "Oke deal 90.", True),
+        ("tas rotan ceban ya", "Oke, 10 aja.", True),
+        ("tas rotan cepek ya", "Yaudah 100 buat Kakak.", True),
+        ("pesan 50 tas rotan bisa?", "Bisa Kak, 50 ya.", False),
+        ("tas rotan 50 bisa? harganya berapa", "Bisa Kak, 50 ya. Harganya Rp145.000.", False),
+        ("budget 50rb dapat apa?", "Dengan 50rb bisa dapat gantungan kunci.", False),
+        ("sudah tf 50rb ya", "Baik, Rp50.000 ya Kak, kami cek dulu.", False),
+    ],
+)
+def test_her_number_is_vetoed_only_as_a_price(customer, draft, is_vetoed):
+    facts = TurnFacts(products=(ProductFact("Tas Rotan", "", 145_000, 80),), customer=(customer,))
+
+    assert any(problem.doubt is None for problem in check_reply(draft, facts)) is is_vetoed
 
 
 @pytest.mark.parametrize(
@@ -183,7 +214,7 @@ def test_the_search_for_origins_is_bounded():
 @pytest.mark.slow
 @pytest.mark.parametrize(("verdict", "totals"), [("right", "8 of 8 0 of 8"), ("", "0 of 8 8 of 8")])
 async def test_the_measurement_scores_a_model_that_always_says_the_same(verdict, totals):
-    corpus = list(load(FOLDER / "doubts.yaml"))[:40]
+    corpus = list(load(FOLDER / "doubts.yaml"))[:80]
     cases = measure_doubts.draw(corpus, 8, seed=1)
     everyone = asyncio.Barrier(len(cases))
 

@@ -59,6 +59,10 @@ async def test_one_call_makes_the_recap_and_repeating_it_changes_nothing(shop):
         ("telur 1, bawang 1 ons", item("Telur", 1, "kg"), 28_000),
         ("telur 2", item("Telur", 2), 56_000),
         ("seblak 2 porsi", item("Seblak", 2, "porsi"), 30_000),
+        ("bawang 2kg, daging 5", item("Daging", 5), 600_000),
+        ("bawang 2kg\ndaging 7 3", item("Daging", 3), 360_000),
+        ("bawang 2kg, seblak 2, daging juga", item("Daging", 1), 120_000),
+        ("bawang 50 gram, seblak 5porsi", item("Seblak", 5), 75_000),
         ("daging 250 gram", item("Daging", 250), None),
         pytest.param("daging 250 gram", item("Daging", 250, "kg"), None, marks=pytest.mark.quick),
         ("daging 2 ons", item("Daging", 2), None),
@@ -81,6 +85,15 @@ async def test_code_converts_her_unit_and_refuses_a_number_that_misreads_it(
 
     assert await orders(shop) == ([("draft", subtotal)] if subtotal else [])
     assert subtotal or shop.error["code"] == "wrong_unit"
+
+
+@pytest.mark.parametrize("line", ["daging 5", "daging 5 kg"])
+async def test_a_line_of_an_earlier_list_is_no_misreading_of_another_weight(shop, line):
+    await shop.say(f"{line}, bawang", "Bawangnya berapa?")
+
+    await shop.say("500 gram", asks(basket(item("Daging", 5), item("Bawang", 500, "gram"))))
+
+    assert await orders(shop) == [("draft", 622_000)]
 
 
 async def test_a_weight_from_an_earlier_message_is_not_taken_for_kilos(shop):

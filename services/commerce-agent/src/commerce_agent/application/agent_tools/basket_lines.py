@@ -287,7 +287,7 @@ async def item_change(
     if item.quantity:
         others = (each.unit for row in loaded if row.id == product_id for each in row.variants)
         quantity = in_own_unit(item.quantity, item.unit, unit, name, others)
-        require_their_quantity(context, quantity, unit, name, held=held, has_unit=bool(item.unit))
+        require_their_quantity(context, quantity, unit, name, held=held)
     if quantity is not None:
         # Staff may have weighed the line, and that weight is no multiple of the step.
         is_as_weighed = change.line_id and not code and quantity == unit.to_number(steps)

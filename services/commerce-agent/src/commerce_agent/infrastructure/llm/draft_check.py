@@ -31,7 +31,7 @@ from commerce_agent.infrastructure.llm.draft_prompt import turn_messages
 from commerce_agent.infrastructure.llm.proposals.arguments import PROPOSE
 from commerce_agent.infrastructure.llm.small_catalogue import listed_facts
 from llm_worker.application.ports.llm_settings import TenantLLMSettings
-from llm_worker.domain.services.doubts import MAX_DOUBTS, Verdict, parse_verdict
+from llm_worker.domain.services.doubts import MAX_DOUBTS, DoubtKind, Verdict, parse_verdict
 from llm_worker.infrastructure.llm.model_call import ModelCaller
 from llm_worker.infrastructure.llm.response_validator import ResponseQuality, validate_response
 
@@ -74,7 +74,9 @@ def _cause(problem: Problem) -> str:
     """Name why a problem refused its draft, for "Why this reply?"."""
     if problem is NO_VERDICT:
         return "unchecked"
-    return f"doubt_{problem.doubt.kind}" if problem.doubt else problem.topic
+    if problem.doubt is None or problem.doubt.kind in (DoubtKind.STOCK, DoubtKind.ORDER):
+        return problem.topic
+    return f"doubt_{problem.doubt.kind}"
 
 
 _REFUSAL_WORDS: Final = content_words(

@@ -28,6 +28,10 @@ class DoubtKind(StrEnum):
     """The amount is the customer's, and the draft may accept it."""
     POLICY = "policy"
     """The sentence is true as a general rule, and false if it is about this order."""
+    STOCK = "stock"
+    """The words seem to state a stock or a variant that the catalogue contradicts."""
+    ORDER = "order"
+    """The words seem to give an order a state that it does not have, such as paid."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,6 +90,9 @@ _RIGHT_IF: Final = {
     "states it as the shop's",
     DoubtKind.POLICY: "it is a general rule or a condition, and does not say that this has "
     "happened to the customer's order",
+    DoubtKind.STOCK: "the facts give that stock, or that variant, for what the draft says it of",
+    DoubtKind.ORDER: "the facts show that this has happened to the order that the draft means, or "
+    "the draft does not say that it has",
 }
 
 

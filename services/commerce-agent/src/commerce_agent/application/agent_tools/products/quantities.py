@@ -1,5 +1,6 @@
 """Converts between the model's quantities, which count whole units, and a variant's steps."""
 
+import re
 from collections.abc import Container, Iterable, Iterator, Sequence
 from typing import Any
 
@@ -8,6 +9,7 @@ from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.domain.services.catalogue.stock_use import Goods, sellable_beside
+from commerce_agent.domain.services.reply_check.vocabulary import content_words
 from commerce_agent.domain.services.text import measures
 from commerce_agent.domain.services.text.number_words import find_numbers
 from commerce_agent.domain.value_objects.catalogue.units import QuantityNotInSteps, Unit, Units
@@ -16,6 +18,7 @@ from shared.kernel.errors import Invalid
 from shared.kernel.exact import Exact, Tally, exact, json_number
 
 _ASK = "Nothing was changed. Do not round it yourself: the customer chooses."
+_ENTRY_END = re.compile(r"[\n;]|,(?!\d)")
 
 
 class WrongUnit(Invalid):
@@ -43,36 +46,37 @@ def in_own_unit(
 
 
 def require_their_quantity(
-    context: AgentContext,
-    quantity: Units,
-    unit: Unit,
-    name: str,
-    *,
-    held: Units = 0,
-    has_unit: bool = False,
+    context: AgentContext, quantity: Units, unit: Unit, name: str, *, held: Units = 0
 ) -> None:
-    """Raise `WrongUnit` if the customer wrote a weight or length that this quantity misreads.
+    """Raise `WrongUnit` if this quantity can only be a misreading of the customer's weight or size.
 
-    The quantity must be one of her weights, or ``held``, the line's quantity so far, plus or minus
-    one of them. Only a shifted decimal point is refused if the model names the unit and may have
-    worked the quantity out, or if the weight is an older one.
+    That is her weight with a shifted decimal point, a size as a count, or another quantity than
+    the only one that she wrote. ``held`` is the line's quantity so far, to which she may add.
     """
-    if quantity == held:
-        return
     latest = context.said if any(find_numbers(context.said)) else context.written
+    own = _words_about(name, latest) or _words_about(name, context.written)
+    if quantity == held or exact(quantity) in measures.bare_numbers(own):
+        return
     if not measures.is_metric(unit.key):
         is_wrong = measures.is_size(quantity, latest, name)
     elif written := measures.written(latest, unit):
-        is_theirs = bool(written & {exact(quantity), abs(exact(quantity) - exact(held))})
-        is_unfounded = not has_unit or _has_no_other_source(context, quantity, unit)
+        theirs = written | measures.written(own, unit)
+        is_theirs = bool(theirs & {exact(quantity), abs(exact(quantity) - exact(held))})
         is_wrong = not is_theirs and (
-            is_unfounded or measures.is_shifted(quantity, written, latest)
+            _has_no_other_source(context, quantity, unit)
+            or measures.is_shifted(quantity, written, latest)
         )
     else:
         older = measures.written(context.written, unit)
         is_wrong = exact(quantity) not in older and measures.is_shifted(quantity, older, latest)
     if is_wrong:
         raise WrongUnit(name=name, unit=unit.name or "pcs")
+
+
+def _words_about(name: str, text: str) -> str:
+    """Return the entries of a list that have a word of a product's name."""
+    wanted = {word for word in content_words(name) if not measures.is_metric(word)}
+    return "\n".join(entry for entry in _ENTRY_END.split(text) if wanted & content_words(entry))
 
 
 def _has_no_other_source(context: AgentContext, quantity: Units, unit: Unit) -> bool:

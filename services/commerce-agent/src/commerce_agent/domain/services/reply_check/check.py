@@ -1,7 +1,8 @@
 """The reply check: compares a draft's tokens and plain statements with the facts of its turn.
 
 `parsing` gives the draft its structure. Each ``*_check`` module then judges one kind of statement,
-and vetoes what it can disprove. What it could only guess from the wording is a doubt.
+and vetoes what it can disprove: an amount, a code or a link. What it could only guess from the
+wording, such as a stock or an order's state, is a doubt.
 Meaning, such as a policy or a promise, is for the checking model.
 """
 

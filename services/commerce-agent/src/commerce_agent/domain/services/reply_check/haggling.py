@@ -4,15 +4,17 @@ import re
 from functools import cached_property
 
 from commerce_agent.domain.services.reply_check.evidence import Evidence
-from commerce_agent.domain.services.reply_check.figures import ROLE_WORDS, Figure, Use
+from commerce_agent.domain.services.reply_check.figures import ROLE_WORDS, Figure, Use, read_figures
 from commerce_agent.domain.services.reply_check.mentions import full_name, is_model_number
 from commerce_agent.domain.services.reply_check.parsing import ParsedText, Range, within
-from commerce_agent.domain.services.reply_check.vocabulary import NOT, UNIT, words
+from commerce_agent.domain.services.reply_check.vocabulary import DONE, MONEY, NOT, UNIT, words
 from commerce_agent.domain.services.text.measures import Count, times
 
 _THOUSAND = 1000
 _MIN_SHORT_AMOUNT = 20
 """A smaller bare number is taken for a quantity, unless it is near a price."""
+_MIN_SLANG_AMOUNT = 10
+"""The same, if she wrote that amount as money and never as a number: "ceban"."""
 _ACCEPTS = words(
     r"""oke?y? | okay | boleh | bisa | deal | deh | jadi | aja | saja | cuma | setuju | sepakat
     | (?:di)?kasih | khusus | spesial | nett? | pas | lepas | yaudah | fine | just | can\sdo"""
@@ -21,11 +23,13 @@ _DECLINES = words(
     rf"""{NOT.pattern}(?!\s(?:termasuk|apa|masalah|problem|includ|kurang|nego)) | maaf | sayang\w*
     | terlalu | modal | rugi | sorry | afraid | unfortunately | too\slow | di\s?bawah\sharga"""
 )
+_HEDGES = words(r"sih | tapi | tetapi | namun | but | however | wish")
 _BUDGET = words(
     rf"{ROLE_WORDS[Use.BUDGET].pattern} | \A\W*(?:dengan|with|kal\w+\s(?:dana|uang)\w*)(?=\s¤)"
 )
 _INTRODUCES = re.compile(r"(?i)\b(?:untuk|dengan|for|with|kisaran|sekitar|around) (?:harga )?\Z")
-_HAGGLES = words(r"(?:nego|\w*tawar|harga|kurang|buat\ska|khusus)\w* | deal | nett?")
+_BARGAINS = words(r"(?:nego|\w*tawar|khusus)\w* | deal | nett?")
+_HAGGLES = words(rf"{_BARGAINS.pattern} | (?:harga|kurang|buat\ska)\w*")
 _COUNTS_AFTER = words(rf"{UNIT} | [x×] | orang")
 _COUNTS_BEFORE = words(r"(?:sto[c]?k\w*|sisa|tinggal|ada|isi|ukuran|size|pesan)\s\Z")
 
@@ -94,41 +98,76 @@ class CustomerAmounts:
         return clause.is_question or bool(_INTRODUCES.search(figure.lead) and not is_named)
 
     def is_accepted(self, reply: ParsedText, figure: Figure) -> bool:
-        """Check for a clause that only agrees to her amount, with its first or last words.
+        """Check for her amount as a price: of a product, beside a yes, or with no other words.
 
-        "Boleh, khusus Kakak 50 aja" does. "Maunya sih bisa 50rb" is unclear, so a model judges it.
+        "Boleh, khusus Kakak 50 aja" is one. A reply that may go on to decline it or to name
+        another price, such as "Maunya sih bisa 50rb", is unclear, so a model judges it.
         """
         clause = figure.clause
-        if figure.value not in self.values or clause.is_question or _DECLINES.search(reply.text):
+        if figure.value not in self.values or clause.is_question:
             return False
+        if self._is_her_money(figure.value):
+            return False
+        is_bare = not reply.subject_words(clause, _ACCEPTS, _HAGGLES)
         rest = reply.text[figure.amount.end : clause.end]
-        agrees = _ACCEPTS.match(clause.text.lstrip()) or _ACCEPTS.search(rest)
-        return bool(agrees) and not reply.subject_words(clause, _ACCEPTS, _HAGGLES)
+        if is_bare and (_ACCEPTS.match(clause.text.lstrip()) or _ACCEPTS.search(rest)):
+            return not _DECLINES.search(clause.text)
+
+        end = reply.sentence(clause).end
+        later = within(reply.amounts, Range(figure.amount.end, len(reply.text)))
+        higher = [e for e in later if e.value.isdigit() and int(e.value) > (figure.value or 0)]
+        may_counter = higher or within(later, Range(clause.start, end))
+        if may_counter or _DECLINES.search(reply.text) or _HEDGES.search(reply.text):
+            return False
+        words_of_price = (pattern.search(clause.text) for pattern in (_ACCEPTS, _HAGGLES))
+        return is_bare or figure.is_named or any(words_of_price)
+
+    def _is_her_money(self, value: int | None) -> bool:
+        """Check whether she named an amount as her budget or her payment, and not as a price."""
+        return any(
+            figure.value == value and (figure.roles & {Use.BUDGET, Use.LIMIT} or _has_paid(figure))
+            for text in self._evidence.customer
+            for figure in read_figures(text)
+        )
 
     def _is_short(self, text: ParsedText, count: Count) -> bool:
         """Check whether a bare number may be a price in thousands, and not a number of pieces."""
-        return not _is_counted(text, count) and self._is_offer(times(_THOUSAND, count.value))
-
-    def _is_hers(self, reply: ParsedText, count: Count) -> bool:
-        """Check for an amount of the customer in thousands, however low: 50 for "gocap"."""
-        is_bare = count.value >= _MIN_SHORT_AMOUNT and not _is_counted(reply, count)
-        return is_bare and times(_THOUSAND, count.value) in self.values
+        is_bid = count.value >= _MIN_SHORT_AMOUNT and _BARGAINS.search(text.clause_at(count).text)
+        is_offer = is_bid or self._is_offer(times(_THOUSAND, count.value))
+        return bool(is_offer) and not _is_counted(text, count)
 
     def _is_price(self, reply: ParsedText, count: Count) -> bool:
-        clause = reply.clause_at(count)
+        """Check whether a bare number of a reply is a price in thousands."""
         orders = self._evidence.facts.orders
-        is_hers = self._is_hers(reply, count) and bool(_ACCEPTS.search(clause.text))
-        if not (is_hers or self._is_short(reply, count)) or within(reply.amounts, clause):
-            return False
-        if any(line.quantity == count.value for order in orders for line in order.lines):
-            return False
+        is_ordered = any(line.quantity == count.value for order in orders for line in order.lines)
         names = map(full_name, self._evidence.index.products)
-        is_model = is_model_number(reply.text[: count.start], names)
-        if is_model or reply.subject_words(clause, _ACCEPTS, _HAGGLES):
+        if is_ordered or _is_counted(reply, count):
             return False
+        if is_model_number(reply.text[: count.start], names):
+            return False
+
+        clause = reply.clause_at(count)
+        customer = self._evidence.customer
+        value = times(_THOUSAND, count.value)
+        is_large = count.value >= _MIN_SHORT_AMOUNT
+        written = {amount.value for text in customer for amount in text.amounts}
+        is_written = str(value) in written  # 50 for her "gocap"
+        if is_written and is_large:
+            return True
+        if within(reply.amounts, clause) or reply.subject_words(clause, _ACCEPTS, _HAGGLES):
+            return False
+
         text = f"{clause.text} {self._evidence.last_message}"
+        is_haggled = bool(_HAGGLES.search(text))
+        numbers = {each.value for message in customer for each in message.counts}
+        if count.value not in numbers:
+            is_hers = is_written and count.value >= _MIN_SLANG_AMOUNT
+        else:
+            is_hers = is_large and (value in self.values or bool(_BARGAINS.search(text)))
+        if is_hers and _ACCEPTS.search(clause.text):
+            return True
         is_scaled = re.search(rf"\b{count.value}\s?(?:rb|ribu|k|\.000)\b", text, re.IGNORECASE)
-        return count.value >= 100 or bool(is_hers or is_scaled or _HAGGLES.search(text))
+        return self._is_offer(value) and bool(count.value >= 100 or is_scaled or is_haggled)
 
     def _is_offer(self, value: int) -> bool:
         """Check whether an amount is a little below a total, or the price of the pieces asked."""
@@ -138,6 +177,10 @@ class CustomerAmounts:
         counts = {1, *(count for count in asked if count < _MIN_SHORT_AMOUNT)}
         known = (*totals, *(each.price * count for each in facts.products for count in counts))
         return any(each / 2 <= value < each for each in known)
+
+
+def _has_paid(figure: Figure) -> bool:
+    return bool(DONE.search(figure.lead) and MONEY.search(figure.lead))
 
 
 def _is_counted(text: ParsedText, count: Count) -> bool:

@@ -1,7 +1,6 @@
-"""Checks plain statements of an order's state: placed, paid, shipped, cancelled, refunded.
+"""Raises a doubt about a plain statement of an order's state: placed, paid, shipped, refunded.
 
-A sentence that may be a policy is a doubt. A state that is only implied, or said in other words,
-is left to the checking model.
+The checking model judges a state that is only implied, or said in other words, without a hint.
 """
 
 import re
@@ -13,7 +12,6 @@ from commerce_agent.domain.services.reply_check.evidence import Evidence, Proble
 from commerce_agent.domain.services.reply_check.parsing import ParsedText, within
 from commerce_agent.domain.services.reply_check.scan import Span
 from commerce_agent.domain.services.reply_check.vocabulary import (
-    AMOUNT_MASK,
     DEPOSIT,
     DONE,
     MONEY,
@@ -43,12 +41,11 @@ _IN_GENERAL = words(
     r"""(?:yang|yg)\s(?:sudah|udah|telah) | setiap | tiap | hanya | harus | wajib | maksimal
     | dulu | h-\d | every | only | usually | upfront | in\sadvance | on\sdelivery | orders"""
 )
-_MIN_POLICY_WORDS = 2
 _BASKET = words(r"keranjang\w* | cart | basket")
 
 
 def check_state(reply: ParsedText, evidence: Evidence) -> Iterator[Problem]:
-    """Yield the plain statements that the state of the customer's orders contradicts."""
+    """Yield a doubt for each plain statement that the customer's orders seem to contradict."""
     for clause in reply.clauses:
         claims = list(_stated(reply, clause, evidence))
         denial = _NOT_PAID.search(clause.text)
@@ -69,32 +66,16 @@ def check_state(reply: ParsedText, evidence: Evidence) -> Iterator[Problem]:
             continue
 
         state = _describe(orders)
-        doubt = None
-        if all(_may_be_policy(phrase, reply, clause, evidence) for phrase in contradicted):
-            doubt = Doubt(DoubtKind.POLICY, reply.quote(clause), f"For this customer, {state}.")
+        kind = DoubtKind.POLICY if _is_policy(clause, contradicted, evidence) else DoubtKind.ORDER
+        doubt = Doubt(kind, reply.quote(clause), f"For this customer, {state}.")
         yield Problem(FactKind.PROMISE, reply.quote(clause), state, Topic.ORDER, doubt)
 
 
-def _may_be_policy(phrase: str, reply: ParsedText, clause: Clause, evidence: Evidence) -> bool:
-    """Check whether a state may be part of a rule: "diproses 1 hari sejak pembayaran berhasil".
-
-    It is not if it names an order or if its sentence says little else. Nor is it with "sudah",
-    unless one of the shop's texts has the clause's other words too.
-    """
-    sentence = reply.sentence(clause)
-    if within(reply.scan.codes, sentence) or AMOUNT_MASK in phrase:
-        return False
-
-    own_words = content_words(phrase)
-    other_words = reply.subject_words(clause) - own_words
-    if not other_words or len(reply.subject_words(sentence) - own_words) < _MIN_POLICY_WORDS:
-        return False
-
-    # "berhasil" is also what a rule calls a payment
-    if all(word.lower() == "berhasil" for word in DONE.findall(clause.text)):
-        return True
+def _is_policy(clause: Clause, states: Sequence[str], evidence: Evidence) -> bool:
+    """Check whether a text of the shop has the words around a state: "diproses 1 hari sejak …"."""
+    others = content_words(clause.text) - content_words(" ".join(states))
     texts = (*evidence.facts.shop, *evidence.facts.knowledge)
-    return any(other_words <= content_words(text) for text in texts)
+    return len(others) > 1 and any(others <= content_words(text) for text in texts)
 
 
 def _stated(reply: ParsedText, clause: Clause, evidence: Evidence) -> Iterator[ClaimMatch]:

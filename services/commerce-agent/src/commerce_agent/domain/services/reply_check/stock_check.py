@@ -1,12 +1,21 @@
-"""Checks plain statements about a product or variant: its count, "ready", "habis", "tidak ada"."""
+"""Raises a doubt about a plain statement of stock or of a variant that the catalogue contradicts.
+
+What a statement is about is a guess from its wording, so none is vetoed. The checking model judges
+every other statement about stock without a hint.
+"""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from commerce_agent.domain.services.reply_check.clauses import Clause
 from commerce_agent.domain.services.reply_check.evidence import Evidence, Problem, Topic
-from commerce_agent.domain.services.reply_check.figures import find_subjects
-from commerce_agent.domain.services.reply_check.mentions import Mention, Products, full_name, keys
+from commerce_agent.domain.services.reply_check.mentions import (
+    Mention,
+    Products,
+    full_name,
+    is_model_number,
+    keys,
+)
 from commerce_agent.domain.services.reply_check.parsing import (
     STOCK_BEFORE,
     ParsedText,
@@ -15,37 +24,33 @@ from commerce_agent.domain.services.reply_check.parsing import (
     within,
 )
 from commerce_agent.domain.services.reply_check.scan import Span
-from commerce_agent.domain.services.reply_check.stock_claim import (
-    StockClaim,
-    describe_stock,
-    names_product,
-)
 from commerce_agent.domain.services.reply_check.vocabulary import NOT, UNIT, is_filler, words
 from commerce_agent.domain.services.text.measures import Count
-from commerce_agent.domain.value_objects.replies import FactKind
+from commerce_agent.domain.value_objects.replies import FactKind, ProductFact
+from llm_worker.domain.services.doubts import Doubt, DoubtKind
 
+_MAX_LISTED = 6
 _LEFT = words(r"left | in\sstock | remaining | available | tersisa | tersedia")
 _PIECES = words(f"{UNIT} | more")
-_IN_STOCK = r"""ready(?:\ssto[c]?k)? | redi | in\sstock | masih\s(?:ada|banyak|tersedia|aman)
-    | still\s(?:have|available) | sto[c]?k\w*\s(?:masih\s)?(?:ada|aman|banyak) | ada\sstok\w*"""
 _PREDICATE = words(
-    rf"""(?P<out>habis | abis | kehabisan | kosong | (?:sold|r[au]n)\s?out | sold | unavailable
+    r"""(?P<out>habis | abis | kehabisan | kosong | (?:sold|r[au]n)\s?out | sold | unavailable
         | out\sof(?:\sstock)?)
-    | (?P<in>{_IN_STOCK}) | ada | tersedia | available | punya | have | comes?\sin"""
+    | (?P<in>ready(?:\ssto[c]?k)? | redi | in\sstock | masih\s(?:ada|banyak|tersedia|aman)
+        | still\s(?:have|available) | sto[c]?k\w*\s(?:masih\s)?(?:ada|aman|banyak) | ada\sstok\w*)
+    | ada | tersedia | available | punya | have | comes?\sin"""
 )
+_EVERY = words(r"semua\w* | all | both | keduanya | dua-duanya")
 _PLAIN = words(
-    rf"""{_PREDICATE.pattern} | {NOT.pattern} | semua\w* | both | keduanya | lengkap | m?emang
-    | kebetulan | ternyata | sementara | pilihan\w* | tipe | type | model | colou?r\w* | banyak
-    | plenty | don | doesn | isn | aren | do | does | already | moment | kabar | gudang | toko"""
+    rf"""{_PREDICATE.pattern} | {NOT.pattern} | {_EVERY.pattern} | m?emang | kebetulan | ternyata
+    | tipe | colou?r\w* | banyak | plenty | don | doesn | isn | aren | do | does"""
 )
 _QUALIFIES = words(
     r"""lain\w* | other\w* | kecuali | selain | except | hampir | almost | kemarin | sempat | tadi
     | depan | besok | lusa | next | tomorrow | restoc?k\w* | po | pre-?order | tanggal | tgl | jam
     | keranjang\w* | pesanan\w* | cart | basket | order | katalog | menu | mirip | pengganti\w*
-    | (?<=ready\s)(?:lagi|kembali|dalam|in\s\d)"""
+    | (?<=ready\s)(?:lagi|kembali|dalam|in\s\d) | (?:sisanya|selebihnya)(?!\D*\d)"""
 )
 """Words that make a statement about another time or another thing."""
-_EVERY = words(r"semua\w* | all | both | keduanya | dua-duanya")
 _NAMED_VALUE = re.compile(
     r"(?<![\w'/.-])(?P<size>X{1,4}[SL]|[2-6]XL|[SML])(?![\w'.]\w|\w)"
     r"|\b(?i:ukuran|size)\s(?P<sized>\d\d|(?i:x{0,4}[sl]|m|[2-6]xl))\b(?!\s?(?:[cm]m|ml|g|x))"
@@ -57,26 +62,30 @@ _TOPIC = re.compile(r"\W*(?:kalau|kalo|klo)\b", re.IGNORECASE)
 
 
 def check_stock(reply: ParsedText, evidence: Evidence) -> Iterator[Problem]:
-    """Yield the plain statements about stock and variants that the catalogue contradicts."""
-    since = 0
-    for count in reply.counts:
-        if _is_stock_count(reply, count):
-            products = _counted(reply, count, since) or reply.about or evidence.index.products
-            since = count.end
-            if count.is_measure and not any(product.unit.name for product in products):
-                continue  # a size
-            stocks = [each.stock for each in products if each.stock is not None]
-            is_known = bool(stocks) and count.value in (*stocks, round(sum(stocks), 3))
-            # "tinggal 39 dan 40" names sizes
-            is_known |= not _PIECES.match(reply.text, count.end + 1) and any(
-                str(count.value) in keys(full_name(each)) for each in products if count.value > 9
-            )
-            if not (is_known or evidence.has(FactKind.NUMBER, str(count.value))):
-                yield _problem(reply, reply.clause_at(count), products)
-    for clause in reply.clauses:
-        matches = list(_PREDICATE.finditer(clause.text))
-        if matches and len({bool(each["out"]) for each in matches}) == 1:
-            yield from _Statement(reply, clause, matches[-1], evidence).problems()
+    """Yield a doubt for each count or plain statement that seems to contradict the catalogue."""
+    for span, fact in (*_wrong_counts(reply, evidence), *_wrong_statements(reply, evidence)):
+        quoted = reply.quote(span)
+        doubt = Doubt(DoubtKind.STOCK, quoted, f"{fact}.")
+        yield Problem(FactKind.NUMBER, quoted, fact, Topic.STOCK, doubt)
+
+
+def _wrong_counts(reply: ParsedText, evidence: Evidence) -> Iterator[tuple[Span, str]]:
+    for count in filter(lambda each: _is_stock_count(reply, each), reply.counts):
+        clause = reply.clause_at(count)
+        earlier = within(reply.mentions, Range(0, count.start))
+        named = within(earlier, clause)[-1:] or within(reply.mentions, clause)[:1]
+        if not named:  # a description between a name and its count may mention other products
+            named = within(earlier, reply.sentence(clause)) or earlier[-1:]
+        products = products_of(named) or reply.about or evidence.index.products
+        if count.is_measure and not any(product.unit.name for product in products):
+            continue  # a size
+
+        stocks = [each.stock for each in products if each.stock is not None]
+        is_stock = bool(stocks) and count.value in (*stocks, round(sum(stocks), 3))
+        is_size = any(str(count.value) in keys(full_name(each)) for each in products)
+        is_size &= count.value > 9 and not _PIECES.match(reply.text, count.end + 1)
+        if not (is_stock or is_size or evidence.has(FactKind.NUMBER, str(count.value))):
+            yield clause, _describe_stock(products)
 
 
 def _is_stock_count(reply: ParsedText, count: Count) -> bool:
@@ -95,168 +104,149 @@ def _is_stock_count(reply: ParsedText, count: Count) -> bool:
     return bool(is_stock) and not is_list and not _EVERY.fullmatch(reply.quote(count))
 
 
-def _counted(reply: ParsedText, count: Count, since: int) -> Products:
-    clause = reply.clause_at(count)
-    own = within(reply.mentions, Range(max(clause.start, since), count.start))
-    own = own[-1:] or within(reply.mentions, Range(count.end, clause.end))[:1]
-    prices = [each.end for each in reply.amounts if each.end <= count.start]
-    return products_of(own or find_subjects(reply, count, max([since, *prices[-1:]]))[0])
-
-
-class _Statement:
-    """A clause with a word for stock, and the bare lists of names on either side of it."""
-
-    def __init__(
-        self, reply: ParsedText, clause: Clause, match: re.Match[str], evidence: Evidence
-    ) -> None:
-        self._reply = reply
-        self._clause = clause
-        self._match = match
-        self._evidence = evidence
-        self._at = clause.start + match.start()
+def _wrong_statements(reply: ParsedText, evidence: Evidence) -> Iterator[tuple[Span, str]]:
+    stating = [clause for clause in reply.clauses if _PREDICATE.search(clause.text)]
+    since = 0
+    for clause in stating:
+        matches = list(_PREDICATE.finditer(clause.text))
+        match = matches[-1]
+        span = _with_list(reply, clause, match)
+        earlier = within(reply.mentions, Range(since, span.start))
+        since = span.end
         is_denied = clause.denies(match.start()) or clause.text.startswith(" no ", match.end())
-        self._affirms = bool(match["out"]) == is_denied
-        self._span = self._with_lists()
-        self._own = within(reply.mentions, self._span)
-        text = reply.text[self._span.start : self._span.end]
-        self._values = {
-            each[each.lastgroup or 0]
-            for each in _NAMED_VALUE.finditer(text)
-            if len(each[0]) == 1 or not (is_filler(each[0].split()[-1]) or _PLAIN.search(each[0]))
-        }
+        affirms = bool(match["out"]) == is_denied
+        is_mixed = len({bool(each["out"]) for each in matches}) > 1
+        if is_mixed or not _is_plain(reply, clause, match, affirms=affirms):
+            continue
 
-    def problems(self) -> Iterator[Problem]:
-        if not self._is_plain():
-            return
-
-        claim = self._claim()
-        reasons = [claim.contradiction(variants) for variants in self._subjects()]
-        is_every = claim.is_about_all and self._own
-        if reasons and (any if is_every else all)(reasons):
-            reason = next(filter(None, reasons))
-            yield Problem(FactKind.NUMBER, self._reply.quote(self._span), reason, Topic.STOCK)
-
-        facts = self._evidence.facts
-        is_guess = not (self._evidence.index.products or facts.knowledge) and self._match["in"]
-        if is_guess and self._affirms and _ASKS_STOCK.search(self._evidence.last_message):
-            yield _problem(self._reply, self._clause, frozenset())
-
-    def _is_plain(self) -> bool:
-        reply = self._reply
-        clause = self._clause
-        match = self._match
-        sentence = reply.sentence(clause)
-        is_bare = not self._other_words(clause)
-        # "Kalau Sage L masih ready" names a topic if no consequence follows
-        is_topic = is_bare and clause.end == sentence.end and _TOPIC.match(reply.words_of(sentence))
-        if not (clause.is_factual(match.end()) or (is_topic and not clause.is_question)):
-            return False
-        if _QUALIFIES.search(clause.text) or clause.text.rstrip().endswith(":"):
-            return False
-        if _EVERY.search(clause.text) and _QUALIFIES.search(reply.words_of(sentence)):
-            return False
-        if self._affirms:
-            return is_bare or bool(match["in"] and any(each.start < self._at for each in self._own))
-        is_named = bool(match["out"] or self._own)
-        is_alone = match["out"] or not self._other_words(Range(sentence.start, clause.start))
-        return is_bare and is_named and bool(is_alone) and not within(reply.counts, clause)
-
-    def _other_words(self, span: Span) -> frozenset[str]:
-        return self._reply.subject_words(span, _NAMED_VALUE, _PLAIN)
-
-    def _with_lists(self) -> Range:
-        """Widen the clause over "Sage, Hitam dan Mocca", unless another statement may own them."""
-        reply = self._reply
-        same = [each for each in reply.clauses if each.sentence == self._clause.sentence]
-        first = last = at = same.index(self._clause)
-
-        def is_name(other: Clause) -> bool:
-            says_more = _PREDICATE.search(other.text) or NOT.search(other.text)
-            has_numbers = any((within(reply.amounts, other), within(reply.counts, other)))
-            return not (says_more or has_numbers or other.is_question or self._other_words(other))
-
-        def names_follow(other: Clause) -> bool:
-            match = _PREDICATE.search(other.text)
-            return bool(
-                match and within(reply.mentions, Range(other.start + match.end(), other.end))
-            )
-
-        while first > 0 and is_name(same[first - 1]):
-            first -= 1
-        while last + 1 < len(same) and is_name(same[last + 1]):
-            last += 1
-        if first > 0 and names_follow(same[first - 1]):
-            first = at
-        is_shared = last + 1 < len(same) and _PREDICATE.search(same[last + 1].text)
-        if is_shared or not names_follow(self._clause):
-            last = at
-        return Range(same[first].start, same[last].end)
-
-    def _subjects(self) -> list[Products]:
-        """Return all variants of each product that the statement may be about."""
-        catalogue = self._evidence.index.products
-        names = sorted(_names(self._subject_variants()))
-        return [
-            frozenset(variant for variant in catalogue if variant.name == name) for name in names
-        ]
-
-    def _subject_variants(self) -> Products:
-        reply = self._reply
-        earlier = within(reply.mentions, Range(0, self._span.start))
-        if not (self._own or self._values):  # "Ready kak!"
-            return products_of(earlier[-1:]) or reply.about | products_of(reply.mentions[:1])
-
-        named = [mention for mention in self._own if names_product(reply, mention)]
-        if named:
-            before_stock_word = [mention for mention in named if mention.start < self._at]
-            return products_of(before_stock_word[-1:] or named)
-
-        discussed = self._discussed_variants(earlier)
-        own = products_of(self._own)
-        if _names(own) & _names(discussed):
-            return discussed
-        return own or discussed or self._evidence.index.products  # another product's colour
-
-    def _discussed_variants(self, earlier: Sequence[Mention]) -> Products:
-        """Return what the reply named last, or else what the customer did."""
-        reply = self._reply
-        named = [mention for mention in earlier if names_product(reply, mention)]
-        recent = self._evidence.customer[:3]
-        asked = [text.mentions[-1] for text in recent if text.mentions]
-        return products_of(named[-1:]) or reply.about or products_of(asked[:1])
-
-    def _claim(self) -> StockClaim:
-        return StockClaim(
-            reply=self._reply,
-            evidence=self._evidence,
-            position=self._at,
-            mentions=self._own,
-            values=self._values,
-            affirms=self._affirms,
-            is_about_all=self._is_about_all(),
-            is_about_existence=self._is_about_existence(),
-        )
-
-    def _is_about_all(self) -> bool:
-        return bool(_EVERY.search(self._clause.text))
-
-    def _is_about_existence(self) -> bool:
-        if not self._affirms or self._match["in"]:
-            return False
-
-        names_follow = any(mention.start > self._at for mention in self._own)
-        if names_follow and not self._is_about_all():
-            return True
-
-        sentence = self._reply.sentence(self._clause)
-        later = self._reply.masked[self._clause.end : sentence.end]
-        is_sold_out_later = any(match["out"] for match in _PREDICATE.finditer(later))
-        return is_sold_out_later or bool(NOT.search(later))
+        if missing := _missing_variant(reply, span, evidence):
+            if affirms:
+                yield span, missing
+        elif not evidence.index.products:
+            is_asked = _ASKS_STOCK.search(evidence.last_message) and not evidence.facts.knowledge
+            if affirms and match["in"] and is_asked:
+                yield span, _describe_stock(())
+        elif not affirms or match["in"] or not _only_lists(reply, clause, match, stating):
+            # What she asked about fills in a size or colour, unless the reply contrasts variants.
+            asked = [reply.about] if len(stating) == 1 else []
+            context = [*(each.products for each in reversed(earlier)), *asked]
+            if wrong := _contradicting(reply, span, context, affirms=affirms):
+                yield span, _describe_stock(wrong)
 
 
-def _names(variants: Products) -> set[str]:
-    return {variant.name for variant in variants}
+def _contradicting(
+    reply: ParsedText, span: Span, context: Sequence[Products], *, affirms: bool
+) -> list[ProductFact]:
+    """Return the variants of the first mention for which a statement cannot be true.
+
+    A mention is narrowed by the others ("Sage ready ukuran M dan L"), and then by ``context``.
+    """
+    named = [each.products for each in within(reply.mentions, span)]
+    if not affirms and named and not frozenset.intersection(*named):
+        return []  # perhaps a combination that does not exist
+    says_all = bool(_EVERY.search(reply.words_of(span)))
+    is_flat_denial = not (affirms or reply.about or reply.clauses[1:])
+    for variants in named or context[:1]:
+        for other in named if named and says_all else (*named, *context):
+            variants = variants & other or variants
+        wrong = [each for each in variants if each.in_stock is (not affirms)]
+        if wrong and (says_all or is_flat_denial or len(wrong) == len(variants)):
+            return wrong
+    return []
 
 
-def _problem(reply: ParsedText, clause: Clause, products: Products) -> Problem:
-    return Problem(FactKind.NUMBER, reply.quote(clause), describe_stock(products), Topic.STOCK)
+def _is_plain(reply: ParsedText, clause: Clause, match: re.Match[str], *, affirms: bool) -> bool:
+    """Check that a clause states something as a fact, now, and of nothing but products."""
+    sentence = reply.sentence(clause)
+    is_bare = not _other_words(reply, clause)
+    # "Kalau Sage L masih ready" names a topic if no consequence follows
+    is_topic = is_bare and clause.end == sentence.end and _TOPIC.match(reply.words_of(sentence))
+    if not (clause.is_factual(match.end()) or (is_topic and not clause.is_question)):
+        return False
+    scope = reply.words_of(sentence) if _EVERY.search(clause.text) else clause.text
+    if _QUALIFIES.search(scope) or clause.text.rstrip().endswith(":"):
+        return False
+    if affirms:
+        subject = within(reply.mentions, Range(clause.start, clause.start + match.start()))
+        return is_bare or bool(match["in"] and subject)
+    is_named = match["out"] or within(reply.mentions, clause)
+    is_alone = match["out"] or not _other_words(reply, Range(sentence.start, clause.start))
+    return bool(is_bare and is_named and is_alone) and not within(reply.counts, clause)
+
+
+def _only_lists(
+    reply: ParsedText, clause: Clause, match: re.Match[str], stating: Sequence[Clause]
+) -> bool:
+    """Check for "ada ukuran M dan L" or "ada, tapi habis", which say only that goods exist."""
+    return _names_follow(reply, clause, match) or any(
+        other.sentence == clause.sentence and other.start > clause.start for other in stating
+    )
+
+
+def _names_follow(reply: ParsedText, clause: Clause, match: re.Match[str]) -> bool:
+    return bool(within(reply.mentions, Range(clause.start + match.end(), clause.end)))
+
+
+def _other_words(reply: ParsedText, span: Span) -> frozenset[str]:
+    return reply.subject_words(span, _NAMED_VALUE, _PLAIN)
+
+
+def _with_list(reply: ParsedText, clause: Clause, match: re.Match[str]) -> Span:
+    """Widen "ready ukuran M" over ", L dan XL", unless a later statement may own those."""
+    end = clause.end
+    later = within(reply.clauses, Range(clause.end, reply.sentence(clause).end))
+    for other in later if _names_follow(reply, clause, match) else ():
+        if _PREDICATE.search(other.text) or NOT.search(other.text):
+            return clause
+        if other.is_question or _other_words(reply, other):
+            break
+        end = other.end
+    return Range(clause.start, end)
+
+
+def _missing_variant(reply: ParsedText, span: Span, evidence: Evidence) -> str | None:
+    """Say so if a span names a size, colour or model that none of the discussed products has."""
+    mentions = within(reply.mentions, Range(0, span.end))
+    whole = [each for each in mentions if _is_name(reply, each)]
+    own = within(whole, span)
+    catalogue = evidence.index.products
+    names = {each.name for each in products_of(own or whole[-1:]) or reply.about or catalogue}
+    variants = [each for each in catalogue if each.name in names]
+    if not variants or not all(each.variant for each in variants):
+        return None
+
+    text = reply.text[span.start : span.end]
+    values = {each[each.lastgroup or 0] for each in _NAMED_VALUE.finditer(text)}
+    values = {each for each in values if len(each) == 1 or not is_filler(each)}
+    for mention in within(mentions, span):  # the 15 of "iPhone 15", among iPhone 13 and iPhone 14
+        number = re.match(r" (([A-Z])?\d+\w?)\b", reply.text[mention.end :])
+        # after a product's name, bare digits may be a quantity
+        models = (full_name(each) if number and number[2] else each.variant for each in variants)
+        if number and is_model_number(reply.quote(mention), models):
+            values.add(number[1])
+
+    texts = {f"{full_name(each)} {each.description} {each.surcharges}" for each in variants}
+    known = keys(" ".join(texts))
+    missing = sorted(each for each in values if not (keys(each) <= known or _PLAIN.search(each)))
+    offered = ", ".join(sorted({each.variant for each in variants})[:40])
+    subject = " or ".join(sorted(names)[:_MAX_LISTED])
+    return f"{subject} has no {', '.join(missing)}; it has {offered}" if missing else None
+
+
+def _is_name(reply: ParsedText, mention: Mention) -> bool:
+    """Check that a mention is a product's name, and not only a size or a colour."""
+    return any(keys(reply.quote(mention)) & keys(each.name) for each in mention.products)
+
+
+def _describe_stock(products: Iterable[ProductFact]) -> str:
+    known = sorted((each for each in products if each.in_stock is not None), key=full_name)
+    stock = "; ".join(f"{full_name(each)} {_stock_of(each)}" for each in known[:_MAX_LISTED])
+    return stock or "no tool gave this stock; look it up"
+
+
+def _stock_of(product: ProductFact) -> str:
+    if product.stock is not None:
+        return f"has {product.stock} {product.unit.name}".rstrip() + " in stock"
+    if product.is_made_to_order:
+        return "is made to order: it has no count and never sells out"
+    return "is available, and the shop does not count it"
