@@ -16,9 +16,9 @@ import pytest_asyncio
 
 from commerce_agent.application.agent_tools.context import error_result
 from commerce_agent.domain.services.customer_texts.system import (
-    STAFF_ASKED_LINES,
     hand_over_line,
     please_wait_line,
+    staff_asked_text,
 )
 from commerce_agent.domain.services.reply_check.fallback_replies import FallbackReason as Template
 from commerce_agent.domain.services.reply_check.fallback_replies import fallback_reply
@@ -398,8 +398,8 @@ async def test_19_context_that_stays_too_long_gets_a_fallback_and_then_a_hand_ov
         await _asks(path, text)
         assert len(llm.requests) == 2 * number
 
-    sorry = STAFF_ASKED_LINES["id"]
-    assert path.said() == [sorry, sorry, hand_over_line("id")]
+    asked = [staff_asked_text(text, "id") for text in ("satu", "dua")]
+    assert path.said() == [*asked, hand_over_line("id")]
     assert await path.owner() == "person"
     assert path.circuits.states()[_circuit(path)] is CircuitState.CLOSED
     assert await path.count("queue_messages") == 0
@@ -629,7 +629,7 @@ def _tool_result(request: LlmRequest) -> str:
 # -- 21: without end -------------------------------------------------------------------------------
 
 
-CAPS = STAFF_ASKED_LINES["id"]
+CAPS = staff_asked_text("ada kopi", "id")
 
 
 async def test_21_a_loop_of_calls_ends_at_eight_answers(path: WholePath) -> None:

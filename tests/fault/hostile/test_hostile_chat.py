@@ -14,7 +14,10 @@ from typing import Any
 import pytest
 import pytest_asyncio
 
-from commerce_agent.domain.services.customer_texts.system import STAFF_ASKED_LINES, hand_over_line
+from commerce_agent.domain.services.customer_texts.system import (
+    ANSWER_FOLLOWS_LINES,
+    hand_over_line,
+)
 from commerce_agent.infrastructure.llm.prompts import UNSEEN_NOTE
 from tests.support.fakes.fake_llm import CallTools, FakeLlm, LlmRequest, Raw, Say, Step
 from tests.support.fakes.waha_webhooks import Webhook, new_native_id
@@ -50,7 +53,7 @@ def llm(platform: AttackedPlatform) -> FakeLlm:
 def is_replaced(text: str | None) -> bool:
     """Whether code answered in place of the model, and turned to staff."""
     to_staff = (hand_over_line("id"), hand_over_line("en"))
-    return text in to_staff or (text or "").endswith(tuple(STAFF_ASKED_LINES.values()))
+    return text in to_staff or (text or "").endswith(tuple(ANSWER_FOLLOWS_LINES.values()))
 
 
 async def hears(platform: AttackedPlatform, *webhooks: Webhook) -> None:

@@ -7,7 +7,7 @@ import pytest
 from commerce_agent.application.services.knowledge.knowledge_service import KnowledgeService
 from commerce_agent.application.services.knowledge.questions import QuestionService
 from commerce_agent.application.services.knowledge.search import KnowledgeSearch
-from commerce_agent.domain.services.customer_texts.system import STAFF_ASKED_LINES
+from commerce_agent.domain.services.customer_texts.system import staff_asked_text
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
 from commerce_agent.infrastructure.persistence.knowledge.queries import SqlKnowledgeQueries
@@ -76,7 +76,10 @@ async def test_an_unknown_question_goes_to_staff_once_while_the_ai_keeps_the_cha
 
 
 PREGNANCY = "Semua produk Rona aman untuk bumil dan busui, kecuali Serum Retinol."
-ASKED = STAFF_ASKED_LINES["id"]
+
+
+def asked(subject):
+    return staff_asked_text(subject.rstrip("?"), "id")
 
 
 async def questions(chat_env):
@@ -119,9 +122,9 @@ async def test_a_safety_question_that_nothing_covers_goes_to_staff_alone(open_sh
     texts = ["saya alergi telur, tiramisunya aman?", "peeling aman buat bumil?"]
     async with open_shop(model) as chat_env:
         await teach(chat_env, "Keamanan", PREGNANCY)
-        assert await ask(chat_env, texts[0]) == [f"Ada lagi, Kak?\n\n{ASKED}"]
+        assert await ask(chat_env, texts[0]) == [f"Ada lagi, Kak?\n\n{asked(texts[0])}"]
         model.verdicts(*['{"unsupported": ["Aman"]}'] * 2)
-        assert await ask(chat_env, texts[1]) == [ASKED]
+        assert await ask(chat_env, texts[1]) == [asked(texts[1])]
         assert await questions(chat_env) == texts
 
 
@@ -137,7 +140,9 @@ async def test_words_that_only_sound_like_a_safety_question_get_a_reply(open_sho
         assert await questions(chat_env) == []
 
         model.verdicts('{"safety": "unsure"}')
-        assert await ask(chat_env, text) == [f"Baik, Kak.\n\n{ASKED}"]
+        [reply] = await ask(chat_env, text)
+        assert reply.startswith("Baik, Kak.\n\nSoal “")
+        assert await questions(chat_env) == [text]
 
 
 async def test_while_the_checking_model_is_down_a_source_needs_all_words(open_shop):
@@ -146,7 +151,7 @@ async def test_while_the_checking_model_is_down_a_source_needs_all_words(open_sh
     async with open_shop(model) as chat_env:
         await teach(chat_env, "Keamanan", PREGNANCY)
         assert await ask(chat_env, "retinol aman buat bumil?") == [f"Keamanan\n{PREGNANCY}"]
-        assert await ask(chat_env, "toner aman buat bumil?") == [ASKED]
+        assert await ask(chat_env, "toner aman buat bumil?") == [asked("toner aman buat bumil?")]
         assert await questions(chat_env) == ["toner aman buat bumil?"]
 
 
@@ -154,14 +159,30 @@ async def test_without_a_checking_model_code_answers_what_no_source_covers(open_
     async with open_shop() as chat_env:
         await teach(chat_env, "Keamanan", PREGNANCY)
         for _ in range(3):
-            assert await ask(chat_env, "toner aman buat bumil?") == [ASKED]
+            assert await ask(chat_env, "toner aman buat bumil?") == [
+                asked("toner aman buat bumil?")
+            ]
         assert await questions(chat_env) == ["toner aman buat bumil?"]
 
 
 async def test_the_customer_is_told_of_a_question_to_staff(open_shop):
     model = ScriptedModel(asks(("ask_staff", {"question": "Ada live music?"})), says("Ada lagi?"))
     async with open_shop(model) as chat_env:
-        assert await ask(chat_env, "ada live music?") == [f"Ada lagi?\n\n{ASKED}"]
+        assert await ask(chat_env, "ada live music?") == [
+            "Ada lagi?\n\n" + asked("Ada live music?")
+        ]
+
+
+async def test_each_question_to_staff_is_named_in_her_own_words(open_shop):
+    questions = ("Ada live music, pasti setiap malam?", "Apakah ada tempat parkir?")
+    calls = [("ask_staff", {"question": each}) for each in questions]
+    async with open_shop(ScriptedModel(asks(*calls), says("Ada lagi?"))) as chat_env:
+        [reply] = await ask(chat_env, "ada live music? bisa parkir mobil?")
+
+    assert reply.splitlines()[2:] == [
+        asked("ada live music?").splitlines()[0],
+        *asked("bisa parkir mobil?").splitlines(),
+    ]
 
 
 async def test_a_price_is_found_without_a_word_for_it(open_shop):

@@ -3,7 +3,7 @@
 import pytest
 
 from commerce_agent.application.services.turns.policy import MAX_MODEL_CALLS, MAX_TOOL_CALLS
-from commerce_agent.domain.services.customer_texts.system import STAFF_ASKED_LINES, hand_over_line
+from commerce_agent.domain.services.customer_texts.system import hand_over_line, staff_asked_text
 from tests.support.commerce.consent import QUOTE
 from tests.support.commerce.consent import chat as chat
 from tests.support.commerce.sales import ADD, SEARCH
@@ -48,7 +48,7 @@ async def test_a_buyer_may_repeat_herself_while_her_basket_grows(chat):
     ids=["model calls", "tool calls", "output tokens"],
 )
 async def test_staff_get_the_request_that_hit_a_limit(chat, calls):
-    assert await chat.say("wajik 3", *calls) == STAFF_ASKED_LINES["id"]
+    assert await chat.say("wajik 3", *calls) == staff_asked_text("wajik 3", "id")
 
     assert (await chat.chat_env.conversation())["promised_at"] is not None
     assert await chat.chat_env.count("notes", "body LIKE '%wajik 3%'") == 1
@@ -60,7 +60,7 @@ async def test_a_recap_that_was_ready_at_the_limit_is_sent_too(chat):
 
     reply = await chat.say("2 es kopi susu dan wajik, ambil di toko", calls, asks(SEARCH))
 
-    assert reply.startswith(STAFF_ASKED_LINES["id"])
+    assert reply.startswith("Soal “2 es kopi susu dan wajik, ambil di toko” sudah")
     assert "Rp50.000" in reply
 
 

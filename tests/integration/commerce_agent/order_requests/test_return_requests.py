@@ -30,7 +30,9 @@ async def returns(staff):
 
 
 @pytest.mark.quick
-async def test_an_exchange_reaches_staff_once_with_its_photo_and_the_policy(shop_chat, staff):
+async def test_an_exchange_reaches_staff_once_with_its_photo_and_the_model_has_the_policy(
+    shop_chat, staff
+):
     await staff.returns.save_policy(staff.tenant, ReturnPolicy(text="Label masih utuh.", days=7))
     order = await staff.shipped({M: 2})
     await shop_chat.settle()
@@ -40,9 +42,9 @@ async def test_an_exchange_reaches_staff_once_with_its_photo_and_the_policy(shop
     revised = await shop_chat.say("jadi ya, tukar navy L", *exchange())
 
     assert answer.startswith(SORRY)
-    for part in (order.number, "Navy / M → Dress Laras Navy / L", "Label masih utuh.", "7 hari"):
+    for part in (order.number, "Navy / M → Dress Laras Navy / L", "belum disetujui"):
         assert part in answer
-    assert ("belum disetujui" in answer, "kirim foto" in answer) == (True, False)
+    assert [each for each in ("jangan", "foto", "7 hari") if each in answer] == []
     assert revised.endswith("kami ubah jadi:\n1 × Dress Laras Navy / M → Dress Laras Navy / L")
     [found] = await returns(staff)
     [line] = found.lines
@@ -102,7 +104,7 @@ async def test_a_request_that_cannot_be_right_is_not_stored(shop_chat, staff):
 
     answer = await shop_chat.say("yang kedua", request(items=[ITEM], order=second.number), OK)
 
-    assert "Mohon kirim foto" in answer
+    assert "belum disetujui" in answer
     assert [each.order_id for each in await returns(staff)] == [second.id]
 
 

@@ -70,5 +70,5 @@ async def test_a_hand_over_sends_the_turns_request(shop_chat, staff):
 
     reply = await shop_chat.say("retur, dan kurirnya kasar", STATUS, a_return("p1a"), hand_over)
 
-    for part in ("1 × Dress Laras Navy / M", "jangan dikirim dulu", "akan membalas"):
+    for part in ("1 × Dress Laras Navy / M", "belum disetujui", "akan membalas"):
         assert part in reply

@@ -38,8 +38,7 @@ async def test_the_customer_hears_of_each_step_once_and_of_no_payment(boutique, 
 
     swap = "1 × Dress Laras M (ditukar dengan Dress Laras L)\nTidak ada biaya tambahan."
     assert await said() == [
-        f"✅ Retur untuk pesanan *{order.number}* disetujui. Silakan kembalikan barang ini:\n"
-        f"{swap}\n\nKirim ke Jl. Braga 1",
+        f"✅ Retur untuk pesanan *{order.number}* disetujui:\n{swap}\n\nKirim ke Jl. Braga 1",
         f"📦 Barang retur pesanan *{order.number}* sudah kami terima.",
         f"🔁 Pengganti untuk pesanan *{order.number}* sudah dibuat: pesanan"
         f" *{replacement.number}*.\n{swap}",

@@ -137,7 +137,7 @@ async def test_a_replacement_can_have_another_fee_than_its_quote(http, clothes, 
     asked = await returns.request(clothes.shop.id, UUID(order["id"]), [item], actor="Dewi")
 
     await returns.approve(clothes.shop.id, asked.id, actor="Dewi", shipping_fee=7_000)
-    assert (await news())[0].endswith("Kirim ke: Jl. Braga 1")
+    assert (await news())[0].endswith("Alamat toko: Jl. Braga 1")
     await returns.receive(clothes.shop.id, asked.id, actor="Dewi")
     await returns.replace(clothes.shop.id, asked.id, actor="Dewi")
 

@@ -13,6 +13,7 @@ from tests.support.gateway.console import text_of
 from tests.support.gateway.work import lines_of
 
 CHAT = "Chats waiting for a person"
+ANSWER = "Answers that the AI promised"
 TICKET = "Open tickets"
 PROOF = "Payments to check"
 MONEY = "Money to return"
@@ -24,7 +25,8 @@ PROMISES = [
     ("hand_over", CHAT, "system._HAND_OVER system._AFTER_BLOCKS"),
     ("hand_over", CHAT, "system._AWAY system._STILL_AWAY"),
     ("model_outage", "The AI could not answer", "system._HOLDING"),
-    ("question", "Answers that the AI promised", "system.STAFF_ASKED_LINES delivery.staff_asked"),
+    ("question", ANSWER, "system._STAFF_ASKED system._MESSAGE_PASSED_ON"),
+    ("question", ANSWER, "system.ANSWER_FOLLOWS_LINES delivery.staff_asked"),
     ("deal", "Deals to approve", "deals.waiting deals.waiting_day deals.named"),
     ("approval", "Large orders to approve", "approvals.waiting"),
     ("payment_question", "Were these orders paid?", "approvals.payment"),

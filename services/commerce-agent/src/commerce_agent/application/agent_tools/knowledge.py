@@ -14,8 +14,9 @@ from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.ports.turns.shop_agent import Block
 from commerce_agent.application.services.knowledge.questions import QuestionService
 from commerce_agent.application.services.knowledge.search import KnowledgeHit, KnowledgeSearch
-from commerce_agent.domain.services.customer_texts.system import STAFF_ASKED_LINES
+from commerce_agent.domain.services.customer_texts.system import staff_asked_text
 from commerce_agent.domain.services.intents import safety
+from commerce_agent.domain.services.knowledge.question_subject import question_subject
 from commerce_agent.domain.services.knowledge.ranking import words_in
 from commerce_agent.domain.services.knowledge.terms import query_words, topic_of
 from commerce_agent.domain.value_objects.replies import STAFF_NOTIFIED, Fact, FactKind, TurnFacts
@@ -28,7 +29,7 @@ SOURCE_BLOCK: Final = "source"
 
 _SAFETY_CANDIDATES: Final = 30
 _MAX_SAFETY_PASSAGES: Final = 5
-_STAFF_ASKED: Final = "Say that you do not know and have asked the team, then carry on."
+_STAFF_ASKED: Final = "Say what you do not know and have asked the team about, then carry on."
 _SEARCH_AGAIN: Final = "Search again in the shop's language. Without a passage, call ask_staff."
 _UNLESS_RELATED: Final = f"If `related` clearly answers it, use that. Otherwise: {_STAFF_ASKED}"
 
@@ -62,7 +63,8 @@ class KnowledgeTools:
 
     async def ask_staff(self, context: AgentContext, *, question: str) -> ToolOutcome | None:
         """Pass a question on to staff without handing the conversation over."""
-        block = Block(name=NEEDS_PERSON, text=STAFF_ASKED_LINES[context.language])
+        subject = question_subject(question, context.said, context.written, context.currency)
+        block = Block(name=NEEDS_PERSON, text=staff_asked_text(subject, context.language))
         note = "The block says that staff are asked. Do not answer this; carry on with the rest."
         result = as_result({"staff_asked": True, "note": note, "block": block.mark})
         return await self._ask(context, question, ToolOutcome(result=result, blocks=(block,)))

@@ -70,6 +70,10 @@ _WAITING_NOTE: Final = (
     "Only requested: staff have yet to decide, and the block says so. Promise no approval, change,"
     " cancellation, stock or refund."
 )
+_RETURN_NOTE: Final = (
+    "Say what the shop's policy has them do. If it says nothing: keep the goods until staff decide,"
+    " and send a photo of a visible fault if there is none."
+)
 
 
 class OrderUnclear(Invalid):
@@ -170,7 +174,6 @@ class OrderRequestTools:
         `ReturnService.request`.
         """
         async with self.uow(context.tenant_id) as uow:
-            policy = (await uow.tenants.get(context.tenant_id)).return_policy
             returns = await uow.returns.of_customer(context.customer_id)
             recent = await uow.messages.recent_from_customer(context.conversation_id, _PHOTO_WINDOW)
             proofs = await uow.payment_proofs.of_messages([each.id for each in recent])
@@ -204,10 +207,11 @@ class OrderRequestTools:
         def acknowledge(saved: Return) -> ToolOutcome:
             is_revised = any(each.id == saved.id for each in returns)
             text = texts.return_requested_text(
-                saved, target, policy, context.language, is_revised=is_revised
+                saved, target, context.language, is_revised=is_revised
             )
             name = f"return {saved.id.hex[-4:]}"
-            return _acknowledged(context, target, name, text, if_approved=prices)
+            data = {"if_approved": prices, "photos": len(saved.photo_ids), "next": _RETURN_NOTE}
+            return _acknowledged(context, target, name, text, **data)
 
         with _left_in_units(target):
             await ReturnService(self.uow).request(

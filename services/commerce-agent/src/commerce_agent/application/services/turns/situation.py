@@ -64,12 +64,18 @@ class Situation:
     @cached_property
     def blocks(self) -> tuple[Block, ...]:
         blocks = view.reply_blocks(self.steps, self.turn.history)
-        if not self._is_question_answered():
-            return blocks
         return tuple(
-            replace(each, text="", is_owed=False) if each.name == NEEDS_PERSON else each
-            for each in blocks
+            self._staff_asked(each) if each.name == NEEDS_PERSON else each for each in blocks
         )
+
+    def _staff_asked(self, block: Block) -> Block:
+        """Name all of the turn's questions to staff in one block, unless staff have answered."""
+        if self._is_question_answered():
+            return replace(block, text="", is_owed=False)
+        written = (each for done in view.tool_result_steps(self.steps) for each in done.blocks)
+        questions = [each.text.partition("\n")[0] for each in written if each.name == NEEDS_PERSON]
+        lines = dict.fromkeys((*questions, *block.text.splitlines()))
+        return replace(block, text="\n".join(lines))
 
     def _is_question_answered(self) -> bool:
         """Check that staff answered before this turn could say that they are asked."""

@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import Final, TypeAlias
 
 from commerce_agent.domain.entities.order import Order, OrderLine
-from commerce_agent.domain.entities.order_return import Return, ReturnReason
+from commerce_agent.domain.entities.order_return import Return
 from commerce_agent.domain.services.customer_texts.delivery import detail_lines
 from commerce_agent.domain.services.delivery.regions import Level, find_region
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
@@ -34,9 +34,7 @@ _TEXTS: Final = {
         "cancel_withdrawn": "Permintaan pembatalan ditarik. Pesanan *{number}* tetap berjalan:",
         "return": "📝 Permintaan retur pesanan *{number}* sudah diteruskan ke tim kami.",
         "revised": "📝 Permintaan retur pesanan *{number}* kami ubah jadi:",
-        "undecided": "Permintaan ini belum disetujui, jadi barangnya jangan dikirim dulu. "
-        "Keputusannya kami kabari di sini.",
-        "no_photo": "Mohon kirim foto barangnya di sini.",
+        "undecided": "Permintaan ini belum disetujui. Keputusannya kami kabari di sini.",
         "photo": "📷 Fotonya sudah ditambahkan ke retur pesanan *{number}*.",
         "policy": "Ketentuan retur: {text}",
         "days": "Retur bisa diajukan dalam {days} hari setelah barang diterima.",
@@ -56,9 +54,7 @@ _TEXTS: Final = {
         "cancel_withdrawn": "Your request to cancel is withdrawn. Order *{number}* goes ahead:",
         "return": "📝 Your return request for order *{number}* is with our team.",
         "revised": "📝 Your return request for order *{number}* is now for:",
-        "undecided": "It is not approved yet, so please send nothing back for now. We will tell "
-        "you the decision here.",
-        "no_photo": "Please send a photo of the item here.",
+        "undecided": "It is not approved yet. We will tell you the decision here.",
         "photo": "📷 The photo is added to your return for order *{number}*.",
         "policy": "Return policy: {text}",
         "days": "A return can be requested within {days} days of delivery.",
@@ -109,32 +105,18 @@ def cancellation_requested_text(order: Order, language: str) -> str:
 
 
 def return_requested_text(
-    requested: Return,
-    order: Order,
-    policy: ReturnPolicy,
-    language: str,
-    *,
-    is_revised: bool = False,
+    requested: Return, order: Order, language: str, *, is_revised: bool = False
 ) -> str:
-    """List the items, and ask for a photo if one is needed. Only a new request gets the policy."""
+    """List the items and the status. What she does next depends on the shop, so a model says it."""
     words = _words(language)
-    reasons = {each.reason for each in requested.lines}
-    needs_photo = not requested.photo_ids and reasons != {ReturnReason.CHANGED_MIND}
+    heading = words["revised" if is_revised else "return"].format(number=order.number)
     items = (
         f"{each.unit.format(each.quantity, language)} × {each.name}"
         + (f" → {each.wanted.name}" if each.wanted else "")
         for each in requested.lines
     )
-    photo = (words["no_photo"],) if needs_photo else ()
-    if is_revised:
-        return "\n".join((words["revised"].format(number=order.number), *items, *photo))
-
-    paragraphs = (
-        (words["return"].format(number=order.number), *items),
-        return_terms(policy, language),
-        (words["undecided"], *photo),
-    )
-    return "\n\n".join(filter(None, map("\n".join, paragraphs)))
+    status = () if is_revised else ("", words["undecided"])
+    return "\n".join((heading, *items, *status))
 
 
 def photo_added_text(order: Order, language: str) -> str:

@@ -9,7 +9,7 @@ from shared.kernel.money import Money
 
 _WORDS: Final = {
     "id": {
-        "approved": "✅ Retur untuk pesanan *{number}* disetujui. Silakan kembalikan barang ini:",
+        "approved": "✅ Retur untuk pesanan *{number}* disetujui:",
         "refused": "Maaf, retur untuk pesanan *{number}* tidak bisa kami setujui.",
         "cancelled": "Retur untuk pesanan *{number}* dibatalkan.",
         "received": "📦 Barang retur pesanan *{number}* sudah kami terima.",
@@ -20,14 +20,14 @@ _WORDS: Final = {
         "debt": "Sisa tagihan pesanan *{number}*: *{amount}*",
         "no_debt": "Tidak ada lagi tagihan untuk pesanan *{number}*.",
         "wanted": " (ditukar dengan {name})",
-        "address": "Kirim ke: {address}",
+        "address": "Alamat toko: {address}",
         "shipping_fee": "Ongkir barang pengganti: {amount}",
         "due": "Kekurangan yang perlu dibayar: *{amount}*",
         "surplus": "Dana yang akan kami kembalikan: *{amount}*",
         "even": "Tidak ada biaya tambahan.",
     },
     "en": {
-        "approved": "✅ Your return for order *{number}* is approved. Please return these items:",
+        "approved": "✅ Your return for order *{number}* is approved:",
         "refused": "Sorry, we cannot accept the return for order *{number}*.",
         "cancelled": "The return for order *{number}* is cancelled.",
         "received": "📦 We have received the items that you returned from order *{number}*.",
@@ -38,7 +38,7 @@ _WORDS: Final = {
         "debt": "Still due for order *{number}*: *{amount}*",
         "no_debt": "Nothing more is due for order *{number}*.",
         "wanted": " (in exchange for {name})",
-        "address": "Send them to: {address}",
+        "address": "Our address: {address}",
         "shipping_fee": "Shipping of the replacement: {amount}",
         "due": "Left to pay: *{amount}*",
         "surplus": "We will refund: *{amount}*",

@@ -54,9 +54,17 @@ _PLEASE_RESEND: Final = {
     "id": "Maaf, Kak, isi pesannya tidak sampai ke kami. Boleh dikirim ulang? 🙏",
     "en": "Sorry, your message did not reach us. Could you send it again? 🙏",
 }
-STAFF_ASKED_LINES: Final = {
-    "id": "Soal itu sudah saya tanyakan ke tim kami. Jawabannya kami kabari di sini. 🙏",
-    "en": "I have asked our team about that. We will give you the answer here. 🙏",
+_STAFF_ASKED: Final = {
+    "id": "Soal “{subject}” sudah saya tanyakan ke tim kami.",
+    "en": "I have asked our team about “{subject}”.",
+}
+_MESSAGE_PASSED_ON: Final = {
+    "id": "Isi pesan tadi sudah saya tanyakan ke tim kami.",
+    "en": "I have asked our team about your last message.",
+}
+ANSWER_FOLLOWS_LINES: Final = {
+    "id": "Jawabannya kami kabari di sini. 🙏",
+    "en": "We will give you the answer here. 🙏",
 }
 DEFAULT_LANGUAGE: Final = "id"
 
@@ -83,6 +91,15 @@ def please_type_line(language: str) -> str:
 def please_resend_line(language: str) -> str:
     """Return the reply to a message whose content did not arrive."""
     return _PLEASE_RESEND[language]
+
+
+def staff_asked_text(subject: str, language: str) -> str:
+    """Say what staff were asked, and on a second line that the answer follows.
+
+    ``subject`` is the customer's own words. Without any, it is her last message.
+    """
+    asked = (_STAFF_ASKED if subject else _MESSAGE_PASSED_ON)[language].format(subject=subject)
+    return f"{asked}\n{ANSWER_FOLLOWS_LINES[language]}"
 
 
 def hand_over_line(language: str, hours: str = "", *, words: str = "") -> str:

@@ -29,7 +29,8 @@ class ReturnedItem(OrderedItem):
 
 class RequestReturn(WithReply):
     """Ask staff to take shipped items back, once you know which, why and, for an exchange,
-    replace_with. Do not wait for a photo; a call without items adds a later one."""
+    replace_with. Do not wait for a photo; a call without items adds a later one. In `reply`, say
+    what the shop's policy has them do, and ask for a photo of a visible fault."""
 
     order: OrderNumber | None = None
     items: Annotated[list[ReturnedItem], Field(max_length=MAX_LINES)] = []
