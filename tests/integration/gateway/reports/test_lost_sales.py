@@ -122,14 +122,15 @@ async def test_home_does_not_count_a_lost_sale_as_solved(books, http, owner):
     assert "Lost sales: 1" in tile
 
 
-async def test_the_switch_changes_only_where_it_is_given(books, http, owner):
+@pytest.mark.parametrize("switch", ["explains_lost_sales", "gives_advice"])
+async def test_a_switch_changes_only_where_it_is_given(books, http, owner, switch):
     url = f"{books.base}/ai/behaviour"
 
     async def is_on():
-        return (await http.get(url, headers=books.key)).json()["explains_lost_sales"]
+        return (await http.get(url, headers=books.key)).json()[switch]
 
     async def save(*values):
-        form = {"checker": "*", "explains_lost_sales": list(values)}
+        form = {"checker": "*", switch: list(values)}
         await http.post("/console/ai", data=form, headers=owner)
 
     assert await is_on()
@@ -138,5 +139,5 @@ async def test_the_switch_changes_only_where_it_is_given(books, http, owner):
     assert not await is_on()
     await save("false", "true")
     assert await is_on()
-    await http.put(url, json={"explains_lost_sales": False}, headers=books.key)
+    await http.put(url, json={switch: False}, headers=books.key)
     assert not await is_on()

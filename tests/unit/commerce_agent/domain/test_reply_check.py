@@ -97,6 +97,29 @@ def test_an_ordinary_answer_passes(answer: str) -> None:
     assert refused(answer) == []
 
 
+ADVICE = """\
+Saran saya, untuk 12 m² siapkan sekitar 60 kg, kira-kira 3 sak. Tambah cadangan 10%.
+Perkiraannya 4-5 kg per m², jadi 12 x 5 = 60 kg.
+Untuk Beat biasanya SAE 10W-30 isi 0,8 liter, diganti tiap 2.000 km.
+Sebaiknya ganti tiap 2.000–3.000 km, atau 2000-3000 km.
+Biasanya awet 8.000 sampai 10.000 kilometer.
+Umumnya tiap 2 ribu km, paling lama 3-4 ribu km.
+Dinding 20 m² butuh kira-kira 1.400 keping, adukannya 1:4.
+Kamar 3 x 4 m biasanya cukup 5.000 BTU dan lampu 1.200 lumen.
+Ban belakangnya biasanya 90/90-14, tekanan 33 psi.
+As a rough guide, 2.5 litres cover 25 m2 in two coats."""
+
+
+@pytest.mark.parametrize("advice", ADVICE.split("\n"))
+def test_the_figures_of_advice_are_no_amounts(advice):
+    assert refused(advice, FACTS) == []
+
+
+@pytest.mark.parametrize("draft", ["Ongkirnya 5rb/km", "Rp2.000 km", "Transfer 1234-5678 kg"])
+def test_a_unit_does_not_hide_an_amount_or_an_account(draft):
+    assert refused(draft, FACTS) != []
+
+
 AMOUNTS = """\
 Harganya Rp 50.000 ya
 Rp50.000,00

@@ -167,6 +167,7 @@ async def test_profile_and_persona_leave_each_other_alone(rina):
         "ai_returns_after": None,
         "instructions": [],
         "explains_lost_sales": True,
+        "gives_advice": True,
     }
     refused = await rina.post("/console/settings/shop", data=shop | {"policies": "x" * 501})
     assert list(field_errors(refused)) == ["policies"]

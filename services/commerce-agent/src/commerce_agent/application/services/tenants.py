@@ -32,6 +32,7 @@ class AiBehaviour:
     instructions: tuple[str, ...] | None = None
     """``None``, here and below, keeps what is saved."""
     explains_lost_sales: bool | None = None
+    gives_advice: bool | None = None
 
     @classmethod
     def of(cls, tenant: Tenant) -> "AiBehaviour":
@@ -43,6 +44,7 @@ class AiBehaviour:
             returns_after=tenant.service.ai_returns_after,
             instructions=tenant.profile.instructions,
             explains_lost_sales=tenant.profile.explains_lost_sales,
+            gives_advice=tenant.profile.gives_advice,
         )
 
 

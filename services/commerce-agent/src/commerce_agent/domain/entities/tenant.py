@@ -120,6 +120,8 @@ class ShopProfile:
     hand_over_words: tuple[str, ...] = ()
     """Words and phrases that call a person without asking the model."""
     explains_lost_sales: bool = True
+    gives_advice: bool = True
+    """The agent may give ordinary trade advice, such as how much of a product a job needs."""
 
     def __post_init__(self) -> None:
         checked = {

@@ -35,6 +35,13 @@ _HAND_OVER_RULE: Final = (
     "Staff take over after this draft, and nothing else tells the customer. If the draft does not"
     " say that a person will answer, quote its last sentence as unsupported."
 )
+_ADVICE_RULE: Final = (
+    "Accept common trade advice (which kind, how much is needed) that is worded as a suggestion or"
+    " estimate, unless the facts contradict it or it is about health or whether something is safe."
+)
+_NO_ADVICE_RULE: Final = (
+    "Also list trade advice (which kind, how much is needed) that no fact gives."
+)
 _STATES: Final = {
     OrderStatus.DRAFT: "basket, not ordered yet",
     OrderStatus.CONFIRMED: "placed, not paid in full",
@@ -98,9 +105,10 @@ def turn_messages(
     texts = (shop.persona, *shop.links, *limits(shop), *facts.shop)
     facts = replace(facts, shop=texts)
     system, data = check_messages(draft, facts, custom_results(steps), more=more, doubts=doubts)
+    rules = [system.text, _ADVICE_RULE if shop.gives_advice else _NO_ADVICE_RULE]
     if _is_handing_over(steps):
-        system = SystemMessage(f"{system.text}\n{_HAND_OVER_RULE}")
-    return [system, data]
+        rules.append(_HAND_OVER_RULE)
+    return [SystemMessage("\n".join(rules)), data]
 
 
 def _is_handing_over(steps: Sequence[JournalStep]) -> bool:

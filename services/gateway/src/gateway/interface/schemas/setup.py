@@ -88,6 +88,10 @@ class AiBehaviourBody(RequestBody):
     explains_lost_sales: bool | None = Field(
         default=None, description="Ask the model why a sale was lost. If omitted, it is kept."
     )
+    gives_advice: bool | None = Field(
+        default=None,
+        description="The AI may give trade advice, marked as advice. If omitted, it is kept.",
+    )
 
     def behaviour(self) -> AiBehaviour:
         return AiBehaviour(
@@ -98,6 +102,7 @@ class AiBehaviourBody(RequestBody):
             returns_after=self.ai_returns_after * _MINUTE if self.ai_returns_after else None,
             instructions=None if self.instructions is None else tuple(self.instructions),
             explains_lost_sales=self.explains_lost_sales,
+            gives_advice=self.gives_advice,
         )
 
     @classmethod
@@ -112,6 +117,7 @@ class AiBehaviourBody(RequestBody):
             ai_returns_after=pause // _MINUTE if pause else None,
             instructions=list(tenant.profile.instructions),
             explains_lost_sales=behaviour.explains_lost_sales,
+            gives_advice=behaviour.gives_advice,
         )
 
 

@@ -100,6 +100,7 @@ class ShopInfo:
     persona: str = ""
     instructions: tuple[str, ...] = ()
     tone: str = "polite"
+    gives_advice: bool = True
     hand_over_rules: tuple[str, ...] = ()
     hand_over_words: tuple[str, ...] = ()
     shipping: ShippingRule = field(default_factory=ShippingRule)

@@ -325,6 +325,7 @@ def shop_info(
         persona=profile.persona,
         instructions=profile.instructions,
         tone=profile.tone.value,
+        gives_advice=profile.gives_advice,
         hand_over_rules=profile.hand_over_rules,
         hand_over_words=profile.hand_over_words,
         shipping=tenant.selling.shipping,

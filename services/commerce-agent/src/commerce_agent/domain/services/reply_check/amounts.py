@@ -36,12 +36,15 @@ _AFTER = re.compile(
 )
 _NEXT = re.compile(r"(?<!rupiah)(?<!perak)(?<!s)[ \t.:]{0,3}\d", re.IGNORECASE)
 """A symbol followed by a number belongs to that number: "iPhone 13 – Rp30.000"."""
+_UP_TO = r"(?:[ \t]?(?:-|sampai|hingga|s/d|to)[ \t]?[\d.,]+)?"
 _MEASURE = re.compile(
-    r"(?:[ \t]?-[ \t]?[\d.,]+)?[ \t-]?(?:gr?|grams?|kg|kilo(?:gram)?s?|mg|ml|mililiter|cl|l|ltr"
+    rf"{_UP_TO}[ \t-]?(?:gr?|grams?|kg|kilo(?:gram|met(?:er|re))?s?|mg|ml|mililiter|cl|l|ltr"
     r"|lit(?:er|re)s?|oz|cm|mm|m|met(?:er|re)s?|mdpl|dpl|masl|inch(?:es)?|inci|k?cal|kkal|kalori"
-    r"|watt|mah|km|cc|rpm|°?c)(?![a-z])",
+    r"|watts?|volts?|lumens?|kelvin|btu|ppm|mah|km|miles|cc|rpm|°?c)(?![a-z])",
     re.IGNORECASE,
 )
+_DISTANCE = re.compile(r"(?:-?an)?[ \t](?:km|kilomet(?:er|re)s?)\b", re.IGNORECASE)
+"""The only measure that is written with a scale, as money is: "tiap 2 ribu km"."""
 _ADDRESS_WORD = re.compile(
     r"\b(?:jl|jln|jalan|alamat\w*|address|kec|kel|kota|kab|kode pos|postal code)\b", re.IGNORECASE
 )
@@ -95,6 +98,11 @@ def find_amounts(
             yield amount
 
 
+def is_measure(text: str, end: int) -> bool:
+    """Check whether a unit such as "km" follows the number, or the range, that ends at ``end``."""
+    return _MEASURE.match(text, end) is not None
+
+
 def minor_units(value: Decimal, currency: str) -> str:
     """Convert major units to the minor-unit digits used in facts."""
     minor = value.scaleb(minor_digits(currency))
@@ -143,7 +151,7 @@ def _value(value: Decimal, named: str, shop: str) -> str:
 
 
 def _is_money(text: str, number: NumberMatch) -> bool:
-    if number.is_literal and _MEASURE.match(text, number.end):
+    if is_measure(text, number.end) if number.is_literal else _DISTANCE.match(text, number.end):
         return False
     start = max(0, number.start - 40)
     priced = _PRICE_WORD.search(text, start, number.start) is not None
@@ -167,6 +175,8 @@ def _is_money(text: str, number: NumberMatch) -> bool:
 def _ranges(text: str, currency: str) -> Iterator[AmountMatch]:
     """Find the lower bound of ranges such as "20-30 ribu", where the scale comes last."""
     for match in _RANGE.finditer(text):
+        if _DISTANCE.match(text, match.end()):
+            continue
         scale = 1_000_000 if match[2].lower() in ("jt", "juta") else 1_000
         value = read_literal(match[1], scaled=True) * scale
         yield AmountMatch(match.start(1), match.end(1), minor_units(value, currency))

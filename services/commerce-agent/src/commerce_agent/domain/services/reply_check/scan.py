@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from typing import Protocol
 
-from commerce_agent.domain.services.reply_check.amounts import AmountMatch, find_amounts
+from commerce_agent.domain.services.reply_check.amounts import AmountMatch, find_amounts, is_measure
 from commerce_agent.domain.services.reply_check.links import (
     ContactKind,
     find_addresses,
@@ -24,6 +24,7 @@ _DATES = re.compile(
     r"|(?:19|20)\d\d ?[-/] ?(?:19|20)\d\d"
     rf"|{_TIME}(?: ?(?:-|sampai|s/d|to) ?{_TIME})?)(?!\d)(?![.,]\d)"
 )
+_SHORT_RANGE = re.compile(r"[1-9]\d?\.?\d00 ?- ?[1-9]\d?\.?\d00")
 _ORDER = re.compile(
     r"(?<![\w-])[A-Za-z]{1,5}-\d{2,6}-\d{2,6}(?!\w)"
     r"|(?i:\b(?:order|pesanan|invoice|faktur|resi|tagihan|nota)\b[ \t]*"
@@ -121,6 +122,8 @@ def _codes(text: str) -> Iterator[Value]:
 
 def _long_numbers(text: str, numbers: Iterable[NumberMatch]) -> Iterator[Value]:
     for each in find_long_numbers(text):
+        if _SHORT_RANGE.fullmatch(text, each.start, each.end) and is_measure(text, each.end):
+            continue  # "tiap 2000-3000 km"
         kind = FactKind.PHONE if each.kind is ContactKind.PHONE else FactKind.ACCOUNT
         yield Value(kind, each.value, text[each.start : each.end], each.start, each.end)
     for number in numbers:

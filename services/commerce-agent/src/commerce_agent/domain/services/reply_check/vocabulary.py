@@ -38,7 +38,8 @@ DISCOUNT = words(
 DEPOSIT = words(r"dp(?:-?nya)? | uang\smuka\w* | deposit\w* | down\spayment | panjar")
 PERCENT = re.compile(r"(?<![\d.,])(\d{1,3}(?:[.,]\d{1,2})?)\s?(?:%|per[sc]ent?\b)", re.IGNORECASE)
 UNIT = r"""(?:pcs?|buah|biji|porsi|cups?|gelas|packs?|pak|bungkus|botol|loyang|potong|slices?|box
-    |boxes|kotak|dus|lusin|pax|units?|pieces?|items?|bags?|bottles?|pasang|pairs?|lembar|toples|sets?|ekor)"""
+    |boxes|kotak|dus|lusin|pax|units?|pieces?|items?|bags?|bottles?|pasang|pairs?|lembar|toples|sets?|ekor
+    |keping|batang)"""
 
 _FILLER_TEXT = """
     bang abang gan bos om ibu bapak bun bunda sist yaaa

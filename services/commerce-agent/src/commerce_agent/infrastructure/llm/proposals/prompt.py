@@ -133,7 +133,7 @@ def reading_messages(
     overview: str = "",
 ) -> list[BaseMessage]:
     """Build the prompt. A reduced ``history`` asks for a shorter one, after an overflow."""
-    shop = replace(turn.shop, hand_over_rules=())
+    shop = replace(turn.shop, hand_over_rules=(), gives_advice=False)
     listed = product_lines(turn)
     products = f"{_PRODUCTS_HEADING}\n{listed}" if listed else ""
     knowledge = knowledge_list(turn.background.knowledge)

@@ -44,6 +44,7 @@ FIELDS: Final = {
     "hand_over_rules": N_("Hand-over rules"),
     "hand_over_words": N_("Hand-over words"),
     "explains_lost_sales": N_("The AI finds out why sales are lost"),
+    "gives_advice": N_("The AI gives trade advice"),
     "llm_config_name": N_("AI model"),
     "books_since": N_("Start of the present report rules"),
     "net_sales_since": N_("Start of the present report rules"),

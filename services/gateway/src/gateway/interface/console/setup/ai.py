@@ -95,6 +95,7 @@ class BehaviourForm(FormModel):
     returns_after: int = Field(default=720, ge=0, le=43_200)
     """Minutes; 0 for never."""
     explains_lost_sales: bool | None = None
+    gives_advice: bool | None = None
 
 
 class OfferedModelForm(FormModel):
@@ -363,6 +364,7 @@ def _read_behaviour(form: BehaviourForm) -> AiBehaviour:
         ),
         returns_after=form.returns_after * _MINUTE or None,
         explains_lost_sales=form.explains_lost_sales,
+        gives_advice=form.gives_advice,
     )
 
 
