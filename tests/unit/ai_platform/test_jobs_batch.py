@@ -490,7 +490,8 @@ async def test_a_run_that_stops_early_writes_its_table(source, tmp_path):
     assert statuses == ["COMPLETED", "UNFINISHED", "UNFINISHED", "UNFINISHED"]
 
 
-async def test_a_run_without_a_job_starts_again_with_other_options(source, tmp_path):
+@pytest.mark.parametrize("model", ["offline", "nope"])
+async def test_a_run_without_a_job_starts_again(source, tmp_path, model):
     platform = Platform()
     out = tmp_path / "out.jsonl"
     platform.refuses = rejection(422, "invalid_job_batch", "job 0: No model", reason="unknown")
@@ -498,5 +499,5 @@ async def test_a_run_without_a_job_starts_again_with_other_options(source, tmp_p
     assert {result["status"] for result in results(out)} == {"REFUSED"}
 
     platform.refuses = None
-    tally = await batch(platform, source, out, options={"config_name": "offline"})
+    tally = await batch(platform, source, out, options={"config_name": model})
     assert (tally.completed, len(results(out))) == (3, 4)

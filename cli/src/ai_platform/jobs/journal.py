@@ -81,8 +81,8 @@ class BatchFiles:
         """Start a run, or resume the one in these files.
 
         With ``retry_failed``, the results of failed jobs are removed, so their lines run again.
-        A run resumes only with the ``options`` that it began with, if its journal has them and it
-        has created a job.
+        A run that has created no job starts again. Another resumes only with the ``options`` that
+        it began with, if its journal has them.
         ``table`` is another file that the run will write.
 
         Raises:
@@ -94,7 +94,7 @@ class BatchFiles:
             if path.exists() and path.stat().st_size and not journal.exists():
                 raise CommandFailed(f"{path} is there already; choose another --out")
         writing_journal, entries = _open(journal, files)
-        if entries and entries[0].get("options", options) != options and _has_no_job(out, entries):
+        if entries and _has_no_job(out, entries):
             out.write_bytes(b"")
             writing_journal.truncate(0)
             entries = []

@@ -45,6 +45,7 @@ def with_schema(schema):
             {"messages": [*HI, {"role": "assistant", "content": "Ya"}], "pipeline": "multi"},
             "messages",
         ),
+        ({"prompt": "Hai", "context": {"history": [user(image_part())] * 11}}, "#/context/history"),
         ({"prompt": "Hai", "context": {"history": "Halo"}}, "#/context/history/0"),
         ({"prompt": "Hai", "context": {"history": [*HI, "Halo"]}}, "#/context/history/1"),
         (

@@ -431,7 +431,11 @@ class _Run:
         if self._job is None:
             return self._tools.read(message)
         answer = read_as_written(message, has_inline_reasoning=config.has_inline_reasoning)
-        model.reasons_without_mark = bool(answer.reasoning) and has_unmarked_start(message.text)
+        is_unmarked = bool(answer.reasoning) and has_unmarked_start(message.text)
+        # an answer that a schema or a limit has shaped says nothing about the next one
+        is_whole = ending_of(_finish_reason(message)) is Ending.WHOLE
+        if is_unmarked or (is_whole and not self._tools.names):
+            model.reasons_without_mark = is_unmarked
         return answer
 
     def _attempt_timeout(self, config: LLMConfig, remaining: float) -> tuple[float, bool]:

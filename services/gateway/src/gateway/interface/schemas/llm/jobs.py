@@ -28,6 +28,7 @@ from gateway.interface.schemas.llm.messages import (
     JobMessage,
     Messages,
     MessageToolCall,
+    check_file_count,
     refuse,
 )
 from llm_worker.domain.entities.agent_config import AgentType
@@ -188,6 +189,7 @@ class JobCreate(JobOptionsBody):
         messages = _HISTORY.validate_python(place)["context"]["history"]
         values = [each.value(f"context.history[{index}]") for index, each in messages.items()]
         has_files = any(isinstance(each["content"], list) for each in values)
+        check_file_count(messages.values(), "context", "history")
         return [*values, {"role": "user", "content": self.prompt}] if has_files else []
 
     def _template_for_messages(self) -> str:

@@ -163,11 +163,16 @@ class JobMessage(StrictInput):
         return message
 
 
+def check_file_count(messages: Iterable[JobMessage], *place: str) -> None:
+    parts = (part for message in messages for part in message.content or ())
+    if sum(part.type != "text" for part in parts) > limits.JOB_FILES:
+        refuse(f"a job may have at most {limits.JOB_FILES} images and files", *place)
+
+
 def check_conversation(messages: list[JobMessage]) -> list[JobMessage]:
     """Refuse what every provider would, and more text or files than a job may have."""
+    check_file_count(messages)
     parts = [part for message in messages for part in message.content or ()]
-    if sum(part.type != "text" for part in parts) > limits.JOB_FILES:
-        refuse(f"a job may have at most {limits.JOB_FILES} images and files")
     if sum(map(len, _texts(messages))) > limits.JOB_TEXT:
         refuse(f"the messages may have at most {limits.JOB_TEXT} characters of text")
     if not any(part.type != "text" or str(part.text).strip() for part in parts):

@@ -37,7 +37,6 @@ from llm_worker.infrastructure.llm.providers.chat_model import (
     Request,
     present,
     read_response,
-    sdk_arguments,
 )
 from llm_worker.infrastructure.llm.providers.headers import send_only
 from llm_worker.infrastructure.llm.providers.quirks import is_at_provider, known_quirks
@@ -100,7 +99,7 @@ class Messages:
     async def send(self, body: Json) -> tuple[AIMessage, Json]:
         # raw: thinking blocks must go back exactly as they came
         response = await self._messages.with_raw_response.create(
-            **sdk_arguments(body), stream=False
+            **_sdk_arguments(body), stream=False
         )
         payload = read_response(await response.read())
         if payload.get("error"):
@@ -122,7 +121,7 @@ class Messages:
     async def stream(self, body: Json) -> AsyncGenerator[AIMessageChunk, None]:
         usage: Json = {}
         stop_reason = None
-        async with await self._messages.create(**sdk_arguments(body), stream=True) as events:
+        async with await self._messages.create(**_sdk_arguments(body), stream=True) as events:
             async for event in events:
                 sent: Json = event.to_dict(warnings=False)
                 usage |= present(**(sent.get("message", sent).get("usage") or {}))
@@ -266,3 +265,13 @@ def _usage(usage: Json) -> UsageMetadata | None:
         total_tokens=read + written,
         input_token_details={"cache_read": cached, "cache_creation": stored},
     )
+
+
+def _sdk_arguments(body: Json) -> Json:
+    """Return a request's arguments for an SDK, with messages and tools in ``extra_body``.
+
+    They are JSON already. As typed arguments, the SDK would convert each nested value again.
+    """
+    large = {name: body[name] for name in ("messages", "tools") if name in body}
+    rest = {name: value for name, value in body.items() if name not in large}
+    return rest | {"messages": [], "extra_body": body.get("extra_body", {}) | large}

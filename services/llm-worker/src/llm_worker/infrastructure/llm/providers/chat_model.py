@@ -45,7 +45,7 @@ log = structlog.get_logger()
 RESPONSES_PARAMETERS = {"top_p": "top_p", "parallel_tool_calls": "parallel_tool_calls"}
 """The `Request.parameters` that OpenAI's Responses API has. Others need chat completions."""
 _MIN_RESPONSES_TOKENS = 16
-_CAUSED_BY_JOBS = frozenset({Quirk.NO_JSON_SCHEMA, Quirk.NO_STRICT_FIELD, Quirk.NO_TEMPERATURE})
+_CAUSED_BY_JOBS = frozenset({Quirk.NO_JSON_SCHEMA, Quirk.NO_STRICT_FIELD})
 """One job's schema or options can call for these, so other requests do not inherit them."""
 
 
@@ -98,7 +98,7 @@ class Request:
         """Return the parameters under an API's names. Raises `ModelRequestInvalid` for others."""
         if unknown := sorted(self.parameters.keys() - names.keys()):
             raise ModelRequestInvalid(
-                f"The provider of {self.config.name} does not take {', '.join(unknown)}"
+                f"The provider of {self.config.model} does not take {', '.join(unknown)}"
             )
         return {names[name]: value for name, value in self.parameters.items()}
 
@@ -240,6 +240,8 @@ class ProviderChatModel(BaseChatModel):
                 quirks |= {quirk}
             else:
                 passing = _CAUSED_BY_JOBS if request.has_jobs_options else frozenset()
+                if request.parameters:  # such as top_p, which some refuse beside a temperature
+                    passing |= {Quirk.NO_TEMPERATURE}
                 self.quirks |= quirks - {Quirk.NO_REPLAY} - passing
                 return result
 
@@ -274,16 +276,6 @@ class ProviderChatModel(BaseChatModel):
     def _origin(self, api: Api) -> str:
         source = f"{api.name}\n{self.config.address}\n{self.config.model}"
         return sha256(source.encode()).hexdigest()[:16]
-
-
-def sdk_arguments(body: Json) -> Json:
-    """Return a request's arguments for an SDK, with messages and tools in ``extra_body``.
-
-    They are JSON already. As typed arguments, the SDK would convert each nested value again.
-    """
-    large = {name: body[name] for name in ("messages", "tools") if name in body}
-    rest = {name: value for name, value in body.items() if name not in large}
-    return rest | {"messages": [], "extra_body": body.get("extra_body", {}) | large}
 
 
 def read_response(body: bytes) -> Json:
