@@ -64,7 +64,7 @@ def _end_after_hand_over(now: Situation) -> Action | None:
 
 
 def _hand_over_on_request(now: Situation) -> Action | None:
-    return code_steps.staff_step(now.turn, now.steps)
+    return code_steps.staff_step(now.turn, now.steps) if now.has_new_message else None
 
 
 def _hand_over_missing_order(now: Situation) -> Action | None:
@@ -76,7 +76,7 @@ def _run_pending_call(now: Situation) -> Action | None:
 
 
 def _search_for_safety_question(now: Situation) -> Action | None:
-    return code_steps.safety_step(now.turn, now.steps)
+    return code_steps.safety_step(now.turn, now.steps) if now.has_new_message else None
 
 
 def _take_cart(now: Situation) -> Action | None:

@@ -56,6 +56,11 @@ class Situation:
         exchanges = view.exchanges(self.steps)
         return exchanges[-1] if exchanges else None
 
+    @property
+    def has_new_message(self) -> bool:
+        """True if no completion or call of code has followed the customer's last message."""
+        return self.last is None or bool(self.last.heard)
+
     @cached_property
     def messages(self) -> list[CustomerMessageStep]:
         """The customer's unanswered messages."""

@@ -100,6 +100,9 @@ def offer(variant: Priced, customer: ListPrices | None = None, quantity: Exact =
     """
     regular = variant.price
     sale = variant.sale
+    if not (sale or customer or variant.quantity_prices):
+        return Offer(price=regular, regular_price=regular, kind=PriceKind.REGULAR)
+
     reached = [step for step in variant.quantity_prices if quantity >= step.min_quantity]
     candidates = [  # of equal prices, the first names the kind
         (PriceKind.REGULAR, regular),

@@ -164,6 +164,8 @@ class Unit:
         return below, exact(below + self.smallest_order)
 
     def whole_price(self, step_price: Price) -> Money:
+        if self.steps == 1 and isinstance(step_price, Money):  # most goods, many times in a turn
+            return step_price
         return (step_price * self.steps).rounded()
 
     def step_price(self, whole_price: Price) -> Price:
