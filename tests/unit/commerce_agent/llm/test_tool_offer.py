@@ -126,7 +126,7 @@ def test_shops_of_one_shape_share_their_schemas() -> None:
 def test_the_fixed_part_of_the_prompt_does_not_grow() -> None:
     schemas = schemas_with(REGISTRY, (), ToolSettings.of(SHOP))
 
-    assert len(orjson.dumps(schemas)) + len(instructions(SHOP, "id")) <= 13_750
+    assert len(orjson.dumps(schemas)) + len(instructions(SHOP, "id")) <= 13_500
 
 
 def test_the_checking_models_instructions_do_not_grow() -> None:
