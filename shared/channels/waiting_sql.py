@@ -18,7 +18,7 @@ IS_PROMISED_SQL = (
 Release 0.4.0 leaves ``promised_at`` when staff reply, and sets only ``attended_at``.
 """
 
-HAS_WAITING_DEAL = "status = 'draft' and (deal ->> 'status') = 'waiting'"
+HAS_WAITING_DEAL = "status in ('draft', 'confirmed') and (deal ->> 'status') = 'waiting'"
 HAS_WAITING_REQUEST = (
     "requested is not null and coalesce(requested ->> 'status', 'waiting') = 'waiting'"
 )

@@ -375,6 +375,26 @@ async def test_a_deal_blocks_while_it_waits(store, blockers):
     assert await blockers() == set()
 
 
+async def test_the_deposit_of_a_deal_blocks_until_its_order_has_ended(store, blockers):
+    chat = await rows.a_conversation(store.db, store.shop.id, store.shop.channel_id)
+    await store.db.execute(
+        "INSERT INTO orders (tenant_id, id, customer_id, currency, deal, adjustments)"
+        " VALUES ($1, $2, $3, 'IDR', $4, $5)",
+        *(store.shop.id, chat.id, chat.customer_id),
+        '{"status": "waiting", "terms": {"deposit": {"percent": 50}}}',
+        '{"deposit_deal": {"subtotal": 50000}}',
+    )
+    assert await blockers("0194") == {
+        "Waiting deals with a deposit or on a placed order",
+        "Unpaid orders with the deposit of a deal",
+    }
+
+    await store.db.execute(
+        "UPDATE orders SET deal = NULL, status = 'cancelled' WHERE id = $1", chat.id
+    )
+    assert await blockers("0194") == set()
+
+
 async def test_standby_blocks_until_the_server_is_live(store):
     # It concerns every shop of this module, and a refusal names only the first ten.
     async def is_blocked():

@@ -114,6 +114,7 @@ _DECIMALS: Final = r"""strict $.** ? (@.type() == "object").keyvalue() ? (
         || @.value like_regex "^-?[0-9]+[.][0-9]*[1-9]"))"""
 """A price or a quantity with decimals, by its name or under an id. Pydantic stores it as text."""
 _CHANGE_PRICE: Final = "Choose prices that the variants' first steps divide."
+_SPLITS_PAYMENT: Final = "$.terms ? (exists(@.deposit) || @.rest_at_hand_over == true)"
 _OPTION_COUNT: Final = "$.**.options[*].count"
 _TODAY: Final = cast(func.timezone(tenants.c.timezone, func.platform_now()), Date)
 _HAS_DEMO_MODEL: Final[ColumnElement[bool]] = literal_column(
@@ -280,4 +281,11 @@ BLOCKERS: Final = (
             _has(tenants.c.delivery, "$.zones[*].free_from")
             | _has(tenants.c.selling, "$.shipping.tiers[*][2]"),
             "Remove those amounts."),
+    Blocker("0205", "Waiting deals with a deposit or on a placed order", "lose their terms",
+            _has(orders.c.deal, '$ ? (@.status == "waiting")')
+            & ((orders.c.status == "confirmed") | _has(orders.c.deal, _SPLITS_PAYMENT)),
+            "Approve or decline them."),
+    Blocker("0205", "Unpaid orders with the deposit of a deal", "forget when the rest is paid",
+            _has(orders.c.adjustments, "$.deposit_deal")
+            & orders.c.status.in_(("draft", "confirmed")), "Complete or cancel them."),
 )  # fmt: skip

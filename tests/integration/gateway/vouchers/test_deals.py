@@ -8,6 +8,7 @@ import pytest_asyncio
 from playwright.async_api import expect
 
 from commerce_agent.application.services.orders.deals import DealService
+from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.orders.deals import DealTerms
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import new_id
@@ -82,6 +83,29 @@ async def test_staff_see_the_text_that_promises_a_deal(http, propose, owner, cha
     page = await http.get(f"/console/inbox/{chat.id}", headers=owner)
     assert "Paket &lt;b&gt;hemat" in page.text
     assert "Did you agree" not in page.text
+
+
+async def test_a_placed_orders_deposit_is_approved_in_the_chat(
+    http, orders_api, propose, owner, chat
+):
+    order = await propose(percent=10)
+    url = f"/orders/{order['id']}"
+    await orders_api.must("POST", f"{url}/deal/decline", {})
+    shown = await orders_api.must("POST", f"{url}/show", {})
+    await orders_api.must("POST", f"{url}/confirm", {"recap": shown["recap"]})
+
+    order = await propose(deposit=DepositRule(amount=50_000), rest_at_hand_over=True)
+
+    assert order["deal"]["terms"]["deposit"] == {"percent": None, "amount": 50_000}
+    assert "Deals to approve" in await text_of(http, "/console/home", owner)
+    card = await text_of(http, f"/console/inbox/{chat.id}", owner)
+    assert "Rp50.000" in card
+    assert "Collect it in cash at hand-over" in card
+    form = {"version": order["version"]}
+    await http.post(f"/console{url}/decisions/deal/approve", data=form, headers=owner)
+    page = await text_of(http, f"/console{url}", owner)
+    assert "Waiting for a deposit of Rp50.000" in page
+    assert "The rest is paid in cash at hand-over" in page
 
 
 async def test_the_order_form_does_not_pass_over_a_deal(http, orders_api, propose, owner):

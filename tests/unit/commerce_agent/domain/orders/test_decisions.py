@@ -38,7 +38,7 @@ def waiting_for(decision):
         (Decision.CORRECTION, {Hold.DISPATCH}),
         (Decision.CANCELLATION, {Hold.DISPATCH, Hold.CHANGE}),
         (Decision.APPROVAL, {Hold.BASKET_REMINDER}),
-        (Decision.DEAL, {Hold.RECAP, Hold.BASKET_REMINDER}),
+        (Decision.DEAL, {Hold.RECAP, Hold.BASKET_REMINDER, Hold.EXPIRY}),
         (Decision.PAYMENT_QUESTION, {Hold.EXPIRY}),
     ],
 )
@@ -56,7 +56,8 @@ def test_a_decision_holds_only_its_own_steps(decision, steps):
         {"requested": replace(CHANGE, status=RequestStatus.APPROVED)},
         {"requested": replace(CANCEL, status=RequestStatus.DECLINED)},
         {"status": OrderStatus.DRAFT, "deal": replace(DEAL, status=DealStatus.DECLINED)},
-        {"status": OrderStatus.CONFIRMED, "deal": DEAL, "approval_requested_at": AT},
+        {"status": OrderStatus.CONFIRMED, "approval_requested_at": AT},
+        {"status": OrderStatus.PAID, "deal": DEAL},
         {"status": OrderStatus.EXPIRED, "payment_question_at": AT},
     ],
 )

@@ -35,7 +35,10 @@ from commerce_agent.domain.services.customer_texts.orders import (
     recap_text,
     without_zone_name,
 )
-from commerce_agent.domain.services.customer_texts.payment_methods import offers_other_methods
+from commerce_agent.domain.services.customer_texts.payment_methods import (
+    hand_over_time,
+    offers_other_methods,
+)
 from commerce_agent.domain.services.customer_texts.prices import minimum_text
 from commerce_agent.domain.services.customer_texts.vouchers import voucher_notice
 from commerce_agent.domain.services.delivery.routes import free_shipping_from
@@ -415,7 +418,9 @@ def order_data(context: AgentContext, order: Order) -> dict[str, Any]:
         card["payment"] = order.payment_method.value
     for name, amount in _parts(order).items():
         card[name] = format_money(Money(amount, order.currency), context.language)
-    if order.owes_rest and order.due_at is not None:
+    if order.pays_rest_at_hand_over and _parts(order):
+        card["rest_is_paid"] = f"in cash {hand_over_time(order, 'en')}"
+    elif order.owes_rest and order.due_at is not None:
         card["due_on"] = order.due_at.astimezone(ZoneInfo(context.timezone)).date().isoformat()
     if order.runs_unpaid:
         card |= {"paid": order.is_paid_by_customer, "fulfilment": order.fulfilment_status.value}

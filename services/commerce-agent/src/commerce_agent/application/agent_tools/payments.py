@@ -144,6 +144,8 @@ class PaymentTools:
             return await self.check_payment_status(context, order=order)
         if change := await self._change_with_waiting_deal(context, target):
             return waiting_for_staff(context, change)  # the order still has the old price
+        if target.waiting_deal and not target.is_open:
+            return waiting_for_staff(context, target)
         proofs = await self._waiting_proofs(context, target, context.background.unmatched_proofs)
         if proofs and (unsent := unsent_confirmation(context, target)):
             block = replace(unsent, text=_confirmation(context, target, proofs=proofs))

@@ -137,10 +137,33 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook, Undo):
         """Cancel an unpaid order. Raises `IllegalOrderTransition`, `BadText`."""
         self._require_cancellable()
         cleaned_reason = optional_line(reason, field="reason", longest=limits.ORDER_REASON)
-        if self.waiting_deal:
-            self.decide_deal(DealStatus.WITHDRAWN, actor=actor, at=at)
+        self._drop_waiting_deal(actor, at)
         self._move_to(OrderStatus.CANCELLED)  # a waiting proof stays: its money may have arrived
         self._record(OrderCancelled(**self._event_fields(at), actor=actor, reason=cleaned_reason))
+
+    def pay(self, *, at: datetime, keeps_proof: bool = False, by_credit: bool = False) -> None:
+        self._drop_waiting_deal("", at)
+        super().pay(at=at, keeps_proof=keeps_proof, by_credit=by_credit)
+
+    def expire(self, *, at: datetime) -> None:
+        self._drop_waiting_deal("", at)
+        super().expire(at=at)
+
+    def take_payment_terms(
+        self, adjustments: Adjustments, *, deposit: int, method: PaymentMethod | None, at: datetime
+    ) -> None:
+        """Give a placed order the terms of an approved deal. Its total stays.
+
+        ``method`` is how a missing deposit is to be paid.
+        """
+        self.adjustments = adjustments
+        self.deposit = deposit
+        self.rest_asked_at = None
+        self.corrected_at = at
+        is_begun = self.fulfilment_status is not FulfilmentStatus.UNFULFILLED
+        if self.missing_deposit.amount and not is_begun:
+            self.payment_method = method
+        self._follow_deposit_deal(at)
 
     def correct(
         self,
@@ -185,6 +208,7 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook, Undo):
         self.terms = replace(to.terms, earlier_totals=earlier_totals)
         if self.is_on_credit:
             self._start_credit(at, term)
+        self._follow_deposit_deal(at)
         surplus = max(self.settled - self.total.amount, 0)
         waived = min(surplus, self.written_off_as(WriteOffKind.WAIVED))
         self._take_back(WriteOffKind.WAIVED, waived, at, actor)
@@ -257,7 +281,8 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook, Undo):
         self.is_recorded = original.is_recorded
         self.is_silent = original.is_silent
         self.delivery = original.delivery
-        self.payment_method = original.payment_method
+        deal = original.adjustments.deposit_deal
+        self.payment_method = (deal and deal.deposit_method) or original.payment_method
 
     def choose_change_notice(self, *, notify: bool) -> None:
         """Say whether the customer is told of the change that staff began."""
@@ -359,6 +384,10 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook, Undo):
         if self.requested is None or self.waiting_request is None:
             raise NoRequestWaiting
         self.requested = replace(self.requested, status=status, reason=reason)
+
+    def _drop_waiting_deal(self, actor: str, at: datetime) -> None:
+        if self.waiting_deal:
+            self.decide_deal(DealStatus.WITHDRAWN, actor=actor, at=at)
 
     def _require_cancellable(self) -> None:
         self._require_transition(OrderStatus.CANCELLED)

@@ -28,6 +28,10 @@ class OrderRepository(Protocol):
         """Return the customer's draft order. Concurrent calls serialize, so only one exists."""
         ...
 
+    async def find_with_waiting_deal(self, customer_id: CustomerId) -> Order | None:
+        """Return a basket or an order of the customer whose deal waits for staff."""
+        ...
+
     async def count_holds(self, customer_id: CustomerId) -> int:
         """Count the customer's unpaid orders that reserve stock."""
         ...

@@ -225,7 +225,7 @@ def _asked_bill(terms: PriceTerms, lines: Sequence[OrderLine], adjustments: Adju
             Charge(ChargeKind.UNIQUE_AMOUNT, Money(terms.unique_amount, currency)),
             Charge(ChargeKind.ROUNDING, Money(_rounding(due + fee, terms.round_to), currency)),
         ]
-    deposit = terms.deposit.of(lines, due, adjustments.deposit)
+    deposit = terms.deposit.of(lines, due, adjustments.deposit_for(subtotal.amount))
     is_part = 0 < deposit < min(due, total(subtotal, found).amount - terms.unique_amount)
     return Bill(
         lines=lines,

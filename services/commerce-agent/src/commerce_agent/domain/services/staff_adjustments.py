@@ -1,12 +1,19 @@
-"""Rules for a discount or a shipping fee that staff set on one order."""
+"""Rules for a discount, a shipping fee or terms of payment that staff set on one order."""
 
 from dataclasses import replace
 from datetime import datetime
 
 from commerce_agent.domain.entities.order import Order, OrderIncomplete
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
-from commerce_agent.domain.value_objects.orders.deals import Deal, DealStatus
-from commerce_agent.domain.value_objects.pricing import StaffCredit, StaffDiscount, StaffShippingFee
+from commerce_agent.domain.value_objects.deposits import DepositRule
+from commerce_agent.domain.value_objects.orders.deals import Deal, DealStatus, DealTerms
+from commerce_agent.domain.value_objects.pricing import (
+    Adjustments,
+    DepositDeal,
+    StaffCredit,
+    StaffDiscount,
+    StaffShippingFee,
+)
 from shared.kernel.errors import Conflict, Invalid
 
 
@@ -50,10 +57,32 @@ def approve_deal(order: Order, *, reason: str, actor: str, at: datetime) -> None
     """
     deal = order.require_waiting_deal()
     apply_deal(order, deal, reason=reason, actor=actor)
-    if pay_on := deal.terms.pay_on:
-        credit = StaffCredit(pay_on=pay_on, max_subtotal=order.subtotal.amount, actor=actor)
-        order.adjust(replace(order.adjustments, credit=credit))
+    order.adjust(with_payment_deal(order, deal.terms, actor=actor))
     order.decide_deal(DealStatus.APPROVED, actor=actor, at=at)
+
+
+def with_payment_deal(order: Order, terms: DealTerms, *, actor: str) -> Adjustments:
+    """Return an order's adjustments with a deal's deposit, and its time to pay the rest."""
+    adjustments = order.adjustments
+    if not (terms.pay_on or terms.splits_payment):
+        return adjustments
+    subtotal = order.subtotal.amount
+    credit = None
+    if terms.pay_on:
+        credit = StaffCredit(pay_on=terms.pay_on, max_subtotal=subtotal, actor=actor)
+    if not (terms.splits_payment or adjustments.deposit_deal):
+        return replace(adjustments, credit=credit)
+
+    deposit = terms.deposit or adjustments.deposit_for(subtotal)
+    if terms.deposit is None and order.paid:  # what has come is then the deposit
+        deposit = DepositRule(amount=order.paid)
+    earlier = adjustments.deposit_deal
+    deal = DepositDeal(
+        subtotal=subtotal,
+        rest_at_hand_over=terms.rest_at_hand_over,
+        deposit_method=earlier.deposit_method if earlier else None,
+    )
+    return replace(adjustments, credit=credit, deposit=deposit, deposit_deal=deal)
 
 
 def apply_deal(order: Order, deal: Deal, *, reason: str, actor: str) -> None:

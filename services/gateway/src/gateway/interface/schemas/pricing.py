@@ -16,6 +16,7 @@ from commerce_agent.domain.value_objects.pricing import (
     StaffShippingFee,
 )
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
+from gateway.interface.schemas.deposits import DepositRuleBody
 from gateway.interface.schemas.money import AmountInput
 from gateway.interface.schemas.units import ExactOutput, QuantityBody, RoundedSteps, exact_of
 from shared.kernel import limits
@@ -95,13 +96,17 @@ class AdjustmentsResponse(ResponseBody):
 
 
 class DealTermsResponse(ResponseBody):
-    """At most one of `discount`, `percent` and `goods_total`, and a shipping fee."""
+    """At most one of `discount`, `percent` and `goods_total`, a fee and terms of payment."""
 
     discount: MoneyAmount | None
     percent: int | None
     goods_total: MoneyAmount | None = Field(description="After discounts, without shipping or tax.")
     shipping_fee: MoneyAmount | None
     pay_on: date | None = Field(default=None, description="The order is collected on this day.")
+    deposit: DepositRuleBody | None = Field(default=None, description="Of the whole order.")
+    rest_at_hand_over: bool = Field(
+        default=False, description="Once the deposit is paid, the order becomes `cash` or `cod`."
+    )
 
 
 class DealResponse(ResponseBody):

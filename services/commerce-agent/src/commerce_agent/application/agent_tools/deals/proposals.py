@@ -1,4 +1,4 @@
-"""The agent tool that passes on a price which staff or a text promised. It sets no price."""
+"""The agent tool that passes on the terms which staff or a text promised. It sets none."""
 
 import re
 from contextlib import suppress
@@ -11,13 +11,14 @@ from zoneinfo import ZoneInfo
 from commerce_agent.application.agent_tools import order_results
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders, NoOrder
+from commerce_agent.application.agent_tools.deals.data import WAITS_ON_ORDER
 from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.orders.deals import DealService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.customer_texts.deals import waiting_line
 from commerce_agent.domain.services.customer_texts.orders import basket_text
-from commerce_agent.domain.value_objects.deposits import MAX_DUE_DAYS
+from commerce_agent.domain.value_objects.deposits import MAX_DUE_DAYS, DepositRule
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.deals import NO_DEAL, BadDeal, DealStatus, DealTerms
 from commerce_agent.domain.value_objects.replies import Block
@@ -34,6 +35,7 @@ _NO_BASKET: Final = (
 _NO_RECAP: Final = "No recap until staff decide. Ask for any delivery details that are missing."
 _NAMED_BY_STAFF: Final = "Staff named this price themselves, so do not say that you ask them."
 _SHOW_RECAP: Final = "Show the recap."
+_ALREADY_AGREED: Final = "The order already has these terms."
 _MIN_QUOTED_WORDS: Final = 2
 
 
@@ -67,20 +69,24 @@ class DealTools:
         shipping_fee: int | None = None,
         source: str | None = None,
         pay_on: str | None = None,
+        deposit: int | None = None,
+        deposit_percent: int | None = None,
+        rest_on_delivery: bool | None = None,
     ) -> ToolOutcome | None:
         """Ask staff to approve a deal, in major units. A discount of 0 withdraws a waiting one.
 
         ``source`` quotes the shop's text that promises it. Staff get that whole text.
 
-        Raises `NoStaffDeal`, `DealDecided`, `NoOrder`, `BadDeal`.
+        Raises `NoStaffDeal`, `DealDecided`, `NoOrder`, `BadDeal`, `BadDeposit`.
         """
         terms = deal_terms(context, discount, percent, goods_total, shipping_fee)
-        if pay_on:
-            terms = replace(terms, pay_on=_day_to_pay(context, pay_on))
-        try:
-            basket = await self.customer_orders.find(context, None, OrderStatus.DRAFT)
-        except NoOrder as error:
-            raise NoOrder(_NO_BASKET) from error
+        terms = replace(
+            terms,
+            pay_on=_day_to_pay(context, pay_on) if pay_on else None,
+            deposit=_deposit_rule(context, deposit, deposit_percent),
+            rest_at_hand_over=bool(rest_on_delivery),
+        )
+        basket = await self._target(context, terms)
 
         if terms == NO_DEAL:
             if discount != 0 or basket.waiting_deal is None:
@@ -89,13 +95,22 @@ class DealTools:
             await self.deals.withdraw(context.tenant_id, basket.id, effect)
             return None
         if basket.waiting_deal is None and basket.is_priced_as(terms, at=context.now):
-            return _result(context, basket, f"The basket already has this price. {_SHOW_RECAP}")
+            note = f"The basket already has this price. {_SHOW_RECAP}"
+            return _result(context, basket, note if basket.is_open else _ALREADY_AGREED)
 
         text = await self._find_text(context, basket, source or "")
         _require_ground(context, basket, text)
         effect = context.change(partial(waiting_for_staff, context))
         await self.deals.propose(context.tenant_id, basket.id, terms, source=text, effect=effect)
         return None
+
+    async def _target(self, context: AgentContext, terms: DealTerms) -> Order:
+        """Return the basket or, for terms of payment, the latest unpaid order. Raises `NoOrder`."""
+        placed = () if terms.sets_price else (OrderStatus.CONFIRMED,)
+        try:
+            return await self.customer_orders.find(context, None, OrderStatus.DRAFT, *placed)
+        except NoOrder as error:
+            raise NoOrder(_NO_BASKET) from error
 
     async def _find_text(self, context: AgentContext, basket: Order, quote: str) -> str | None:
         """Return the shop's text that has the words of a quote, in their order."""
@@ -125,6 +140,10 @@ def waiting_for_staff(context: AgentContext, basket: Order) -> ToolOutcome:
     """
     deal = basket.deal
     assert deal is not None
+    if not basket.is_open:
+        told = Block(name=DEAL_BLOCK, text=waiting_line(context.language, deal.terms))
+        outcome = _result(context, basket, WAITS_ON_ORDER, block=told.mark)
+        return replace(outcome, blocks=(told,), kind=CallOutcome.ASKED_STAFF)
     is_named = deal.source is None and any(each.answers_ai for each in context.history)
     line = waiting_line(context.language, deal.terms, is_named=is_named)
     is_told = any(
@@ -143,13 +162,14 @@ def waiting_for_staff(context: AgentContext, basket: Order) -> ToolOutcome:
 
 
 def _without_wait(context: AgentContext, basket: Order) -> ToolOutcome:
-    outcome = _result(context, basket, _SHOW_RECAP)
+    outcome = _result(context, basket, _SHOW_RECAP if basket.is_open else "Its terms hold.")
     return replace(outcome, blocks=(Block(name=DEAL_BLOCK, text=""),))
 
 
 def _result(context: AgentContext, basket: Order, note: str, **more: str) -> ToolOutcome:
     """Build a result with the basket's data and facts, and without its block."""
-    outcome = order_results.basket(context, basket)
+    describe = order_results.basket if basket.is_open else order_results.one_order
+    outcome = describe(context, basket)
     data = {"order": order_results.order_data(context, basket), "note": note, **more}
     return replace(outcome, result=as_result(data), blocks=())
 
@@ -164,6 +184,15 @@ def _require_ground(context: AgentContext, basket: Order, source: str | None) ->
         return
     if deal.decided_at is not None and all(at < deal.decided_at for at in written):
         raise DealDecided
+
+
+def _deposit_rule(
+    context: AgentContext, amount: int | None, percent: int | None
+) -> DepositRule | None:
+    """Read a deposit in major units. An amount wins over its percentage. Raises `BadDeposit`."""
+    if money := to_money(context, amount or None):
+        return DepositRule(amount=money.amount)
+    return DepositRule(percent=percent) if percent else None
 
 
 def _day_to_pay(context: AgentContext, text: str) -> date:

@@ -61,6 +61,8 @@ async def return_conversation(
     basket = await uow.orders.find_draft(conversation.customer_id)
     if basket is not None and (basket.waiting_deal or basket.recap_due_since):
         await uow.tx.enqueue(deal_task(basket.id))
+    elif order := await uow.orders.find_with_waiting_deal(conversation.customer_id):
+        await uow.tx.enqueue(deal_task(order.id))
 
 
 async def _leave_old_messages(
@@ -129,7 +131,7 @@ def _return_note(conversation: Conversation, *, actor: str, at: datetime, zone: 
     return (
         f"The shop's staff had this conversation {span}{at.astimezone(zone):%d %b %H:%M}"
         f" ({conversation.owner_reason}), then {actor} gave it back to you. What they agreed with"
-        " the customer holds. If that is a price or a fee, give it to propose_deal."
+        " the customer holds. If that is a price, fee or deposit, give it to propose_deal."
     )
 
 

@@ -233,8 +233,8 @@ async def _change_status(
         await uow.turns.end_open(conversation.id, TurnOutcome.ANSWERED_BY_PERSON)
         conversation.settle(oldest_waiting=None)
         await return_conversation(uow, conversation, actor=actor, at=at)
-    elif (basket := await uow.orders.find_draft(conversation.customer_id)) and basket.waiting_deal:
-        await uow.tx.enqueue(deal_task(basket.id))  # it reopens the chat, as after a return
+    elif order := await uow.orders.find_with_waiting_deal(conversation.customer_id):
+        await uow.tx.enqueue(deal_task(order.id))  # it reopens the chat, as after a return
 
 
 async def _fire_due_timers(uow: UnitOfWork, conversation: Conversation, *, at: datetime) -> None:

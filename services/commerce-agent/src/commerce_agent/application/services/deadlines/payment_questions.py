@@ -95,7 +95,8 @@ async def _wait_for_answer(uow: UnitOfWork, order: Order, *, at: datetime) -> da
     open, so that nothing waits a second day.
     """
     if order.held_by(Hold.EXPIRY):
-        until = (order.payment_question_at or at) + MAX_WAIT
+        deal = order.waiting_deal
+        until = (deal.proposed_at if deal else order.payment_question_at or at) + MAX_WAIT
         return until if until > at else None
     since = order.payment_known_at or order.confirmed_at
     is_chased = order.awaits_payment and order.notifies()

@@ -23,7 +23,7 @@ from commerce_agent.domain.value_objects.ids import MessageId, ReplyId
 _MAX_THANKS_DELAY: Final = timedelta(days=1)
 _ANSWER_NOTE: Final = (
     "The message above is the staff's answer to your question, and the customer has read it. It"
-    " holds: do not repeat it or ask them again. If it changes a price, a fee or the day to pay,"
+    " holds: do not repeat it or ask them again. If it changes a price, a fee or when to pay,"
     " give that to propose_deal before any recap or confirmation. Otherwise go on."
 )
 
@@ -39,10 +39,10 @@ async def answers_ai(uow: UnitOfWork, conversation: Conversation, *, sent_at: da
 
 async def _deal_asked_at(uow: UnitOfWork, conversation: Conversation) -> datetime | None:
     """Return the time of a waiting deal, unless staff wrote shortly before it or since."""
-    basket = await uow.orders.find_draft(conversation.customer_id)
-    if basket is None or basket.waiting_deal is None:
+    order = await uow.orders.find_with_waiting_deal(conversation.customer_id)
+    if order is None or order.waiting_deal is None:
         return None
-    asked_at = basket.waiting_deal.proposed_at
+    asked_at = order.waiting_deal.proposed_at
     typed = await uow.messages.typed_since(conversation.id, asked_at - RECENT_TYPING_WINDOW)
     return asked_at if typed is None else None
 

@@ -45,6 +45,7 @@ from commerce_agent.domain.services.customer_texts.order_notifications import (
     render_notification,
 )
 from commerce_agent.domain.services.customer_texts.orders import line_text
+from commerce_agent.domain.services.customer_texts.payment_methods import hand_over_time
 from commerce_agent.domain.services.customer_texts.payments import (
     PaymentInstructions,
     is_being_confirmed,
@@ -328,6 +329,8 @@ def _placeholder_values(
     is_paid_in_parts = sum(order.id in receipt.applied for receipt in receipts) > 1
     if occasion in _PAID and is_paid_in_parts and not values["money_note"]:
         values["money_note"] = balance_note("parts", order.total, language)
+    if occasion is NotificationKind.PART_PAID and order.pays_rest_at_hand_over:
+        values["due_date"] = hand_over_time(order, language)
     if occasion is NotificationKind.CORRECTED:
         surplus = _amount(notification.payload, occasion, order, receipts)
         lapsed = Money(notification.payload.get("lapsed", 0), order.currency)

@@ -29,6 +29,7 @@ from commerce_agent.domain.services.customer_texts.open_lines import open_lines_
 from commerce_agent.domain.services.customer_texts.orders import (
     basket_text,
     cancelled_text,
+    order_text,
     recap_buttons,
     recap_text,
 )
@@ -36,6 +37,7 @@ from commerce_agent.domain.services.orders.changes import is_copy
 from commerce_agent.domain.services.quiet_hours import AWAKE_FOR, after_quiet_hours
 from commerce_agent.domain.value_objects.conversation_state import ConversationState, Owner
 from commerce_agent.domain.value_objects.ids import OrderId, ReplyId
+from commerce_agent.domain.value_objects.orders.deals import DealStatus
 from shared.channels.attention import Attention
 from shared.channels.choices import MAX_BODY_LENGTH
 from shared.kernel.errors import Conflict, Invalid, NotFound
@@ -83,7 +85,9 @@ class DealFollowUp:
             conversation = await uow.conversations.find_by_order(_order_id(claim))
             if conversation is not None:
                 basket = await find_basket(uow, conversation.customer_id)
-                is_waiting = basket is not None and basket.waiting_deal is not None
+                waiting = await uow.orders.find_with_waiting_deal(conversation.customer_id)
+                is_waiting = waiting is not None
+                await _tell_of_refusal(uow, conversation, _order_id(claim))
                 if not is_waiting:
                     conversation.drop_attention(Attention.DEAL_WAITING)
                 if is_waiting:
@@ -103,6 +107,19 @@ class DealFollowUp:
 
 def _order_id(claim: Claim) -> OrderId:
     return OrderId(UUID(claim.key))
+
+
+async def _tell_of_refusal(uow: UnitOfWork, conversation: Conversation, order_id: OrderId) -> None:
+    """Say that staff declined a placed order's deal. An approval is told as a correction is."""
+    order = await uow.orders.get(order_id)
+    since = order.recap_due_since
+    if since is None or order.confirmed_at is None or since < order.confirmed_at:
+        return
+    if order.deal and order.deal.status is DealStatus.DECLINED and order.awaits_payment:
+        language = await language_for(uow, conversation)
+        text = f"{decision_line(order, language)}\n\n{order_text(order, language)}"
+        await send_notice(uow, conversation, text, [])
+    order.drop_owed_recap()
 
 
 async def _is_return_due(uow: UnitOfWork, conversation: Conversation, basket: Order) -> bool:

@@ -1,19 +1,31 @@
-"""Deals on a basket: the agent proposes them, and staff decide."""
+"""Deals on a basket or an unpaid order: the agent proposes them, and staff decide."""
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from datetime import datetime
 
 from commerce_agent.application.ports.turns.shop_agent import Effect, journal_step_for
 from commerce_agent.application.services.orders.order_service import CUSTOMER
-from commerce_agent.application.unit_of_work import UnitOfWorkFactory
+from commerce_agent.application.services.orders.transitions import grant_credit
+from commerce_agent.application.services.payments.applications import close_outdated_links
+from commerce_agent.application.services.payments.escalations import resolve_overdue
+from commerce_agent.application.services.payments.methods import prepaid_methods
+from commerce_agent.application.services.payments.rest import process_rest
+from commerce_agent.application.services.pricing.order_terms import terms_of
+from commerce_agent.application.tasks import correction_task, expiry_task
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.customer_texts.deals import approval_reason
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.services.orders.changes import is_change_void, require_changeable
-from commerce_agent.domain.services.staff_adjustments import approve_deal
+from commerce_agent.domain.services.payments.deadlines import hold_for
+from commerce_agent.domain.services.pricing import price_on
+from commerce_agent.domain.services.staff_adjustments import approve_deal, with_payment_deal
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.orders.deals import DealStatus, DealTerms
 from shared.kernel.ids import TenantId
+from shared.kernel.money import Money
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,7 +66,7 @@ class DealService:
         expected_version: int | None = None,
         check: Callable[[Order], None] | None = None,
     ) -> Order:
-        """Set the deal's discount, shipping fee and day to pay in the name of ``actor``.
+        """Set the deal's discount, shipping fee and terms of payment in the name of ``actor``.
 
         ``check`` gets the basket under its lock, and raises to refuse the approval.
 
@@ -63,6 +75,7 @@ class DealService:
             VersionConflict: the deal or the basket is not the one that staff saw.
             OrderNotChangeable: the order that the basket would change was paid meanwhile.
             DiscountTooLarge, OrderIncomplete: the basket has shrunk too far.
+            BadDeal: a placed order can no longer have a deposit.
         """
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(order_id)
@@ -70,13 +83,16 @@ class DealService:
             expect_version(order.version, expected_version)
             if check is not None:
                 check(order)
-            original = await uow.orders.get(order.replaces) if order.replaces else None
-            if original is not None and is_change_void(original):
-                require_changeable(original)
 
             tenant = await uow.tenants.get(tenant_id)
-            reason = approval_reason(tenant.language)
-            approve_deal(order, reason=reason, actor=actor, at=await uow.now())
+            at = await uow.now()
+            if order.is_open:
+                original = await uow.orders.get(order.replaces) if order.replaces else None
+                if original is not None and is_change_void(original):
+                    require_changeable(original)
+                approve_deal(order, reason=approval_reason(tenant.language), actor=actor, at=at)
+            else:
+                await _approve_for_placed(uow, tenant, order, actor=actor, at=at)
             await uow.commit()
         return order
 
@@ -96,3 +112,36 @@ class DealService:
             order.decide_deal(DealStatus.DECLINED, actor=actor, at=await uow.now())
             await uow.commit()
         return order
+
+
+async def _approve_for_placed(
+    uow: UnitOfWork, tenant: Tenant, order: Order, *, actor: str, at: datetime
+) -> None:
+    """Change how a placed order is paid, and tell its customer. She pays no more for it."""
+    terms = order.require_waiting_deal().terms
+    order.require_splittable(terms)
+    before = replace(order)
+    adjustments = with_payment_deal(order, terms, actor=actor)
+    priced_on = replace(await terms_of(uow, order), agreed=None, kept_total=None)
+    deposit = price_on(priced_on, order.lines, adjustments).deposit
+    method = order.payment_method
+    if terms.deposit and order.is_paid_at_hand_over:
+        method = next(iter(await prepaid_methods(uow, order)), method)
+
+    order.decide_deal(DealStatus.APPROVED, actor=actor, at=at)
+    order.drop_owed_recap()
+    order.take_payment_terms(adjustments, deposit=deposit, method=method, at=at)
+    if adjustments.credit:
+        grant_credit(tenant, order, adjustments.credit, at=at)
+
+    if order.due_at != before.due_at:
+        await resolve_overdue(uow, before, at=at)
+    if (order.due_now, order.needs_link) != (before.due_now, before.needs_link):
+        await close_outdated_links(uow, order, at=at)
+    deadline = order.reservation_start(at) + hold_for(tenant, order, at)
+    if order.can_expire and order.is_overdue(deadline):  # she has waited for this decision
+        order.hold_until(deadline, at=at)
+        await uow.tx.enqueue(expiry_task(order))
+    await process_rest(uow, order, at=at)
+    nothing = Money(0, order.currency)
+    await uow.tx.enqueue(correction_task(order.id, nothing, nothing))

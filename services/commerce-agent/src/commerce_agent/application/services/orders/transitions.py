@@ -34,6 +34,7 @@ from commerce_agent.domain.value_objects.deposits import DUE_TIME
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.orders.ready_day import not_before
 from commerce_agent.domain.value_objects.orders.selling import Recap
+from commerce_agent.domain.value_objects.pricing import StaffCredit
 from shared.kernel.errors import Conflict
 
 
@@ -173,14 +174,22 @@ async def _await_payment(
     # Free items in a shop that offers only links stay confirmed, as they always have.
     if not order.total.amount and (order.charges or order.payment_method):
         await complete_sale(uow, order, at=at)
-    elif (credit := order.adjustments.credit) and not (order.collect_later or order.exceeds_credit):
-        due_at = datetime.combine(credit.pay_on, DUE_TIME, ZoneInfo(tenant.timezone))
-        order.allow_collect_later(at=at, due_at=due_at, actor=credit.actor)
-        await process_rest(uow, order, at=at)
-    elif order.is_on_credit:
+        return
+    if (credit := order.adjustments.credit) and not (order.collect_later or order.exceeds_credit):
+        grant_credit(tenant, order, credit, at=at)
+    if order.is_on_credit:
         await process_rest(uow, order, at=at)
     elif order.kind.rules.expires:
         await schedule_expiry(uow, tenant, order, deadline=at + hold)
+
+
+def grant_credit(tenant: Tenant, order: Order, credit: StaffCredit, *, at: datetime) -> None:
+    """Let a placed order be paid on the agreed day. An agreed deposit must come first."""
+    due_at = datetime.combine(credit.pay_on, DUE_TIME, ZoneInfo(tenant.timezone))
+    if order.adjustments.deposit_deal and order.lacks_deposit:
+        order.keep_payment_deadline(due_at)
+    else:
+        order.allow_collect_later(at=at, due_at=due_at, actor=credit.actor)
 
 
 def _carry_credit(replaced: Order, order: Order, *, in_chat: bool, at: datetime) -> None:

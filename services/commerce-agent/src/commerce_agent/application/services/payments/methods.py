@@ -145,6 +145,8 @@ async def payment_offer(
     choices = await _choices(uow, order, total, needs_deposit=needs_deposit)
     wanted = for_delivery(wanted, order.delivery)
     obstacle = wanted and choices.obstacle(wanted)
+    if obstacle and order.has_rest_deal and wanted and wanted.is_paid_at_hand_over:
+        obstacle = None  # the rest is paid that way
     settings = (await uow.tenants.get(order.tenant_id)).payment_settings
     return PaymentOffer(
         settings=settings.for_order(order.delivery, total),

@@ -1,4 +1,4 @@
-"""The deal of a basket, from the agent's proposal to the decision of staff."""
+"""The deal of an order, from the agent's proposal to the decision of staff."""
 
 from dataclasses import replace
 from datetime import datetime
@@ -6,6 +6,7 @@ from datetime import datetime
 from commerce_agent.domain.entities.orders.basket import Basket
 from commerce_agent.domain.events.order_events import OrderDealDecided, OrderDealProposed
 from commerce_agent.domain.services.pricing import discounts, total
+from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.deals import (
     NO_DEAL,
     BadDeal,
@@ -22,10 +23,17 @@ class Negotiation(Basket):
     """The part of `Order` that keeps a deal. None of it changes a price."""
 
     def propose_deal(self, terms: DealTerms, *, at: datetime, source: str | None = None) -> None:
-        """Hold the recap back until staff decide. Raises `BadDeal`, `OrderNotOpen`."""
-        self._require_open()
+        """Wait for staff to decide, without a recap. A placed order takes only terms of payment.
+
+        Raises `BadDeal`, `OrderNotOpen`.
+        """
+        if terms.sets_price or self.status is not OrderStatus.CONFIRMED or self.called_off:
+            self._require_open()
         if terms == NO_DEAL:
             raise BadDeal
+        if terms.deposit and self.is_paid_at_hand_over and not terms.pay_on:
+            terms = replace(terms, rest_at_hand_over=True)  # as the customer has chosen
+        self.require_splittable(terms)
         if terms.discount and terms.discount.amount > self.subtotal.amount:
             raise BadDeal("The discount is more than the order's items cost.")
         if terms.goods_total and terms.goods_total.amount > self.subtotal.amount:
@@ -34,8 +42,21 @@ class Negotiation(Basket):
         if waiting and waiting.terms == terms:  # it stays a deal for the basket of that time
             return
         self.deal = Deal(terms=terms, subtotal=self.subtotal, proposed_at=at, source=source)
-        self._clear_recap()
+        if self.is_open:
+            self._clear_recap()
         self._record(OrderDealProposed(**self._event_fields(at)))
+
+    def require_splittable(self, terms: DealTerms) -> None:
+        """Raise `BadDeal` unless the order can have the deposit and the rest of these terms."""
+        if not terms.splits_payment:
+            return
+        if self.collect_later or not self.is_in_shop:
+            raise BadDeal("This order has left the shop or is paid later, so it has no deposit.")
+        if terms.deposit is None:
+            if not (self.deposit or self.paid or self.adjustments.deposit):
+                raise BadDeal("The rest needs a deposit. Give its amount or its percentage.")
+        elif terms.deposit.of(self.total.amount) >= self.total.amount:
+            raise BadDeal("A deposit must be less than the total.")
 
     def renew_deal(self, *, at: datetime) -> None:
         """Propose an approved shipping fee again if a new address has ended it."""
@@ -104,6 +125,10 @@ class Negotiation(Basket):
         """Check whether staff have already set what these terms ask for."""
         credit = self.adjustments.credit
         if terms.pay_on not in (None, credit and credit.pay_on):
+            return False
+        if terms.deposit not in (None, self.adjustments.deposit):
+            return False
+        if terms.rest_at_hand_over and not self.has_rest_deal:
             return False
         deal = Deal(terms=terms, subtotal=self.subtotal, proposed_at=at)
         wanted = terms.shipping_fee

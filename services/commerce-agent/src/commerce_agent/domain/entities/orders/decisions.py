@@ -21,7 +21,7 @@ class Hold(Flag):
     CHANGE = auto()
     """Replacing the order, and approving a correction."""
     EXPIRY = auto()
-    """The expiry and the payment reminders. "Was it paid?" holds them for only a day."""
+    """The expiry and the payment reminders, which are held for only a day."""
 
 
 class Answer(StrEnum):
@@ -61,6 +61,8 @@ _RULES: Final = {
         Hold.DISPATCH | Hold.CHANGE, CancellationWaiting, answers=(Answer.DECLINE,)
     ),
     Decision.APPROVAL: DecisionRules(Hold.BASKET_REMINDER),
-    Decision.DEAL: DecisionRules(Hold.RECAP | Hold.BASKET_REMINDER, DealWaiting, Right.DISCOUNT),
+    Decision.DEAL: DecisionRules(
+        Hold.RECAP | Hold.BASKET_REMINDER | Hold.EXPIRY, DealWaiting, Right.DISCOUNT
+    ),
     Decision.PAYMENT_QUESTION: DecisionRules(Hold.EXPIRY, right=Right.TAKE_CASH),
 }

@@ -384,6 +384,7 @@ class Settlement(OrderState):
                 is_carried=is_carried,
             )
         )
+        self._follow_deposit_deal(at)
 
     def round_total(self, amount: int) -> None:
         """Change the total by a signed amount, so that it equals the money that came."""
@@ -560,6 +561,7 @@ class Settlement(OrderState):
         self._take_back(WriteOffKind.WAIVED, self.written_off_as(WriteOffKind.WAIVED), at)
         if self.is_sent_cod:
             self.uncollected += uncollected
+        self._follow_deposit_deal(at)
         self._await_payment(hold=hold, at=at)
         self._record(
             OrderReopened(
@@ -581,6 +583,32 @@ class Settlement(OrderState):
     def record_courier_holds(self, amount: int) -> None:
         """Note what the courier's account has now been charged for this order."""
         self.courier_holds = amount
+
+    def _follow_deposit_deal(self, at: datetime) -> None:
+        """Give the rest its agreed terms once the deposit is paid.
+
+        For a rest at the hand-over, the order becomes a cash or COD order, so that the shop, a
+        courier and the customer are told to collect it. It changes back if the deposit is missing
+        again before the shop has begun.
+        """
+        deal = self.adjustments.deposit_deal
+        if deal is None or self.status is not OrderStatus.CONFIRMED or self.called_off:
+            return
+        has_deposit = self.deposit > 0 and not self.missing_deposit.amount
+        credit = self.adjustments.credit
+        if has_deposit and credit and not (self.collect_later or self.is_covered):
+            self.allow_collect_later(at=at, actor=credit.actor)
+        elif has_deposit and deal.rest_at_hand_over and deal.deposit_method is None:
+            deal = replace(deal, deposit_method=self.payment_method or PaymentMethod.LINK)
+            self.payment_method = PaymentMethod.CASH if self.is_pick_up else PaymentMethod.COD
+        elif (
+            not has_deposit
+            and deal.deposit_method
+            and self.fulfilment_status is FulfilmentStatus.UNFULFILLED
+        ):
+            self.payment_method = deal.deposit_method
+            deal = replace(deal, deposit_method=None)
+        self.adjustments = replace(self.adjustments, deposit_deal=deal)
 
     def _await_payment(self, *, hold: timedelta, at: datetime) -> None:
         """Give an order that is unpaid again its due date, or its time to pay."""

@@ -196,9 +196,10 @@ class OrderState(Aggregate):
 
     @property
     def waiting_deal(self) -> Deal | None:
-        """The deal that staff have yet to decide. The basket has no recap meanwhile."""
+        """The deal that staff have yet to decide. A basket has no recap meanwhile."""
         is_waiting = self.deal is not None and self.deal.status is DealStatus.WAITING
-        return self.deal if is_waiting and self.is_open else None
+        is_unpaid = self.status in (OrderStatus.DRAFT, OrderStatus.CONFIRMED)
+        return self.deal if is_waiting and is_unpaid else None
 
     @property
     def awaits_approval(self) -> bool:
@@ -233,6 +234,19 @@ class OrderState(Aggregate):
     def is_paid_at_hand_over(self) -> bool:
         """True for a cash or COD order."""
         return self.payment_method is not None and self.payment_method.is_paid_at_hand_over
+
+    @property
+    def has_rest_deal(self) -> bool:
+        """True if staff agreed to a deposit now and the rest at the hand-over."""
+        deal = self.adjustments.deposit_deal
+        return deal is not None and deal.rest_at_hand_over
+
+    @property
+    def pays_rest_at_hand_over(self) -> bool:
+        """True if what is left after a deposit has no day of its own, but comes with the goods."""
+        has_day = self.collect_later or self.adjustments.credit is not None
+        is_ahead = self.fulfilment_status is not FulfilmentStatus.DELIVERED
+        return (self.has_rest_deal or self.is_paid_at_hand_over) and is_ahead and not has_day
 
     @property
     def is_walk_in(self) -> bool:

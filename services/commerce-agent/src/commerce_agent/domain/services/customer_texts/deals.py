@@ -15,6 +15,9 @@ _TEXTS: Final = {
         "waiting_day": "Tanggal bayarnya kami konfirmasi dulu ke tim ya, Kak. Nanti kami kabari.",
         "set_day": "Tanggal bayarnya sudah dikonfirmasi tim kami ya, Kak.",
         "declined_day": "Maaf, Kak, pembayarannya belum bisa ditunda.",
+        "waiting_split": "DP-nya kami konfirmasi dulu ke tim ya, Kak. Nanti kami kabari di sini.",
+        "set_split": "DP-nya sudah dikonfirmasi tim kami ya, Kak.",
+        "declined_split": "Maaf, Kak, pembayaran seperti itu belum bisa kami terima.",
         "address": "Mau dikirim ke alamat mana, Kak?",
         "go_on": "Balas pesan ini untuk melanjutkan pesanannya ya.",
         "reason": "Disepakati di chat",
@@ -28,6 +31,9 @@ _TEXTS: Final = {
         "waiting_day": "Our team is confirming the day to pay. We will let you know here.",
         "set_day": "The day to pay is confirmed.",
         "declined_day": "Sorry, the payment cannot wait until then.",
+        "waiting_split": "Our team is confirming the deposit. We will let you know here.",
+        "set_split": "Our team has confirmed the deposit.",
+        "declined_split": "Sorry, we cannot accept those terms of payment.",
         "address": "Which address shall we send it to?",
         "go_on": "Reply to this message to go on with your order.",
         "reason": "Agreed in the chat",
@@ -40,7 +46,7 @@ def waiting_line(language: str, terms: DealTerms | None = None, *, is_named: boo
     """Ask the customer to wait. With ``is_named``, staff have told them the terms themselves."""
     if is_named:
         return _words(language)["named"]
-    return _words(language)["waiting" if terms is None or terms.sets_price else "waiting_day"]
+    return _words(language)[f"waiting{_subject(terms)}"]
 
 
 def decision_line(order: Order, language: str) -> str:
@@ -48,9 +54,8 @@ def decision_line(order: Order, language: str) -> str:
     deal = order.deal
     is_latest = deal is not None and deal.decided_at == order.recap_due_since
     is_declined = deal is not None and is_latest and deal.status is DealStatus.DECLINED
-    if deal is not None and is_latest and not deal.terms.sets_price:
-        return _words(language)["declined_day" if is_declined else "set_day"]
-    return _words(language)["declined" if is_declined else "set"]
+    subject = _subject(deal.terms if deal and is_latest else None)
+    return _words(language)[f"declined{subject}" if is_declined else f"set{subject}"]
 
 
 def go_on_line(language: str, *, needs_address: bool) -> str:
@@ -66,6 +71,13 @@ def approval_reason(language: str) -> str:
 def extra_line_name(language: str) -> str:
     """Return the name of the line that raises an order to the total that staff named."""
     return _words(language)["extra"]
+
+
+def _subject(terms: DealTerms | None) -> str:
+    """Return the ending of the keys for what a deal is about."""
+    if terms is None or terms.sets_price:
+        return ""
+    return "_split" if terms.splits_payment else "_day"
 
 
 def _words(language: str) -> dict[str, str]:

@@ -181,7 +181,7 @@ DEFAULT_TEMPLATES: Final[Mapping[NotificationKind, Mapping[str, str]]] = {
         "kasih, {{ name }}!\nSisa yang perlu dibayar: *{{ amount_due }}* dari total {{ total }}.\n"
         "Jatuh tempo: {{ due_date? }}",
         "en": "We have received *{{ amount }}* for order *{{ number }}*. Thank you, {{ name }}!\n"
-        "Still to pay: *{{ amount_due }}* of {{ total }}.\nDue on: {{ due_date? }}",
+        "Still to pay: *{{ amount_due }}* of {{ total }}.\nDue: {{ due_date? }}",
     },
     NotificationKind.REST_DUE: {
         "id": "Halo {{ name }}, izin mengingatkan pesanan *{{ number }}* ya:\n{{ items }}\n"

@@ -19,6 +19,7 @@ from commerce_agent.domain.services.customer_texts.delivery import (
 )
 from commerce_agent.domain.services.customer_texts.open_lines import open_lines_text
 from commerce_agent.domain.services.customer_texts.payment_methods import (
+    hand_over_time,
     method_line,
     other_methods_text,
     payment_head,
@@ -94,6 +95,8 @@ _TEXTS: Final = {
         "received": "Sudah dibayar: {amount}",
         "deposit": "*DP sekarang: {amount}*",
         "later": "Sisa, dibayar nanti: {amount}",
+        "at_hand_over": "Sisa, dibayar tunai {when}: {amount}",
+        "by_day": "Sisa, dibayar paling lambat {day}: {amount}",
         "rest": "Sisa yang perlu dibayar: {amount}",
         "surplus": "Kelebihan bayar: {amount}; tim kami akan mengurusnya.",
         "owes": "{status}, sisa pembayaran {amount}",
@@ -146,6 +149,8 @@ _TEXTS: Final = {
         "received": "Paid so far: {amount}",
         "deposit": "*Deposit now: {amount}*",
         "later": "Rest, to pay later: {amount}",
+        "at_hand_over": "Rest, in cash {when}: {amount}",
+        "by_day": "Rest, to pay by {day}: {amount}",
         "rest": "Still to pay: {amount}",
         "surplus": "Paid too much: {amount}; our team will see to it.",
         "owes": "{status}, {amount} still to pay",
@@ -505,18 +510,22 @@ def _dues(order: Order, language: str) -> Iterator[str]:
     """Yield what is paid, due now and due later, unless simply the total is due."""
     if not order.is_open and order.status is not OrderStatus.CONFIRMED:
         return
-    if credit := order.adjustments.credit:
-        yield _words(language)["pay_on"].format(day=date_text(credit.pay_on, language))
+    credit = order.adjustments.credit
+    day = date_text(credit.pay_on, language) if credit else ""
+    when = hand_over_time(order, language)
+    at_hand_over = "at_hand_over" if order.pays_rest_at_hand_over else ""
     paid, now, rest = dues_of(order)
     amounts = {"received": paid}
     if 0 < now < rest:
-        amounts |= {"deposit": now, "later": rest - now}
+        amounts |= {"deposit": now, "by_day" if day else at_hand_over or "later": rest - now}
     elif paid:
-        amounts |= {"rest": rest, "surplus": -rest}
+        amounts |= {at_hand_over or "rest": rest, "surplus": -rest}
+    if day and "by_day" not in amounts:
+        yield _words(language)["pay_on"].format(day=day)
     for key, amount in amounts.items():
         if amount > 0:
             money = format_money(Money(amount, order.currency), language)
-            yield _words(language)[key].format(amount=money)
+            yield _words(language)[key].format(amount=money, day=day, when=when)
 
 
 def _replaces(order: Order, language: str) -> Iterator[str]:

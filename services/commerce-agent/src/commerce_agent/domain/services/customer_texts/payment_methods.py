@@ -43,6 +43,9 @@ _TEXTS: Final[dict[str, dict[str, str]]] = {
         Obstacle.NEEDS_DEPOSIT: ", karena perlu pembayaran di muka",
         "deposit": "💳 DP pesanan *{number}*: *{amount}*",
         "rest": "💳 Pelunasan pesanan *{number}*: *{amount}*",
+        "on_delivery": "saat pesanan diterima",
+        "at_pick_up": "saat pesanan diambil",
+        "rest_then": "Sisanya {amount} dibayar tunai {when}.",
         "at_shop": "Bayar tunai di toko.",
         "deposit_terms": "{orders}{scope} cukup dibayar DP {deposit} dulu, sisanya menyusul.",
         "any_order": "Pesanan",
@@ -81,6 +84,9 @@ _TEXTS: Final[dict[str, dict[str, str]]] = {
         Obstacle.NEEDS_DEPOSIT: ", as it needs a payment in advance",
         "deposit": "💳 Deposit for order *{number}*: *{amount}*",
         "rest": "💳 Rest of order *{number}*: *{amount}*",
+        "on_delivery": "on delivery",
+        "at_pick_up": "on pick-up",
+        "rest_then": "Pay the rest, {amount}, in cash {when}.",
         "at_shop": "Pay in cash at the shop.",
         "deposit_terms": "{orders}{scope} need a deposit of {deposit}, and the rest is paid later.",
         "any_order": "Orders",
@@ -182,7 +188,17 @@ def payment_head(order: Order, amount: Money, language: str) -> str:
     key = (
         "deposit" if amount.amount < order.outstanding.amount else "rest" if order.paid else "head"
     )
-    return _words(language)[key].format(number=order.number, amount=format_money(amount, language))
+    words = _words(language)
+    head = words[key].format(number=order.number, amount=format_money(amount, language))
+    if key != "deposit" or not order.pays_rest_at_hand_over:
+        return head
+    rest = format_money(Money(order.outstanding.amount - amount.amount, order.currency), language)
+    return f"{head}. {words['rest_then'].format(amount=rest, when=hand_over_time(order, language))}"
+
+
+def hand_over_time(order: Order, language: str) -> str:
+    """Format "on delivery" or "on pick-up"."""
+    return _words(language)["at_pick_up" if order.is_pick_up else "on_delivery"]
 
 
 def instructions_text(order: Order, settings: PaymentSettings, language: str, *, until: str) -> str:

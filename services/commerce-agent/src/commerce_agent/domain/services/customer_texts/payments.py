@@ -13,7 +13,10 @@ from commerce_agent.domain.services.customer_texts.orders import (
     deadline_text,
     receipt_text,
 )
-from commerce_agent.domain.services.customer_texts.payment_methods import instructions_text
+from commerce_agent.domain.services.customer_texts.payment_methods import (
+    instructions_text,
+    payment_head,
+)
 from commerce_agent.domain.services.customer_texts.proofs import proof_text
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.bank_readings import has_known_time
@@ -142,7 +145,6 @@ def _state(order: Order, payments: Sequence[Payment]) -> str:
 
 _CODE_TEXTS: Final = {
     "id": {
-        "head": "💳 Pembayaran pesanan *{number}*: *{amount}*",
         "qris": "Simpan gambar QRIS-nya, lalu pindai dari galeri di aplikasi bank atau e-wallet.",
         "account": "Transfer ke virtual account {bank}:\n*{code}*",
         "bill": "Di aplikasi {bank}, pilih Bayar.\nKode perusahaan: *{biller}*\n"
@@ -151,7 +153,6 @@ _CODE_TEXTS: Final = {
         "sandbox": "Ini uji coba, tanpa uang sungguhan. Bayar di sini: {url}",
     },
     "en": {
-        "head": "💳 Payment of order *{number}*: *{amount}*",
         "qris": "Save the QRIS image, then scan it from the gallery in your bank or e-wallet app.",
         "account": "Transfer to this {bank} virtual account:\n*{code}*",
         "bill": "In the {bank} app, choose Pay.\nCompany code: *{biller}*\nPayment code: *{code}*",
@@ -169,8 +170,8 @@ def code_text(order: Order, payment: Payment, language: str, *, until: str) -> s
     assert method is not None
     words = _CODE_TEXTS.get(language, _CODE_TEXTS["id"])
     code_kind = "bill" if code.biller else "account" if method.bank else "qris"
-    keys = ["head", code_kind, "until", *(["sandbox"] if payment.url else [])]
-    return "\n".join(words[key] for key in keys).format(
+    keys = [code_kind, "until", *(["sandbox"] if payment.url else [])]
+    steps = "\n".join(words[key] for key in keys).format(
         number=order.number,
         amount=format_money(payment.amount, language),
         bank=method.bank,
@@ -179,6 +180,7 @@ def code_text(order: Order, payment: Payment, language: str, *, until: str) -> s
         until=until,
         url=payment.url,
     )
+    return f"{payment_head(order, payment.amount, language)}\n{steps}"
 
 
 @dataclass(frozen=True, slots=True)

@@ -93,6 +93,8 @@ def _content(order: Order) -> tuple[object, ...]:
 def _carried_adjustments(order: Order) -> Adjustments:
     """Keep a staff discount from growing with the order, or from covering a smaller one."""
     adjustments = order.adjustments
+    if deal := adjustments.deposit_deal:  # the carried deposit makes the change cash or COD again
+        adjustments = replace(adjustments, deposit_deal=replace(deal, deposit_method=None))
     given = order.adjustments.discount
     if given is None:
         return adjustments

@@ -1,9 +1,10 @@
-"""A deal: a price or a day to pay that staff or a text promised, as the agent reports it."""
+"""A deal: a price or terms of payment that staff or a text promised, as the agent reports it."""
 
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 from enum import StrEnum
 
+from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.orders.shipping_rule import MAX_FEE
 from shared.kernel.errors import Conflict, Invalid
 from shared.kernel.money import Money
@@ -36,7 +37,7 @@ class DealStatus(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DealTerms:
-    """At most one way to lower the goods' price, a fee, and a day to pay. Raises `BadDeal`."""
+    """At most one way to lower the goods' price, a fee, and terms of payment. Raises `BadDeal`."""
 
     discount: Money | None = None
     percent: int | None = None
@@ -44,6 +45,10 @@ class DealTerms:
     """What the goods cost after all discounts, without shipping and tax."""
     shipping_fee: Money | None = None
     pay_on: date | None = None
+    """With a deposit, the day for the rest."""
+    deposit: DepositRule | None = None
+    rest_at_hand_over: bool = False
+    """What is left after the deposit is paid in cash, on delivery or at the pick-up."""
 
     def __post_init__(self) -> None:
         if sum(each is not None for each in (self.discount, self.percent, self.goods_total)) > 1:
@@ -54,6 +59,8 @@ class DealTerms:
             raise BadDeal("The percentage must be between 1 and 100.")
         if self.shipping_fee is not None and not 0 <= self.shipping_fee.amount <= MAX_FEE:
             raise BadDeal("The shipping fee is negative or too large.")
+        if self.rest_at_hand_over and self.pay_on:
+            raise BadDeal("The rest is paid either on delivery or on a day. Give only one.")
 
     @property
     def lowers_goods(self) -> bool:
@@ -63,8 +70,12 @@ class DealTerms:
     def sets_price(self) -> bool:
         return self.lowers_goods or self.shipping_fee is not None
 
+    @property
+    def splits_payment(self) -> bool:
+        return self.deposit is not None or self.rest_at_hand_over
+
     def without_discount(self) -> "DealTerms":
-        return DealTerms(shipping_fee=self.shipping_fee, pay_on=self.pay_on)
+        return replace(self, discount=None, percent=None, goods_total=None)
 
     def only_shipping(self) -> "DealTerms":
         return DealTerms(shipping_fee=self.shipping_fee)
@@ -78,7 +89,7 @@ NO_DEAL = DealTerms()
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Deal:
-    """A basket's latest deal. It sets no price: approving it sets the order's `Adjustments`."""
+    """An order's latest deal. It sets no price: approving it sets the order's `Adjustments`."""
 
     terms: DealTerms
     subtotal: Money

@@ -46,13 +46,14 @@ class DealAmounts(ToolArguments):
 
 
 class ProposeDeal(DealAmounts, WithReply):
-    """Ask staff to approve, for the basket, a price or day to pay that staff agreed here or a shop
-    text promises. They approve it first, so announce no recap."""
+    """Ask staff to approve terms that staff agreed here or a shop text promises. Announce no
+    recap."""
 
     pay_on: Annotated[str | None, Field(description="YYYY-MM-DD")] = None
-    source: Annotated[
-        str | None, text("Quote the shop's text, if any", limits.AGENT_TICKET_TEXT)
-    ] = None
+    deposit: Annotated[Amount, Field(description="DP")] = None
+    deposit_percent: Annotated[int | None, Field(ge=0, le=100, description="DP")] = None
+    rest_on_delivery: Annotated[bool | None, Field(description="Or pick-up")] = None
+    source: Annotated[str | None, text("Quote that text", limits.AGENT_TICKET_TEXT)] = None
 
 
 class CreateTicket(ToolArguments):

@@ -20,6 +20,7 @@ from shared.kernel.money import Money
 _TERMS: Final = TypeAdapter(PriceTerms)
 _DEAL: Final = TypeAdapter(Deal)
 _CREDIT: Final = TypeAdapter(pricing.StaffCredit)
+_DEPOSIT_DEAL: Final = TypeAdapter(pricing.DepositDeal)
 
 
 def terms_row(terms: PriceTerms) -> Any:
@@ -90,6 +91,8 @@ def adjustments_row(adjustments: pricing.Adjustments) -> Row:
         row["deposit"] = deposit_row(adjustments.deposit)
     if adjustments.credit:
         row["credit"] = _CREDIT.dump_python(adjustments.credit, mode="json")
+    if adjustments.deposit_deal:
+        row["deposit_deal"] = _DEPOSIT_DEAL.dump_python(adjustments.deposit_deal, mode="json")
     if adjustments.carried:
         row["carried"] = adjustments.carried
     if adjustments.exchange_of:
@@ -101,6 +104,7 @@ def to_adjustments(row: Mapping[str, Any]) -> pricing.Adjustments:
     voucher = row.get("voucher")
     given = row.get("discount")
     fee = row.get("shipping_fee")
+    deposit_deal = row.get("deposit_deal")
     return pricing.Adjustments(
         voucher=voucher
         and pricing.AppliedVoucher(
@@ -114,6 +118,7 @@ def to_adjustments(row: Mapping[str, Any]) -> pricing.Adjustments:
         lapsed_code=row.get("lapsed_code", ""),
         deposit=to_deposit(row.get("deposit")),
         credit=_CREDIT.validate_python(row["credit"]) if "credit" in row else None,
+        deposit_deal=deposit_deal and _DEPOSIT_DEAL.validate_python(deposit_deal),
         carried=row.get("carried", 0),
         exchange_of=row.get("exchange_of", ""),
     )

@@ -8,6 +8,7 @@ from typing import Any
 from uuid import UUID
 
 from sqlalchemy import (
+    Boolean,
     ColumnElement,
     Select,
     and_,
@@ -16,6 +17,7 @@ from sqlalchemy import (
     exists,
     func,
     insert,
+    literal_column,
     null,
     or_,
     select,
@@ -101,6 +103,7 @@ from commerce_agent.infrastructure.persistence.orders.versions import (
 )
 from commerce_agent.infrastructure.persistence.payments.tables import payments
 from commerce_agent.infrastructure.persistence.tables import conversations
+from shared.channels.waiting_sql import HAS_WAITING_DEAL
 from shared.kernel.events import DomainEvent
 from shared.kernel.exact import exact
 from shared.kernel.ids import ChannelId, TenantId, new_id
@@ -156,6 +159,10 @@ class SqlOrderRepository(TenantStore):
         return await self._first(
             (orders.c.customer_id == customer_id) & (orders.c.status == OrderStatus.DRAFT)
         )
+
+    async def find_with_waiting_deal(self, customer_id: CustomerId) -> Order | None:
+        is_waiting = literal_column(f"({HAS_WAITING_DEAL})", Boolean)
+        return await self._first((orders.c.customer_id == customer_id) & is_waiting)
 
     async def count_holds(self, customer_id: CustomerId) -> int:
         query = select(func.count()).where(

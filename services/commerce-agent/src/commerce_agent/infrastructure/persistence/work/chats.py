@@ -47,7 +47,7 @@ def is_stranger(chat: str) -> str:
 
 
 def has_deal(chat: str) -> str:
-    """Match the latest chat of a customer whose basket has a waiting deal."""
+    """Match the latest chat of a customer whose basket or order has a waiting deal."""
     return f"""({chat}.status = 'open' AND {chat}.id = ANY (ARRAY(
         SELECT (SELECT id FROM conversations
                 WHERE tenant_id = :tenant AND customer_id = basket.customer_id

@@ -221,7 +221,11 @@ class InboxPage:
             baskets = await self._orders.list(
                 self.tenant_id, customer_id=conversation.customer_id, status=OrderStatus.DRAFT
             )
+            unpaid = await self._orders.list(
+                self.tenant_id, customer_id=conversation.customer_id, status=OrderStatus.CONFIRMED
+            )
             values["baskets"] = baskets.data
+            values["with_deal"] = [order for order in unpaid.data if order.waiting_deal]
             values["proposals"] = await load_cards(self.view, conversation.id)
         return values
 

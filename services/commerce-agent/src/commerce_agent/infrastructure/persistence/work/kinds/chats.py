@@ -147,7 +147,7 @@ ANSWERS: Final = WorkKind(
 )
 
 _PROPOSED_AT: Final = (
-    select(json_time(orders.c.deal["proposed_at"]))
+    select(func.min(json_time(orders.c.deal["proposed_at"])))
     .where(orders.c.tenant_id == TENANT, orders.c.customer_id == conversations.c.customer_id)
     .where(sql(HAS_WAITING_DEAL))
     .scalar_subquery()

@@ -123,7 +123,7 @@ async def approve_order_deal(
     deals: Service[DealService],
     expected: ExpectedVersion,
 ) -> Order:
-    """Give the discount and the shipping fee of a draft order's waiting `deal`.
+    """Give the discount, shipping fee and terms of payment of an order's waiting `deal`.
 
     The customer gets the recap once the AI has the chat. Returns 409 `no_deal_waiting`, 422
     `discount_too_large`, and 403 `right_missing` to an agent who may not give discounts.
@@ -145,7 +145,7 @@ async def decline_order_deal(
     deals: Service[DealService],
     expected: ExpectedVersion,
 ) -> Order:
-    """Decline a draft order's waiting `deal`. The customer is told, and gets the recap without it.
+    """Decline an order's waiting `deal`. The customer is told, and gets the recap without it.
 
     Returns 409 `no_deal_waiting`, and 403 `right_missing` to an agent who may not give discounts.
     """
