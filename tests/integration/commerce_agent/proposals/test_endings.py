@@ -136,6 +136,45 @@ async def test_a_placed_order_and_a_waiting_recap_need_no_reading(chat):
     assert "agreed_orders" not in (await work(chat))[0]
 
 
+@pytest.mark.parametrize(
+    ("days", "text", "is_read"),
+    [
+        (0, "kopinya ditunggu ya", False),
+        (0, "es kopi susu yang 2 itu sudah jadi?", False),
+        (0, "nanti saya bayar 50rb, jam 5 ke sana", False),
+        (0, "kopi susunya 2 lagi ya", True),
+        (0, "bisa tambah kopi susu 1?", True),
+        (0, "sama croissantnya ya", True),
+        (3, "pesanan saya bisa diambil jam 5?", False),
+        (3, "ada croissant?", True),
+        (3, "kayak biasa 2 ya", True),
+    ],
+)
+async def test_after_an_order_only_a_further_wish_is_read(chat, days, text, is_read):
+    await chat.place()
+    await chat.chat_env.db.execute("UPDATE orders SET expires_at = expires_at + interval '9 days'")
+    await goes_quiet(chat)
+    await chat.wait(days=days)
+    await chat.send([])
+    await chat.say(text, "Baik, Kak.")
+    calls = len(chat.model.calls)
+
+    await goes_quiet(chat, *[proposes()] * is_read)
+
+    assert len(chat.model.calls) - calls == is_read
+    assert (await chat.chat_env.conversation())["unchecked_since"] is None
+
+
+async def test_a_search_for_the_ordered_goods_earns_no_reading(chat):
+    await chat.place()
+    await chat.say("kopinya pakai gula aren kan", asks(SEARCH), "Baik, Kak.")
+    calls = len(chat.model.calls)
+
+    await goes_quiet(chat)
+
+    assert len(chat.model.calls) == calls
+
+
 async def test_a_left_basket_is_read_and_keeps_its_reminder(chat):
     await chat.say("mau yang manis", asks(SEARCH), asks(ADD), "Lanjut pesan?")
     planned = await chat.chat_env.db.fetch("TABLE follow_ups")

@@ -1,6 +1,6 @@
 """Ports of a reading, in which the agent reads a chat and makes proposals."""
 
-from collections.abc import Mapping, Sequence, Set
+from collections.abc import Collection, Mapping, Sequence, Set
 from dataclasses import dataclass, field
 from datetime import datetime
 from enum import IntEnum
@@ -19,6 +19,7 @@ from commerce_agent.domain.services.proposals.transcript import (
     UnreadReason,
 )
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ProposalId, TicketId
+from commerce_agent.domain.value_objects.replies import TurnFacts
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import ConversationId
 
@@ -130,12 +131,16 @@ class ReadingFacts(Protocol):
         """
         ...
 
-    async def has_shown_product(self, conversation_id: ConversationId, since: datetime) -> bool:
-        """Check whether a tool has shown a product in a turn that started since then."""
+    async def tool_facts(self, conversation_id: ConversationId, since: datetime) -> TurnFacts:
+        """Return what tools have shown in the turns that started since then."""
         ...
 
-    async def last_ordered_at(self, customer_id: CustomerId) -> datetime | None:
-        """Return when the customer last placed an order, or one that awaits approval."""
+    async def has_product_named(self, words: Collection[str]) -> bool:
+        """Check whether the name of an active product has one of these words, which are letters."""
+        ...
+
+    async def last_order_id(self, customer_id: CustomerId) -> OrderId | None:
+        """Return the order that the customer placed last, also if it awaits approval."""
         ...
 
     async def has_order_or_open_card(self, customer_id: CustomerId) -> bool:

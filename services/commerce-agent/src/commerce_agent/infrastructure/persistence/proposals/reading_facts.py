@@ -1,7 +1,9 @@
 """SQL for the facts that decide whether and when a chat is read."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
+from functools import reduce
+from operator import or_
 from typing import Final
 from uuid import UUID
 
@@ -12,7 +14,8 @@ from commerce_agent.application.ports.conversations.send_store import SendKind
 from commerce_agent.application.ports.readings import ReadingFailed
 from commerce_agent.application.ports.turns.shop_agent import ToolResultStep
 from commerce_agent.application.tasks import READING_TASK
-from commerce_agent.domain.value_objects.ids import CustomerId, TicketId
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, TicketId
+from commerce_agent.domain.value_objects.replies import NO_FACTS, TurnFacts
 from commerce_agent.domain.value_objects.ticket_status import UNSOLVED
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.orders.tables import orders
@@ -31,6 +34,12 @@ from shared.kernel.ids import ConversationId
 from shared.messaging.port import Queue
 from shared.persistence.tables import queue_messages, sends
 
+_HAS_PRODUCT: Final = text(
+    """
+    SELECT EXISTS (SELECT FROM products WHERE tenant_id = :tenant AND active
+                     AND search @@ to_tsquery('simple', :query))
+    """
+)
 # A write scope includes its read scope.
 _HAS_PROPOSAL_KEY: Final = text(
     """
@@ -66,7 +75,7 @@ class SqlReadingFacts(TenantStore):
         query = select(func.bool_or(by_contact) & has_shop_written).select_from(messages)
         return bool(await self._connection.scalar(query.filter_by(**chat)))
 
-    async def has_shown_product(self, conversation_id: ConversationId, since: datetime) -> bool:
+    async def tool_facts(self, conversation_id: ConversationId, since: datetime) -> TurnFacts:
         query = (
             select(turn_steps.c.body)
             .join(turns)
@@ -75,15 +84,20 @@ class SqlReadingFacts(TenantStore):
             .where(turn_steps.c.kind == "tool")
         )
         steps = (from_json("tool", body) for body in await self._connection.scalars(query))
-        return any(isinstance(step, ToolResultStep) and step.known.products for step in steps)
+        facts = (step.known for step in steps if isinstance(step, ToolResultStep))
+        return reduce(or_, facts, NO_FACTS)
 
-    async def last_ordered_at(self, customer_id: CustomerId) -> datetime | None:
+    async def has_product_named(self, words: Collection[str]) -> bool:
+        query = " | ".join(f"'{word}':A" for word in words)  # A is the weight of the name
+        values = {"tenant": self._tenant_id, "query": query}
+        return bool(query and await self._connection.scalar(_HAS_PRODUCT, values))
+
+    async def last_order_id(self, customer_id: CustomerId) -> OrderId | None:
         ordered_at = func.coalesce(orders.c.confirmed_at, orders.c.approval_requested_at)
-        query = select(func.max(ordered_at)).filter_by(
-            tenant_id=self._tenant_id, customer_id=customer_id
-        )
-        last_at: datetime | None = await self._connection.scalar(query)
-        return last_at
+        query = select(orders.c.id).filter_by(tenant_id=self._tenant_id, customer_id=customer_id)
+        query = query.where(ordered_at.is_not(None)).order_by(ordered_at.desc()).limit(1)
+        order_id: OrderId | None = await self._connection.scalar(query)
+        return order_id
 
     async def has_order_or_open_card(self, customer_id: CustomerId) -> bool:
         theirs = {"tenant_id": self._tenant_id, "customer_id": customer_id}
