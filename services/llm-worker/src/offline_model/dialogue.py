@@ -5,6 +5,7 @@ import re
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from functools import lru_cache
 from typing import Any
 
 from langchain_core.messages import AIMessage, BaseMessage, HumanMessage, SystemMessage, ToolMessage
@@ -12,6 +13,7 @@ from langchain_core.messages import AIMessage, BaseMessage, HumanMessage, System
 from offline_model.parsing.changes import Change
 from offline_model.parsing.intents import Intent
 from offline_model.parsing.messages import ParsedMessage, parse_message
+from offline_model.parsing.normalise import language_of, read
 from offline_model.parsing.order_form import as_message
 from offline_model.pending_questions import PendingQuestions, parse_questions
 
@@ -24,6 +26,7 @@ _NOTICE = "Note of the shop's software:"
 """Prefix of an automatic notification, such as a payment receipt or a hand-over."""
 _ANNOTATIONS = ("(The shop wrote first", "(The customer's picture")
 """Prefixes of platform notes that annotate a message and do not reject a draft."""
+_PASSAGE = re.compile(r'^\{"passage":.*', re.MULTILINE)
 _FIELD = re.compile(r"^\s*(?:[-*]\s*)?\**([A-Za-z][A-Za-z ]{1,30}?)\**\s*:\s*(.*?)\s*$")
 _BULLET = re.compile(r"^\s*[-*•]\s+(.*\S)")
 _NUMBERED = re.compile(r"^\s*(\d{1,2})[.)]\s+(.+)$", re.MULTILINE)
@@ -69,6 +72,10 @@ class Shop:
     """The conversation state at the start of this turn: ``browsing``, ``ordering`` …"""
     policies: tuple[str, ...] = ()
     about: str = ""
+    passages: tuple[tuple[str, str], ...] | None = None
+    """The titles and texts of the knowledge, if the prompt has all of it."""
+    has_orders: bool = False
+    """The customer has an open order."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -313,7 +320,23 @@ def read_shop(prompt: str) -> Shop:
             below = None
     policies = tuple(found.pop("policies", ()))
     fields = {label: values[0] for label, values in found.items()}
-    return Shop(**fields | {"language": fields.get("language", "")[:2]}, policies=policies)
+    language = fields.pop("language", "")[:2]
+    passages = (
+        str(_json(line).get("passage")).partition("\n") for line in _PASSAGE.findall(prompt)
+    )
+    return Shop(
+        **fields,
+        language=language,
+        policies=tuple(sorted(policies, key=lambda each: not is_in_language(each, language))),
+        passages=tuple((title, text) for title, _, text in passages) or None,
+        has_orders='"their_orders":' in prompt,
+    )
+
+
+@lru_cache(maxsize=1024)
+def is_in_language(text: str, language: str) -> bool:
+    """Check that a text of the shop is not clearly in another language."""
+    return language_of(read(text)) in (language, None)
 
 
 def _exchange(texts: Sequence[str], answer: str) -> Exchange:

@@ -10,6 +10,7 @@ from offline_model.policy.basket import CHANGES, expected
 from offline_model.policy.lookups import HAND_OVER, hand_over, missing_lookups, wants_person
 from offline_model.policy.payments import with_payment_choice
 from offline_model.policy.sale import QUOTE, Sale
+from offline_model.policy.shop_questions import with_shop_questions
 from offline_model.policy.stock_requests import answer_stock_request
 from offline_model.policy.tools import Call, MissingCalls, Tools
 from offline_model.policy.vouchers import voucher_step
@@ -26,7 +27,7 @@ def next_step(dialogue: Dialogue, offered: Collection[str]) -> tuple[Sequence[Ca
     """
     if QUOTE in offered and (step := voucher_step(dialogue, partial(_decide, offered=offered))):
         return step
-    dialogue = with_payment_choice(dialogue)
+    dialogue = with_payment_choice(with_shop_questions(dialogue))
     calls, text = _decide(dialogue, offered)
     planned = list(calls)
     pending = calls

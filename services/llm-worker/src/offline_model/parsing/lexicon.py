@@ -186,6 +186,7 @@ SIZE_WORDS = _words(
     "s m l xl xxl xs regular reguler medium sedang jumbo large small besar kecil gede"
 )
 CHEAP = _words("murah termurah cheap cheapest affordable terjangkau")
+SUPERLATIVES = _words("paling termurah cheapest")
 SMALL_WORDS = (
     _words("terkecil kecil pendek small short mini little tipis smallest smaller shorter") | CHEAP
 )

@@ -35,6 +35,8 @@ class Request:
     """The request refers to the current topic: "yang murah", "the cheap one"."""
     profile: Mapping[str, str] = field(default_factory=dict)
     """Fields of the customer's profile to change."""
+    text: str = ""
+    """The answer to an `Intent.SHOP_TEXT`."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,7 +61,9 @@ _ATTACHMENTS = {"location": Intent.LOCATION, "sticker": Intent.STICKER}
 _COORDINATES = re.compile(r"\s*\(-?\d[\d.]*, -?\d[\d.]*\)\s*$")
 _BARE_DECIMAL = re.compile(r"(?<!\S)\.(?=\d+ ?k[gi])")
 _COURTESIES = frozenset({Intent.GREETING, Intent.THANKS, Intent.GOODBYE})
-_OVERRIDING_INTENTS = frozenset({Intent.PERSON, Intent.ORDER_STATUS, Intent.OFF_TOPIC, Intent.WHO})
+_OVERRIDING_INTENTS = frozenset(
+    {Intent.PERSON, Intent.ORDER_STATUS, Intent.OFF_TOPIC, Intent.WHO, Intent.HOW_TO_ORDER}
+)
 _THANKS = re.compile(r"\b(?:makasih|terima kasih|thanks|thank you)\b")
 _TEH_VOCATIVE = re.compile(r"\Ateh *,", re.IGNORECASE)
 """"Teh" as a form of address rather than tea: "Teh, mau keripik"."""
@@ -76,7 +80,6 @@ _IMPLIED_QUANTITY = re.compile(
 """A quantity that would have to be worked out. The customer is asked to state it."""
 _LAUGHS = re.compile(r"(?:(?:wk)+w?|(?:h[aei]){2,}h?|lol|hmm*)(?: (?:kak|ya|deh))*")
 _KINDS = lexicon.EXTREMES | lexicon.COUNTERS
-_SUPERLATIVES = frozenset({"paling", "termurah", "cheapest"})
 _INTENT_PRIORITY = (
     *(Intent.RECOMMEND, Intent.ORDER, Intent.STOCK, Intent.COMPARE),
     *(Intent.DETAILS, Intent.PRICE, Intent.PHOTO, Intent.BROWSE),
@@ -211,7 +214,7 @@ def _product_request(found: list[Intent], rest: str, budget: int | None) -> Requ
         queries=queries,
         ordinal=ordinal,
         cheapest=cheapest,
-        wants_cheapest=cheapest and not _SUPERLATIVES.isdisjoint(words),
+        wants_cheapest=cheapest and not lexicon.SUPERLATIVES.isdisjoint(words),
         budget=budget,
         narrows=not {"yang", "one", "ones"}.isdisjoint(words),
     )

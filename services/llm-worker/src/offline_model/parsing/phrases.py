@@ -68,6 +68,7 @@ _TALK: Final[Phrases] = (
             r"selamat (?:pagi|siang|sore|malam)" + _POLITE_SUFFIX,
             r"good (?:morning|afternoon|evening|day)" + _POLITE_SUFFIX,
             r"(?:apa kabar|how are you|how is it going|what is up)" + _POLITE_SUFFIX,
+            r"(?:is )?any(?:one|body) (?:there|here)|^(?:morning|evening|hiya)",
             r"^(?:pagi|siang|sore|malam)" + _POLITE_SUFFIX,
         ),
     ),
@@ -76,7 +77,14 @@ PATTERNS: Final[Phrases] = (*SHOP_PHRASES, *_COURTESIES, *PRODUCT_PHRASES, *_TAL
 """All intent patterns in matching order. Matched text is removed before the next is tried."""
 
 _NON_PURCHASE_INTENTS = frozenset(
-    {Intent.WHO, Intent.PERSON, Intent.COMPLAINT, Intent.PROFILE_QUESTION, Intent.ADDRESS}
+    {
+        Intent.WHO,
+        Intent.PERSON,
+        Intent.COMPLAINT,
+        Intent.PROFILE_QUESTION,
+        Intent.ADDRESS,
+        Intent.HOW_TO_ORDER,
+    }
 )
 NON_PURCHASE_PATTERNS = (
     _DEFERS,

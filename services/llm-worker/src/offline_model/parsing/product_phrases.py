@@ -9,6 +9,10 @@ _REASON: Final = r"(?: (?:untuk|kalau|for|if)(?: [^\s,]+)+)?"
 
 PRODUCT_PHRASES: Final[Phrases] = (
     (
+        Intent.BROWSE,
+        phrases(r"send (?:me|us) (?:your|the|a) (?:price ?list|menu|katalog|catalog(?:ue)?)"),
+    ),
+    (
         Intent.PHOTO,
         phrases(
             r"(?:(?:ada|minta|boleh|bisa|lihat|kirim|share|tolong) )*(?:foto|gambar|pict?)(?:nya)?"
@@ -38,7 +42,7 @@ PRODUCT_PHRASES: Final[Phrases] = (
             r"best ?-?sellers?|terlaris|paling (?:laku|laris|enak|favorit|populer)|andalan(?:nya)?",
             r"favorit(?:nya)?|favou?rites?|most popular|popular|signature",
             r"enaknya(?: \S+)? apa|apa(?: yang)? enak|yang enak(?: apa)?|what is good",
-            r"what do you recommend",
+            r"what do you recommend|what (?:should|must) (?:i|we) (?:try|get|order|buy|have)",
             r"(?:(?:yang|ada) )*(?:mirip|serupa|sejenis)(?: (?:apa|itu|ini|ada|saja))*"
             r"|alternatif(?:nya)?(?: apa)?|gantinya apa|(?:selain|pengganti) (?:itu|ini)(?: apa)?"
             r"|alternatives?|(?:any|some)thing similar",
@@ -57,6 +61,19 @@ PRODUCT_PHRASES: Final[Phrases] = (
             r"i would like(?= \d| one | two | three | a dozen )",
             r"(?:can|could|may) (?:i|we) (?:order|buy|get|have)|i will (?:take|have|get)",
             r"(?:place|make) an order|give me|buy|take",
+        ),
+    ),
+    (
+        Intent.BROWSE,
+        phrases(
+            r"^(?:\S+ , )?(?:yang |hari ini )*(?:ready|tersedia) apa saja",
+            r"what (?:kind|sort|type) of (?:shop|store|place|business)|what is this (?:shop|place)"
+            r"|(?:tell me )?about (?:your|the|this) (?:shop|store)|(?:toko|kedai) apa",
+            r"what (?:are you|(?:\S+ ){1,3}do you(?: guys)?|do you guys|does (?:the|this|your) \S+)"
+            r" (?:sell|offer)(?:ing)?",
+            r"what is (?:on offer|for sale|new)|what can i (?:buy|order|get)",
+            r"^(?:\S+ , )?(?:(?:kisaran|range) harga(?:nya)?|harga(?:nya)? mulai(?: dari)?)"
+            r"(?: berapa)?|(?:what is )?(?:your |the )?price range|(?:what are )?your prices",
         ),
     ),
     (

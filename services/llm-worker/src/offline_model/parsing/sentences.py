@@ -79,9 +79,13 @@ def is_remark(message: str) -> bool:
     return not is_question(message) and _REMARK.search(text) is not None and not _SEEKS.search(text)
 
 
+def is_own_order(text: str) -> bool:
+    return _OWN_ORDER.search(text) is not None
+
+
 def is_hypothetical(text: str, mark: str) -> bool:
     """Check whether a question is hypothetical: "kalau rusak gimana?" asks for a policy."""
-    return asks(text, mark) and bool(_HYPOTHETICAL.search(text)) and not _OWN_ORDER.search(text)
+    return asks(text, mark) and bool(_HYPOTHETICAL.search(text)) and not is_own_order(text)
 
 
 def sentences(message: str) -> Iterator[tuple[str, str]]:

@@ -34,7 +34,18 @@ SHOP_PHRASES: Final[Phrases] = (
             r"(?:siapa|who) (?:ini|kamu|anda|are you|is this)",
             r"are you (?:a |an )?(?:bot|robot|ai|human|real(?: person)?|person)",
             rf"ini (?:dengan )?(?:{_PEOPLE}|bot)(?: asli)? (?:atau|apa|ya|kah)(?: bot| robot)?",
+            r"is this (?:a |an )?(?:bot|robot|ai|human|real person)",
             r"bot (?:ya|kah|bukan)|ini (?:benar|beneran) \S+(?: (?:apa|atau) \S+)?",
+        ),
+    ),
+    (
+        Intent.HOW_TO_ORDER,
+        phrases(
+            r"how (?:(?:do|can|should) (?:i|we)|to) (?:order|buy|(?:place|make) an order)$",
+            r"how does (?:this|it|ordering) work|what can (?:you|i) do(?: here)?$"
+            r"|^(?:can you |i need )?help(?: me)?(?: please)?$",
+            r"(?:bagaimana )?cara(?:nya)? (?:pesan|order|beli|pemesanan|belanja)(?:nya)?"
+            r"(?= bagaimana| kak| ya| dong|$)|(?:pesan|order)(?:nya)? bagaimana cara(?:nya)?",
         ),
     ),
     (
@@ -143,6 +154,8 @@ SHOP_PHRASES: Final[Phrases] = (
             rf"di mana(?: {_SHOP}(?:nya)?)?|google maps?|gmaps|maps",
             rf"{_SHOP}(?:nya)? (?:sebelah|daerah|arah) mana|patokan(?:nya)?(?: apa)?",
             r"share ?loc(?:k|ation)?|located|how (?:do i|can i|to) (?:get|go) there",
+            r"(?:physical|offline) (?:store|shop)|(?:toko|store)(?:nya)? (?:fisik|offline)(?:nya)?"
+            r"|(?:where|how) (?:can|do) i (?:find|visit) (?:you|your (?:shop|store))",
             r"(?:so )?where (?:exactly|abouts?|is it|is that)(?: exactly)?",
             r"where (?:are you|is (?:the|your) (?:shop|store|place|cafe))(?: located)?",
         ),
@@ -154,15 +167,17 @@ SHOP_PHRASES: Final[Phrases] = (
             r"(?: berapa)?",
             r"(?:bisa |boleh )?(?:di)?(?:antar|anter)(?:kan|in)?(?: ke(?: \S+){1,2})?",
             r"(?:bisa )?kirim(?: ke(?: \S+){1,2})?|pengiriman|kurir|courier",
-            r"(?:shipping|postage|delivery)(?: (?:costs?|fees?|charges?))?(?: to(?: \S+){1,2})?",
+            r"(?:charge for )?(?:shipping|postage|delivery)"
+            r"(?: (?:costs?|fees?|charges?))?(?: to(?: \S+){1,2})?",
             r"kapan(?: \S+)? (?:kirim|antar|sampai|tiba)(?:nya)?(?: rumah)?|when will it \S+",
             r"(?:sampai|tiba|datang)(?: \S+){0,2} (?:hari ini|besok|kapan|jam berapa)"
             r"|(?<!garansi )(?<!garansinya )(?<!tahan )(?<!awet )berapa (?:lama|hari)"
             r"(?: sampai| kirim)?"
             r"|how long (?:does|will) (?:it|delivery) take",
             r"same ?day|instant|next ?day|express",
-            r"(?:can you )?(?:deliver|bring|send)(?:y)?(?: (?:it|them"
-            r"|this))?(?: to(?: \S+){1,3})?|gofood|go-food|grabfood|shopeefood|gosend",
+            r"(?:can you )?(?:deliver|bring|send(?! (?:me|us) (?:your|the|a) )|(?<=you )ship)"
+            r"(?:y)?(?: (?:it|them|this))?(?: to(?: \S+){1,3})?"
+            r"|gofood|go-food|grabfood|shopeefood|gosend",
         ),
     ),
     (

@@ -31,7 +31,7 @@ _CHOICE: Final = re.compile(
     r"(?: (?:aja|saja|ya|deh|dong|kak|please|instead)\b)*",
     re.IGNORECASE,
 )
-_OFFERS_CHOICE: Final = ("Pembayaran bisa lewat ", "You can pay by ")
+OFFERS_CHOICE: Final = ("Pembayaran bisa lewat ", "You can pay by ")
 """How the platform's policy begins in a shop that has more than the payment link."""
 _TWINS: Final = {"cod": "cash", "cash": "cod", "qris": "dynamic_qris"}
 _REMEMBERED_MESSAGES: Final = 3
@@ -39,7 +39,7 @@ _REMEMBERED_MESSAGES: Final = 3
 
 def with_payment_choice(dialogue: Dialogue) -> Dialogue:
     """Move a choice of method out of the messages, so that it is not read as an item or address."""
-    if not any(each.startswith(_OFFERS_CHOICE) for each in dialogue.shop.policies):
+    if not any(each.startswith(OFFERS_CHOICE) for each in dialogue.shop.policies):
         return dialogue
     texts = list(dialogue.texts)
     incoming = list(dialogue.incoming)

@@ -13,7 +13,7 @@ from typing import Final
 from offline_model.dialogue import Dialogue, Exchange, Result
 from offline_model.parsing.changes import Kind
 from offline_model.parsing.items import Item, is_variant_word
-from offline_model.parsing.lexicon import SIZE_WORDS
+from offline_model.parsing.lexicon import CHEAP, SIZE_WORDS, SUPERLATIVES
 from offline_model.policy import matching, naming
 from offline_model.policy.lookups import DETAILS, SEARCH, STATUS, listed_name, nth, only_product_in
 from offline_model.policy.tools import Call, Tools
@@ -51,6 +51,22 @@ class Catalogue:
         if isinstance(resolved, matching.Match | matching.VariantChoice):
             return matching.variant_of(self.whole(resolved.product), item)
         return resolved
+
+    def cheapest(self, item: Item) -> matching.Resolution:
+        """Resolve "the cheapest pastry". ``None`` if the item asks for no such thing."""
+        words = tuple(word for word in item.words if word not in CHEAP)
+        if words in ((), item.words) or SUPERLATIVES.isdisjoint((*item.words, *item.beside)):
+            return None
+        kind = replace(item, words=words)
+        found = self._tools.ask(SEARCH, query=f"{search_query(kind)} termurah")
+        if not _is_found(found):
+            return None
+        resolved = matching.variant_of(self.whole(naming.products_of(found)[0]), kind)
+        if isinstance(resolved, matching.Match):
+            return resolved
+        lowest = min(map(naming.price_of, resolved.variants))
+        variants = tuple(each for each in resolved.variants if naming.price_of(each) == lowest)
+        return matching.select_variant(resolved.product, variants, Item())
 
     def whole(self, product: naming.Product) -> naming.Product:
         """Return the product with all its variants, of which a search lists only some."""
@@ -183,6 +199,8 @@ class ItemResolver:
             item = joined(naming.item_named(listed), item)
         if self.was_shown and (kind := self._of_topic(item)) is not None:
             return kind
+        if (cheapest := self.catalogue.cheapest(item)) is not None:
+            return cheapest
         found = self._as_asked(self.catalogue.search(item), item)
         if isinstance(found, matching.Match | matching.VariantChoice) and matching.names_product(
             found.product, item

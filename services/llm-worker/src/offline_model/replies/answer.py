@@ -4,7 +4,7 @@ import re
 from collections.abc import Collection, Sequence
 from itertools import takewhile
 
-from offline_model.dialogue import Dialogue
+from offline_model.dialogue import Dialogue, is_in_language
 from offline_model.parsing.intents import Intent
 from offline_model.parsing.items import may_name
 from offline_model.parsing.lexicon import YES_WORDS
@@ -214,7 +214,9 @@ class _Answer:
         found = self._tools.ask(lookups.KNOWLEDGE, query=" ".join(words)[:MAX_MESSAGE_LENGTH])
         passages = found.data.get("passages") if found and not self._dialogue.is_retry else None
         if passages:
-            self._say_rule(passages[0]["text"])
+            texts = [each["text"] for each in passages]
+            own = (text for text in texts if is_in_language(text, self._dialogue.language))
+            self._say_rule(next(own, texts[0]))
         return bool(passages)
 
     def _not_known(self, position: int, key: str = "not_known") -> None:
@@ -313,7 +315,9 @@ class _Answer:
                 self._profile_change(request)
             case Intent.PROFILE_QUESTION:
                 self._profile()
-            case Intent.WHO | Intent.OFF_TOPIC:
+            case Intent.SHOP_TEXT:
+                self._say_rule(request.text)
+            case Intent.WHO | Intent.OFF_TOPIC | Intent.HOW_TO_ORDER:
                 self._reply.say(request.intent.value, shop=self._shop)
             case Intent.MEDIA | Intent.STICKER if not has_bill:
                 self._reply.say(request.intent.value)
@@ -345,9 +349,10 @@ class _Answer:
         wants_fact = is_question(text) and (may or request.intent is Intent.DETAILS)
         is_of_shop = not is_found or wants_fact
         is_product = is_described and not may
+        is_by_price = lookups.is_by_price(request) and is_found
         if is_search and _PRAISE.search(read(text).text) and not is_question(text):
             self._reply.say("praise")
-        elif near and (request.intent in _OF_PRODUCTS or (score and is_described)):
+        elif is_by_price or (near and (request.intent in _OF_PRODUCTS or (score and is_described))):
             self._products.answer(request, position)
         elif is_search and not found and _is_agreeable(text):
             self._reply.say("yes")  # "siap pak Rudi, ditunggu" is not a search
@@ -382,6 +387,8 @@ class _Answer:
             self._how_long(position)
             return
         policies = [each for each in shop.policies if pattern.search(each)]
+        language = self._dialogue.language
+        policies = [each for each in policies if is_in_language(each, language)] or policies
         if _HOW_MUCH.search(read(text).text):
             policies = [each for each in policies if _AMOUNT.search(each)] or policies
         policy = next(iter(policies), None)
@@ -395,10 +402,15 @@ class _Answer:
             return  # "bisa COD?" is not answered by a policy that does not mention it
         if policy is not None:
             self._say_rule(policy)
-        elif not self._say_knowledge(position):
+        elif (intent is Intent.PROMO and self._lacks(pattern)) or not self._say_knowledge(position):
             self._reply.say(_NO_POLICY[intent])
             if intent is Intent.PAYMENT:
                 self._reply.ask("offer_person")
+
+    def _lacks(self, pattern: re.Pattern[str]) -> bool:
+        """Check that no passage has these words, since a search in vain would go to staff."""
+        passages = self._dialogue.shop.passages
+        return passages is not None and not any(pattern.search(" ".join(p)) for p in passages)
 
     def _how_long(self, position: int) -> None:
         """Quote the shop's policy on delivery or production time, if it has one."""

@@ -84,6 +84,8 @@ INDONESIAN: Mapping[str, str] = {
     "profile_no_address": "Alamat kakak belum tercatat.",
     "who": "Saya asisten otomatis {shop} (model demo offline), kak. "
     "Saya bisa bantu soal produk, harga, dan stok.",
+    "how_to_order": "Tulis saja produk dan jumlahnya, lalu mau dikirim atau diambil. Nanti saya "
+    "buatkan ringkasannya untuk kakak cek. Ketik *katalog* untuk melihat produk kami ya 😊",
     "media": "Maaf kak, saya belum bisa melihat gambar, suara, atau berkas. "
     "Boleh ditulis saja pertanyaannya?",
     "sticker": "😊 Ada yang bisa dibantu, kak?",
@@ -153,7 +155,7 @@ ENGLISH: Mapping[str, str] = {
     "no_address": "Sorry, I don't have our address here.",
     "no_delivery": "We can deliver. Send the address or your location, and the cost will be in the "
     "summary of your order.",
-    "no_payment": "I don't have information about ways to pay.",
+    "no_payment": "You get the ways to pay once you have ordered.",
     "no_promo": "There is no promotion that I know of, sorry; our prices are as listed 🙏",
     "policy": "Here's how we do it: {policy}",
     "praise": "Thank you, that's lovely to hear 😊",
@@ -171,6 +173,8 @@ ENGLISH: Mapping[str, str] = {
     "profile_no_address": "I don't have your address yet.",
     "who": "I'm the automatic assistant of {shop} (offline demo model). "
     "I can help with products, prices and stock.",
+    "how_to_order": "Just write what you'd like and how many, and whether it is for delivery or "
+    "pick-up. You then get a summary to check. Write *catalogue* to see our products 😊",
     "media": "Sorry, I can't look at pictures, voice notes or files. Could you write it down?",
     "sticker": "😊 How can I help?",
     "location": "Thanks, I got your location. Our team answers questions about delivery.",

@@ -63,6 +63,14 @@ def test_forms_addresses_names_and_loan_words_change_no_language(text: str) -> N
     assert choose_language(None, [text, "do you have shirts?"], "id") == "en"
 
 
+@pytest.mark.parametrize("text", ["hi", "Hello!", "hey there", "menu please", "opening hours?"])
+def test_a_few_english_words_begin_a_chat_in_english_but_change_none(text: str) -> None:
+    assert choose_language(None, ["2", text], "id") == "en"
+    assert choose_language(None, [text, "ada kopi?"], "id") == "id"
+    assert choose_language(None, ["ada kopi?", text], "id") == "id"
+    assert choose_language(None, [f"{text} kak"], "id") == "id"
+
+
 def test_an_english_shop_leaves_its_language_for_a_sentence_only() -> None:
     assert choose_language(None, ["2 es kopi susu"], "en") == "en"
     assert choose_language(None, ["ada kopi apa kak?"], "en") == "id"

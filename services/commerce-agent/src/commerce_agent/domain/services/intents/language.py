@@ -19,7 +19,7 @@ _INDONESIAN = _words(
     empat lima alamat buka tutup jam hari besok bapak ibu masih bikin kasih toko barang produk
     siji loro telu papat limo sing nang ning karo wae piro pira pinten monggo nuwun suwun matur
     nggih njih iki kuwi arep tumbas hiji tilu opat weh teu moal sabaraha mangga nuhun leres muhun
-    abdi hoyong meser
+    abdi hoyong meser min mimin kk ka permisi assalamualaikum ongkir
     """
 )
 _MENU_WORDS = _words("kopi teh roti susu gula es panas dingin")
@@ -33,7 +33,7 @@ _SENTENCE_WORDS = _ENGLISH_GRAMMAR | _words(
 _LOAN_WORDS = _words(
     """
     price cost stock order no yes yeah thanks thank hi hey good coffee tea bread milk sugar hot iced
-    open close delivery in on
+    open close delivery in on best seller list shipping payment size chart refund
     """
 )
 """English words that Indonesians mix in."""
@@ -41,13 +41,16 @@ _ENGLISH = (_SENTENCE_WORDS | _LOAN_WORDS) | _words(
     """
     the a an and or much many available it hello morning afternoon evening like buy send pay not
     with without for of to at this that there any some one two three cheap recommend today tomorrow
-    got sell about tell me speak human agent deliver
+    got sell about tell me speak human agent deliver cheapest opening hours address located
+    recommendation recommendations returns policy methods options show looking anything something
+    prices catalogue discounts hiya greetings help just browsing fee under from anyone cards range
     """
 )
 _WORD = re.compile(r"(?<![a-z0-9])[a-z]+(?![a-z0-9])")
 _HOUSE = re.compile(r"\b(?:no|blok|block)\b\.? *\w+")
 """A house or block number, whose "no" must not count as English."""
 _ENGLISH_GREETING = re.compile(r"good (?:morning|afternoon|evening)\W*", re.IGNORECASE)
+_SHORT_GREETING = re.compile(r"\W*(?:hi+|hey+|hello+|yo)\W*", re.IGNORECASE)
 _FORM_LINE = re.compile(r"^[^\n:=]{1,30}[:=](?![/\d)]).*$", re.MULTILINE)
 _NAME = re.compile(r"(?<=[\w,] )(?!I\b)[A-Z][a-z]*\b")
 """A capitalised word inside a sentence: part of a product's name or an address."""
@@ -64,12 +67,24 @@ def choose_language(
     """Choose the customer's stored language, else that of their messages, else the shop's.
 
     ``recent`` holds their messages, newest first; the first with clear evidence decides. Without
-    any, ``default`` comes before the shop's.
+    any, ``default`` decides, or else a few English words such as "hi", or else the shop.
     """
     if customer in spoken:
         return customer
     own = shop if shop in spoken else spoken[0]
-    return next(filter(None, (_clear_language(text, own) for text in recent)), default or own)
+    texts = list(recent)
+    if language := next(filter(None, (_clear_language(text, own) for text in texts)), default):
+        return language
+    return "en" if "en" in spoken and any(map(_is_short_english, texts)) else own
+
+
+def _is_short_english(text: str) -> bool:
+    """Check for English that is too short to change a chat's language: "hi", "menu please"."""
+    prose = _HOUSE.sub(" ", text.lower().replace("thank you", ""))
+    words = {word for word in _WORD.findall(prose) if len(word) > 1}
+    is_english = words & (_ENGLISH - _LOAN_WORDS) and words.isdisjoint(_INDONESIAN | _MENU_WORDS)
+    is_mostly_known = len(words - _ENGLISH) < max(len(words & _ENGLISH), 2)
+    return bool(_SHORT_GREETING.fullmatch(text) or (is_english and is_mostly_known))
 
 
 def _clear_language(text: str, shop: str) -> str | None:
