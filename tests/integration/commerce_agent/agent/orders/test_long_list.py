@@ -78,7 +78,7 @@ async def test_each_line_says_how_well_it_matches(chat):
 async def test_the_next_turn_has_the_whole_list_and_the_choices_of_its_first_line(chat):
     await chat.say(MESSAGE, search("beras", *NAMES[5:]), add_clear_lines, "Berasnya yang mana?")
     [unclear, *_] = results(chat.model.calls[-1])[0]["list"]
-    assert len(unclear["products"]) + len(unclear["other_names"]) == 5
+    assert len(unclear["products"]) + len(unclear["also_matching"]) == 5
     choice = unclear["products"][0]
 
     await chat.say(choice["name"], "Diambil atau dikirim, Kak?")

@@ -135,7 +135,7 @@ def _order(context: AgentContext, order: Order, returns: Sequence[Return]) -> di
         "proof": order.proof_at and "waiting for staff",
         "delivery": order.delivery and order_results.delivery_data(context, order.delivery),
         "tracking": order.tracking,
-        "note": order.note[:_MAX_NOTE_LENGTH],
+        "note": order.note[:_MAX_NOTE_LENGTH] + ("…" if order.note[_MAX_NOTE_LENGTH:] else ""),
         _request_key(order): order.requested and _change_request(order.requested),
         "returns": [_return(context, e) for e in returns if e.order_id == order.id],
     }
@@ -152,7 +152,7 @@ def _items(context: AgentContext, order: Order) -> list[str]:
         price = line.unit.format_price(line.unit_price, context.language)
         quantity = line.unit.format(line.quantity, context.language)
         items.append(f"{quantity} x {line.label} ({code}) at {price}")
-    return [*items, "…"] if len(order.lines) > _MAX_LINES else items
+    return order_results.with_rest(items, len(order.lines))
 
 
 def _request_key(order: Order) -> str:
@@ -168,13 +168,14 @@ def _change_request(requested: RequestedCorrection) -> str:
 
 def _return(context: AgentContext, found: Return) -> dict[str, Any]:
     amounts = found.amounts if found.status in _RETURN_STATES else None
+    items = [
+        f"{each.unit.format(each.quantity, context.language)} x {each.name}"
+        + (f" for {each.wanted.name}" if each.wanted else "")
+        for each in found.lines[:_MAX_ITEMS]
+    ]
     data = {
         "state": _RETURN_STATES.get(found.status, found.status.value),
-        "items": [
-            f"{each.unit.format(each.quantity, context.language)} x {each.name}"
-            + (f" for {each.wanted.name}" if each.wanted else "")
-            for each in found.lines[:_MAX_ITEMS]
-        ],
+        "items": order_results.with_rest(items, len(found.lines)),
         "photos": len(found.photo_ids),
         "staff_said": found.answer,
         "replacement": found.replacement_id and "placed as a new order",

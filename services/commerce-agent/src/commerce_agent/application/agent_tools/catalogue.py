@@ -1,6 +1,6 @@
 """Agent tools that read the catalogue."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import reduce
@@ -8,10 +8,21 @@ from operator import or_
 from typing import Any
 
 from commerce_agent.application.agent_tools.basket_lines import options_data, surcharge_facts
-from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
+from commerce_agent.application.agent_tools.context import (
+    NO_ROOM_FOR_IMAGE,
+    AgentContext,
+    ToolOutcome,
+    as_result,
+)
 from commerce_agent.application.agent_tools.prices import derived_prices, offered_price, terms_data
+from commerce_agent.application.agent_tools.products.other_matches import (
+    MAX_MATCHES,
+    MAX_PRODUCTS,
+    other_matches,
+)
 from commerce_agent.application.agent_tools.products.shopping_list import (
     LISTED,
+    MAX_LIST_PRODUCTS,
     ListLine,
     list_data,
     orderable_lines,
@@ -22,7 +33,8 @@ from commerce_agent.application.agent_tools.products.variants import (
     variants_data,
 )
 from commerce_agent.application.ports.catalogue import CatalogueSearch
-from commerce_agent.application.ports.turns.actions import CallOutcome
+from commerce_agent.application.ports.turns.actions import UNEXPECTED, CallOutcome
+from commerce_agent.application.ports.turns.shop_agent import Handle
 from commerce_agent.application.queries.product_queries import (
     ProductQueries,
     ProductRow,
@@ -35,19 +47,19 @@ from commerce_agent.domain.entities.customer import RecipientOptedOut
 from commerce_agent.domain.value_objects.catalogue.axes import image_of
 from commerce_agent.domain.value_objects.catalogue.stock import StockMode
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
+from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.domain.value_objects.replies import NO_FACTS, ProductFact, TurnFacts
 from shared.kernel.errors import Conflict
 from shared.kernel.exact import nearest
 from shared.media.shop import first_image
-
-MAX_PRODUCTS = 8
-"""More products in one reply read like a price list; the customer can ask for the rest."""
 
 _MAX_SUMMARY_LENGTH = 160
 _MAX_EARLIER_DESCRIPTION = 600
 _MAX_IN_FOCUS = 3
 """The best matches, which list the code of every variant and the derived prices."""
 _WILL_NOT_NOTIFY = {"will_notify": False, "note": "No message will follow. Do not promise one."}
+_NO_PHOTO = "This product has no photo. Say so."
+_GENERAL_PHOTO = "This variant has no photo of its own, so the photo may show another. Say so."
 _STATES_BEFORE_BROWSING = frozenset(
     {ConversationState.GREETING, ConversationState.COMPLETED, ConversationState.SUPPORT}
 )
@@ -75,24 +87,28 @@ class CatalogueTools:
         category: str | None = None,
         queries: Sequence[str] = (),
     ) -> ToolOutcome:
-        """Return up to `MAX_PRODUCTS` matches, or the shop's categories if nothing matches.
+        """Describe the best matches and list the next, or give the categories if none matches.
 
         With ``queries``, return fewer details for each line of a list.
         """
         if any(map(str.strip, queries)):
             return await self._search_list(context, (query, *queries), category)
 
-        found = await self.search.search(
-            context.tenant_id, query, category=category, limit=MAX_PRODUCTS
-        )
-        rows = await with_customer_prices(context, self.price_lists, found.products[:MAX_PRODUCTS])
+        # without a query or a category, the result is only a sample of the shop
+        limit = MAX_MATCHES if query.strip() or category else MAX_PRODUCTS
+        found = await self.search.search(context.tenant_id, query, category=category, limit=limit)
+        listed = found.products[: MAX_PRODUCTS if found.near else limit]
+        rows = await with_customer_prices(context, self.price_lists, listed)
+        best = rows[:MAX_PRODUCTS]
         interest = Interest.of(query, context.said)
         data: dict[str, Any] = {
             "products": [
                 _product_data(context, row, interest, in_focus=position < _MAX_IN_FOCUS)
                 | {"category": row.category, "description": _cut(row, _MAX_SUMMARY_LENGTH)}
-                for position, row in enumerate(rows)
+                for position, row in enumerate(best)
             ],
+            **other_matches(context, rows[MAX_PRODUCTS:], unlisted=found.total - len(rows)),
+            **_without_photo(context, best),
             "total": found.total,
         }
         if found.lacks_sales:
@@ -108,7 +124,8 @@ class CatalogueTools:
             if sum(len(each.variants) for each in whole) > sum(len(r.variants) for r in rows):
                 data["left_out"] = "variants outside the budget; get_product_details has all"
                 rows = await with_customer_prices(context, self.price_lists, whole)
-        return replace(_outcome(context, data, rows), kind=CallOutcome.done_if(rows))
+        outcome = _search_outcome(context, data, rows, described={row.id for row in best})
+        return replace(outcome, kind=CallOutcome.done_if(rows))
 
     async def get_product_details(self, context: AgentContext, *, product: str) -> ToolOutcome:
         """Return a product's full description and all its variants.
@@ -119,7 +136,8 @@ class CatalogueTools:
         """
         row = await self._row(context, product)
         more = {"category": row.category, "description": row.description}
-        outcome = _outcome(context, {"product": _product_data(context, row, None) | more}, [row])
+        data = {"product": _product_data(context, row, None) | more}
+        outcome = _outcome(context, data | _without_photo(context, [row]), [row])
         return replace(outcome, details=_sold_out(context, row, product))
 
     async def check_stock(
@@ -174,31 +192,44 @@ class CatalogueTools:
         row = await self._row(context, product)
         code, _ = context.handles.show(row.id, ())
         wanted = context.handles.any_variant(product)
-        own = (image_of(row.axes, each.attributes) for each in row.variants if each.id == wanted)
+        own = [image_of(row.axes, each.attributes) for each in row.variants if each.id == wanted]
         image = first_image(context.tenant_id, (*filter(None, own), *row.images))
+        note = ""
+        if image is None:
+            note = _NO_PHOTO
+        elif not context.has_room_for(image):
+            image = None
+            note = NO_ROOM_FOR_IMAGE
+        elif own and image not in own and any(axis.images for axis in row.axes):
+            note = _GENERAL_PHOTO
         shows = {image: row.shown_in(image)} if image else {}
         name = shows[image].name if image else row.name
         data = {"product": code, "name": name, "sent_with_reply": image is not None}
-        outcome = _outcome(context, data, [row])
+        outcome = _outcome(context, data | ({"note": note} if note else {}), [row])
+        if note == _GENERAL_PHOTO:
+            outcome = replace(outcome, details={UNEXPECTED: True})
         return replace(outcome, images=tuple(shows), shows=shows, kind=CallOutcome.done_if(image))
 
     async def _search_list(
         self, context: AgentContext, queries: Sequence[str], category: str | None
     ) -> ToolOutcome:
         distinct = dict.fromkeys(filter(None, map(str.strip, queries)))
+        limit = min(max(MAX_LIST_PRODUCTS // len(distinct), MAX_PRODUCTS), MAX_MATCHES)
         lines = []
         for query in distinct:
             found = await self.search.search(
-                context.tenant_id, query, category=category, limit=MAX_PRODUCTS
+                context.tenant_id, query, category=category, limit=limit
             )
             lines.append(ListLine.of(query, found, lines=len(distinct)))
 
         # read again, because a line with a budget finds only some of a product's variants
-        ids = list(dict.fromkeys(row.id for line in lines for row in line.shown))
+        ids = list(dict.fromkeys(row.id for line in lines for row in (*line.shown, *line.others)))
         whole = for_sale(await self.products.get_many(context.tenant_id, ids))
         priced = await with_customer_prices(context, self.price_lists, whole)
         rows = {row.id: replace(row, description=_cut(row, _MAX_SUMMARY_LENGTH)) for row in priced}
-        outcome = _outcome(context, list_data(context, lines, rows), list(rows.values()))
+        described = {row.id for line in lines for row in line.shown}
+        data = list_data(context, lines, rows)
+        outcome = _search_outcome(context, data, list(rows.values()), described=described)
         not_found = [line.query for line in lines if not line.shown]
         details = {LISTED: orderable_lines(lines), "not_found": not_found}
         return replace(outcome, kind=CallOutcome.done_if(rows), details=details)
@@ -250,6 +281,13 @@ def _product_data(
     }
 
 
+def _without_photo(context: AgentContext, rows: Sequence[ProductRow]) -> dict[str, str]:
+    """Name the products that have no photo, so that the model offers none."""
+    lacking = [row for row in rows if first_image(context.tenant_id, row.images) is None]
+    codes = " ".join(context.handles.show(row.id, ())[0] for row in lacking)
+    return {"no_photo": codes} if codes else {}
+
+
 def _sold_out(context: AgentContext, row: ProductRow, code: str) -> dict[str, str]:
     """Name the variant of this code if it is sold out, for the report of lost sales."""
     variant_id = context.handles.get(code).variant_id
@@ -284,6 +322,23 @@ def product_fact(row: ProductRow, variant: VariantRow) -> ProductFact:
         unit=unit,
         holds=variant.pack_unit.to_number(variant.pack.count) if variant.pack else 0,
     )
+
+
+def _search_outcome(
+    context: AgentContext,
+    data: dict[str, Any],
+    rows: Sequence[ProductRow],
+    *,
+    described: Collection[ProductId],
+) -> ToolOutcome:
+    """Build a search's outcome. Of the other matches, the prices are facts but no description."""
+    seen = [row if row.id in described else replace(row, description="") for row in rows]
+    outcome = _outcome(context, data, seen)
+    # later turns keep the products that were shown last, which should be the best matches
+    handles = sorted(
+        outcome.handles, key=lambda each: isinstance(each, Handle) and each.product_id in described
+    )
+    return replace(outcome, handles=tuple(handles))
 
 
 def _outcome(

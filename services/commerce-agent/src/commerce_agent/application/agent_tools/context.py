@@ -13,6 +13,7 @@ from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.ports.turns.background import Background, PromptPassage
 from commerce_agent.application.ports.turns.shop_agent import (
+    MAX_REPLY_IMAGES,
     AnyHandle,
     CustomerMessageStep,
     Effect,
@@ -39,6 +40,7 @@ from shared.kernel.ids import ConversationId, TenantId
 
 T = TypeVar("T")
 
+NO_ROOM_FOR_IMAGE: Final = "This reply has no room for another image. Offer to send it next."
 _LIMIT_NOTE: Final = (
     "Nothing was changed. Tell them the limit, `most`. If they need more, call hand_over_to_human."
 )
@@ -146,6 +148,11 @@ class AgentContext:
     has_checking_model: bool = False
     pointed_at: tuple[ShownProduct, ...] = ()
     """The products in the images that the customer has sent or quoted, oldest first."""
+    images: tuple[str, ...] = ()
+    """The images that this turn has attached to the reply."""
+
+    def has_room_for(self, image: str) -> bool:
+        return image in self.images or len(self.images) < MAX_REPLY_IMAGES
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -14,7 +14,7 @@ from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.stages import Action, Rights
 from shared.kernel.errors import NotFound
 
-_MAX_ORDERS = 5
+MAX_PLACED = 5
 
 
 class NoOrder(NotFound):
@@ -72,9 +72,9 @@ class CustomerOrders:
     async def placed(self, context: AgentContext) -> list[Order]:
         """List the customer's latest placed orders."""
         page = await self.orders.list(
-            context.tenant_id, customer_id=context.customer_id, limit=2 * _MAX_ORDERS
+            context.tenant_id, customer_id=context.customer_id, limit=2 * MAX_PLACED
         )
-        return [order for order in page.data if order.number][:_MAX_ORDERS]
+        return [order for order in page.data if order.number][:MAX_PLACED]
 
     async def with_last_delivery(self, context: AgentContext) -> AgentContext:
         """Renew ``last_delivery`` if this turn has placed an order."""

@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from typing import Any, Final
 
 from commerce_agent.application.agent_tools.context import (
+    NO_ROOM_FOR_IMAGE,
     AgentContext,
     Consent,
     ToolOutcome,
@@ -50,9 +51,10 @@ class KnowledgeTools:
             context.said, earlier=earlier
         ):
             return await self._search_safety(context, query, earlier, send_image)
-        hits = await self._search(context, query, MAX_PASSAGES)
+        hits = await self._search(context, query, MAX_PASSAGES + 1)
         if relevant := [hit for hit in hits if hit.relevant]:
-            return _outcome(relevant, send_image)
+            return _found(context, relevant, MAX_PASSAGES, send_image)
+        hits = hits[:MAX_PASSAGES]
         if not (topic_of(query) and safety.is_question(f"{context.said}\n{query}")):
             return _outcome([], related=hits)
         note = _UNLESS_RELATED if hits else _STAFF_ASKED
@@ -90,7 +92,7 @@ class KnowledgeTools:
                 return _outcome([], note=_SEARCH_AGAIN)
             return await self.ask_staff(context, question=context.said)
         note = "Say only what these say. If they leave the question open, call ask_staff."
-        outcome = _outcome(sources[:_MAX_SAFETY_PASSAGES], send_image, note=note)
+        outcome = _found(context, sources, _MAX_SAFETY_PASSAGES, send_image, note=note)
         source = outcome.known.knowledge[0] if exact else ""
         return replace(outcome, blocks=(Block(name=SOURCE_BLOCK, text=source, is_owed=False),))
 
@@ -98,9 +100,10 @@ class KnowledgeTools:
         self, context: AgentContext, query: str, send_image: bool
     ) -> ToolOutcome:
         """Search for words that only sounded like a safety question, and may ask nothing at all."""
-        hits = await self._search(context, query, MAX_PASSAGES)
-        relevant = [hit for hit in hits if hit.relevant]
-        return _outcome(relevant, send_image, related=() if relevant else hits)
+        hits = await self._search(context, query, MAX_PASSAGES + 1)
+        if relevant := [hit for hit in hits if hit.relevant]:
+            return _found(context, relevant, MAX_PASSAGES, send_image)
+        return _outcome([], related=hits[:MAX_PASSAGES])
 
     async def _search(self, context: AgentContext, query: str, limit: int) -> list[KnowledgeHit]:
         if self.search is None:
@@ -124,15 +127,28 @@ class KnowledgeTools:
         return None
 
 
+def _found(
+    context: AgentContext, hits: Sequence[KnowledgeHit], limit: int, send_image: bool, **more: Any
+) -> ToolOutcome:
+    """Give the best passages, and say if there are more or the wanted image is not sent."""
+    passages = hits[:limit]
+    if len(hits) > limit:
+        more["unlisted"] = "more passages fit; search with other words if these do not answer it"
+    image = next((hit.image for hit in passages if send_image and hit.image), None)
+    if send_image and not (image and context.has_room_for(image)):
+        more["no_image"] = NO_ROOM_FOR_IMAGE if image else "These passages have no image."
+        image = None
+    return _outcome(passages, image, **more)
+
+
 def _outcome(
     passages: Sequence[KnowledgeHit],
-    send_image: bool = False,
+    sent: str | None = None,
     /,
     *,
     related: Sequence[KnowledgeHit] = (),
     **more: Any,
 ) -> ToolOutcome:
-    sent = next((hit.image for hit in passages if send_image and hit.image), None)
     data = {"found": bool(passages), "passages": _shown(passages, sent)}
     if related:
         data["related"] = _shown(related)

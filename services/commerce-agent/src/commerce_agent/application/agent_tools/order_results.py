@@ -13,6 +13,7 @@ from commerce_agent.application.agent_tools.context import (
     as_result,
     error_result,
 )
+from commerce_agent.application.agent_tools.customer_orders import MAX_PLACED
 from commerce_agent.application.agent_tools.deals.data import deal_data
 from commerce_agent.application.agent_tools.products.quantities import unit_data
 from commerce_agent.application.agent_tools.vouchers import discount_facts
@@ -354,7 +355,8 @@ def several_orders(context: AgentContext, orders: Sequence[Order]) -> ToolOutcom
         for order in orders
     ]
     block = Block(name="orders", text=orders_text(orders, context.language), is_owed=False)
-    return _outcome(context, {"orders": rows}, orders, block)
+    older = {"unlisted": "older orders, if any"} if len(orders) >= MAX_PLACED else {}
+    return _outcome(context, {"orders": rows} | older, orders, block)
 
 
 def _basket_text(context: AgentContext, order: Order) -> str:
@@ -461,6 +463,11 @@ def _approval_data(order: Order) -> dict[str, str]:
     return {"approval": _NEEDS_PREPAYMENT} if order.is_open and order.needs_prepayment else {}
 
 
+def with_rest(items: list[str], total: int) -> list[str]:
+    """End a list of the first lines with the number of those that it lacks."""
+    return [*items, f"… and {total - len(items)} more"] if total > len(items) else items
+
+
 def order_summary(context: AgentContext, order: Order) -> dict[str, Any]:
     """Describe an order in a list."""
     items = [
@@ -470,7 +477,7 @@ def order_summary(context: AgentContext, order: Order) -> dict[str, Any]:
     return {
         "number": order.number,
         "status": order_fact(order).status.value,
-        "items": [*items, "…"] if len(order.lines) > _MAX_ITEMS else items,
+        "items": with_rest(items, len(order.lines)),
         "total": format_money(order.total, context.language),
     }
 

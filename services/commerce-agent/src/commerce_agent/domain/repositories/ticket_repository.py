@@ -15,6 +15,8 @@ from commerce_agent.domain.value_objects.ids import (
 )
 from shared.kernel.ids import ConversationId
 
+MAX_TICKETS_IN_CHAT = 5
+
 
 class TicketRepository(Protocol):
     """The tickets of the unit of work's tenant.

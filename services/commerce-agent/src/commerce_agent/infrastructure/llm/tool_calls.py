@@ -310,6 +310,7 @@ class ToolCalls:
             ask_silence=self._ask_silence,
             requested_tools=view.requested_tools(self._journal.steps),
             listed=view.listed_lines(steps),
+            images=view.images(self._journal.steps),
             has_checking_model=self._has_checking_model,
             blocks=view.reply_blocks(self._journal.steps, turn.history),
             parting_words=change.parting_words,

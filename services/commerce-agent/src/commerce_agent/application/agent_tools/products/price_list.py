@@ -24,6 +24,8 @@ MAX_LISTED: Final = 50
 _MAX_LENGTH: Final = 3500
 """Leaves room for the model's own words in one message."""
 _LISTED_NOTE: Final = "Do not repeat the block. Search for a product to get its code and details."
+_NOTHING_NOTE: Final = "Nothing fits, so no list is sent."
+_CUT_NOTE: Final = "The list lacks the other products, and says so."
 _CATEGORIES_NOTE: Final = "The list is too long, so the block asks for a category."
 
 
@@ -45,7 +47,7 @@ class PriceListTool:
         found = await self.search.search(context.tenant_id, "", category=category, limit=MAX_LISTED)
         if found.near or not found.products:
             categories = await self.search.categories(context.tenant_id)
-            result = as_result({"listed": 0, "categories": categories})
+            result = as_result({"listed": 0, "categories": categories, "note": _NOTHING_NOTE})
             return ToolOutcome(result=result, kind=CallOutcome.NOTHING)
 
         rows = await with_customer_prices(context, self.price_lists, found.products)
@@ -56,7 +58,8 @@ class PriceListTool:
                 text = texts.categories_text(categories, context.language, context.storefront_url)
                 return _outcome({"categories": categories, "note": _CATEGORIES_NOTE}, text)
 
-        data = {"listed": count, "total": found.total, "note": _LISTED_NOTE}
+        note = f"{_CUT_NOTE} {_LISTED_NOTE}" if count < found.total else _LISTED_NOTE
+        data = {"listed": count, "total": found.total, "note": note}
         return _outcome(data, text, rows[:count], category or "")
 
 

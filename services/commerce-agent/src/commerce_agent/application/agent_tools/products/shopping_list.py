@@ -7,6 +7,10 @@ from typing import Any, Final, Self
 from commerce_agent.application.agent_tools.basket_lines import options_data
 from commerce_agent.application.agent_tools.context import AgentContext
 from commerce_agent.application.agent_tools.prices import terms_data
+from commerce_agent.application.agent_tools.products.other_matches import (
+    MAX_PRODUCTS,
+    other_matches,
+)
 from commerce_agent.application.agent_tools.products.variants import (
     MAX_ROWS,
     Interest,
@@ -36,8 +40,9 @@ class ListLine:
     query: str
     found: SearchResult
     shown: Sequence[ProductRow]
-    """The products that get codes and prices. The others are only named."""
+    """The products that are described."""
     match: str
+    has_codes_for_others: bool = False
 
     @classmethod
     def of(cls, query: str, found: SearchResult, *, lines: int) -> Self:
@@ -47,12 +52,20 @@ class ListLine:
         if len(exact) == 1:
             return cls(query, found, exact, "one")
 
-        shown = found.products[: MAX_LIST_PRODUCTS // lines]
+        share = MAX_LIST_PRODUCTS // lines
+        shown = found.products[: min(share, MAX_PRODUCTS)]
         if not shown:
             return cls(query, found, shown, "none")
         if found.near:
             return cls(query, found, shown, "only similar")
-        return cls(query, found, shown, "one" if found.total == 1 else "several")
+        match = "one" if found.total == 1 else "several"
+        return cls(query, found, shown, match, has_codes_for_others=len(found.products) <= share)
+
+    @property
+    def others(self) -> list[ProductRow]:
+        """The products that only get a name and a price. A line with a choice has more of them."""
+        listed = self.found.products[: None if self.match == "several" else MAX_PRODUCTS]
+        return [row for row in listed if row not in self.shown]
 
 
 def orderable_lines(lines: Sequence[ListLine]) -> dict[str, list[str]]:
@@ -68,12 +81,19 @@ def orderable_lines(lines: Sequence[ListLine]) -> dict[str, list[str]]:
 def list_data(
     context: AgentContext, lines: Sequence[ListLine], rows: Mapping[ProductId, ProductRow]
 ) -> dict[str, Any]:
-    """Describe each line. ``rows`` has the shown products at the customer's prices."""
-    return {"list": [_line_data(context, line, rows) for line in lines], "note": _NOTE}
+    """Describe each line. ``rows`` has its products at the customer's prices."""
+    is_described = len({row.id for line in lines for row in line.shown}) <= _MAX_DESCRIBED
+    listed = [_line_data(context, line, rows, is_described=is_described) for line in lines]
+    left_out = {} if is_described else {"left_out": "descriptions; get_product_details has them"}
+    return {"list": listed, **left_out, "note": _NOTE}
 
 
 def _line_data(
-    context: AgentContext, line: ListLine, rows: Mapping[ProductId, ProductRow]
+    context: AgentContext,
+    line: ListLine,
+    rows: Mapping[ProductId, ProductRow],
+    *,
+    is_described: bool,
 ) -> dict[str, Any]:
     interest = Interest.of(line.query)
     products = [
@@ -83,17 +103,18 @@ def _line_data(
             **_named_variants(context, row, interest),
             **options_data(context, row.option_groups, row.units),
             **terms_data(row),
-            **({"description": row.description} if len(rows) <= _MAX_DESCRIBED else {}),
+            **({"description": row.description} if is_described else {}),
         }
         for match in line.shown
         if (row := rows.get(match.id))
     ]
+    others = [rows[row.id] for row in line.others if row.id in rows]
+    unlisted = line.found.total - len(line.shown) - len(line.others)
     data = {
         "query": line.query,
         "match": line.match,
         "products": products,
-        "other_names": [row.name for row in line.found.products if row not in line.shown],
-        "unlisted": line.found.total - len(line.found.products),
+        **other_matches(context, others, unlisted=unlisted, with_codes=line.has_codes_for_others),
     }
     return {key: value for key, value in data.items() if value}
 

@@ -144,9 +144,7 @@ def _prices(
     usual, *others = sorted(groups.values(), key=len, reverse=True)
     if not others:
         return price_data(context, usual[0])
-    extremes = (min(variants, key=offered_price), max(variants, key=offered_price))
-    ends = dict.fromkeys(v.unit.format_price(v.current_price, context.language) for v in extremes)
-    data: dict[str, Any] = {"price": " - ".join(ends)}
+    data: dict[str, Any] = {"price": price_range(context, variants)}
     if len(groups) <= MAX_PRICES:
         data["prices"] = [
             *(
@@ -156,6 +154,13 @@ def _prices(
             {"for": "the rest", **price_data(context, usual[0])},
         ]
     return data
+
+
+def price_range(context: AgentContext, variants: Sequence[VariantRow]) -> str:
+    """State the lowest and the highest price, or the only one."""
+    extremes = (min(variants, key=offered_price), max(variants, key=offered_price))
+    ends = dict.fromkeys(v.unit.format_price(v.current_price, context.language) for v in extremes)
+    return " - ".join(ends)
 
 
 def short_names(variants: Sequence[VariantRow], coords: Coords) -> list[str]:

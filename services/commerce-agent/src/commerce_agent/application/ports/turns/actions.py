@@ -16,6 +16,9 @@ from shared.compat.tools import offered_call
 
 _OUTAGES: Final = ("tool_unavailable", "tool_failed")
 
+UNEXPECTED: Final = "unexpected"
+"""The detail of a call that did something else than the model asked, which its reply must say."""
+
 
 class CallOutcome(StrEnum):
     """The outcome of a tool call."""

@@ -43,6 +43,8 @@ from shared.kernel.ids import ChannelId, ConversationId, TenantId
 
 T = TypeVar("T")
 
+MAX_REPLY_IMAGES = 4
+
 _DEFAULT_DEADLINE = timedelta(seconds=90)
 """The deadline for which the time limits inside a turn are chosen."""
 

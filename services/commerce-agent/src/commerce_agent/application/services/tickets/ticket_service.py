@@ -20,6 +20,7 @@ from commerce_agent.domain.entities.ticket import (
     TicketDraft,
     TicketLinks,
 )
+from commerce_agent.domain.repositories.ticket_repository import MAX_TICKETS_IN_CHAT
 from commerce_agent.domain.services.customer_texts.system import resolved_line
 from commerce_agent.domain.services.optimistic_lock import VersionConflict, expect_version
 from commerce_agent.domain.services.reply_check.claims import find_claims
@@ -130,7 +131,8 @@ class TicketService:
             {"ticket": each.number, "subject": each.subject, "status": each.status}
             for each in tickets
         ]
-        return as_result({"tickets": summaries})
+        older = {"unlisted": "older tickets, if any"} if len(tickets) >= MAX_TICKETS_IN_CHAT else {}
+        return as_result({"tickets": summaries} | older)
 
     async def change(
         self,

@@ -5,8 +5,9 @@ from dataclasses import dataclass, field, replace
 
 from commerce_agent.application.agent_tools.order_results import BASKET_BLOCK, HAS_OPEN_LINES
 from commerce_agent.application.agent_tools.products.shopping_list import LISTED
-from commerce_agent.application.ports.turns.actions import CallOutcome
+from commerce_agent.application.ports.turns.actions import UNEXPECTED, CallOutcome
 from commerce_agent.application.ports.turns.shop_agent import (
+    MAX_REPLY_IMAGES,
     Block,
     CustomerMessageStep,
     DraftDiscardedStep,
@@ -32,7 +33,6 @@ from commerce_agent.domain.services.text.blocks import (
 from commerce_agent.domain.value_objects.catalogue.shown import ShownProduct
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 
-MAX_IMAGES = 4
 FIRST_SEARCH = "first_search"
 """The id of the search that code makes before it calls the model."""
 
@@ -147,7 +147,7 @@ def hand_over_blocks(steps: Sequence[JournalStep]) -> tuple[Block, ...]:
 def images(steps: Sequence[JournalStep]) -> tuple[str, ...]:
     """Return the images for this turn's reply, without duplicates."""
     paths = (path for done in tool_result_steps(steps) for path in done.images)
-    return tuple(dict.fromkeys(paths))[:MAX_IMAGES]
+    return tuple(dict.fromkeys(paths))[:MAX_REPLY_IMAGES]
 
 
 def shows(steps: Sequence[JournalStep]) -> dict[str, ShownProduct]:
@@ -220,7 +220,8 @@ def prepared_reply(exchange: Exchange) -> str:
     is_open = not (exchange.heard or exchange.checked or exchange.discarded)
     reply = calls[-1].args.get(REPLY) if calls and is_open else None
     has_succeeded = all(
-        (done.images or any(each.is_owed for each in done.blocks)) and not done.error
+        (done.images or any(each.is_owed for each in done.blocks))
+        and not (done.error or done.details.get(UNEXPECTED))
         for done in exchange.done.values()
     )
     if not (isinstance(reply, str) and has_succeeded):

@@ -49,10 +49,19 @@ _PAGE = f"""
     ) AS found ORDER BY place
 """
 _ORDER = """lower(p.name) = ANY(:whole_names) DESC, {occurs} {where} DESC, {hinted} DESC,
-    {in_name} DESC, {in_stock} DESC, length(p.name), p.name, p.id"""
+    {in_name} DESC, ({is_kind} OR {of_category}) DESC, {in_stock} DESC, {is_kind} DESC,
+    length(p.name), p.name, p.id"""
 """Ranking: an exact name match, the number of matching terms, where they match (name or variant,
-category, description), the hints, the name before a variant, products in stock, the shorter name.
+category, description), the hints, the name before a variant, goods of that kind or category,
+products in stock, the kind before the category, the shorter name.
 """
+_IS_KIND = """p.name ~* CASE (SELECT language FROM tenants WHERE id = :tenant)
+    WHEN 'en' THEN :any_term || 's?[^a-z]*($|[0-9])' ELSE '^[^a-z]*' || :any_term || '\\M' END"""
+"""A term is the noun that says what the product is, so "Semen Gresik" beats "Sendok Semen".
+
+It begins an Indonesian name. It ends an English one, apart from a size.
+"""
+_OF_CATEGORY = "p.category ~* :any_term"
 _HINTED = """(SELECT count(*) FROM unnest((
     SELECT array_agg(to_tsquery('simple', hint)) FROM unnest(CAST(:hints AS text[])) AS hint
     )) AS query WHERE p.search @@ query)"""
@@ -111,6 +120,7 @@ def match_statement(
             " ".join(filter(str.isprintable, query.lower().split())),
         ],
         "product_words": product_words if len(product_words.split()) < word_count else None,
+        "any_term": _any_term(terms),
         "hints": [_is(" ".join(hint), _NAME_OR_VARIANT) for hint in hints],
     }
     for number, term in enumerate(terms):
@@ -131,10 +141,17 @@ def _matching(
     by_count = "" if all_of_them else f"{counted} DESC,"
     in_name = " + ".join(f"CAST({_simple(f'{name}_name')} AS int)" for name in names)
     order = _ORDER.format(
-        occurs=by_count, where=ranked, hinted=_HINTED, in_name=in_name, in_stock=_IN_STOCK
+        occurs=by_count,
+        where=ranked,
+        hinted=_HINTED,
+        in_name=in_name,
+        is_kind=_IS_KIND,
+        of_category=_OF_CATEGORY,
+        in_stock=_IN_STOCK,
     )
     if preferred:  # the cheapest coffee is not a cake whose description mentions coffee
         named = f"least({', '.join(_rank(name) for name in names)}) > 0"
+        named += f" DESC, ({_IS_KIND} OR {_OF_CATEGORY})"
         order = f"{by_count} {named} DESC, {_IN_STOCK} DESC, {_PREFERRED[preferred]} {order}"
     return Prepared(_PAGE.format(order=order, which=f"{_within(within_categories)} AND ({fits})"))
 
@@ -237,6 +254,12 @@ def _is(text: str, weights: str = "ABCD", *, is_prefix: bool = False) -> str:
     """Match a text's pieces in a row. They hold only letters and digits, so never an operator."""
     row = " <-> ".join(f"'{segment}':{weights}" for segment in segments_of(text))
     return f"({row}{'*' if is_prefix else ''})"
+
+
+def _any_term(terms: Sequence[Term]) -> str:
+    """Build a regular expression for a word that begins with a term. Segments need no escaping."""
+    words = (segments_of(word) for term in terms for phrase in term.phrases for word in phrase)
+    return rf"\m({'|'.join('[ -]?'.join(segments) for segments in words)})"
 
 
 def _whole_names(terms: Sequence[Term]) -> list[str]:

@@ -16,6 +16,7 @@ from commerce_agent.domain.entities.ticket import (
     TicketNotFound,
 )
 from commerce_agent.domain.events.ticket_events import TicketEvent
+from commerce_agent.domain.repositories.ticket_repository import MAX_TICKETS_IN_CHAT
 from commerce_agent.domain.services.sla import SlaClock
 from commerce_agent.domain.value_objects.ids import BoardId, CustomerId, OrderId, TicketId, UserId
 from commerce_agent.domain.value_objects.ticket_status import UNSOLVED, TicketPriority, TicketStatus
@@ -70,7 +71,6 @@ _IS_REAL_CUSTOMER = text(
     " WHERE c.tenant_id = :tenant AND c.id = :customer"
 )
 _TEST_NUMBERS_AFTER = 9_000_000
-_MAX_TICKETS_IN_CHAT = 5
 """The maximum number of a customer's tickets that are listed in a chat."""
 _CLOCKS = ("first_reply", "resolution")
 _CLOCK_FIELDS = ("target", "due_at", "left", "warned_at", "breached_at")
@@ -129,7 +129,7 @@ class SqlTicketRepository:
         query = select(tickets).filter_by(tenant_id=self._tenant_id, customer_id=customer_id)
         if number is not None:
             query = query.where(tickets.c.number == number)
-        query = query.order_by(tickets.c.id.desc()).limit(_MAX_TICKETS_IN_CHAT)
+        query = query.order_by(tickets.c.id.desc()).limit(MAX_TICKETS_IN_CHAT)
         return [to_ticket(row) for row in (await self._connection.execute(query)).mappings()]
 
     async def find_by_source(self, source_key: str) -> Ticket | None:
