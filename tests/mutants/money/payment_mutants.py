@@ -14,6 +14,7 @@ MIDTRANS = "tests/integration/commerce_agent/payments/providers/test_midtrans_pa
 SANDBOX = "tests/integration/commerce_agent/payments/test_sandbox_customers.py"
 METHODS = "tests/integration/commerce_agent/payments/test_payment_methods.py"
 SALE = "tests/integration/commerce_agent/agent/orders/test_sale.py"
+OPEN = "tests/integration/commerce_agent/agent/orders/test_open_lines.py"
 YES = "tests/integration/commerce_agent/agent/orders/test_yes_holds.py"
 SELLING = "tests/integration/commerce_agent/orders/test_orders.py"
 
@@ -207,8 +208,17 @@ MONEY = (
         file=f"{AGENT}/application/agent_tools/confirmation.py",
         old="return now - asked.at > RECAP_TTL",
         new="return False",
-        tests=(f"{YES}::test_a_late_yes_without_a_verdict_or_after_a_day_is_asked_again",),
-        says='assert "Ringkasan" in',
+        tests=(f"{YES}::test_a_late_yes_to_something_else_places_nothing",),
+        says='== "draft"',
+    ),
+    Mutant(
+        name="a-bare-yes-drops-an-open-line",
+        breaks="an order is placed without goods that the customer has asked for",
+        file=f"{AGENT}/application/agent_tools/open_lines.py",
+        old='is_plain_yes(context.said, "")',
+        new="False",
+        tests=(f"{OPEN}::test_a_bare_yes_neither_drops_the_line_nor_places_the_order",),
+        says="assert",
     ),
     Mutant(
         name="made-up-arguments-pass",

@@ -1,6 +1,7 @@
 """A yes holds while the goods, the place and the time are the same, and the total is no higher."""
 
 import json
+from contextlib import suppress
 from functools import partial
 from zoneinfo import ZoneInfo
 
@@ -209,6 +210,15 @@ async def test_a_plain_yes_to_the_last_message_holds_for_days(chat, hours, verdi
     chat.model.verdicts(verdict)
     await chat.say("ya")
     assert await chat.status() == "confirmed"
+
+
+async def test_a_late_yes_to_something_else_places_nothing(chat):
+    await recap(chat)
+    await chat.wait(hours=20)
+    chat.model.verdicts('{"consent": "no"}')
+    with suppress(AssertionError):  # an order that is placed leaves the answer unused
+        await chat.say("ok", says("Baik, Kak."))
+    assert await chat.status() == "draft"
 
 
 @pytest.mark.quick

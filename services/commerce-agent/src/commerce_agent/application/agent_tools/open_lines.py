@@ -37,6 +37,10 @@ T = TypeVar("T")
 _DROPPED: Final = "dropped"
 """The name of the block that names the lines which were dropped without a verdict."""
 _MAX_CANDIDATES: Final = 50
+_ASK: Final = (
+    "Saved, but there is no recap while a line is open. Ask only about the open lines. If they"
+    " have settled one, or do not want it, call update_basket with `open` without it."
+)
 
 
 Finish: TypeAlias = Callable[[AgentContext, Order], Awaitable[ToolOutcome | None]]
@@ -90,7 +94,7 @@ def _with_open_lines(
     if not is_unexpected or isinstance(outcome.result, ErrorResult):
         return outcome
     words = [line.words for line in basket.open_lines]
-    return replace(outcome, result=error_result(LineOpen.code, LineOpen.message, open=words))
+    return replace(outcome, result=error_result(LineOpen.code, _ASK, open=words))
 
 
 async def _with_notice(

@@ -9,10 +9,7 @@ from shared.kernel.errors import Conflict
 
 class LineOpen(Conflict):
     code = "line_open"
-    message = (
-        "Saved, but there is no recap while a line is open. Ask only about the open lines. If they"
-        " have settled one, or do not want it, call update_basket with `open` without it."
-    )
+    message = "The customer has yet to choose some of the goods that they asked for."
 
 
 @dataclass(frozen=True, slots=True)
