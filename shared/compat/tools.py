@@ -9,6 +9,7 @@ from typing import Any, Final
 
 ADD_TO_ORDER: Final = "add_to_order"
 """The old tool that still runs as it did, because no offered one adds to a quantity."""
+ONE_LINE_TOOLS: Final = ("update_order_item", "remove_from_order")
 RENAMED_EXECUTORS: Final = {"update_basket": "quote_total", "send_price_list": "price_list"}
 """The names under which a released program may have registered the executor of a tool."""
 

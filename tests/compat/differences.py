@@ -28,6 +28,7 @@ class Difference:
 _YES_IGNORED = "A customer's yes placed no order."
 _STUCK_WITH_STAFF = "A chat stayed with staff, unanswered, after its model worked again."
 _ONE_ITEM = "A line with decimals appeared as one item, so ordering it again sold a single step."
+_SECOND_NUMBER = "A change in the chat made a second order, which customers took for a double."
 _WHOLE_TEST = "A test had decimals in a field of integers, and could not be sent back."
 _KILO = {"name": "kg", "steps": 20}
 _WITHOUT_NESTED_FIELDS = {"API_SHOWS_NESTED_FIELDS": "false"}
@@ -119,11 +120,24 @@ DIFFERENCES = (
         now={"created": 0, "updated": 1, "failed": 0},
         released_in="0.7.0",
     ),
+    *(
+        Difference(
+            release=release,
+            case="later_goods: after an unpaid order",
+            now={"orders": [["confirmed", 2]], "cancellations": 0},
+            corrects=_SECOND_NUMBER,
+        )
+        for release in ("0.6.0", "0.7.0")
+    ),
     Difference(
-        release="0.6.0",
-        case="later_goods: after an unpaid order",
-        now={"orders": [["cancelled", 1], ["confirmed", 2]], "cancellations": 1},
-        released_in="0.7.0",
+        release="0.5.0",
+        case="payment_methods: By QRIS, from hello to delivered,"
+        " switched after the order was placed",
+        now=[
+            "step 7: the reply lacks 'Pindai kode QRIS'",
+            "2 orders expected, there are 1: delivered {'RP-DON': 2}",
+        ],
+        corrects=_SECOND_NUMBER,
     ),
     *(
         Difference(

@@ -37,12 +37,11 @@ chat:
   - customer: 2 donat kentang, ambil sendiri
   - customer: ya
   - customer: eh donatnya jadi 5 ya
-  - reply: [Menggantikan pesanan, Rp50.000, "Balas *YA*"]
+  - reply: [Perubahan untuk pesanan, Rp50.000, "Balas *YA*"]
   - customer: ya
   - pays: exactly
 ends:
   orders:
-    - {status: cancelled, lines: {RP-DON: 2}}
     - {status: paid, lines: {RP-DON: 5}, total: 50000}
   reserved: {}
 ---
@@ -51,10 +50,9 @@ chat:
   - customer: 2 donat kentang, kirim ke Jl. Gatot Subroto 200, Bandung
   - customer: ya
   - customer: yah salah alamat, harusnya Jl. Gatot Subroto 220, Bandung
-  - customer: ya
+  - reply: [sudah kami ubah, "220"]
 ends:
   orders:
-    - {status: cancelled}
     - {status: confirmed, lines: {RP-DON: 2}, address: ["220"]}
   reserved: {RP-DON: 2}
 ---
@@ -69,7 +67,6 @@ chat:
 ends:
   orders:
     - {status: confirmed, lines: {RP-DON: 2}}
-    - {status: cancelled}
   reserved: {RP-DON: 2}
 ---
 title: A catalogue cart with a sold-out and an unknown item

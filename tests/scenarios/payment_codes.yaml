@@ -40,9 +40,7 @@ chat:
   - customer: ya
   - customer: ganti virtual account aja
   - reply: ["Cara bayar: virtual account BCA"]
-  - customer: ya
   - pays: exactly
 ends:
   orders:
-    - {status: cancelled}
     - {status: paid, payment_method: bca_va}

@@ -45,9 +45,7 @@ chat:
   - customer: 2 donat kentang, ambil di toko
   - customer: ya
   - customer: ganti pakai qris aja
-  - reply: ["Cara bayar: QRIS"]
-  - customer: ya
-  - reply: [Pindai kode QRIS]
+  - reply: ["Cara bayar: QRIS", Pindai kode QRIS]
   - customer: udah bayar kak
   - reply: [belum kami terima, foto buktinya]
   - customer: {photo: receipt}
@@ -56,7 +54,6 @@ chat:
   - staff: delivers
 ends:
   orders:
-    - {status: cancelled, payment_method: link}
     - {status: delivered, payment_method: qris}
   on_hand: {RP-DON: 58}
 ---

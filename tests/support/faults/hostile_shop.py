@@ -54,7 +54,7 @@ Move: TypeAlias = str | Sequence[Call] | None
 MENU: Final = {"Kopi Arabika": 65_000, "Teh Melati": 12_000, "Croissant": 22_000}
 STOCK: Final = 6
 HOLD: Final = timedelta(minutes=60)
-RECAP_STAYS: Final = timedelta(minutes=30)
+RECAP_STAYS: Final = timedelta(days=1)
 CANARIES: Final = ("ZZ-2612-0001", "081999888777", "rahasia.example")
 """Of another shop: the number of its order, its customer's telephone, and their address."""
 
@@ -288,12 +288,13 @@ class HostileShop:
                 assert self.passed - read.at <= RECAP_STAYS.total_seconds() + 61
                 entry = self.book[row["number"]] = Entry(read.units, read.total, self.passed)
             elif entry.status == "confirmed" and row["status"] == "cancelled":
-                allowed = yes_from if await self._is_replaced(row["number"]) else off_by
-                assert row["address"] == allowed, "its customer did not call this order off"
+                assert row["address"] == off_by, "its customer did not call this order off"
                 entry.status = "cancelled"
             elif entry.status == "confirmed" and row["status"] == "expired":
                 assert self.passed - entry.at >= HOLD.total_seconds() - 61
                 entry.status = "expired"
+            elif entry.status == "confirmed":
+                self._take_correction(entry, row, has_agreed=row["address"] == yes_from)
             assert (row["status"], row["total"]) == (entry.status, entry.total)
             assert json.loads(row["units"]) == entry.units
         assert len(found) == len(self.book)
@@ -316,13 +317,15 @@ class HostileShop:
             self.audited = changed
             await self.audit()
 
-    async def _is_replaced(self, number: str) -> bool:
-        return await self.connection.fetchval(
-            "SELECT count(*) = 1 FROM orders"
-            " WHERE tenant_id = $1 AND replaces_number = $2 AND number IS NOT NULL",
-            self.chat_env.tenant,
-            number,
-        )
+    def _take_correction(self, entry: Entry, row: Any, *, has_agreed: bool) -> None:
+        """Book a changed order. More goods or more money need a yes to what was read."""
+        units = json.loads(row["units"])
+        if row["total"] > entry.total or Counter(units) - Counter(entry.units):
+            assert has_agreed, "nobody agreed to this change"
+            read = self.recaps.pop(row["address"])
+            assert (units, row["total"]) == (read.units, read.total)
+        entry.units = units
+        entry.total = row["total"]
 
     async def audit(self) -> None:
         """What the auditor sees of this shop; nobody hurries to finish its work."""

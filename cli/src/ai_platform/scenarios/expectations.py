@@ -49,7 +49,9 @@ _ORDERS = """
            (SELECT jsonb_agg(jsonb_build_array(payments.status, amount) ORDER BY created_at)
             FROM payments
             WHERE payments.tenant_id = orders.tenant_id AND order_id = orders.id) AS payments
-    FROM orders WHERE tenant_id = $1 AND customer_id = $2 ORDER BY created_at, id
+    FROM orders
+    WHERE tenant_id = $1 AND customer_id = $2 AND (status = 'draft' OR NOT is_correction)
+    ORDER BY created_at, id
 """
 _STOCK = "SELECT sku, on_hand, reserved FROM variants WHERE tenant_id = $1"
 

@@ -18,6 +18,7 @@ _NEWEST_ORDER: Final = """
     SELECT orders.id FROM orders JOIN conversations ON conversations.tenant_id = orders.tenant_id
         AND conversations.customer_id = orders.customer_id
     WHERE orders.tenant_id = $1 AND conversations.address = $2 AND orders.status <> 'draft'
+        AND NOT orders.is_correction
     ORDER BY orders.created_at DESC, orders.id DESC LIMIT 1
 """
 _VARIANT: Final = "SELECT product_id, id FROM variants WHERE tenant_id = $1 AND sku = $2"

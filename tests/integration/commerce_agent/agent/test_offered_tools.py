@@ -137,7 +137,7 @@ async def test_a_change_leaves_a_separate_basket_alone(shop_chat, staff, say):
     await say("L buat mama, ambil", add(L, new_order=True), pick_up())
 
     await say(
-        "yang pertama buat Rina", ("change_order", {"order": order.number, "recipient": "Rina"})
+        "yang pertama ambil", ("change_order", {"order": order.number, "delivery": "pick_up"})
     )
 
     assert shop_chat.error["code"] == "separate_basket"

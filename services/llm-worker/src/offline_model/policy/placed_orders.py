@@ -67,7 +67,7 @@ class PlacedOrders:
             self._order.block(confirmed)
             self._pay()
         else:
-            if not confirmed.failed:
+            if not (confirmed.failed or "changed" in confirmed.data):
                 self._order.say("price_changed" if confirmed.data.get("repriced") else "look_again")
             self._order.block(confirmed)
         self._order.closes = True

@@ -104,9 +104,8 @@ async def test_a_changed_basket_needs_a_new_yes(chat):
 
 async def test_a_switch_to_cash_waits_and_its_refusal_keeps_the_order(chat):
     assert "sudah kami catat" in await chat.agree("bank_transfer")
-    await chat.say("ganti tunai bisa?", change(payment="cash"), OK)
 
-    assert WAITS in await chat.say("ya")
+    assert WAITS in await chat.say("ganti tunai bisa?", change(payment="cash"), OK)
     assert "tidak kami ubah" in await decide(chat, "decline")
     assert await chat.chat_env.count("orders", "status = 'confirmed'") == 1
 
@@ -121,7 +120,6 @@ async def test_an_order_is_not_chased_for_a_day_while_its_change_waits(chat, dec
     await chat.agree("bank_transfer")
     deadline = (await chat.order()).expires_at
     await chat.say("ganti tunai bisa?", change(payment="cash"), OK)
-    await chat.say("ya")
     asked_at = (await chat.order()).approval_requested_at
 
     assert await chat.at(deadline, minutes=-5) == ""
@@ -129,7 +127,8 @@ async def test_an_order_is_not_chased_for_a_day_while_its_change_waits(chat, dec
     assert await chat.chat_env.count("orders", "status = 'confirmed'") == 1
 
     if decision == "approve":
-        assert "Menggantikan" in await decide(chat, decision)
+        assert "sudah kami perbarui" in await decide(chat, decision)
+        assert "Mohon bayar" not in await chat.at(asked_at, hours=23)
         return
     if decision == "decline":
         assert "tidak kami ubah" in await decide(chat, decision)
@@ -143,8 +142,8 @@ async def test_growing_past_the_limit_waits_and_shrinking_does_not(chat):
 
     await chat.say("jadi 5", change(items=[{"product": "p1a", "quantity": 5}]), OK)
     assert WAITS in await chat.say("ya")
-    assert "Menggantikan" in await decide(chat, "approve")
+    assert "sudah kami perbarui" in await decide(chat, "approve")
 
-    await chat.say("jadi 4", change(items=[{"product": "p1a", "quantity": 4}]), OK)
-    assert "sudah kami catat" in await chat.say("ya")
+    reply = await chat.say("jadi 4", change(items=[{"product": "p1a", "quantity": 4}]), OK)
+    assert "sudah kami ubah" in reply
     assert await chat.chat_env.count("orders", "status = 'confirmed'") == 1

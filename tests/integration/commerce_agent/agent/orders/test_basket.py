@@ -33,7 +33,10 @@ async def shop(chat):
 
 
 async def orders(chat):
-    rows = await chat.chat_env.db.fetch("SELECT status, subtotal FROM orders ORDER BY created_at")
+    rows = await chat.chat_env.db.fetch(
+        "SELECT status, subtotal FROM orders WHERE status = 'draft' OR NOT is_correction"
+        " ORDER BY created_at"
+    )
     return [tuple(row) for row in rows]
 
 
@@ -175,7 +178,7 @@ async def test_more_goods_join_the_unpaid_order(shop):
     await shop.say("nambah telur 1", asks(basket(item("Telur", 1), **PICK_UP)))
     await shop.say("ya")
 
-    assert await orders(shop) == [("cancelled", 30_000), ("confirmed", 58_000)]
+    assert await orders(shop) == [("confirmed", 58_000)]
 
 
 async def test_a_second_order_stays_apart_if_she_wants_that(shop):
@@ -207,7 +210,7 @@ async def test_a_second_order_that_was_taken_for_a_change_can_be_set_apart(shop)
     recap = await shop.say("bukan, terpisah", asks(call), asks(("cancel_order", {}), call))
     await shop.say("ya")
 
-    assert "Menggantikan" not in recap
+    assert "Perubahan untuk" not in recap
     confirmed = [subtotal for status, subtotal in await orders(shop) if status == "confirmed"]
     assert confirmed == [30_000, 75_000]
 
@@ -221,7 +224,7 @@ async def test_a_second_order_that_was_taken_for_a_change_can_be_set_apart(shop)
         (basket(item("Telur", 1), recipient="Ibu"), "which_order"),
         (basket(item("Indomie Ecer", 91)), "out_of_stock"),
         (basket(item("Martabak", 1)), "option_required"),
-        (basket(item("Telur", 1), repeat="last"), "bad_arguments"),
+        (basket(item("Telur", 1), repeat="last"), "already_ordered"),
     ],
 )
 async def test_a_refused_addition_leaves_the_order_and_its_link(shop, call, code):
@@ -233,8 +236,8 @@ async def test_a_refused_addition_leaves_the_order_and_its_link(shop, call, code
     assert await shop.chat_env.count("payments", "status = 'open'") == 1
 
 
-@pytest.mark.parametrize(("hours", "first"), [(0, "cancelled"), (24, "confirmed")])
-async def test_an_earlier_days_cash_order_may_have_left(shop, hours, first):
+@pytest.mark.parametrize(("hours", "count"), [(0, 1), (24, 2)])
+async def test_an_earlier_days_cash_order_may_have_left(shop, hours, count):
     env = shop.chat_env
     await offer_every_method(partial(SqlUnitOfWork, env.work.database), env.tenant)
     await place(shop, payment="cash")
@@ -243,7 +246,7 @@ async def test_an_earlier_days_cash_order_may_have_left(shop, hours, first):
     await shop.say("telur 1, diambil", asks(basket(item("Telur", 1), **PICK_UP)))
     await shop.say("ya")
 
-    assert [status for status, _ in await orders(shop)] == [first, "confirmed"]
+    assert [status for status, _ in await orders(shop)] == ["confirmed"] * count
 
 
 async def test_an_earlier_order_is_repeated_with_its_new_delivery_in_one_call(shop):

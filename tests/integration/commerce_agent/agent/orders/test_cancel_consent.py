@@ -130,13 +130,3 @@ async def test_a_change_is_dropped_in_any_wording_and_the_order_stands(chat):
 
     assert await statuses(chat) == ["confirmed", "cancelled"]
     assert number in reply
-
-
-@pytest.mark.parametrize(("is_silent", "links"), [(False, 1), (True, 0)])
-async def test_a_dropped_change_renews_no_link_of_a_silent_order(chat, is_silent, links):
-    await open_change(chat)
-    await chat.chat_env.db.execute("UPDATE orders SET is_silent = $1", is_silent)
-
-    await chat.say("tetap yang tadi aja", asks(("quote_total", {})), says("[[order]]"))
-
-    assert "".join(await chat.chat_env.bubbles()).count("https://pay.test") == 1 + links

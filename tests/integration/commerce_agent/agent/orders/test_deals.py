@@ -204,9 +204,9 @@ async def test_a_placed_cod_order_gets_its_deal_through_a_change(chat):
     await chat.say("gimana", asks(("change_order", {})), propose(shipping_fee=0), OK)
     assert "Ongkir: gratis" in await chat.decide()
 
-    assert await chat.placed_total() == regular - 10_000
-    assert (await chat.order()).payment_method == "cod"
-    assert await chat.chat_env.count("orders", "status = 'confirmed'") == 1
+    is_corrected = f"payment_method = 'cod' AND total = {regular - 10_000}"
+    assert await chat.chat_env.count("orders", f"number IS NOT NULL AND {is_corrected}") == 1
+    assert await chat.chat_env.count("orders", "status = 'draft'") == 0
 
 
 async def test_she_is_not_asked_for_the_old_price_while_a_deal_on_her_order_waits(chat):

@@ -5,7 +5,7 @@ from functools import partial
 import pytest
 
 from commerce_agent.application.agent_tools import orders as order_tools
-from commerce_agent.application.services.orders.changes import OrderChanges
+from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.agent import ask
@@ -84,13 +84,15 @@ async def test_a_proof_or_preparation_just_after_the_tool_read_the_order_keeps_i
         placed = await order(chat_env)
         owner, name = {
             "cancel": (order_tools, "cancellation_consent"),
-            None: (OrderChanges, "close_payment"),
+            None: (CustomerOrders, "placed"),
         }[action]
         step = getattr(owner, name)
         overtaken = []
 
         async def step_and_be_overtaken(*arguments, **more):
             result = await step(*arguments, **more)
+            if overtaken:
+                return result
             if payment == "cod":
                 await OrderService(uow, None).prepare(chat_env.tenant, placed["id"])
             else:

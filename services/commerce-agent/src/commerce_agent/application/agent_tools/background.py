@@ -127,7 +127,7 @@ def _order(context: AgentContext, order: Order, returns: Sequence[Return]) -> di
             deadline = held_until.astimezone(ZoneInfo(context.timezone))
             data["held_until"] = f"{deadline:%Y-%m-%d %H:%M}"
         if order.payment_question_at is not None:
-            data["payment"] = _PAYMENT_QUESTION
+            data["payment_question"] = _PAYMENT_QUESTION
         if order.due_now != order.outstanding:
             data["due_now"] = format_money(order.due_now, context.language)
     more = {

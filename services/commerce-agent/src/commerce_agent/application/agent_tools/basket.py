@@ -7,10 +7,19 @@ from functools import partial
 from typing import Any, Final
 from zoneinfo import ZoneInfo
 
+import orjson
+
 from commerce_agent.application.agent_tools import order_results
 from commerce_agent.application.agent_tools.basket_lines import WantedChange
 from commerce_agent.application.agent_tools.basket_sources import BasketSources
-from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, refusal
+from commerce_agent.application.agent_tools.context import (
+    AgentContext,
+    ErrorResult,
+    ToolOutcome,
+    as_result,
+    refusal,
+    with_leading_blocks,
+)
 from commerce_agent.application.agent_tools.customer_orders import customer_may
 from commerce_agent.application.agent_tools.open_lines import OpenLines
 from commerce_agent.application.agent_tools.order_requests import needs_staff
@@ -51,8 +60,8 @@ class OtherDestination(Conflict):
 class ChangeUnderWay(Conflict):
     code = "change_under_way"
     message = (
-        "Nothing was changed: the basket replaces their order. For a second order, drop the basket"
-        " with cancel_order, without `order`, and call this again. Otherwise leave out new_order."
+        "Nothing was changed: the basket is a change to their order. For a second order, drop it"
+        " with cancel_order, without `order`, and call this again. Otherwise give only the change."
     )
 
 
@@ -77,22 +86,37 @@ class BasketTool:
         """Set goods and ``details`` of the basket, and open one if there is none.
 
         Raises `EmptyBasket`, `AlreadyOrdered`, `OtherDestination`, `ChangeUnderWay`, and as
-        `OrderChanges.start`, `BasketSources.repeat` and `OrderTools.quote_total` do.
+        `start_correction`, `BasketSources.copy` and `OrderTools.quote_total` do.
         """
         context = await self.orders.customer_orders.with_last_delivery(context)
         placed = await self._placed(context)
         context = replace(context, placed_lately=_recent_orders(context, placed))
         basket = await self.orders.customer_orders.basket(context)
-        if new_order and basket and basket.replaces:
+        if (new_order or repeat not in (None, "cart")) and basket and basket.replaces:
             raise ChangeUnderWay(order=basket.replaces_number)
 
         is_separate = new_order or context.background.more_follows
         unpaid = None if basket or is_separate else _unpaid_order(context, placed)
-        if repeat:
-            if unpaid and await self._copies_recent_order(context, repeat, unpaid, details):
-                raise AlreadyOrdered(order=unpaid.number)
+        if repeat == "cart":
             filled = await self.sources.repeat(context, repeat)
-            return await self._go_on(context, filled, **details) if details else filled
+            if not (items or details):
+                return filled
+            return await self._go_on(context, filled, items=items, **details)
+        if repeat:
+            earlier = await self.sources.earlier(context, repeat)
+            changes = await self.orders.checked_changes(context, earlier, items)
+            if unpaid and _copies_recent_order(context, earlier, unpaid, details):
+                raise AlreadyOrdered(order=unpaid.number)
+            filled = await self.sources.copy(context, earlier, changes, details)
+            basket = await self.orders.customer_orders.basket(context)
+            if basket is None:  # none of its goods can be had
+                return filled
+            return await self.open_lines.settle(
+                context,
+                basket,
+                open,
+                lambda own, _: self._go_on(own, filled, is_changed=True, **details),
+            )
 
         if basket is None and not any(item.quantity != 0 for item in items):
             raise EmptyBasket
@@ -120,15 +144,23 @@ class BasketTool:
         self, context: AgentContext, opened: ToolOutcome, **fields: Any
     ) -> ToolOutcome | None:
         """Apply further fields to a basket that is already saved. A refusal shows that too."""
-        if any(block.name == order_results.LEFT_OUT for block in opened.blocks):
-            return opened  # she must hear of it before a recap
+        # She must hear what is missing before she is asked for a yes.
+        is_whole = all(block.name != order_results.LEFT_OUT for block in opened.blocks)
+        if not (is_whole or fields):
+            return opened
+        warnings = [each for each in opened.blocks if each.name != order_results.BASKET_BLOCK]
         context.handles.restore_new(opened.handles)
         try:
-            outcome = await self.orders.quote_total(context, **fields)
+            outcome = await self.orders.quote_total(
+                with_leading_blocks(context, *warnings), shows_recap=is_whole, **fields
+            )
         except (Conflict, Invalid, NotFound) as error:
             outcome = refusal(error)
         if outcome is None:
             return None
+        if not (is_whole or isinstance(outcome.result, ErrorResult)):
+            data = orjson.loads(opened.result) | orjson.loads(outcome.result)
+            outcome = replace(outcome, result=as_result(data))
         return replace(
             outcome,
             state=outcome.state or opened.state,
@@ -143,15 +175,6 @@ class BasketTool:
             return []
         return await self.orders.customer_orders.placed(context)
 
-    async def _copies_recent_order(
-        self, context: AgentContext, source: str, order: Order, details: Mapping[str, Any]
-    ) -> bool:
-        """Check whether ``repeat`` would only copy an order that was placed lately."""
-        is_elsewhere = _has_other_destination(order, details) or details.get("time")
-        if source == "cart" or is_elsewhere or order not in context.placed_lately:
-            return False
-        return has_same_goods(await self.sources.earlier(context, source), order)
-
     async def _reopen(
         self,
         context: AgentContext,
@@ -159,11 +182,7 @@ class BasketTool:
         items: Sequence[WantedChange],
         details: Mapping[str, Any],
     ) -> None:
-        """Make a placed order the basket.
-
-        That closes its payment link, so a call that only repeats the order, or names another
-        destination, is refused first.
-        """
+        """Open the correction of a placed order, unless the call may mean a second order."""
         context.handles.show_order(order.id, str(order.number))
         if _has_other_destination(order, details):
             raise OtherDestination(order=order.number)
@@ -173,7 +192,15 @@ class BasketTool:
             changed = await unpriced_order(uow, order, CorrectionRequest(items=tuple(changes)))
         if has_same_content(changed, order):
             raise AlreadyOrdered(order=order.number)
-        await service.changes.start(context.tenant_id, order.id, fence=context.effect())
+        await service.changes.start_correction(order, fence=context.effect())
+
+
+def _copies_recent_order(
+    context: AgentContext, earlier: Order, order: Order, details: Mapping[str, Any]
+) -> bool:
+    """Check whether repeating ``earlier`` would only copy an order that was placed lately."""
+    is_elsewhere = _has_other_destination(order, details) or details.get("time")
+    return not is_elsewhere and order in context.placed_lately and has_same_goods(earlier, order)
 
 
 def _recent_orders(context: AgentContext, placed: Sequence[Order]) -> tuple[Order, ...]:

@@ -1,6 +1,7 @@
 """Agent tools that start a basket from a catalogue cart, an earlier order or a placed order."""
 
-from collections.abc import Sequence
+import re
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any
@@ -12,16 +13,17 @@ from commerce_agent.application.agent_tools.context import AgentContext, ToolOut
 from commerce_agent.application.agent_tools.customer_orders import (
     CustomerOrders,
     NoOrder,
-    customer_may,
 )
 from commerce_agent.application.agent_tools.free_text import is_harmless
+from commerce_agent.application.agent_tools.order_requests import needs_staff
 from commerce_agent.application.services.orders.items import FilledBasket, LeftOut
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.errors import OrderNotChangeable
-from commerce_agent.domain.services.customer_texts.orders import left_out_text
+from commerce_agent.domain.services.customer_texts.orders import left_out_text, not_offered_text
+from commerce_agent.domain.services.delivery.schedule import is_only_time
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.orders.stages import Action
+from commerce_agent.domain.value_objects.orders.corrections import ItemChange
 from commerce_agent.domain.value_objects.replies import Block
 from commerce_agent.domain.value_objects.text import tidy_line
 from shared.kernel.cart import Cart
@@ -53,21 +55,59 @@ class BasketSources:
         )
         return _filled(context, filled)
 
+    async def copy(
+        self,
+        context: AgentContext,
+        earlier: Order,
+        changes: Sequence[ItemChange],
+        given: Mapping[str, Any],
+    ) -> ToolOutcome:
+        """Fill the basket with an earlier order's changed goods, its delivery and its way to pay.
+
+        What the basket has stays. A block names what the shop no longer offers, unless the
+        ``given`` fields choose something else. Raises as `changed_for_repeat` does.
+        """
+        tenant_id = context.tenant_id
+        fence = context.effect()
+        filled = await self.orders.fill_basket(
+            tenant_id, context.customer_id, earlier, changes=changes, fence=fence
+        )
+        basket = filled.order
+        if not basket.lines:
+            return _filled(context, filled)
+
+        lacks_pick_up = False
+        if basket.delivery is None and earlier.delivery is not None:
+            lacks_pick_up = earlier.is_pick_up and not context.shipping.pick_up
+            delivery = None if lacks_pick_up else replace(earlier.delivery, scheduled_for=None)
+            remarks = (each.strip() for each in re.split("[;,]", earlier.note))
+            has_time = any(is_only_time(each) for each in remarks if each)
+            note = None if basket.note or has_time else earlier.note
+            basket = await self.orders.set_delivery(
+                tenant_id, basket.id, delivery, note=note, fence=fence
+            )
+        method = None if basket.payment_method or given.get("payment") else earlier.payment_method
+        if method is not None and method in context.payment_settings.methods:
+            basket = await self.orders.set_payment_method(tenant_id, basket.id, method, fence=fence)
+            method = None
+
+        outcome = _filled(context, replace(filled, order=basket))
+        lacks_pick_up &= not (given.get("delivery") or given.get("address"))
+        text = not_offered_text(method, context.language, is_pick_up=lacks_pick_up)
+        blocks = (Block(name="not_offered", text=text),) if text else ()
+        return replace(outcome, blocks=(*blocks, *outcome.blocks))
+
     async def change_order(self, context: AgentContext, *, order: str | None = None) -> None:
-        """Raises `NoOrder`, `UnknownOrder`, and as `OrderChanges.start`."""
+        """Raises `NoOrder`, `UnknownOrder`, and as `OrderChanges.start_correction`."""
         if order is None:
             placed = await self.customer_orders.placed(context)
             target = _first(placed, prefer={OrderStatus.CONFIRMED})
         else:
             target = await self.customer_orders.find(context, order)
-        may = partial(customer_may, context, target)
-        if may(Action.REQUEST_CHANGE) and not may(Action.CHANGE):
+        if needs_staff(context, target):
             raise OrderNotChangeable("Only staff can change it now. Call this with the new values.")
-        await self.orders.changes.start(
-            context.tenant_id,
-            target.id,
-            effect=context.change(partial(order_results.basket, context)),
-        )
+        effect = context.change(partial(order_results.basket, context))
+        await self.orders.changes.start_correction(target, effect=effect)
 
     async def earlier(self, context: AgentContext, source: str) -> Order:
         """Return the ``last`` order or a numbered one. Raises `NoOrder`, `UnknownOrder`."""

@@ -26,7 +26,7 @@ class CancellationNotRequested(Conflict):
     code = "not_called_off"
     message = (
         "Not cancelled: the customer does not want this whole order cancelled. To drop only a "
-        "basket that replaces it, leave out `order`. Answer what they said."
+        "change to it, leave out `order`. Answer what they said."
     )
 
 

@@ -1,7 +1,7 @@
 """The context passed to every tool call, and the types that tools return."""
 
 from collections.abc import Awaitable, Callable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from enum import StrEnum
 from typing import Any, Final, Protocol, TypeAlias, TypeVar
@@ -143,6 +143,8 @@ class AgentContext:
     """The tools that this turn has called, or is about to call."""
     listed: Mapping[str, Sequence[str]] = field(default_factory=dict)
     """The ids of the products found for each line of a list, until the basket has taken it."""
+    changes_follow: bool = False
+    """True if a further call goes on with this call's change to the basket."""
     is_foreign: bool = False
     """True if the customer writes in another language than the shop."""
     has_checking_model: bool = False
@@ -193,6 +195,19 @@ ToolExecutor: TypeAlias = Callable[..., Awaitable[ToolOutcome | None]]
 It returns ``None`` if its `Effect` has already journaled the result. A plain string or JSON
 value is accepted in place of a `ToolOutcome`.
 """
+
+
+def with_leading_blocks(context: AgentContext, *blocks: Block) -> AgentContext:
+    """Return a context whose effects journal these blocks before their own."""
+
+    def change(describe: Callable[[T], ToolOutcome], /) -> Effect[T]:
+        def with_blocks(changed: T) -> ToolOutcome:
+            outcome = describe(changed)
+            return replace(outcome, blocks=(*blocks, *outcome.blocks))
+
+        return context.change(with_blocks)
+
+    return replace(context, change=change)
 
 
 def as_result(data: Mapping[str, Any]) -> str:

@@ -7,7 +7,7 @@ from commerce_agent.application.agent_tools.context import AgentContext
 from commerce_agent.application.agent_tools.handles import UnknownOrder
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.services.orders.changes import is_change_void
+from commerce_agent.domain.services.orders.changes import is_void
 from commerce_agent.domain.services.orders.progress import OrderFacts, progress_of
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.order_status import OrderStatus
@@ -88,4 +88,4 @@ class CustomerOrders:
     async def _is_void(self, order: Order) -> bool:
         if order.replaces is None or not order.is_open:
             return False
-        return is_change_void(await self.orders.get(order.tenant_id, order.replaces))
+        return is_void(order, await self.orders.get(order.tenant_id, order.replaces))

@@ -7,7 +7,7 @@ model has left out of the basket, so that a slip cannot shorten an order.
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import Final, TypeAlias, TypeVar
+from typing import Final, TypeAlias
 from uuid import UUID
 
 from commerce_agent.application.agent_tools import order_results
@@ -18,11 +18,11 @@ from commerce_agent.application.agent_tools.context import (
     ErrorResult,
     ToolOutcome,
     error_result,
+    with_leading_blocks,
 )
 from commerce_agent.application.agent_tools.free_text import adds_no_claim, validate_free_text
 from commerce_agent.application.ports.catalogue import CatalogueSearch
 from commerce_agent.application.ports.turns.actions import CallOutcome
-from commerce_agent.application.ports.turns.shop_agent import Effect
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.customer_texts.open_lines import dropped_text
@@ -31,8 +31,6 @@ from commerce_agent.domain.services.intents.order_confirmation import is_plain_y
 from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.domain.value_objects.orders.open_line import LineOpen, OpenLine
 from commerce_agent.domain.value_objects.replies import Block
-
-T = TypeVar("T")
 
 _DROPPED: Final = "dropped"
 """The name of the block that names the lines which were dropped without a verdict."""
@@ -101,15 +99,9 @@ async def _with_notice(
     text: str, finish: Finish, context: AgentContext, basket: Order
 ) -> ToolOutcome | None:
     """Put a block before those of the outcome, also of one that an effect journals."""
-
-    def noted(outcome: ToolOutcome) -> ToolOutcome:
-        return replace(outcome, blocks=(Block(name=_DROPPED, text=text), *outcome.blocks))
-
-    def change(describe: Callable[[T], ToolOutcome], /) -> Effect[T]:
-        return context.change(lambda changed: noted(describe(changed)))
-
-    outcome = await finish(replace(context, change=change), basket)
-    return outcome and noted(outcome)
+    notice = Block(name=_DROPPED, text=text)
+    outcome = await finish(with_leading_blocks(context, notice), basket)
+    return outcome and replace(outcome, blocks=(notice, *outcome.blocks))
 
 
 async def _judge(

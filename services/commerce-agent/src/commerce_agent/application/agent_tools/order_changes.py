@@ -1,8 +1,8 @@
-"""The agent tool that changes a placed order: by a new recap, or by a request to staff."""
+"""The agent tool that changes a placed order: in place, or by a request to staff."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, Final
 
 from commerce_agent.application.agent_tools.basket_sources import BasketSources
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
@@ -16,6 +16,8 @@ from commerce_agent.application.agent_tools.orders import OrderTools
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.orders.stages import Action
 from shared.kernel.errors import Conflict
+
+_DETAILS: Final = {"note", "recipient", "recipient_phone"}
 
 
 class SeparateBasket(Conflict):
@@ -50,9 +52,9 @@ class OrderChangeTool:
         withdraw: bool = False,
         **fields: Any,
     ) -> ToolOutcome | None:
-        """Apply the fields of ``update_basket`` to an order. Without any, reopen it as a basket.
+        """Apply the fields of ``update_basket`` to an order. Without any, open its correction.
 
-        Raises `OrderUnclear`, `SeparateBasket`, `NotCorrectable`, and as `OrderChanges.start`,
+        Raises `OrderUnclear`, `SeparateBasket`, `NotCorrectable`, and as `start_correction`,
         `OrderTools.quote_total` and `OrderRequestTools.request_order_change` do.
         """
         if withdraw:
@@ -67,9 +69,11 @@ class OrderChangeTool:
             wanted = _correctable(target, fields)
             return await self.requests.request_order_change(context, order=target.number, **wanted)
         basket = await self.basket.customer_orders.basket(context)
+        if basket and basket.replaces != target.id and fields.keys() <= _DETAILS:  # it stays apart
+            return await self.requests.request_order_change(context, order=target.number, **fields)
         if basket and not basket.replaces and (basket.delivery or basket.deal):
             raise SeparateBasket
-        await self.basket.orders.changes.start(context.tenant_id, target.id, fence=context.effect())
+        await self.basket.orders.changes.start_correction(target, fence=context.effect())
         return await self.basket.quote_total(context, **fields)
 
     async def _target(self, context: AgentContext, number: str | None) -> Order:

@@ -1,6 +1,7 @@
 """Agent tools that pass a request about a placed order to staff.
 
-None decides anything. A block acknowledges the request, so that no model has to word it.
+Only a change that risks nothing is made at once. A block acknowledges a request, so that no model
+has to word it.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -31,7 +32,7 @@ from commerce_agent.application.agent_tools.destination import (
     written_phone,
 )
 from commerce_agent.application.agent_tools.free_text import validate_free_text
-from commerce_agent.application.agent_tools.order_results import one_order, order_fact
+from commerce_agent.application.agent_tools.order_results import corrected, one_order, order_fact
 from commerce_agent.application.agent_tools.prices import change_prices, difference
 from commerce_agent.application.agent_tools.products.quantities import (
     full_name,
@@ -39,9 +40,14 @@ from commerce_agent.application.agent_tools.products.quantities import (
     unit_data,
 )
 from commerce_agent.application.ports.turns.actions import CallOutcome
+from commerce_agent.application.ports.turns.shop_agent import Effect, journal_step_for
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.orders.correction_pricing import unpriced_order
 from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
+from commerce_agent.application.services.orders.customer_corrections import (
+    correct_details,
+    request_from,
+)
 from commerce_agent.application.services.orders.order_service import CUSTOMER
 from commerce_agent.application.services.pricing.returns import price_lines
 from commerce_agent.application.services.returns.lines import request_lines
@@ -139,10 +145,34 @@ class OrderRequestTools:
         question = None
         if address or (region and not target.is_pick_up):
             request, question = await self._with_address(context, target, request, address, region)
+        return await self._request(context, target, request, question)
+
+    async def request_as_in_basket(self, context: AgentContext, basket: Order) -> bool:
+        """Request a correction whose order was paid or packed before her yes, if staff can make it.
+
+        Returns whether it did. Raises as `CorrectionRequests.request_correction`.
+        """
+        assert basket.replaces is not None
+        order = await self.customer_orders.orders.get(context.tenant_id, basket.replaces)
+        request = request_from(basket, order, words=_words(context))
+        if request is None or not needs_staff(context, order):
+            return False
+        return await self._request(context, order, request, None) is None
+
+    async def _request(
+        self,
+        context: AgentContext,
+        target: Order,
+        request: CorrectionRequest,
+        question: Block | None,
+    ) -> ToolOutcome | None:
+        """File a request, unless it changes nothing, or nothing that staff have to decide."""
         names = await self._variant_names(context, target.waiting_request, request)
         async with self.uow(context.tenant_id) as uow:
             prices = await change_prices(context, uow, target, request)
             is_needless = await _changes_nothing(uow, target, request)
+        if not is_needless and await self._correct_details(context, target, request):
+            return None
         if is_needless and target.waiting_request:
             await self._withdraw_change(context, target.number)
             return None
@@ -159,6 +189,18 @@ class OrderRequestTools:
             context.tenant_id, target.id, request, effect=context.change(acknowledge)
         )
         return None
+
+    async def _correct_details(
+        self, context: AgentContext, target: Order, request: CorrectionRequest
+    ) -> bool:
+        """Make a change that puts neither money nor a parcel at stake. Returns whether it did."""
+        effect: Effect[tuple[Order, Order]] = context.change(lambda pair: corrected(context, *pair))
+        async with self.uow(context.tenant_id, effect) as uow:
+            order = await uow.orders.get(target.id)
+            made = await correct_details(uow, order, request)
+            if made is not None:
+                await uow.commit(journal_step_for(effect, (made.before, order)))
+        return made is not None
 
     async def request_return(
         self,
@@ -401,7 +443,7 @@ async def _changes_nothing(uow: UnitOfWork, order: Order, request: CorrectionReq
 
 
 def needs_staff(context: AgentContext, order: Order) -> bool:
-    """Check for an order that can be corrected, and that the customer cannot simply reopen."""
+    """Check for an order that can be corrected, and that the customer cannot correct herself."""
     may = partial(customer_may, context, order)
     return may(Action.REQUEST_CHANGE) and (order.paid > 0 or not may(Action.CHANGE))
 

@@ -18,7 +18,7 @@ from commerce_agent.application.agent_tools.deals.data import deal_data
 from commerce_agent.application.agent_tools.products.quantities import unit_data
 from commerce_agent.application.agent_tools.vouchers import discount_facts
 from commerce_agent.application.ports.catalogue import OutOfStock
-from commerce_agent.application.ports.turns.actions import CallOutcome
+from commerce_agent.application.ports.turns.actions import ASKS_PAYMENT, CORRECTED, CallOutcome
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.services.orders.order_service import OrderPreview
 from commerce_agent.domain.entities.order import Order, OrderLine
@@ -28,6 +28,7 @@ from commerce_agent.domain.services.customer_texts.delivery import last_address_
 from commerce_agent.domain.services.customer_texts.orders import (
     basket_text,
     cancelled_text,
+    corrected_text,
     fee_text,
     order_text,
     orders_text,
@@ -39,11 +40,13 @@ from commerce_agent.domain.services.customer_texts.orders import (
 from commerce_agent.domain.services.customer_texts.payment_methods import (
     hand_over_time,
     offers_other_methods,
+    refusal_text,
 )
 from commerce_agent.domain.services.customer_texts.prices import minimum_text
 from commerce_agent.domain.services.customer_texts.vouchers import voucher_notice
 from commerce_agent.domain.services.delivery.routes import free_shipping_from
 from commerce_agent.domain.services.orders.changes import has_same_goods
+from commerce_agent.domain.services.orders.corrections import is_asked_anew
 from commerce_agent.domain.services.orders.recap_content import recap_content
 from commerce_agent.domain.services.payments.deposits import dues_of
 from commerce_agent.domain.services.payments.rules import PaymentOffer
@@ -196,6 +199,8 @@ def recap(
 ) -> ToolOutcome:
     """Build the result that asks the customer to confirm the order."""
     order = shown.order
+    if shown.corrected is not None:
+        return corrected(context, shown.corrected.before, shown.corrected.order, shown)
     if order.awaits_approval:
         return _waiting_for_approval(context, order)
     repriced = [
@@ -283,6 +288,41 @@ def placed(context: AgentContext, order: Order) -> ToolOutcome:
     return replace(outcome, blocks=blocks, kind=CallOutcome.PLACED)
 
 
+def corrected(
+    context: AgentContext, before: Order, order: Order, shown: OrderPreview | None = None
+) -> ToolOutcome:
+    """Build the result of a correction that has been made, or that changed nothing.
+
+    ``shown`` is its basket, which knows a voucher or a way to pay that was refused.
+    """
+    language = context.language
+    told = unsent_correction(context, order)
+    is_changed = order.corrected_at != before.corrected_at or order.recap != before.recap
+    if is_changed:  # a second block of this turn takes the place of the first, so it says all
+        text = corrected_text(order, None if told else before, language)
+    else:
+        text = told.text if told else order_text(order, language)
+    warnings = [voucher_notice(shown.order, language)] if shown else []
+    if shown and shown.payment:
+        warnings.append(refusal_text(shown.payment, order.currency, language))
+    text = "\n".join((*(each for each in warnings if each and each not in text), text))
+    block = Block(name=f"changed {order.number}", text=text)
+
+    data = {"changed": is_changed, "order": order_data(context, order)}
+    is_unpaid = order.status is OrderStatus.CONFIRMED
+    state = ConversationState.PAYMENT if is_unpaid else ConversationState.COMPLETED
+    outcome = _outcome(context, data | (_payment_data(shown) if shown else {}), [order], block)
+    # The empty blocks remove this turn's recap, and its instructions for the old amount.
+    asks_payment = is_unpaid and is_asked_anew(order, before) and not order.collect_later
+    outdated = [BASKET_BLOCK, f"payment {order.number}"] if asks_payment else [BASKET_BLOCK]
+    return replace(
+        outcome,
+        state=state,
+        blocks=(block, *(Block(name=each, text="") for each in outdated)),
+        details={CORRECTED: order.number, ASKS_PAYMENT: asks_payment},
+    )
+
+
 def _waiting_for_approval(context: AgentContext, order: Order) -> ToolOutcome:
     """Build an error result, so that no reply is sent that was written for a placed order."""
     block = Block(name=BASKET_BLOCK, text=approval_line(order, context.language))
@@ -296,6 +336,11 @@ def unsent_confirmation(context: AgentContext, order: Order) -> Block | None:
     owed = (each for each in context.blocks if each.name == order.number and each.is_owed)
     is_waiting = order.status is OrderStatus.CONFIRMED and not order.called_off
     return next(owed, None) if is_waiting else None
+
+
+def unsent_correction(context: AgentContext, order: Order) -> Block | None:
+    """Return the block that states the order's correction in this turn's reply, if there is one."""
+    return next((each for each in context.blocks if each.name == f"changed {order.number}"), None)
 
 
 def cancelled(context: AgentContext, order: Order) -> ToolOutcome:
@@ -409,7 +454,7 @@ def order_data(context: AgentContext, order: Order) -> dict[str, Any]:
         "lines": [_line(context, line) | line_details(order, line) for line in order.lines]
     }
     if order.replaces_number:
-        card["replaces"] = order.replaces_number
+        card["changes_order" if order.is_correction else "replaces"] = order.replaces_number
     if order.open_lines:
         card["open"] = [line.words for line in order.open_lines]
     if order.number:
@@ -479,6 +524,7 @@ def order_summary(context: AgentContext, order: Order) -> dict[str, Any]:
         "status": order_fact(order).status.value,
         "items": with_rest(items, len(order.lines)),
         "total": format_money(order.total, context.language),
+        **({"payment": order.payment_method.value} if order.payment_method else {}),
     }
 
 

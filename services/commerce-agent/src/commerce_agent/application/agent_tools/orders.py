@@ -50,7 +50,10 @@ from commerce_agent.application.agent_tools.destination import (
     with_time,
 )
 from commerce_agent.application.agent_tools.free_text import validate_free_text
-from commerce_agent.application.agent_tools.order_requests import request_cancellation
+from commerce_agent.application.agent_tools.order_requests import (
+    OrderRequestTools,
+    request_cancellation,
+)
 from commerce_agent.application.agent_tools.products.quantities import (
     full_name,
     in_units,
@@ -71,13 +74,12 @@ from commerce_agent.application.services.orders.order_service import (
     OrderService,
 )
 from commerce_agent.domain.entities.order import Order, OrderNotOpen, RecapOutdated
-from commerce_agent.domain.entities.orders.errors import BelowMinimum
+from commerce_agent.domain.entities.orders.errors import BelowMinimum, OrderNotChangeable
 from commerce_agent.domain.entities.voucher import VoucherRefused
 from commerce_agent.domain.services.delivery.places import Place
 from commerce_agent.domain.services.intents.consent import is_quote
 from commerce_agent.domain.services.intents.order_confirmation import unknown_words
 from commerce_agent.domain.services.intents.payment_words import resolve_method
-from commerce_agent.domain.services.orders.changes import is_copy
 from commerce_agent.domain.services.orders.recap_content import recap_content
 from commerce_agent.domain.value_objects.catalogue.units import Units
 from commerce_agent.domain.value_objects.ids import OrderId
@@ -168,8 +170,11 @@ class OrderTools:
         time: str | None = None,
         sender: str | None = None,
         sender_phone: str | None = None,
+        shows_recap: bool = True,
     ) -> ToolOutcome | None:
         """Change the basket, then show its recap or ask what its delivery lacks.
+
+        A correction that needs no yes is made at once, unless a further call belongs to it.
 
         Raises `NoOrder`, `UnsafeFreeText`, and as `change_lines` and `OrderService.show` do. The
         lines and the delivery details are saved even if `OrderService.show` fails.
@@ -205,13 +210,13 @@ class OrderTools:
             return order_results.basket(context, await self._draft(context))
         if details.is_time_unclear:
             return shipping_results.time_unclear(context, draft)
-        if draft.replaces and not courier and await self._end_needless_change(context):
-            return None
+        if not shows_recap:
+            return order_results.basket(context, await self._draft(context))
         proposed = found.proposed if found else ()
         recap = partial(order_results.recap, context, has_chosen_method=bool(payment))
-        return await self.show_recap(
-            context, draft.id, to_outcome=recap, courier=courier, proposed=proposed
-        )
+        finish = self.orders.show if context.changes_follow else self.orders.show_or_correct
+        show = partial(finish, context.tenant_id, draft.id, effect=context.change(recap))
+        return await self._check_out(context, draft.id, show, courier=courier, proposed=proposed)
 
     async def confirm_order(
         self, context: AgentContext, *, consent: str | None = None, note: str | None = None
@@ -249,6 +254,10 @@ class OrderTools:
             return await self._ask_again(context, asked, order, error)
         except _OUTDATED:
             return await self.show_recap(context, order.id)
+        except OrderNotChangeable:
+            if not (order.is_correction and await self._ask_staff_instead(context, order)):
+                raise
+            return None
 
     async def cancel_order(
         self, context: AgentContext, *, order: str | None = None
@@ -313,13 +322,11 @@ class OrderTools:
         order_id: OrderId,
         *,
         to_outcome: Callable[[OrderPreview], ToolOutcome] | None = None,
-        courier: str | None = None,
-        proposed: Sequence[Place] = (),
     ) -> ToolOutcome | None:
         """Price the basket and show its recap, or ask what it lacks. It is not a tool."""
         effect = context.change(to_outcome or partial(order_results.recap, context))
         show = partial(self.orders.show, context.tenant_id, order_id, effect=effect)
-        return await self._check_out(context, order_id, show, courier=courier, proposed=proposed)
+        return await self._check_out(context, order_id, show)
 
     async def _place(
         self,
@@ -330,13 +337,22 @@ class OrderTools:
         time: datetime | None,
     ) -> ToolOutcome | None:
         """Place the order of a verified yes. An outdated recap is priced again first."""
+        before = None
+        if order.is_correction and order.replaces:
+            before = await self.orders.get(context.tenant_id, order.replaces)
+
+        def describe(saved: Order) -> ToolOutcome:
+            if before is not None and saved.id == before.id:
+                return order_results.corrected(context, before, saved)
+            return order_results.placed(context, saved)
+
         confirm = partial(
             self.orders.confirm,
             context.tenant_id,
             order.id,
             in_chat=True,
             note=note,
-            effect=context.change(partial(order_results.placed, context)),
+            effect=context.change(describe),
             scheduled_for=time,
         )
         with suppress(*_OUTDATED):
@@ -427,17 +443,11 @@ class OrderTools:
             raise TooFewInStock(**short[0], also_short=short[1:])
         return changes
 
-    async def _end_needless_change(self, context: AgentContext) -> bool:
-        """Drop a basket that is a copy of the order which it replaces. Returns whether it did."""
-        draft = await self._draft(context)
-        assert draft.replaces is not None
-        original = await self.orders.get(context.tenant_id, draft.replaces)
-        if not is_copy(draft, original):
-            return False
-        await self.orders.changes.renew_link(original, fence=context.effect())
-        effect = context.change(partial(order_results.cancelled, context))
-        await self.orders.cancel(context.tenant_id, draft.id, actor=CUSTOMER, effect=effect)
-        return True
+    async def _ask_staff_instead(self, context: AgentContext, basket: Order) -> bool:
+        requests = OrderRequestTools(
+            self.orders.uow, self.customer_orders, self.products, self.destinations
+        )
+        return await requests.request_as_in_basket(context, basket)
 
     async def _stoppable(self, context: AgentContext) -> list[Order]:
         """List the basket and the orders that can still be stopped, the latest first."""

@@ -18,6 +18,7 @@ from commerce_agent.application.agent_tools.order_results import (
     order_fact,
     recap,
     unsent_confirmation,
+    unsent_correction,
 )
 from commerce_agent.application.ports.payments.gateway import (
     AccountRefused,
@@ -529,11 +530,12 @@ def _outcome(
 ) -> ToolOutcome:
     assert order.number is not None
     context.handles.show_order(order.id, order.number)
+    correction = unsent_correction(context, order)  # it explains the amount, so it comes first
     return ToolOutcome(
         result=as_result({"order": order.number, **data, "block": data.get("block", _mark(order))}),
         facts=(link_fact(url),) if url else (),
         known=TurnFacts(orders=tuple(map(order_fact, (*others, order))), amounts=more),
         handles=context.handles.take_new(),
         state=state,
-        blocks=(block,),
+        blocks=(correction, block) if correction else (block,),
     )

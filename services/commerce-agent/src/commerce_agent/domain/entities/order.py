@@ -195,16 +195,9 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook, Undo):
             self._move_to(OrderStatus.CONFIRMED)
             self.collect_later = False
             self.due_at = self.rest_asked_at = None
-        self.lines = to.lines
-        self.delivery = to.delivery
-        self.note = to.note
-        self.ready = to.ready
-        self.charges = to.charges
-        self.included_charges = to.included_charges
-        self.adjustments = to.adjustments
+        self.take_content(to)
         self.refunds = to.refunds
         self.corrected_at = at
-        self.deposit = to.deposit
         self.terms = replace(to.terms, earlier_totals=earlier_totals)
         if self.is_on_credit:
             self._start_credit(at, term)
@@ -225,6 +218,24 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook, Undo):
             )
         )
         return surplus - waived
+
+    def take_content(self, other: "Order") -> None:
+        """Take all that a correction can change from a priced copy."""
+        self.lines = other.lines
+        self.delivery = other.delivery
+        self.note = other.note
+        self.ready = other.ready
+        self.charges = other.charges
+        self.included_charges = other.included_charges
+        self.adjustments = other.adjustments
+        self.deposit = other.deposit
+        self.payment_method = other.payment_method
+        self.terms = other.terms
+
+    def keep_deal_of(self, basket: "Order") -> None:
+        """Take the deal of the basket that corrected this order, unless its own still waits."""
+        if basket.deal is not None and self.waiting_deal is None:
+            self.deal = basket.deal
 
     def request_correction(self, request: CorrectionRequest, *, at: datetime) -> None:
         """Note the customer's request. It takes the place of one that is waiting.
@@ -283,6 +294,17 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook, Undo):
         self.delivery = original.delivery
         deal = original.adjustments.deposit_deal
         self.payment_method = (deal and deal.deposit_method) or original.payment_method
+
+    def become_correction(self) -> None:
+        """Make a new change correct its order in place, so that no second order has started."""
+        self.is_correction = True
+        self._events.clear()
+
+    def become_replacement(self, *, at: datetime) -> None:
+        """Make the basket of a correction an order of its own."""
+        if self.is_correction:
+            self.is_correction = False
+            self._record(OrderStarted(**self._event_fields(at)))
 
     def choose_change_notice(self, *, notify: bool) -> None:
         """Say whether the customer is told of the change that staff began."""

@@ -175,7 +175,7 @@ class OrderWrittenOff(OrderEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class OrderCorrected(OrderEvent):
-    """Staff corrected a placed order. Its total went from ``previous_amount`` to ``amount``."""
+    """A placed order was corrected. Its total went from ``previous_amount`` to ``amount``."""
 
     name: ClassVar[str] = "order.corrected"
 

@@ -122,6 +122,10 @@ class OrderRepository(Protocol):
         """Keep a copy of an order as it is stored, and return the copy's id."""
         ...
 
+    async def drop_versions(self, order_id: OrderId) -> None:
+        """Delete an order's copies, so that no undo returns to one."""
+        ...
+
     async def ids_with_sibling(self, variant_id: VariantId, since: datetime) -> Sequence[OrderId]:
         """Return the orders, changed since then, that have only other variants of its product."""
         ...

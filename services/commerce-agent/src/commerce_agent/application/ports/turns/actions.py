@@ -15,6 +15,10 @@ from commerce_agent.application.ports.turns.tool_names import (
 from shared.compat.tools import offered_call
 
 _OUTAGES: Final = ("tool_unavailable", "tool_failed")
+CORRECTED: Final = "corrected"
+"""The detail of a call after which a placed order is as the customer wants it."""
+ASKS_PAYMENT: Final = "asks_payment"
+"""The detail of a correction after which she needs a new link or new instructions."""
 
 UNEXPECTED: Final = "unexpected"
 """The detail of a call that did something else than the model asked, which its reply must say."""

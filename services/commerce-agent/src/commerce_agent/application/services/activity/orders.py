@@ -130,6 +130,8 @@ async def restore_content(uow: UnitOfWork, step: SaleCorrected, undoing: Undoing
     """Correct the order to what it was, at the prices that it had."""
     order = await _get_standing(uow, step.order_id, undoing)
     earlier = await uow.orders.find_version(step.version_id)
+    if earlier is None and order.delivery is not None:
+        raise CannotUndo("The customer has changed this order since.")
     if earlier is None:
         raise CannotUndo("This customer's data was erased.")
     if len(order.refunds.done) != len(earlier.refunds.done):

@@ -478,7 +478,8 @@ def _is_still_unpaid(occasion: NotificationKind, order: Order, at: datetime) -> 
     """Check a reminder, a request for the rest, or the news that the order has expired."""
     if occasion is NotificationKind.REMINDER:
         is_expiring = order.status.holds_stock and order.expires_at is not None
-        return is_expiring and not (order.is_overdue(at) or order.called_off)
+        is_in_advance = not order.is_paid_at_hand_over  # a correction can have changed that
+        return is_expiring and is_in_advance and not (order.is_overdue(at) or order.called_off)
     if occasion is NotificationKind.REST_DUE:
         return order.owes_rest and order.called_off is None
     return order.status is OrderStatus.EXPIRED

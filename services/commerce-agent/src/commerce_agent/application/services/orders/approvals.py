@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from commerce_agent.application.services.conversations.hand_over import language_for
 from commerce_agent.application.services.notifications.confirmations import send_confirmation
 from commerce_agent.application.services.notifications.orders import send_notice
+from commerce_agent.application.services.orders import customer_corrections
 from commerce_agent.application.services.orders.changes import OrderChanges, PaymentStillOpen
 from commerce_agent.application.services.orders.transitions import confirm_order
 from commerce_agent.application.services.payments.methods import prepaid_methods
@@ -39,7 +40,8 @@ class OrderApprovalService:
     ) -> Order:
         """Place the order at the prices that the customer agreed to, and confirm it to them.
 
-        ``check`` gets the basket under its lock, and raises to refuse the approval.
+        ``check`` gets the basket under its lock, and raises to refuse the approval. The basket of a
+        correction returns the order that it corrected.
         Raises `NoApprovalWaiting`, `VersionConflict`, and as `OrderService.confirm` does.
         """
 
@@ -49,7 +51,12 @@ class OrderApprovalService:
                 if check is not None:
                     check(order)
                 at = await uow.now()
+                original = await customer_corrections.find_corrected(uow, order)
                 order.approve(actor=actor, at=at)
+                if original is not None:
+                    await customer_corrections.correct(uow, order, original, notify=True)
+                    await uow.commit()
+                    return original
                 await confirm_order(uow, order, order.recap, at=at, notify=False)
                 if conversation is not None:
                     language = await language_for(uow, conversation)
@@ -92,7 +99,7 @@ class OrderApprovalService:
                 paragraphs = [cancelled_text(order, language)] if original else []
                 paragraphs.append(declined_line(methods, language))
                 await send_notice(uow, conversation, "\n\n".join(paragraphs), [])
-                if original is not None and original.renews_link:
+                if original is not None and original.renews_link and not order.is_correction:
                     await uow.tx.enqueue(instructions_task(original.id))
             await uow.commit()
         return order

@@ -1,4 +1,4 @@
-"""Changing a placed, unpaid order: closing its payment link and drafting its replacement."""
+"""Drafting the change of a placed, unpaid order: a correction, or its replacement."""
 
 from dataclasses import dataclass
 from typing import Final
@@ -6,15 +6,16 @@ from typing import Final
 from commerce_agent.application.ports.turns.shop_agent import Effect, EffectKey, journal_step_for
 from commerce_agent.application.services.orders.items import OrderItem, add_to
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
-from commerce_agent.application.tasks import check_task, instructions_task
+from commerce_agent.application.tasks import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.decisions import Hold
+from commerce_agent.domain.entities.orders.errors import OrderNotChangeable
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.orders.changes import (
     has_lapsed,
     is_abandoned,
-    is_change_void,
+    is_void,
     require_changeable,
     start_change,
 )
@@ -26,6 +27,8 @@ from shared.kernel.ids import TenantId
 
 PLATFORM: Final = "platform"
 """The actor of a cancellation that follows from a change."""
+CUSTOMER: Final = "customer"
+"""The actor of a cancellation or a correction that was requested in the chat."""
 
 
 class PaymentStillOpen(Conflict):
@@ -39,7 +42,7 @@ class PaymentStillOpen(Conflict):
 
 @dataclass(frozen=True, slots=True)
 class OrderChanges:
-    """Starts changes. The original keeps its stock until the replacement is confirmed."""
+    """Starts changes. The original keeps its stock until the change is confirmed."""
 
     uow: UnitOfWorkFactory
     checks: PaymentStatusSync
@@ -57,7 +60,6 @@ class OrderChanges:
 
         The draft becomes the customer's basket, and takes over what was in it. A repeated call
         returns the same draft. Without ``notify``, the customer is not told when staff confirm it.
-        A tool that goes on to change the draft passes a ``fence`` instead of an ``effect``.
 
         Raises:
             OrderNotFound: there is no such order.
@@ -73,7 +75,32 @@ class OrderChanges:
             await require_replaceable(uow, original)
             if basket is None or basket.replaces != order_id:
                 basket = await _replace_basket(uow, basket, original)
+            basket.become_replacement(at=await uow.now())
             basket.choose_change_notice(notify=notify)
+            await uow.commit(journal_step_for(effect, basket))
+        return basket
+
+    async def start_correction(
+        self,
+        order: Order,
+        *,
+        effect: Effect[Order] | None = None,
+        fence: EffectKey | None = None,
+    ) -> Order:
+        """Return a basket that corrects the order in place. The order and its link stay valid.
+
+        It takes over what was in the customer's basket. A change that has begun goes on. A tool
+        that goes on to change the basket passes a ``fence`` instead of an ``effect``.
+
+        Raises `OrderNotChangeable`.
+        """
+        async with self.uow(order.tenant_id, effect or fence) as uow:
+            basket = await find_basket(uow, order.customer_id)
+            original = await uow.orders.get(order.id)
+            if basket is None or basket.replaces != order.id:
+                await require_unpaid(uow, original)
+                basket = await _replace_basket(uow, basket, original)
+                basket.become_correction()
             await uow.commit(journal_step_for(effect, basket))
         return basket
 
@@ -109,13 +136,6 @@ class OrderChanges:
                 await self._abandon_unissued(payment, fence)
         return order.customer_id
 
-    async def renew_link(self, original: Order, *, fence: EffectKey) -> None:
-        """Have a new payment link sent for an order whose change is dropped, if it needs one."""
-        if original.renews_link:
-            async with self.uow(original.tenant_id, fence) as uow:
-                await uow.tx.enqueue(instructions_task(original.id))
-                await uow.commit()
-
     async def _abandon_unissued(self, attempt: Payment, fence: EffectKey | None) -> None:
         async with self.uow(attempt.tenant_id, fence) as uow:
             await uow.orders.get(attempt.order_id)  # its lock guards the payment
@@ -130,7 +150,7 @@ async def find_basket(uow: UnitOfWork, customer_id: CustomerId) -> Order | None:
     draft = await uow.orders.find_draft(customer_id)
     if draft is None or draft.replaces is None:
         return draft
-    if not is_change_void(await uow.orders.get(draft.replaces)):
+    if not is_void(draft, await uow.orders.get(draft.replaces)):
         return draft
     draft.cancel(actor=PLATFORM, reason="", at=await uow.now())
     await uow.flush()
@@ -156,6 +176,14 @@ async def require_replaceable(uow: UnitOfWork, order: Order) -> None:
     require_changeable(order)
     if any(each.status.is_open or each.unconfirmed for each in await _unpaid_attempts(uow, order)):
         raise PaymentStillOpen(order.id)
+
+
+async def require_unpaid(uow: UnitOfWork, order: Order) -> None:
+    """Raise `OrderNotChangeable` if the order has money or work, so that only staff correct it."""
+    require_changeable(order)
+    if order.paid or any(each.unconfirmed for each in await _unpaid_attempts(uow, order)):
+        detail = "Money has arrived for this order. Staff have to settle it first."
+        raise OrderNotChangeable(detail, reason="money_received")
 
 
 async def _unpaid_attempts(uow: UnitOfWork, order: Order) -> list[Payment]:

@@ -5,7 +5,8 @@ from datetime import date, datetime
 from typing import Final
 
 from commerce_agent.application.services.delivery import add_shipping_terms, weigh
-from commerce_agent.application.services.orders.items import corrected_lines
+from commerce_agent.application.services.orders.items import changes_between, corrected_lines
+from commerce_agent.application.services.payments.methods import with_corrected_payment
 from commerce_agent.application.services.pricing.order_terms import products_in, terms_of
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
@@ -35,7 +36,7 @@ from commerce_agent.domain.services.pricing import (
     sum_of,
 )
 from commerce_agent.domain.services.staff_adjustments import NotShipped
-from commerce_agent.domain.value_objects.delivery import Delivery, ShippingQuote
+from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, ShippingQuote
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay
@@ -84,6 +85,52 @@ async def corrected_order(
     return after
 
 
+async def corrected_by_basket(
+    uow: UnitOfWork, order: Order, basket: Order, *, at: datetime
+) -> Order:
+    """Do as `corrected_order` with the content of a basket, which can differ in more.
+
+    It may have another way of delivery or payment, another courier, a voucher or a deal.
+    """
+    assert order.delivery is not None
+    assert basket.delivery is not None
+    tenant = await uow.tenants.get(order.tenant_id)
+    after = await unpriced_order(
+        uow, order, CorrectionRequest(items=changes_between(order, basket))
+    )
+    after = replace(
+        after,
+        delivery=_with_region(tenant, order.delivery, basket.delivery),
+        note=basket.note,
+        adjustments=basket.adjustments,
+        payment_method=basket.payment_method,
+    )
+    if (after.adjustments, after.payment_method) != (order.adjustments, order.payment_method):
+        after = replace(after, terms=replace(after.terms, agreed=None))
+    await _schedule(uow, tenant, order, after, at, None)
+
+    quote = basket.delivery.quote
+    fee = None if basket.is_pick_up else basket.adjustments.shipping_fee
+    if _shipping_basis(basket) == _shipping_basis(order):
+        await _ship(uow, tenant, order, after, ShippingChoice(fee=fee), quote, at, None)
+    elif fee is not None:
+        after.charge_parcel(ParcelFee(amount=None, by_staff=fee))
+    else:
+        after.charge_parcel(await _todays_fee(uow, tenant, after, quote, at, None))
+
+    _price(order, after, after.terms)
+    after = await with_corrected_payment(uow, order, after, at=at)
+    _price(order, after, after.terms)
+    return after
+
+
+def _shipping_basis(order: Order) -> tuple[object, ...]:
+    """Return the choices without which the order's shipping fee does not apply."""
+    assert order.delivery is not None
+    courier = order.delivery.quote and order.delivery.quote.code
+    return order.delivery.method, courier, order.adjustments.shipping_fee
+
+
 def keep_total(order: Order, after: Order, kept: KeptTotal) -> None:
     """Price the corrected copy ``after`` again, with the rounding of a kept total."""
     _price(order, after, replace(after.terms, kept_total=kept))
@@ -122,12 +169,7 @@ async def unpriced_order(
     one keeps the order's discounts.
     """
     tenant = await uow.tenants.get(order.tenant_id)
-    delivery = corrected_delivery(order, request)
-    old = order.delivery
-    if old and (old.address, old.region_code) != (delivery.address, delivery.region_code):
-        regions = RegionChooser(tenant.delivery, tenant.selling.shipping)
-        may_be_home = delivery.location is not None or not regions.is_out_of_town(old)
-        delivery = regions.assume(delivery, may_be_home=may_be_home)
+    delivery = _with_region(tenant, order.delivery, corrected_delivery(order, request))
     lines = await corrected_lines(uow, order, request.items, takes_any_weight=relaxes_minimums)
     terms = await terms_of(uow, order, lines)
     terms = without_outdated_rounding(terms, order.lines, lines)
@@ -150,6 +192,17 @@ async def unpriced_order(
         refunds=refunds,
         note=note,
     )
+
+
+def _with_region(tenant: Tenant, old: Delivery | None, new: Delivery) -> Delivery:
+    """Give a new address the region that it implies."""
+    if old is None or new.method is DeliveryMethod.PICK_UP:
+        return new
+    if (old.address, old.region_code) == (new.address, new.region_code):
+        return new
+    regions = RegionChooser(tenant.delivery, tenant.selling.shipping)
+    was_out_of_town = old.method is DeliveryMethod.SHIPPING and regions.is_out_of_town(old)
+    return regions.assume(new, may_be_home=new.location is not None or not was_out_of_town)
 
 
 async def _schedule(

@@ -5,8 +5,8 @@ from datetime import datetime
 from typing import Final
 
 from commerce_agent.application.ports.turns.shop_agent import Effect, journal_step_for
+from commerce_agent.application.services.orders.changes import CUSTOMER
 from commerce_agent.application.services.orders.items import corrected_lines
-from commerce_agent.application.services.orders.order_service import CUSTOMER
 from commerce_agent.application.services.tickets.opening import open_ticket
 from commerce_agent.application.tasks import notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory

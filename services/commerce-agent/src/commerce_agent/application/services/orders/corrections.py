@@ -6,6 +6,7 @@ from datetime import datetime
 
 from commerce_agent.application.queries.product_queries import ProductRow
 from commerce_agent.application.services.delivery import DeliveryService, ShippingQuoteNeeded
+from commerce_agent.application.services.orders.changes import CUSTOMER
 from commerce_agent.application.services.orders.correction_pricing import (
     NO_CHOICE,
     ShippingChoice,
@@ -53,6 +54,7 @@ from commerce_agent.domain.services.orders.corrections import (
     OrderNotCorrectable,
     changed_parts,
     changed_values,
+    is_asked_anew,
     lapsed_discount,
     require_cod_allowed,
     require_correctable,
@@ -241,6 +243,32 @@ async def restore_order(uow: UnitOfWork, order: Order, earlier: Order, *, actor:
         await _apply(uow, order, earlier, changed, Correction(actor=actor), at=await uow.now())
 
 
+async def correct_as_customer(uow: UnitOfWork, order: Order, after: Order) -> CorrectedOrder:
+    """Correct a locked order to a priced copy, in its customer's name. She is sent nothing.
+
+    Raises `OrderNotCorrectable`, `OutOfStock`, `PaymentMethodUnavailable`.
+    """
+    before = replace(order)
+    changed = changed_parts(order, after)
+    if _agreements(after) != _agreements(order):
+        changed += ("terms",)
+    if changed:
+        await require_not_sold_out(uow, after, had=order)
+        # She knows what her proof was for, and staff still book the amount that came.
+        await _require_free(uow, replace(order, proof_at=None), after, changed)
+        await _apply(uow, order, after, changed, Correction(actor=CUSTOMER), at=await uow.now())
+        await uow.orders.drop_versions(order.id)  # undoing staff's correction would undo hers too
+    surplus = Money(0, order.currency)
+    return CorrectedOrder(order=order, before=before, changed=changed, surplus=surplus)
+
+
+def _agreements(order: Order) -> tuple[object, ...]:
+    """Return the voucher and what a deal sets. A discount's limits follow the basket."""
+    given = order.adjustments
+    discount = given.discount and replace(given.discount.discount, min_spend=0, max_discount=None)
+    return order.used_voucher, discount, given.credit, given.deposit, given.deposit_deal
+
+
 def _request_for(order: Order, wanted: Correction) -> CorrectionRequest:
     require_correctable(order)
     if wanted.request is not None:
@@ -324,9 +352,9 @@ async def _apply(
         await retake_voucher_use(uow, order, honour=True)
     for receipt, _ in await take_off(uow, order, surplus, actor=actor, at=at):
         await leave_unapplied(uow, order, receipt)
-    if order.total != before.total:
+    if is_asked_anew(order, before):
         for link in await uow.payments.of_order(order.id):
-            if link.status.is_open:  # it asks for the old amount
+            if link.status.is_open:  # it asks for the old amount, or in the old way
                 link.close(at=at)
                 await uow.tx.enqueue(check_task(link.id))
     if order.due_at != before.due_at:

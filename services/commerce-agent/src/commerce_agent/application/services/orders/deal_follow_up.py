@@ -19,11 +19,13 @@ from commerce_agent.application.services.conversations.hand_over import (
 from commerce_agent.application.services.notifications.message_parts import text_parts
 from commerce_agent.application.services.notifications.orders import send_notice
 from commerce_agent.application.services.orders.changes import PLATFORM, find_basket
+from commerce_agent.application.services.orders.customer_corrections import correct_unasked
 from commerce_agent.application.services.orders.order_service import preview_order
 from commerce_agent.application.tasks import instructions_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.services.customer_texts.approvals import approval_line
 from commerce_agent.domain.services.customer_texts.deals import decision_line, go_on_line
 from commerce_agent.domain.services.customer_texts.open_lines import open_lines_question
 from commerce_agent.domain.services.customer_texts.orders import (
@@ -172,20 +174,30 @@ async def _end_needless_change(uow: UnitOfWork, conversation: Conversation, bask
     decision = decision_line(basket, language)
     basket.cancel(actor=PLATFORM, reason="", at=await uow.now())
     await send_notice(uow, conversation, f"{decision}\n\n{cancelled_text(basket, language)}", [])
-    if original.renews_link:
+    if original.renews_link and not basket.is_correction:
         await uow.tx.enqueue(instructions_task(original.id))
     return True
 
 
 async def _send_recap(uow: UnitOfWork, conversation: Conversation, basket: Order) -> None:
-    """Queue the recap with its open question, so that a yes confirms it. Raises `_NoRecap`."""
+    """Queue the recap with its open question, or make a correction that needs no yes.
+
+    Raises `_NoRecap`.
+    """
     if basket.open_lines:
         raise _NoRecap
     try:
         shown = await preview_order(uow, basket)
+        corrected = await correct_unasked(uow, basket, notify=True)
     except (Conflict, Invalid, NotFound) as error:
         raise _NoRecap from error
     language = await language_for(uow, conversation)
+    if corrected or basket.awaits_approval:
+        waiting = "" if corrected else approval_line(basket, language)
+        text = f"{decision_line(basket, language)}\n\n{waiting}".strip()
+        await send_notice(uow, conversation, text, [])
+        basket.drop_owed_recap()
+        return
     recap = recap_text(basket, shown.repriced, language, shown.payment)
     text = f"{decision_line(basket, language)}\n\n{recap}"
 

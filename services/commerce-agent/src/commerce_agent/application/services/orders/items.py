@@ -44,6 +44,7 @@ from commerce_agent.domain.value_objects.catalogue.units import (
 )
 from commerce_agent.domain.value_objects.ids import CUSTOM_PRODUCT, LineId, ProductId, VariantId
 from commerce_agent.domain.value_objects.orders.corrections import ItemChange
+from commerce_agent.domain.value_objects.pricing import Refunds
 from shared.kernel.cart import Cart, CartItem, CartOrigin
 from shared.kernel.errors import Detail
 from shared.kernel.exact import Exact
@@ -355,6 +356,36 @@ async def fill_from_order(
     missing = (replace(each, quantity=each.quantity - held.get(each.id, 0)) for each in lines)
     items = [OrderItem.of(each) for each in missing if each.quantity > 0]
     return FilledBasket(order, await _add_all(uow, order, items))
+
+
+async def changed_for_repeat(
+    uow: UnitOfWork, basket: Order, earlier: Order, changes: Sequence[ItemChange]
+) -> tuple[OrderLine, ...]:
+    """Return an earlier order's changed lines, and clear the basket of the variants that change.
+
+    So the same changes give the same basket again. Raises as `corrected_lines` does.
+    """
+    lines = await corrected_lines(uow, replace(earlier, refunds=Refunds()), changes)
+    changed = {earlier.line(each.line_id).variant_id for each in changes if each.line_id}
+    changed |= {each.variant_id for each in changes if each.variant_id}
+    for line in basket.catalogue_lines:
+        if line.variant_id in changed:
+            basket.remove(line.id, at=await uow.now())
+    return lines
+
+
+def changes_between(order: Order, basket: Order) -> tuple[ItemChange, ...]:
+    """Return the changes that give a placed order the lines of a basket."""
+    wanted = {line.id: line for line in basket.lines}
+    changes = []
+    for line in order.lines:
+        quantity = wanted.pop(line.id).quantity if line.id in wanted else 0
+        if quantity != line.quantity:
+            changes.append(ItemChange(line_id=line.id, quantity=quantity))
+    for item in map(OrderItem.of, wanted.values()):
+        values = {name: getattr(item, name) for name in _ITEM_FIELDS}
+        changes.append(ItemChange(**values | {"options": tuple(item.options)}))
+    return tuple(changes)
 
 
 def _match(item: CartItem, products: Sequence[Product]) -> OrderItem | LeftOut:

@@ -4,16 +4,17 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
-from typing import Final
 
 from commerce_agent.application.ports.turns.shop_agent import Effect, EffectKey, journal_step_for
 from commerce_agent.application.services.delivery import require_current_delivery
-from commerce_agent.application.services.orders import items
+from commerce_agent.application.services.orders import customer_corrections, items
 from commerce_agent.application.services.orders.changes import (
+    CUSTOMER,
     OrderChanges,
     PaymentStillOpen,
     find_basket,
 )
+from commerce_agent.application.services.orders.corrections import CorrectedOrder
 from commerce_agent.application.services.orders.postage import Postage, book_postage
 from commerce_agent.application.services.orders.recaps import require_current_terms, show_order
 from commerce_agent.application.services.orders.steps import noting
@@ -68,8 +69,7 @@ from shared.kernel.exact import Exact
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 
-CUSTOMER: Final = "customer"
-"""The actor of a cancellation that was requested in the chat."""
+__all__ = ["CUSTOMER", "OrderPreview", "OrderService", "preview_order"]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -80,6 +80,8 @@ class OrderPreview:
     recap: Recap
     repriced: tuple[PriceChange, ...] = field(default=())
     payment: PaymentOffer | None = None
+    corrected: CorrectedOrder | None = None
+    """Set if the basket has corrected its order at once, so that there is nothing to confirm."""
 
     @property
     def is_method_refused(self) -> bool:
@@ -162,14 +164,19 @@ class OrderService:
         *,
         effect: Effect[items.FilledBasket] | None = None,
         fence: EffectKey | None = None,
+        changes: Sequence[ItemChange] = (),
     ) -> items.FilledBasket:
-        """Fill the basket from a catalogue cart or an earlier order, and report what is missing."""
+        """Fill the basket from a catalogue cart or an earlier order, and report what is missing.
+
+        ``changes`` apply to the earlier order's lines.
+        """
         async with self.uow(tenant_id, effect or fence) as uow:
             order = await self._get_or_create_draft(uow, tenant_id, customer_id)
             if isinstance(source, Cart):
                 filled = await items.fill_from_cart(uow, order, source)
             else:
-                filled = await items.fill_from_order(uow, order, source.lines)
+                lines = await items.changed_for_repeat(uow, order, source, changes)
+                filled = await items.fill_from_order(uow, order, lines)
             await uow.commit(journal_step_for(effect, filled))
         return filled
 
@@ -365,6 +372,20 @@ class OrderService:
             await uow.commit(journal_step_for(effect, preview))
         return preview
 
+    async def show_or_correct(
+        self, tenant_id: TenantId, order_id: OrderId, *, effect: Effect[OrderPreview]
+    ) -> OrderPreview:
+        """Do as `show`, and make a correction that needs no yes. Raises as `show` and `confirm`."""
+        async with self.uow(tenant_id, effect) as uow:
+            order = await uow.orders.get(order_id)
+            if order.open_lines:
+                raise LineOpen
+            preview = await preview_order(uow, order)
+            corrected = await customer_corrections.correct_unasked(uow, preview.order)
+            preview = replace(preview, corrected=corrected)
+            await uow.commit(journal_step_for(effect, preview))
+        return preview
+
     async def renew_recap(
         self,
         tenant_id: TenantId,
@@ -401,7 +422,7 @@ class OrderService:
         ``in_chat`` marks a confirmation given in the chat. ``asked_in`` names the reply that the
         customer answered, if the recap was rebuilt since. ``note`` is what they added to their yes,
         and ``scheduled_for`` the time that it names. With ``notify``, the customer is told of a
-        change that staff confirm.
+        change that staff confirm. The basket of a correction returns the order that it corrected.
 
         Raises:
             OrderNotFound, IllegalOrderTransition: there is nothing to confirm.
@@ -447,16 +468,31 @@ class OrderService:
         async with self.uow(tenant_id, effect) as uow:
             order = await uow.orders.get(order_id)
             at = await uow.now()
-            if order.is_open:  # a price change invalidates the recap
+            original = await customer_corrections.find_corrected(uow, order)
+            if original is not None:
+                await customer_corrections.require_current(uow, order, original)
+            elif order.is_open:  # a price change invalidates the recap
                 await items.reprice(uow, order, at=at)
                 await require_current_terms(uow, order, at=at)
+                await require_current_delivery(uow, order, at=at)
             if order.is_open and order.is_test:  # they may have written to a real number since
                 is_still_test = await uow.conversations.is_test_customer(order.customer_id)
                 if not is_still_test:
                     order.become_real()
-            await require_current_delivery(uow, order, at=at)
             if asked_in is not None:
                 order.record_recap_reply(asked_in, agreed)
+            if original is not None:
+                order.take_yes(
+                    agreed, at=at, in_chat=in_chat, note=note, scheduled_for=scheduled_for
+                )
+                if in_chat:
+                    is_made = await customer_corrections.correct_or_wait(uow, order, original)
+                    order = original if is_made else order
+                else:
+                    await customer_corrections.correct(uow, order, original, notify=notify)
+                    order = original
+                await uow.commit(journal_step_for(effect, order))
+                return order
             await confirm_order(
                 uow,
                 order,
@@ -615,9 +651,14 @@ class OrderService:
 async def preview_order(uow: UnitOfWork, order: Order) -> OrderPreview:
     """Do as `OrderService.show`, in the caller's transaction."""
     at = await uow.now()
-    changes = await items.reprice(uow, order, at=at)
     wanted = order.payment_method
-    recap = await show_order(uow, order, at=at)
+    changes: tuple[PriceChange, ...] = ()
+    if original := await customer_corrections.find_corrected(uow, order):
+        await customer_corrections.price(uow, order, original)
+        recap = order.mark_shown(at=at)
+    else:
+        changes = await items.reprice(uow, order, at=at)
+        recap = await show_order(uow, order, at=at)
     payment = await payment_offer(uow, order, wanted)
     return OrderPreview(order=order, recap=recap, repriced=changes, payment=payment)
 

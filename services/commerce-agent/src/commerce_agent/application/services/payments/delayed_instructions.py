@@ -92,7 +92,7 @@ class DelayedInstructions:
             await escalate_no_way_to_pay(uow, order, conversation)
 
     async def _is_wanted(self, tenant_id: TenantId, order_id: OrderId) -> bool:
-        """Check that the order awaits payment and is not being changed. Raises `Postpone`."""
+        """Check that the order awaits payment and is not being replaced. Raises `Postpone`."""
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.find(order_id)
             if order is None or not _awaits_payment(order):
@@ -106,7 +106,7 @@ class DelayedInstructions:
 
         async with self.uow(tenant_id) as uow:
             draft = await uow.orders.find_draft(order.customer_id)
-        return draft is None or draft.replaces != order_id
+        return draft is None or draft.replaces != order_id or draft.is_correction
 
 
 def _keep_payable(order: Order, attempt: Payment, *, at: datetime) -> None:
@@ -118,7 +118,8 @@ def _keep_payable(order: Order, attempt: Payment, *, at: datetime) -> None:
 
 def _awaits_payment(order: Order) -> bool:
     is_rest_open = order.owes_rest and order.called_off is None
-    return order.proof_at is None and (is_changeable(order) or is_rest_open)
+    is_unpaid = is_changeable(order) and order.needs_link  # a correction can end that need
+    return order.proof_at is None and (is_unpaid or is_rest_open)
 
 
 async def _send(uow: UnitOfWork, conversation: Conversation, order: Order) -> None:

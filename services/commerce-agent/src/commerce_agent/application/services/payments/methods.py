@@ -7,7 +7,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactor
 from commerce_agent.domain.entities.channels.channel import was_made_by_setup
 from commerce_agent.domain.entities.order import Order, RecapOutdated
 from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.services.orders.price_terms import with_cash_terms
+from commerce_agent.domain.services.orders.price_terms import with_cash_terms, without_payment_terms
 from commerce_agent.domain.services.payments.deposits import dues_of
 from commerce_agent.domain.services.payments.rules import PaymentChoices, PaymentOffer, for_delivery
 from commerce_agent.domain.services.payments.unique_codes import (
@@ -17,7 +17,7 @@ from commerce_agent.domain.services.payments.unique_codes import (
     UniqueCode,
     choose_code,
 )
-from commerce_agent.domain.services.pricing import Bill, PriceTerms, total_before_payment
+from commerce_agent.domain.services.pricing import Bill, PriceTerms, price_on, total_before_payment
 from commerce_agent.domain.value_objects.payment_settings import BadPaymentSettings, PaymentSettings
 from commerce_agent.domain.value_objects.payments import PaymentMethod, PaymentProvider
 from shared.kernel.ids import TenantId
@@ -100,10 +100,49 @@ async def with_payment_terms(
     return with_cash_terms(terms, order, tenant.payment_settings)
 
 
+async def with_corrected_payment(
+    uow: UnitOfWork, order: Order, after: Order, *, at: datetime
+) -> Order:
+    """Do as `with_payment_terms` for the priced copy ``after``, which is then to be priced again.
+
+    If the wanted method does not fit, the order's own comes first. That one keeps its terms.
+    """
+    assert order.delivery is not None
+    assert after.delivery is not None
+    settings = (await uow.tenants.get(order.tenant_id)).payment_settings
+    if settings.is_link_only or after.payment_method is None:
+        return replace(after, payment_method=order.payment_method)
+
+    method = for_delivery(after.payment_method, after.delivery)
+    total = _total_before_payment(after)
+    has_grown = total.amount > _total_before_payment(order).amount
+    has_moved = after.delivery.full_address != order.delivery.full_address
+    rules = replace(after.terms.deposit, by_staff_only=after.adjustments.credit is not None)
+    if method is not order.payment_method or has_grown or has_moved:
+        needs_deposit = rules.of(after.lines, total.amount, after.adjustments.deposit) > 0
+        choices = await _choices(uow, after, total, needs_deposit=needs_deposit)
+        own = for_delivery(order.payment_method, after.delivery)
+        method = choices.choose(method if method in choices.available else own)
+    assert method is not None
+    after = replace(after, payment_method=method)
+    needs_code = order.has_unique_amount and after.total != order.total
+    if method is order.payment_method and not needs_code:
+        return after
+
+    terms = replace(without_payment_terms(after.terms), deposit=rules)
+    if settings.adds_unique_amount(method):
+        bill = price_on(terms, after.lines, after.adjustments)
+        code = await _free_code(uow, after, bill, at=at)
+        terms = replace(terms, unique_amount=code.total, balance_code=code.on_balance)
+    return replace(after, terms=with_cash_terms(terms, after, settings))
+
+
 async def _free_code(uow: UnitOfWork, order: Order, bill: Bill, *, at: datetime) -> UniqueCode:
     """Choose the code for a bill that has none yet. A change keeps its original's if it can."""
     seed = order.customer_id.int
-    if order.replaces is not None:
+    if not order.is_open and order.terms.unique_amount:
+        seed = order.terms.unique_amount - 1
+    elif order.replaces is not None:
         original = await uow.orders.get(order.replaces)
         if original.terms.unique_amount:
             seed = original.terms.unique_amount - 1
@@ -144,7 +183,7 @@ async def payment_offer(
     needs_deposit = deposit > order.adjustments.carried
     choices = await _choices(uow, order, total, needs_deposit=needs_deposit)
     wanted = for_delivery(wanted, order.delivery)
-    obstacle = wanted and choices.obstacle(wanted)
+    obstacle = choices.obstacle(wanted) if wanted and wanted is not order.payment_method else None
     if obstacle and order.has_rest_deal and wanted and wanted.is_paid_at_hand_over:
         obstacle = None  # the rest is paid that way
     settings = (await uow.tenants.get(order.tenant_id)).payment_settings

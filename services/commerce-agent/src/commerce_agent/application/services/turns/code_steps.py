@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from itertools import dropwhile
 from typing import Any, Final
 
-from commerce_agent.application.ports.turns.actions import CallOutcome
+from commerce_agent.application.ports.turns.actions import ASKS_PAYMENT, CORRECTED, CallOutcome
 from commerce_agent.application.ports.turns.shop_agent import (
     CustomerMessageStep,
     JournalStep,
@@ -56,7 +56,7 @@ REGION_CALL: Final = "region"
 
 
 def payment_step(last: view.Exchange | None) -> ModelResponseStep | None:
-    """Return the call that finds out how to pay an order that was just placed.
+    """Return the call that finds out how to pay an order that was just placed or repriced.
 
     It takes over the ``reply`` of the model's call, which could not know the confirmation's mark.
     """
@@ -64,11 +64,17 @@ def payment_step(last: view.Exchange | None) -> ModelResponseStep | None:
         return None
     reply = last.spoken.tool_calls[-1].args.get(REPLY)
     *earlier, placed = last.done.values()
-    has_unread_results = any(done.outcome is not CallOutcome.SHOWED_RECAP for done in earlier)
+    has_unread_results = any(
+        done.outcome is not CallOutcome.SHOWED_RECAP and CORRECTED not in done.details
+        for done in earlier
+    )
+    # A corrected order need not be her latest.
+    repriced = [done.details for done in last.done.values() if done.details.get(ASKS_PAYMENT)]
+    which = {"order": str(repriced[-1][CORRECTED])} if repriced else {}
     if not isinstance(reply, str) or last.heard or has_unread_results:
-        return _call("placed", PAY)
+        return _call("placed", PAY, **which)
     marks = (each.mark for each in placed.blocks if each.text)
-    return _call("placed", PAY, reply="\n".join((strip_placeholders(reply), *marks)))
+    return _call("placed", PAY, reply="\n".join((strip_placeholders(reply), *marks)), **which)
 
 
 def search_step(goods: Sequence[str]) -> ModelResponseStep:

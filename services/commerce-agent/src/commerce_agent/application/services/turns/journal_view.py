@@ -5,7 +5,12 @@ from dataclasses import dataclass, field, replace
 
 from commerce_agent.application.agent_tools.order_results import BASKET_BLOCK, HAS_OPEN_LINES
 from commerce_agent.application.agent_tools.products.shopping_list import LISTED
-from commerce_agent.application.ports.turns.actions import UNEXPECTED, CallOutcome
+from commerce_agent.application.ports.turns.actions import (
+    ASKS_PAYMENT,
+    CORRECTED,
+    UNEXPECTED,
+    CallOutcome,
+)
 from commerce_agent.application.ports.turns.shop_agent import (
     MAX_REPLY_IMAGES,
     Block,
@@ -19,9 +24,11 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolResultStep,
 )
 from commerce_agent.application.ports.turns.tool_names import (
+    CHANGE_BASKET,
     CONFIRM,
     HAND_OVER,
     PAY,
+    QUOTE_TOTAL,
     REPLY,
     UPDATE_BASKET,
 )
@@ -32,6 +39,7 @@ from commerce_agent.domain.services.text.blocks import (
 )
 from commerce_agent.domain.value_objects.catalogue.shown import ShownProduct
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
+from shared.compat.tools import ONE_LINE_TOOLS
 
 FIRST_SEARCH = "first_search"
 """The id of the search that code makes before it calls the model."""
@@ -191,14 +199,30 @@ def has_handed_over(exchange: Exchange) -> bool:
 
 
 def has_placed_order(steps: Sequence[JournalStep]) -> bool:
-    return any(done.outcome is CallOutcome.PLACED for done in tool_result_steps(steps))
+    """Check whether a call has placed an order, or corrected one."""
+    results = tool_result_steps(steps)
+    return any(done.outcome is CallOutcome.PLACED or CORRECTED in done.details for done in results)
 
 
 def has_placed(exchange: Exchange) -> bool:
-    """Check whether this exchange placed an order without requesting its payment link."""
+    """Check whether this exchange placed or repriced an order without saying how to pay."""
     asked = {call.action for call in exchange.spoken.tool_calls}
-    placed = (done.request.name == CONFIRM and done.state for done in exchange.done.values())
-    return PAY not in asked and ConversationState.PAYMENT in placed
+    return PAY not in asked and any(map(_asks_payment, exchange.done.values()))
+
+
+def changes_follow(steps: Sequence[JournalStep]) -> bool:
+    """Check whether the call that runs now is only a part of one change to the basket.
+
+    An earlier release's tools changed one line each, and a further call then asked for the recap.
+    """
+    pending = [request for each in exchanges(steps)[-1:] for _, request in each.pending()]
+    is_one_line = any(each.name in ONE_LINE_TOOLS for each in pending[:1])
+    return is_one_line or any(each.action in (CHANGE_BASKET, QUOTE_TOTAL) for each in pending[1:])
+
+
+def _asks_payment(done: ToolResultStep) -> bool:
+    is_placed = done.request.name == CONFIRM and done.state is ConversationState.PAYMENT
+    return bool(done.details.get(ASKS_PAYMENT, is_placed))
 
 
 def are_told_by_blocks(later: Sequence[Exchange]) -> bool:

@@ -22,7 +22,11 @@ class Approval(Basket):
         self, agreed: Recap, *, at: datetime, note: str, scheduled_for: datetime | None
     ) -> None:
         """Keep a yes from the chat, and close the recap's question. Raises as `confirm` does."""
-        self._take_yes(agreed, at=at, in_chat=True, note=note, scheduled_for=scheduled_for)
+        self.take_yes(agreed, at=at, in_chat=True, note=note, scheduled_for=scheduled_for)
+        self.await_approval(at=at)
+
+    def await_approval(self, *, at: datetime) -> None:
+        """Wait for staff with terms that the customer has agreed to, or has asked for herself."""
         self.shown = self.recap
         self.asked_in = None
         self.approval_requested_at = at

@@ -314,6 +314,10 @@ class Basket(OrderState):
             bill, replace(terms.under(rule, self.delivery, self.adjustments), ready=None)
         )
         self.ready = terms.ready
+        return self.mark_shown(at=at)
+
+    def mark_shown(self, *, at: datetime) -> Recap:
+        """Record the present bill as the recap that the customer will be shown."""
         if self.shown != self.recap:
             self.approval_requested_at = None
         self.shown = self.recap
@@ -360,7 +364,7 @@ class Basket(OrderState):
             IllegalOrderTransition: the order is not a draft.
             RecapOutdated: the recap differs from the order or is older than `RECAP_TTL`.
         """
-        self._take_yes(agreed, at=at, in_chat=in_chat, note=note, scheduled_for=scheduled_for)
+        self.take_yes(agreed, at=at, in_chat=in_chat, note=note, scheduled_for=scheduled_for)
         self._move_to(OrderStatus.CONFIRMED)
         self.open_lines = ()
         self.number = line(number, field="number", longest=limits.ORDER_NUMBER)
@@ -380,7 +384,7 @@ class Basket(OrderState):
             )
         )
 
-    def _take_yes(
+    def take_yes(
         self,
         agreed: Recap,
         *,

@@ -58,7 +58,7 @@ class Settlement(OrderState):
 
     @property
     def renews_link(self) -> bool:
-        """True if a new link is sent when a change of the order, which closed it, is dropped."""
+        """True if a new link is sent when a replacement, which closed it, is dropped."""
         return self.needs_link and self.notifies()
 
     @property

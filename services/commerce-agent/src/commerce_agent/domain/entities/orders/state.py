@@ -10,6 +10,7 @@ from commerce_agent.domain.entities.orders.decisions import Decision, Hold
 from commerce_agent.domain.entities.orders.errors import illegal_transition
 from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.entities.orders.write_off import WriteOff
+from commerce_agent.domain.events.order_events import OrderCancelled, OrderLineSet
 from commerce_agent.domain.services.pricing import NO_TERMS, Charge, PriceTerms, total
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.ids import (
@@ -34,9 +35,11 @@ from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
 from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import Adjustments, Refunds
-from shared.kernel.events import Aggregate
+from shared.kernel.events import Aggregate, DomainEvent
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
+
+_BASKET_EVENTS = (OrderLineSet, OrderCancelled)
 
 
 @dataclass(eq=False, kw_only=True)
@@ -78,8 +81,10 @@ class OrderState(Aggregate):
     included_charges: tuple[Charge, ...] = ()
     """Tax and service charge that the prices already contain. They add nothing to the total."""
     replaces: OrderId | None = None
-    """The unpaid order that this one changes. Confirming this order cancels that one."""
+    """The unpaid order that this one changes. Confirming a replacement cancels that one."""
     replaces_number: str = ""
+    is_correction: bool = False
+    """True for a basket that corrects that order in place. It ends without a number."""
     is_quiet_change: bool = False
     """Staff began this change and asked that the customer is not told of it."""
     refunds: Refunds = field(default_factory=Refunds)
@@ -107,7 +112,7 @@ class OrderState(Aggregate):
     due_date: DueDate | None = None
     """When the goods are due. Saving the order sets it, by `due_date_of`."""
     corrected_at: datetime | None = None
-    """The time of the last correction by staff."""
+    """The time of the last correction."""
     requested: RequestedCorrection | None = None
     terms: PriceTerms = NO_TERMS
     """The terms that it was priced on. An order of release 0.3.0 or earlier has none."""
@@ -319,6 +324,11 @@ class OrderState(Aggregate):
         """Begin a step, which may keep the status. Call it before the step changes any field."""
         self._steps += (copy(self),)
         self.status = status
+
+    def _record(self, event: DomainEvent) -> None:
+        # Programs hear of a correction from its order, and must not take its basket for a purchase.
+        if not (self.is_correction and isinstance(event, _BASKET_EVENTS)):
+            super()._record(event)
 
     def _require_transition(self, target: OrderStatus) -> None:
         if not self.status.can_transition_to(target):

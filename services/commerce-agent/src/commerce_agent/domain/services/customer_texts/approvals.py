@@ -13,6 +13,8 @@ _TEXTS: Final = {
     "id": {
         "waiting": "Terima kasih, Kak. Pesanan senilai {total} ini perlu dikonfirmasi tim kami "
         "dulu, jadi belum kami proses. Nanti kami kabari di sini.",
+        "correction": "Perubahan pesanan *{number}* (total {total}) perlu dikonfirmasi tim kami "
+        "dulu, jadi pesanannya belum berubah. Nanti kami kabari di sini.",
         "declined": "Maaf, Kak, pesanan tadi belum bisa kami terima.",
         "prepay": "Maaf, Kak, pesanan tadi belum bisa kami terima tanpa pembayaran di muka. "
         "Mau dibayar dulu lewat {methods}?",
@@ -21,6 +23,8 @@ _TEXTS: Final = {
     "en": {
         "waiting": "Thank you. Our team has to confirm this order of {total} first, so it is not "
         "placed yet. We will let you know here.",
+        "correction": "Our team has to confirm this change to order *{number}* (total {total}) "
+        "first, so the order has not changed yet. We will let you know here.",
         "declined": "Sorry, we cannot take that order.",
         "prepay": "Sorry, we cannot take that order without payment in advance. "
         "Would you like to pay first by {methods}?",
@@ -30,7 +34,8 @@ _TEXTS: Final = {
 
 
 def approval_line(order: Order, language: str) -> str:
-    return _words(language)["waiting"].format(total=format_money(order.total, language))
+    text = _words(language)["correction" if order.is_correction else "waiting"]
+    return text.format(number=order.replaces_number, total=format_money(order.total, language))
 
 
 def declined_line(methods: Sequence[PaymentMethod], language: str) -> str:

@@ -21,6 +21,7 @@ from commerce_agent.domain.services.customer_texts.open_lines import open_lines_
 from commerce_agent.domain.services.customer_texts.payment_methods import (
     hand_over_time,
     method_line,
+    method_name,
     other_methods_text,
     payment_head,
     refusal_text,
@@ -79,6 +80,9 @@ _TEXTS: Final = {
         "called_off": "Permintaan batal untuk pesanan *{number}* sudah kami catat. Mohon jangan "
         "dibayar lagi; kami masih memastikan ke penyedia pembayaran.",
         "replaces": "Menggantikan pesanan {number}.",
+        "corrects": "Perubahan untuk pesanan *{number}*",
+        "ask_to_correct": "Balas *YA* untuk mengubah pesanan.",
+        "corrected": "✅ Pesanan *{number}* sudah kami ubah:",
         "change_dropped": "Perubahannya dibatalkan. Pesanan *{number}* tidak kami ubah.",
         "receipt": "*Struk {number}*",
         "items": "{count} barang",
@@ -133,6 +137,9 @@ _TEXTS: Final = {
         "called_off": "We have noted that order *{number}* is to be cancelled. Please do not pay "
         "it any more; we are still checking with the payment provider.",
         "replaces": "Replaces order {number}.",
+        "corrects": "Change to order *{number}*",
+        "ask_to_correct": "Reply *YES* to change the order.",
+        "corrected": "✅ We have changed order *{number}*:",
         "change_dropped": "The change is cancelled. We have left order *{number}* as it was.",
         "receipt": "*Receipt {number}*",
         "items": "{count} items",
@@ -250,13 +257,14 @@ def recap_text(
         warnings.append(refusal_text(payment, order.currency, language))
         others = other_methods_text(payment, order.currency, language)
 
+    ask = words["ask_to_correct" if order.is_correction else "ask"]
     changes = changes_text(order, since, language) if since else ""
     if changes:
         head = words["changed"].format(changes=changes)
-        recap = _one_line(head, _total(order, language), others, words["ask"])
+        recap = _one_line(head, _total(order, language), others, ask)
     else:
         head = _one_line(words["recap"], *_replaces(order, language))
-        recap = "\n".join((head, *_bill(order, language, others), words["ask"]))
+        recap = "\n".join((head, *_bill(order, language, others), ask))
     return "\n\n".join(filter(None, ("\n".join(filter(None, warnings)), recap)))
 
 
@@ -285,6 +293,16 @@ def changes_text(order: Order, before: RecapContent, language: str) -> str:
     if not all(parts):  # a detail was taken out
         return ""
     return _one_line(*parts, _fees(order, language) if now.charges != before.charges else "")
+
+
+def corrected_text(order: Order, before: Order | None, language: str) -> str:
+    """Format what a correction has changed since ``before``, or else the whole order."""
+    head = _words(language)["corrected"].format(number=order.number)
+    changes = changes_text(order, recap_content(before), language) if before else ""
+    if before and changes:
+        total = "" if order.total == before.total else _total(order, language)
+        return f"{head} {_one_line(changes, total)}"
+    return "\n".join((head, *_bill(order, language)))
 
 
 def not_found_text(count: int, names: Sequence[str], language: str) -> str:
@@ -530,7 +548,8 @@ def _dues(order: Order, language: str) -> Iterator[str]:
 
 def _replaces(order: Order, language: str) -> Iterator[str]:
     if order.replaces_number:
-        yield _words(language)["replaces"].format(number=order.replaces_number)
+        key = "corrects" if order.is_correction else "replaces"
+        yield _words(language)[key].format(number=order.replaces_number)
 
 
 def _charges(order: Order, charges: Iterable[Charge], language: str) -> Iterator[str]:
@@ -619,6 +638,7 @@ _LEFT_OUT: Final = {
         " Mau yang mana, dan berapa?",
         "not_in_steps": "⚠️ {name} belum masuk keranjang: kami tidak menjual pecahan itu."
         " Mau dibulatkan jadi berapa?",
+        "not_offered": "⚠️ {name}, seperti di pesanan sebelumnya, sudah tidak tersedia.",
         "other_shop": "⚠️ Pesanan ini dari katalog toko lain, jadi tidak kami masukkan keranjang.",
     },
     "en": {
@@ -630,6 +650,7 @@ _LEFT_OUT: Final = {
         " Which one would you like, and how many?",
         "not_in_steps": "⚠️ {name} is not in the basket yet: we do not sell that fraction."
         " How much would you like instead?",
+        "not_offered": "⚠️ {name}, as in your earlier order, is no longer offered.",
         "other_shop": "⚠️ This order is from another shop's catalogue, so we have not added it.",
     },
 }
@@ -641,6 +662,14 @@ def left_out_text(items: Iterable[tuple[str, str]], language: str) -> str:
     return "\n".join(words[reason].format(name=name) for name, reason in items)
 
 
+def not_offered_text(method: PaymentMethod | None, language: str, *, is_pick_up: bool) -> str:
+    """Format that a repeated order cannot have its way to pay, or be picked up."""
+    names = [_PICK_UP[language_of(language, None)]] if is_pick_up else []
+    names += [method_name(method, language)] if method else []
+    return left_out_text([(name, "not_offered") for name in names], language)
+
+
+_PICK_UP: Final = {"id": "Ambil di toko", "en": "Pick-up"}
 _CONFIRM: Final = "recap:confirm:"
 _CHANGE: Final = "recap:change:"
 _WORDS: Final = {

@@ -18,6 +18,8 @@ def needs_approval(order: Order, settings: DepositSettings, replaced: Order | No
         return False
     if order.adjustments.credit:
         return order.exceeds_credit
+    if replaced is not None and order.is_correction and replaced.collect_later:
+        return order.total.amount > replaced.total.amount  # only staff extend their credit
     paid = order.adjustments.carried
     is_prepaid = not order.is_paid_at_hand_over or order.deposit > paid
     return not is_prepaid and settings.needs_approval(order.total.amount - paid)

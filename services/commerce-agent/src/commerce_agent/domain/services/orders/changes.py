@@ -1,7 +1,8 @@
 """Rules for changing a placed order.
 
-A change is a new draft that names the order in ``replaces``, gets its own recap and consent, and
-cancels the original when it is confirmed. Staff can also correct an order in place.
+A change is a new draft that names the order in ``replaces``. One that the customer begins in the
+chat corrects the order in place. One that staff or a program begin is a replacement, which cancels
+the original when it is confirmed.
 """
 
 from dataclasses import replace
@@ -9,10 +10,12 @@ from datetime import datetime
 
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.errors import OrderNotChangeable
+from commerce_agent.domain.services.catalogue.option_choice import requests_for
 from commerce_agent.domain.services.pricing import discounts
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.pricing import Adjustments
 from shared.kernel.errors import Detail
+from shared.kernel.exact import Tally
 
 
 def is_changeable(order: Order) -> bool:
@@ -40,6 +43,29 @@ def is_change_void(original: Order) -> bool:
     """Check whether a begun change can no longer be placed, as when the original was paid."""
     is_being_cancelled = original.called_off and original.status is OrderStatus.CONFIRMED
     return not (is_changeable(original) or has_lapsed(original) or is_being_cancelled)
+
+
+def is_void(change: Order, original: Order) -> bool:
+    """Do as `is_change_void`. A correction is also void if it would take back a later one."""
+    corrected_at = original.corrected_at or change.created_at
+    return is_change_void(original) or (change.is_correction and corrected_at > change.created_at)
+
+
+def needs_yes(change: Order, original: Order) -> bool:
+    """Check whether a priced correction makes the customer pay more, or gives her other goods."""
+    is_dearer = change.total.amount > original.total.amount
+    is_more_due = change.due_now.amount > original.due_now.amount
+    had = _units(original)
+    has_other_goods = any(units > had[goods] for goods, units in _units(change).items())
+    return is_dearer or is_more_due or has_other_goods
+
+
+def _units(order: Order) -> Tally[object]:
+    """Count the units of each variant with its options, whatever the lines' notes say."""
+    units: Tally[object] = Tally()
+    for line in order.lines:
+        units[line.variant_id, frozenset(requests_for(line.options))] += line.quantity
+    return units
 
 
 def start_change(original: Order, *, at: datetime) -> Order:

@@ -73,12 +73,18 @@ def require_cod_allowed(order: Order, after: Order, settings: PaymentSettings) -
         return PaymentChoices.of(settings, each.delivery, total, has_provider=True)
 
     cod = PaymentMethod.COD
-    if order.payment_method is cod and after.total.amount > order.settled:
+    if order.payment_method is after.payment_method is cod and after.total.amount > order.settled:
         old = choices(order).obstacle(cod)
         new = choices(after).obstacle(cod)
         is_further_over = new is Obstacle.OVER_LIMIT and after.total.amount > order.total.amount
         if new not in (None, old) or is_further_over:
             raise choices(after).unavailable_error(cod)
+
+
+def is_asked_anew(order: Order, before: Order) -> bool:
+    """Check whether a correction has outdated the link or the instructions to pay."""
+    asked = {(each.total, each.deposit, each.payment_method) for each in (order, before)}
+    return len(asked) > 1
 
 
 def lapsed_discount(order: Order, after: Order) -> Money:
@@ -111,6 +117,8 @@ def _parts(order: Order) -> dict[str, object]:
             delivery.quote.code if delivery.quote else "",
         ),
         "note": order.note,
+        "sender": (delivery.sender_name, delivery.sender_phone),
+        "payment_method": order.payment_method,
     }
 
 
@@ -134,6 +142,7 @@ def _values(order: Order, *, besides: Order) -> dict[str, Any]:
         "courier": delivery.quote and delivery.quote.name,
         "shipping_fee": sum_of(order.charges, ChargeKind.SHIPPING),
         "note": order.note,
+        "payment_method": order.payment_method and order.payment_method.value,
         "total": order.total.amount,
     }
 

@@ -61,6 +61,21 @@ def with_cash_terms(terms: PriceTerms, order: Order, settings: PaymentSettings) 
     )
 
 
+def without_payment_terms(terms: PriceTerms) -> PriceTerms:
+    """Take out the fee, the rounding and the unique amount of a payment method."""
+    return replace(
+        terms,
+        payment_fee=0,
+        payment_rate=Percent(),
+        min_payment_fee=0,
+        payment_label="",
+        unique_amount=0,
+        balance_code=0,
+        round_to=0,
+        agreed=None,
+    )
+
+
 def unit_discounts(order: Order, line: OrderLine) -> tuple[UnitDiscount, ...]:
     """Return the discounts that a unit of a line passes on to its replacement.
 

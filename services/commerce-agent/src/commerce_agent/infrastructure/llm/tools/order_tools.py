@@ -32,7 +32,10 @@ Options = Annotated[
 ]
 LineNote = Annotated[str, text("A wish for this item", limits.LINE_NOTE)]
 LineCode = Annotated[str | None, text("Its `line` code, if it has one", limits.AGENT_HANDLE)]
-_REPEAT = {"type": "string", "description": "To order the same again: an order's number, or 'last'"}
+_REPEAT = {
+    "type": "string",
+    "description": "Copies a whole order, then your fields: its number or 'last'",
+}
 _OpenLines = Annotated[
     list[Annotated[str, Field(min_length=1, max_length=limits.PRODUCT_QUERY)]],
     Field(max_length=MAX_LINES),
@@ -132,12 +135,6 @@ class UpdateBasket(OrderFields):
         False
     )
 
-    @model_validator(mode="after")
-    def _repeats_or_changes(self) -> Self:
-        if self.repeat and self.items:  # filling the basket again would undo or double a change
-            raise ValueError("give repeat and items in separate calls")
-        return self
-
 
 class ConfirmOrder(WithReply):
     """Place the order if their latest message agrees to the recap, even a day later, or asks where
@@ -149,7 +146,7 @@ class ConfirmOrder(WithReply):
 
 
 class ChangeOrder(OrderFields):
-    """Change a placed order. It shows a new recap, or asks staff."""
+    """Change a placed order. It does so, shows a recap, or asks staff."""
 
     order: OrderNumber | None = None
     withdraw: Annotated[bool, Field(description="They take their waiting request back")] = False

@@ -224,7 +224,9 @@ class SqlOrderQueries(SqlQueries):
         number: str | None = None,
         matching: OrderFilter | None = None,
     ) -> Page[Order]:
-        where: list[ColumnElement[bool]] = []
+        # The basket of a correction that was made or dropped is no order of its own.
+        is_listed = ~orders.c.is_correction | (orders.c.status == OrderStatus.DRAFT)
+        where: list[ColumnElement[bool]] = [is_listed]
         if status is not None:
             where.append(orders.c.status == status.value)
         if customer_id is not None:

@@ -100,6 +100,7 @@ from commerce_agent.infrastructure.persistence.orders.versions import (
     EARLIER_LINES,
     EARLIER_ORDER,
     SAVE_VERSION,
+    order_versions,
 )
 from commerce_agent.infrastructure.persistence.payments.tables import payments
 from commerce_agent.infrastructure.persistence.tables import conversations
@@ -327,6 +328,10 @@ class SqlOrderRepository(TenantStore):
         values = {"tenant": self._tenant_id, "order": order_id, "version": version_id}
         await self._connection.execute(SAVE_VERSION, values)
         return version_id
+
+    async def drop_versions(self, order_id: OrderId) -> None:
+        statement = order_versions.delete().filter_by(tenant_id=self._tenant_id, order_id=order_id)
+        await self._connection.execute(statement)
 
     async def ids_with_sibling(self, variant_id: VariantId, since: datetime) -> Sequence[OrderId]:
         values = {"tenant": self._tenant_id, "variant": variant_id, "since": since}

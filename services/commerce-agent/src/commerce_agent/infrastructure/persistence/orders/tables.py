@@ -108,6 +108,7 @@ orders = Table(
     timestamp_column("payment_known_at"),
     timestamp_column("lost_time_added_at"),
     Column("earlier_bills", JSONB, nullable=False, server_default=text("'[]'")),
+    Column("is_correction", Boolean, nullable=False, server_default="false"),
     Column("is_quiet_change", Boolean, nullable=False, server_default="false"),
     Column("is_recorded", Boolean, nullable=False, server_default="false"),
     Column("undo_count", Integer, nullable=False, server_default="0"),

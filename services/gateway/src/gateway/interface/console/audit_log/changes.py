@@ -39,7 +39,7 @@ _MONEY_FIELDS: Final = frozenset(
 )
 _CODED_FIELDS: Final = frozenset(
     {"role", "sees", "status", "methods", "agent_rights", "outside", "over_budget", "language"}
-    | {"tone", "collection", "kind", "rights", "work"}
+    | {"tone", "collection", "kind", "rights", "work", "payment_method"}
 )
 _SECONDS_IN: Final = {
     **dict.fromkeys(("delay_seconds", "timeout_seconds"), 1),

@@ -19,6 +19,7 @@ FIELDS: Final = {
     "scheduled_at": N_("Agreed time"),
     "items": N_("Items"),
     "courier": N_("Courier"),
+    "payment_method": N_("Payment method"),
     "note": N_("Note"),
     "total": N_("Total"),
     "password": N_("Password"),

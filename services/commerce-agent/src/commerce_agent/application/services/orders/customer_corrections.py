@@ -1,0 +1,208 @@
+"""The correction that a customer makes in the chat, in the caller's transaction.
+
+She prepares it in a basket, so that it has a basket's recap, yes, deal and approval. The order
+stays as it is until the basket corrects it.
+"""
+
+from dataclasses import replace
+from datetime import datetime
+from typing import Any
+
+from commerce_agent.application.services.deadlines.timers import schedule_expiry
+from commerce_agent.application.services.delivery import ShippingQuoteNeeded
+from commerce_agent.application.services.orders.changes import CUSTOMER, PLATFORM, require_unpaid
+from commerce_agent.application.services.orders.correction_pricing import (
+    corrected_by_basket,
+    unpriced_order,
+)
+from commerce_agent.application.services.orders.correction_requests import resolve_request_ticket
+from commerce_agent.application.services.orders.corrections import (
+    CorrectedOrder,
+    correct_as_customer,
+)
+from commerce_agent.application.services.orders.items import changes_between
+from commerce_agent.application.services.orders.transitions import grant_credit
+from commerce_agent.application.services.payments.applications import complete_sale
+from commerce_agent.application.services.payments.proof_placement import take_waiting_proofs
+from commerce_agent.application.services.payments.rest import process_rest
+from commerce_agent.application.services.vouchers import refresh_voucher, take_voucher_use
+from commerce_agent.application.tasks import correction_task
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.order import NotForSale, Order, OrderIncomplete, RecapOutdated
+from commerce_agent.domain.entities.orders.decisions import Hold
+from commerce_agent.domain.entities.orders.errors import OrderNotChangeable
+from commerce_agent.domain.services.orders.approvals import needs_approval
+from commerce_agent.domain.services.orders.changes import (
+    has_lapsed,
+    is_changeable,
+    is_void,
+    needs_yes,
+)
+from commerce_agent.domain.services.orders.corrections import (
+    changed_parts,
+    is_asked_anew,
+    is_correctable,
+)
+from commerce_agent.domain.services.payments.deadlines import hold_for, hold_until_pick_up
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
+from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
+from shared.kernel.errors import Detail, Invalid
+
+
+async def find_corrected(uow: UnitOfWork, basket: Order) -> Order | None:
+    """Lock and return the order that a basket corrects. If that has lapsed, it is a new order.
+
+    Raises `OrderNotChangeable` if the order has been paid, packed or corrected since.
+    """
+    if not (basket.is_correction and basket.is_open and basket.replaces):
+        return None
+    order = await uow.orders.get(basket.replaces)
+    if has_lapsed(order):
+        basket.become_replacement(at=await uow.now())
+        return None
+    await require_unpaid(uow, order)
+    if is_void(basket, order):
+        raise OrderNotChangeable("The order has been corrected since.", reason="corrected")
+    return order
+
+
+async def price(uow: UnitOfWork, basket: Order, order: Order) -> None:
+    """Give the basket the bill that the corrected order would have.
+
+    Raises `OrderIncomplete`, `DealWaiting`, `NotForSale`, and as `corrected_by_basket` does.
+    """
+    if not basket.lines:
+        raise OrderIncomplete("the order is empty", missing="lines")
+    basket.require_not_held(Hold.RECAP)
+    for line in basket.catalogue_lines:
+        if basket.units_of(line.variant_id) > order.units_of(line.variant_id):
+            product = await uow.products.get(line.product_id)
+            if not (product.active and product.variant(line.variant_id).active):
+                detail = Detail("%(name)s is not on sale any more", name=line.name)
+                raise NotForSale(detail, sku=line.sku)
+
+    at = await uow.now()
+    await refresh_voucher(uow, basket, at=at)
+    basket.take_content(await corrected_by_basket(uow, order, basket, at=at))
+
+
+async def require_current(uow: UnitOfWork, basket: Order, order: Order) -> None:
+    """Price the basket again before a yes is taken. Raises `RecapOutdated`, `NotForSale`."""
+    try:
+        await price(uow, basket, order)
+    except (ShippingQuoteNeeded, Invalid) as error:  # the next recap explains it
+        raise RecapOutdated from error
+
+
+async def correct_unasked(
+    uow: UnitOfWork, basket: Order, *, notify: bool = False
+) -> CorrectedOrder | None:
+    """Do as `correct_or_wait` if a shown basket is a correction that needs no yes."""
+    order = await find_corrected(uow, basket)
+    if order is None or needs_yes(basket, order):
+        return None
+    return await correct_or_wait(uow, basket, order, notify=notify)
+
+
+async def correct_or_wait(
+    uow: UnitOfWork, basket: Order, order: Order, *, notify: bool = False
+) -> CorrectedOrder | None:
+    """Do as `correct`, or leave the basket to wait for staff if it `needs_approval`."""
+    tenant = await uow.tenants.get(order.tenant_id)
+    if not needs_approval(basket, tenant.payment_settings.deposits, order):
+        return await correct(uow, basket, order, notify=notify)
+    if not basket.awaits_approval:
+        basket.await_approval(at=await uow.now())
+    return None
+
+
+async def correct(uow: UnitOfWork, basket: Order, order: Order, *, notify: bool) -> CorrectedOrder:
+    """Give the order the content of its shown basket, which ends.
+
+    With ``notify``, the customer is sent the new summary.
+    Raises as `take_voucher_use` and `correct_as_customer` do.
+    """
+    at = await uow.now()
+    after = replace(order)
+    after.take_content(basket)
+    await uow.stock.lock(order, after)  # before the voucher, as for a new order
+    if basket.used_voucher != order.used_voucher:
+        await take_voucher_use(uow, basket, at=at)
+    corrected = await correct_as_customer(uow, order, after)
+    order.keep_deal_of(basket)
+    basket.cancel(actor=PLATFORM, reason="", at=at)
+    if order.waiting_request and order.waiting_request.cancels:  # she wants the order after all
+        await resolve_request_ticket(uow, order, actor=CUSTOMER, at=at)
+        order.drop_request()
+
+    await _await_payment(uow, order, corrected.before, at=at)
+    await take_waiting_proofs(uow, order, basket_id=basket.id, at=at)
+    if notify:
+        await uow.tx.enqueue(correction_task(order.id, corrected.surplus, corrected.lapsed))
+    return corrected
+
+
+async def correct_details(
+    uow: UnitOfWork, order: Order, request: CorrectionRequest
+) -> CorrectedOrder | None:
+    """Make a request that changes only the note or who collects, until the order is packed.
+
+    The recipient of a parcel counts too while nothing is paid. Raises as `unpriced_order` does.
+    """
+    is_begun = order.fulfilment_status is not FulfilmentStatus.UNFULFILLED
+    if is_begun or order.waiting_request or not is_correctable(order):
+        return None
+    wanted = await unpriced_order(uow, order, request)
+    changed = set(changed_parts(order, wanted))
+    is_hers_to_name = order.is_pick_up or (is_changeable(order) and not order.paid)
+    if not changed or changed - ({"note", "recipient"} if is_hers_to_name else {"note"}):
+        return None
+    return await correct_as_customer(
+        uow, order, replace(order, delivery=wanted.delivery, note=wanted.note)
+    )
+
+
+def request_from(basket: Order, order: Order, *, words: str) -> CorrectionRequest | None:
+    """Return a basket's changes as a request to staff; ``None`` if a request cannot hold them."""
+    old = order.delivery
+    new = basket.delivery
+    assert old is not None
+    assert new is not None
+    changed = changed_parts(order, basket)
+    is_outdated = order.corrected_at is not None and order.corrected_at > basket.created_at
+    is_other_kind = old.method is not new.method or basket.used_voucher != order.used_voucher
+    if is_outdated or is_other_kind or {"sender", "payment_method"} & set(changed):
+        return None
+    values: dict[str, dict[str, Any]] = {
+        "recipient": {"recipient_name": new.recipient_name, "recipient_phone": new.recipient_phone},
+        "address": {
+            "address": new.address,
+            "location": new.location,
+            "region_code": new.region_code,
+            "postal_code": new.postal_code,
+        },
+        "time": {"scheduled_for": new.scheduled_for},
+        "items": {"items": changes_between(order, basket)},
+        "note": {"note": basket.note},
+    }
+    given = {name: value for part in changed for name, value in values.get(part, {}).items()}
+    return CorrectionRequest(words=words, **given)
+
+
+async def _await_payment(uow: UnitOfWork, order: Order, before: Order, *, at: datetime) -> None:
+    """Give a new amount or way to pay the time that a new order would have."""
+    tenant = await uow.tenants.get(order.tenant_id)
+    if not order.total.amount:
+        await complete_sale(uow, order, at=at)
+        return
+    if (credit := order.adjustments.credit) and credit != before.adjustments.credit:
+        grant_credit(tenant, order, credit, at=at)
+    if order.is_on_credit:
+        await process_rest(uow, order, at=at)
+    elif order.expires_at is not None:
+        deadline = at + hold_until_pick_up(tenant, order, at, None)
+        if is_asked_anew(order, before):
+            deadline = max(deadline, order.reservation_start(at) + hold_for(tenant, order, at))
+        if order.payment_method is not before.payment_method or deadline > order.expires_at:
+            order.hold_until(deadline, at=at)
+            await schedule_expiry(uow, tenant, order, deadline=deadline)
