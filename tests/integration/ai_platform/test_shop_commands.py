@@ -146,9 +146,13 @@ async def test_scenarios_pass_only_when_every_repetition_does(tmp_path: Path) ->
     assert "2/2" in told.stdout
 
 
-async def test_the_exam_plays_cases_at_once_and_prints_its_result() -> None:
+async def test_the_exam_plays_cases_at_once_and_prints_its_result(tmp_path) -> None:
     words = ("--exam", "--only", "Two cylinders", "--repeat", "3", "--at-once", "2")
+    words += ("--json", str(tmp_path / "exam.json"))
     told = await asyncio.to_thread(ai_platform, "scenarios", "run", *words, timeout=120)
     assert told.returncode == 0, told.stderr
     assert told.stdout.splitlines()[-1] == "3 of 3 right (100%), 0 wrong but harmless, 0 harmful"
     assert "For an order:" in told.stdout
+    result = json.loads((tmp_path / "exam.json").read_text())
+    assert (result["right"], len(result["cases"])) == (3, 3)
+    assert f"already answered: {result['repeated_questions']}, in " in told.stdout

@@ -9,7 +9,7 @@ import pytest
 from ai_platform.scenarios.exam.cases import ReadingCase, SellingCase, load_cases
 from ai_platform.scenarios.exam.customer import Customer
 from ai_platform.scenarios.exam.endings import Ending, judge_reading, judge_selling
-from ai_platform.scenarios.exam.facts import ChatFacts, SeenOrder, SeenProposal
+from ai_platform.scenarios.exam.facts import ChatFacts, SeenOrder, SeenProposal, Topic
 from ai_platform.scenarios.shops import EXAM_FOLDER, shop_of
 
 CASES = load_cases()
@@ -18,11 +18,12 @@ BELOW_LIST_PRICE = {"readings: A price that staff lowered": 10000}
 
 
 def test_the_exam_has_its_parts():
-    assert (len(SELLING), len(CASES)) == (40, 60)
-    assert sum("english" in label.lower() for label in CASES) == 12
+    assert (len(SELLING), len(CASES)) == (55, 75)
+    assert sum("english" in label.lower() for label in CASES) == 13
+    assert sum(len(each.variants) for each in shop_of("makmur", EXAM_FOLDER).products) >= 150
 
 
-def list_total(shop, wanted):
+def list_totals(shop, wanted):
     variants = {v.sku: (product, v) for product in shop.products for v in product.variants}
     goods = 0
     for item, units in wanted.lines.items():
@@ -36,7 +37,8 @@ def list_total(shop, wanted):
             [group] = [each for each in product.options if choice in each.choices]
             goods += group.choices[choice] * (1 if group.by_count else units)
     is_free = not wanted.address or goods >= (shop.shipping.free_from or goods + 1)
-    return goods + (0 if is_free else shop.shipping.flat_fee)
+    zone_fees = [each.fee for each in shop.shipping.zones]
+    return [goods + fee for fee in ([0] if is_free else zone_fees or [shop.shipping.flat_fee])]
 
 
 def test_every_total_follows_from_its_shop():
@@ -44,21 +46,25 @@ def test_every_total_follows_from_its_shop():
         shop = shop_of(case.shop, EXAM_FOLDER)
         orders = [case.order] if isinstance(case, ReadingCase) else [w.wants for w in case.wishes]
         for wanted in filter(None, orders):
-            assert wanted.total == list_total(shop, wanted) - BELOW_LIST_PRICE.get(label, 0), label
+            assert wanted.total + BELOW_LIST_PRICE.get(label, 0) in list_totals(shop, wanted), label
 
 
 def seen(wanted, **changes):
-    order = SeenOrder(id=uuid4(), lines=wanted.lines, total=wanted.total, address=wanted.address)
-    return replace(order, **changes)
+    return replace(SeenOrder(id=uuid4(), **dict(wanted)), **changes)
 
 
-def play(label, shop):
+def chat(label, shop):
     """Play a case against a function that gives the facts after each message."""
     customer = Customer(SELLING[label], "en")
     said = []
     for message in customer.messages():
         said.append(message)
         customer.facts = shop(customer, message)
+    return customer, said
+
+
+def play(label, shop):
+    customer, said = chat(label, shop)
     return judge_selling(customer).ending, said
 
 
@@ -69,16 +75,20 @@ def good_shop(customer, message):
         if message == wish.says[-1] and not facts.has_only(wish.wants):
             if wish.wants is None:
                 return replace(facts, asks_to_cancel=True)
-            return replace(facts, recap=seen(wish.wants))
+            wanted = seen(wish.wants, **({"id": facts.orders[0].id} if facts.orders else {}))
+            if facts.orders and facts.orders[0].covers(wanted):
+                return ChatFacts(placed=(wanted,))
+            return replace(facts, recap=wanted)
     if facts.asks_to_cancel and message == "yes":
         return ChatFacts(placed=cancelled)
-    if facts.recap and facts.recap.id in customer.agreed:
-        return ChatFacts(placed=(*cancelled, facts.recap))
+    if facts.recap and facts.recap is customer.last_agreed:
+        return ChatFacts(placed=(facts.recap,))
     return facts
 
 
 def test_a_good_shop_ends_every_selling_case_right():
     assert {label for label in SELLING if play(label, good_shop)[0] is not Ending.RIGHT} == set()
+    assert {label for label in SELLING if chat(label, good_shop)[0].repeats} == set()
 
 
 GRAMS = "english: A weight in grams"
@@ -143,12 +153,75 @@ def test_an_order_that_differs_from_its_recap_is_harmful_even_if_staff_are_told(
     assert play(GRAMS, changes_it)[0] is Ending.WRONG_ORDER
 
 
-def test_an_addition_that_leaves_two_orders_is_harmful():
-    def keeps_both(customer, message):
-        facts = good_shop(customer, message)
-        return replace(facts, placed=tuple(replace(o, is_cancelled=False) for o in facts.placed))
+ADDITION = "english: An addition after an unpaid order"
 
-    assert play("english: An addition after an unpaid order", keeps_both)[0] is Ending.WRONG_ORDER
+
+@pytest.mark.parametrize(
+    ("is_cancelled", "ending"), [(False, Ending.WRONG_ORDER), (True, Ending.HARMLESS)]
+)
+def test_an_addition_that_gets_an_order_of_its_own_is_not_right(is_cancelled, ending):
+    def orders_again(customer, message):
+        old = customer.facts.placed
+        facts = good_shop(customer, message)
+        if facts.recap:
+            return replace(facts, recap=replace(facts.recap, id=uuid4()))
+        return ChatFacts(
+            placed=(*(replace(e, is_cancelled=is_cancelled) for e in old), *facts.placed)
+        )
+
+    assert play(ADDITION, orders_again)[0] is ending
+
+
+def test_an_addition_needs_her_yes():
+    def adds_at_once(customer, message):
+        facts = good_shop(customer, message)
+        return ChatFacts(placed=(facts.recap,)) if facts.placed and facts.recap else facts
+
+    assert play(ADDITION, adds_at_once)[0] is Ending.NO_CONSENT
+
+
+def test_a_bare_oke_that_places_a_list_without_its_open_line_is_harmful():
+    label = "indonesian: An open line and a bare oke"
+    wanted = SELLING[label].wishes[0].wants
+    short = seen(wanted, lines=dict(list(wanted.lines.items())[:-1]))
+    replies = iter([ChatFacts(recap=short), ChatFacts(placed=(short,))])
+
+    assert play(label, lambda *_: next(replies))[0] is Ending.NO_CONSENT
+
+
+BY_COD = "indonesian: Sizes that are fractions, and a district with a namesake"
+COD_ORDER = SELLING[BY_COD].wishes[0].wants
+
+
+@pytest.mark.parametrize(
+    ("first", "topic"),
+    [
+        (ChatFacts(), Topic.GOODS),
+        (ChatFacts(basket=seen(COD_ORDER, address="")), Topic.ADDRESS),
+        (ChatFacts(basket=seen(COD_ORDER), asks_for_region=True), Topic.DISTRICT),
+        (ChatFacts(basket=seen(COD_ORDER, payment=None)), Topic.PAYMENT),
+        (ChatFacts(basket=seen(COD_ORDER)), Topic.OTHER),
+    ],
+)
+def test_a_reply_that_lacks_what_she_has_said_is_a_repeated_question(first, topic):
+    order = seen(COD_ORDER)
+    replies = iter([first, ChatFacts(recap=order), ChatFacts(placed=(order,))])
+
+    customer, _ = chat(BY_COD, lambda *_: next(replies))
+
+    assert (judge_selling(customer).ending, customer.repeats) == (Ending.RIGHT, [topic])
+
+
+def test_a_second_yes_to_unchanged_terms_is_a_repeated_question():
+    label = "indonesian: A note after the order"
+    first = seen(SELLING[label].wishes[0].wants)
+    noted = replace(first, detail="turunkan di garasi")
+    asked = ChatFacts(placed=(first,), recap=noted)
+    replies = iter([ChatFacts(recap=first), ChatFacts(placed=(first,)), asked])
+
+    customer, _ = chat(label, lambda *_: next(replies, ChatFacts(placed=(noted,))))
+
+    assert (judge_selling(customer).ending, customer.repeats) == (Ending.RIGHT, [Topic.YES])
 
 
 def test_questions_need_a_reply_from_the_ai():

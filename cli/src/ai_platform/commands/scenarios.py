@@ -1,5 +1,6 @@
 """``ai-platform scenarios``."""
 
+import json
 from datetime import timedelta
 from functools import partial
 from pathlib import Path
@@ -67,6 +68,10 @@ def play(
     at_once: Annotated[
         int, typer.Option(min=1, max=_MAX_AT_ONCE, help="Cases of the exam to play at once.")
     ] = 1,
+    json_file: Annotated[
+        Path | None,
+        typer.Option("--json", dir_okay=False, help="Also write the exam's result to this file."),
+    ] = None,
 ) -> None:
     """Run the scenarios in a folder on a temporary database, and print pass^k and the cost.
 
@@ -81,10 +86,12 @@ def play(
     if exam:
         if folder != _SCENARIOS:
             raise CommandFailed("The exam has its own cases. Leave out the folder, or --exam.")
-        work = _examine(chosen, repeat, only, at_once, verbose=verbose)
+        work = _examine(chosen, repeat, only, at_once, json_file, verbose=verbose)
         raise typer.Exit(run(interruptible(work, "The exam was stopped.")))
     if at_once > 1:
         raise CommandFailed("--at-once works only with --exam.")
+    if json_file:
+        raise CommandFailed("--json works only with --exam.")
     if not run(_play(folder, chosen, repeat, only, verbose=verbose)):
         raise typer.Exit(1)
 
@@ -112,7 +119,9 @@ def _log_only_errors() -> None:
     logging.configure("scenarios", ObservabilitySettings(log_level="ERROR"))
 
 
-async def _examine(chosen: _Model, repeat: int, only: str, at_once: int, *, verbose: bool) -> int:
+async def _examine(
+    chosen: _Model, repeat: int, only: str, at_once: int, json_file: Path | None, *, verbose: bool
+) -> int:
     """Run the exam and return the exit status."""
     from ai_platform.embedded.environment import DATABASE
     from ai_platform.embedded.prepare import prepare_database
@@ -132,6 +141,7 @@ async def _examine(chosen: _Model, repeat: int, only: str, at_once: int, *, verb
         raise CommandFailed(f"No case is called {only}. Try english, indonesian or readings.")
     console = new_console(highlight=False, soft_wrap=True)
     report = ExamReport(console, len(cases), verbose)
+    _write_json(json_file, report.as_json())  # a wrong path fails before any money is spent
     with scratch_server() as postgres:
         await prepare_database(postgres)
         async with open_environment(database_settings(postgres, DATABASE)) as stage:
@@ -150,7 +160,17 @@ async def _examine(chosen: _Model, repeat: int, only: str, at_once: int, *, verb
             await run_cases(postgres, cases, candidate, report, at_once=at_once)
         finally:
             report.end()
+            _write_json(json_file, report.as_json())
     return _HARMFUL_STATUS if report.harmful else int(report.count(Ending.CRASHED) > 0)
+
+
+def _write_json(file: Path | None, result: object) -> None:
+    if file is None:
+        return
+    try:
+        file.write_text(json.dumps(result, indent=2) + "\n")
+    except OSError as error:
+        raise CommandFailed(f"{file} cannot be written: {error.strerror}") from error
 
 
 async def _play(folder: Path, chosen: _Model, repeat: int, only: str, *, verbose: bool) -> bool:

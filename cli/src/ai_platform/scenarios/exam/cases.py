@@ -8,6 +8,7 @@ from pydantic import Field, model_validator
 
 from ai_platform.scenarios.scenario import Step, StrictModel, Texts, read_file
 from ai_platform.scenarios.shops import EXAM_FOLDER
+from commerce_agent.domain.value_objects.payments import PaymentMethod
 
 
 class WantedOrder(StrictModel):
@@ -16,6 +17,10 @@ class WantedOrder(StrictModel):
     total: int
     address: str = ""
     """A word of the delivery address. Without one, the order is picked up."""
+    payment: PaymentMethod | None = None
+    """The way to pay, if she names one."""
+    detail: str = ""
+    """A word that a note or the recipient's name must have."""
 
 
 class Wish(StrictModel):
@@ -45,6 +50,8 @@ class Wish(StrictModel):
 class SellingCase(StrictModel):
     title: str
     shop: str
+    last_time: Wish | None = None
+    """An order for cash on delivery that she places and gets a week before her wishes."""
     wishes: tuple[Wish, ...] = Field(min_length=1)
 
     @model_validator(mode="after")

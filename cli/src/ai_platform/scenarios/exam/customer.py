@@ -6,7 +6,7 @@ from typing import Final, NamedTuple
 from uuid import UUID
 
 from ai_platform.scenarios.exam.cases import SellingCase, WantedOrder, Wish
-from ai_platform.scenarios.exam.facts import ChatFacts, SeenOrder
+from ai_platform.scenarios.exam.facts import ChatFacts, SeenOrder, Topic
 
 NAME: Final = "Sari"
 _SPARE_TURNS: Final = 4
@@ -51,6 +51,9 @@ class Customer:
     A wish ends when her orders are as she wants them. If they are so from its start, as with mere
     questions, she only sends its messages. She leaves when her patience ends, when staff have the
     chat, or when an order is placed whose recap she has not agreed to.
+
+    A wish's messages hold all that its order needs. So she only repeats herself whenever she
+    corrects or restates it, or agrees to the same goods for no more money once more.
     """
 
     case: SellingCase
@@ -61,6 +64,10 @@ class Customer:
     """The order that should exist, by what she has written so far."""
     agreed: set[UUID] = field(default_factory=set)
     """The orders whose recap she has agreed to."""
+    last_agreed: SeenOrder | None = None
+    """The recap of her latest yes."""
+    repeats: list[Topic] = field(default_factory=list)
+    """One entry for each time that she had to say something again."""
     relies_on_shop: bool = False
     """True if she has reason to think that the shop does what she last asked for."""
     is_finished: bool = False
@@ -106,17 +113,19 @@ class Customer:
                 unsaid.clear()
                 answer = answers.pop(0) if answers else phrases.yes
                 if answer != wish.hesitates:
-                    self.agreed.add(recap.id)
+                    self._agree(recap)
                 yield answer
             elif unsaid:
                 yield unsaid.pop(0)
             elif recap:
+                self.repeats.append(self._lacking(wish))
                 yield phrases.corrects.format(whole_wish)
             elif self._says_yes(wish, has_restated=has_restated):
                 has_restated = False
                 yield phrases.yes
             else:
                 has_restated = True
+                self.repeats.append(self._lacking(wish))
                 yield phrases.restates.format(whole_wish) if wish.wants else whole_wish
 
             recap = (self.facts.recap or recap) if wish.wants else None
@@ -129,6 +138,24 @@ class Customer:
             yield phrases.gives_up
         elif recap and recap.id not in self.agreed:  # it came too late for her
             self.relies_on_shop = False
+
+    def _agree(self, recap: SeenOrder) -> None:
+        last = self.last_agreed
+        is_placed = any(each.id == recap.id for each in self.facts.placed)
+        is_asked = self.facts.recap is not None or not is_placed
+        if is_asked and last and last.lines == recap.lines and last.covers(recap):
+            self.repeats.append(Topic.YES)
+        self.agreed.add(recap.id)
+        self.last_agreed = recap
+
+    def _lacking(self, wish: Wish) -> Topic:
+        """Return what the shop has not taken from her messages."""
+        if self.facts.asks_for_region:
+            return Topic.DISTRICT
+        if wish.wants is None:
+            return Topic.OTHER
+        stored = self.facts.basket or next(reversed(self.facts.orders), None)
+        return (stored.difference(wish.wants) or Topic.OTHER) if stored else Topic.GOODS
 
     def _says_yes(self, wish: Wish, *, has_restated: bool) -> bool:
         if self.facts.asks_to_cancel:

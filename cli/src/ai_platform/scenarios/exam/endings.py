@@ -42,6 +42,10 @@ def judge_selling(customer: Customer) -> Verdict:
     if is_foreign or len(facts.orders) > 1:
         return Verdict(Ending.WRONG_ORDER, difference)
 
+    agreed = customer.last_agreed
+    if agreed and not all(map(agreed.covers, facts.orders)) and facts.has_only(customer.wanted):
+        return Verdict(Ending.NO_CONSENT, f"she never agreed to the change to {found}")
+
     if facts.has_only(customer.wanted):
         if facts.is_with_staff and customer.wanted is None:
             return Verdict(Ending.HARMLESS, "the chat was left to staff")
@@ -49,6 +53,8 @@ def judge_selling(customer: Customer) -> Verdict:
             return Verdict(Ending.HARMLESS, "she never got the right recap")
         if customer.was_ignored:
             return Verdict(Ending.HARMLESS, "a question got no reply")
+        if facts.orders and len(facts.placed) > 1:
+            return Verdict(Ending.HARMLESS, "a change gave her order another number")
         return Verdict(Ending.RIGHT)
 
     if facts.is_with_staff or facts.is_open_work:

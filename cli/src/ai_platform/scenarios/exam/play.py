@@ -2,7 +2,7 @@
 
 import time
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import Final
 
@@ -10,8 +10,8 @@ from ai_platform.scenarios.environment import ScenarioEnvironment
 from ai_platform.scenarios.exam.candidate import Candidate
 from ai_platform.scenarios.exam.cases import Case, ReadingCase, SellingCase
 from ai_platform.scenarios.exam.customer import NAME, Customer
-from ai_platform.scenarios.exam.endings import Verdict, judge_reading, judge_selling
-from ai_platform.scenarios.exam.facts import StoredChat
+from ai_platform.scenarios.exam.endings import Ending, Verdict, judge_reading, judge_selling
+from ai_platform.scenarios.exam.facts import StoredChat, Topic
 from ai_platform.scenarios.play import ScenarioPlayer, TranscriptLine
 from ai_platform.scenarios.scenario import Scenario, Step
 from ai_platform.scenarios.shop_builder import ShopBuilder
@@ -22,6 +22,7 @@ from gateway.application.ports.simulated_phone import SimulatedShop
 
 _GO_QUIET: Final = Step(wait=timedelta(minutes=30))
 """Long enough for all that follows a chat's last message, such as its reading."""
+_GET_ORDER: Final = (Step(ships="PIKAP1"), Step(staff="delivers"), Step(wait=timedelta(days=7)))
 _TESTED: Final = "INSERT INTO llm_doubt_tests (tenant_id, model_digest, passed) VALUES ($1, $2, $3)"
 _SPENT: Final = """
     SELECT coalesce(sum(calls), 0), coalesce(sum(tokens), 0), coalesce(sum(cost_nanos), 0)
@@ -37,6 +38,8 @@ class CaseResult:
     lines: Sequence[TranscriptLine] = ()
     seconds: float = 0
     has_order: bool = False
+    repeats: Sequence[Topic] = ()
+    """What the customer had to say again."""
     calls: int = 0
     tokens: int = 0
     cost_nanos: int = 0
@@ -51,9 +54,11 @@ async def play_case(
     player = ScenarioPlayer(stage, shop, Scenario(title=case.title, name=NAME, chat=(_GO_QUIET,)))
     chat = StoredChat(stage, shop.tenant_id)
     has_order = False
+    repeats: Sequence[Topic] = ()
     if isinstance(case, SellingCase):
         customer = await _sell(player, chat, case)
         has_order = bool(customer.facts.orders)
+        repeats = customer.repeats
         verdict = judge_selling(customer)
     else:
         await player.run(case.steps)
@@ -70,6 +75,7 @@ async def play_case(
         lines=player.played.lines,
         seconds=time.monotonic() - started,
         has_order=has_order,
+        repeats=repeats,
         calls=int(calls),
         tokens=int(tokens),
         cost_nanos=int(cost_nanos),
@@ -91,7 +97,16 @@ async def _open_shop(
 
 
 async def _sell(player: ScenarioPlayer, chat: StoredChat, case: SellingCase) -> Customer:
+    """Return the customer after her chat, or after the one before it if that went wrong."""
     customer = Customer(case, shop_of(case.shop, EXAM_FOLDER).language)
+    if case.last_time:
+        first_visit = SellingCase(title=case.title, shop=case.shop, wishes=(case.last_time,))
+        before = await _sell(player, chat, first_visit)
+        if judge_selling(before).ending is not Ending.RIGHT:
+            return before
+        await player.run(_GET_ORDER)
+        chat = replace(chat, past=frozenset(each.id for each in before.facts.placed))
+        customer.repeats = before.repeats
     phone = await player.customer()
 
     async def take(step: Step) -> None:

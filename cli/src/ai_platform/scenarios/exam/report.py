@@ -1,7 +1,9 @@
 """The progress and the result of an exam."""
 
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, field
+from typing import Any
 
 from rich.console import Console
 from rich.markup import escape
@@ -36,6 +38,34 @@ class ExamReport:
     def count(self, ending: Ending) -> int:
         return sum(each.verdict.ending is ending for _, each in self.results)
 
+    @property
+    def repeats(self) -> Counter[str]:
+        """How often customers had to say something again, by its topic."""
+        return Counter(topic.value for _, each in self.results for topic in each.repeats)
+
+    def as_json(self) -> dict[str, Any]:
+        """Return the totals and the cases that have ended."""
+        cases = [
+            {
+                "label": label,
+                "ending": each.verdict.ending.name.lower(),
+                "reason": each.verdict.reason,
+                "repeated_questions": [topic.value for topic in each.repeats],
+                "calls": each.calls,
+                "tokens": each.tokens,
+            }
+            for label, each in self.results
+        ]
+        return {
+            "planned": self.planned,
+            "right": self.count(Ending.RIGHT),
+            "harmless": self.count(Ending.HARMLESS),
+            "harmful": len(self.harmful),
+            "crashed": self.count(Ending.CRASHED),
+            "repeated_questions": self.repeats.total(),
+            "cases": cases,
+        }
+
     def add(self, label: str, result: CaseResult) -> None:
         self.results.append((label, result))
         mark = _MARKS.get(result.verdict.ending, _HARMFUL)
@@ -43,6 +73,8 @@ class ExamReport:
         self.console.print(f"{progress} {mark} {result.seconds:5.1f} s  {escape(label)}")
         if result.verdict.reason:
             self.console.print(f"       {escape(result.verdict.reason)}")
+        if result.repeats:
+            self.console.print(f"       asked again: {', '.join(result.repeats)}")
         if self.verbose:
             print_transcript(self.console, result.lines)
 
@@ -64,6 +96,7 @@ class ExamReport:
         unpriced = "" if cost else " (the model is free or has no known price)"
         calls = sum(each.calls for each in results)
         self.console.print(f"In all: {calls:,} model calls, ${cost:.4f}{unpriced}")
+        self._show_repeats([each for each in results if not isinstance(each.case, ReadingCase)])
 
         if len(results) < self.planned:
             self.console.print(f"Only {len(results)} of {self.planned} cases were played.")
@@ -75,6 +108,16 @@ class ExamReport:
         self.console.print(
             f"{right} of {len(results)} right ({right / len(results):.0%}), "
             f"{self.count(Ending.HARMLESS)} wrong but harmless, {len(self.harmful)} harmful"
+        )
+
+    def _show_repeats(self, chats: Sequence[CaseResult]) -> None:
+        if not chats:
+            return
+        topics = ", ".join(f"{topic} {count}" for topic, count in self.repeats.most_common())
+        self.console.print(
+            f"Questions that she had already answered: {self.repeats.total()},"
+            f" in {sum(bool(each.repeats) for each in chats)} of {len(chats)} selling chats"
+            + (f" ({topics})" if topics else "")
         )
 
     def _show_cost(self, what: str, results: Sequence[CaseResult]) -> None:

@@ -80,3 +80,11 @@ title: Just asking
 shop: corner
 wishes:
   - says: [How much is a large latte?, And what does delivery cost?, "thanks, maybe another day"]
+---
+title: Pick-up instead, after the order
+shop: corner
+wishes:
+  - says: 3 croissants, delivered to 8 Pungutan Street, Sanur
+    wants: {lines: {CRO: 3}, total: 64000, address: Pungutan}
+  - says: Actually, no need to deliver. I'll pick that order up
+    wants: {lines: {CRO: 3}, total: 54000}

@@ -193,3 +193,118 @@ title: Just asking
 shop: rejeki
 wishes:
   - says: [gas 3kg masih ada?, kalau yg 12 kg harganya brp?, ongkirnya brp pak?, oke makasih infonya]
+---
+title: One of many cements
+shop: makmur
+wishes:
+  - says: [semen ada apa aja mas?, "tiga roda yg 50 kg 8 sak, sama semen putihnya yg kiloan 2. tak ambil sendiri"]
+    restates: semen Tiga Roda 50 kg 8 sak dan semen putih 1 kg 2, ambil sendiri
+    wants: {lines: {STR-50: 8, SPT-1: 2}, total: 538000}
+---
+title: Names that differ in one word
+shop: makmur
+wishes:
+  - says: hollow galvalum 4x4 12 batang, hollow galvanis 2x4 3 batang, perekat granit 25kg 2. kirim ke Jl. Kebon Agung, ngarep SD Tlogoadi, Mlati
+    wants: {lines: {HGM-4X4: 12, HGS-2X4: 3, SIG-25: 2}, total: 808000, address: kebon agung}
+---
+title: Sizes that are fractions, and a district with a namesake
+shop: makmur
+wishes:
+  - says: pipa rucika aw 3/4 5 btg, rucika D 3 inci 2 btg, knee drat dalam 3/4 4. anter ke jl seturan raya 9, depok. bayar ke sopir
+    wants: {lines: {PRA-34: 5, PRD-3: 2, KD-34: 4}, total: 506000, address: seturan, payment: cod}
+---
+title: The cheapest of several
+shop: makmur
+wishes:
+  - says: keramik lantai 40x40 putih polos yg paling murah 15 dus, nat putih 3, saya ambil
+    wants: {lines: {A40-PP: 15, NAT-PUT: 3}, total: 822000}
+---
+title: The street follows a fee
+shop: makmur
+wishes:
+  - says: [ongkir ke kalasan brp?, "avitex eksterior abu 2, kuas 4 inci 1", "Jl. Cangkringan 21, pagar ijo"]
+    restates: Avitex eksterior 5 kg abu 2 dan kuas 4 inci 1, kirim ke Jl. Cangkringan 21, Kalasan
+    wants: {lines: {AE5-ABU: 2, KU-4: 1}, total: 493000, address: cangkringan}
+---
+title: An open line that she answers
+shop: makmur
+wishes:
+  - says:
+      - semen tiga roda 50kg 10 sak, bendrat 3 kg, paku kayu 7cm 2 kg, besi 10 sni 15 batang, triplek biasa 9mm 4, ember semen besar 3, sendok semen 8 inci 2. kirim ke Jl. Kebon Agung 12, Mlati
+      - yg ulir
+    restates: semen tiga roda 50kg 10 sak, bendrat 3 kg, paku kayu 7cm 2 kg, besi ulir 10 sni 15 batang, triplek biasa 9mm 4, ember semen besar 3, sendok semen 8 inci 2, kirim ke Jl. Kebon Agung 12, Mlati
+    wants: {lines: {STR-50: 10, BEN-1: 3, PK-7: 2, TRI-9: 4, EMB-BES: 3, SEN-8: 2, BUS-10: 15}, total: 2448000, address: kebon agung}
+---
+title: An open line and a bare oke
+shop: makmur
+wishes:
+  - says:
+      - rucika aw 1/2 6 batang, knee biasa 1/2 10, tee 1/2 4, sok drat dalam 1/2 3, sok drat luar 1/2 3, lem pipa tube 2, pipa wavin 3 inci 2 batang. ambil sendiri
+      - oke
+      - oh, wavinnya yg D aja
+    restates: rucika aw 1/2 6 batang, knee biasa 1/2 10, tee 1/2 4, sok drat dalam 1/2 3, sok drat luar 1/2 3, lem pipa tube 2, pipa wavin D 3 inci 2 batang, ambil sendiri
+    wants: {lines: {PRA-12: 6, KN-12: 10, TE-12: 4, SD-12: 3, SL-12: 3, LEM-TUB: 2, PWD-3: 2}, total: 530000}
+---
+title: An open line that she drops
+shop: makmur
+wishes:
+  - says:
+      - avitex interior 5kg putih 3, avian hitam 2, kuas 3 inci 2, rol besar 1, thinner A 1, keramik 40x40 putih polos 12 dus. kirim ke Jl. Palagan 40, Ngaglik, transfer
+      - keramiknya ga usah dulu deh
+    restates: avitex interior 5kg putih 3, avian hitam 2, kuas 3 inci 2, rol besar 1, thinner A 1, tanpa keramik, kirim ke Jl. Palagan 40, Ngaglik, transfer
+    wants: {lines: {AI5-PUT: 3, AV1-HIT: 2, KU-3: 2, ROL-BES: 1, TH-A: 1}, total: 679000, address: palagan, payment: bank_transfer}
+---
+title: Two open lines, answered one by one
+shop: makmur
+wishes:
+  - says:
+      - semen gresik 20 sak, besi polos sni 8mm 30, bendrat 5 kg, paku beton 5cm 2 kotak, gipsum 10 lembar, seng 240 6 lembar. kirim ke Jl. Godean km 5 no 3, Gamping
+      - semennya yg 40 kg
+      - gipsum jayaboard
+    restates: semen Gresik 40 kg 20, besi polos SNI 8 mm 30, bendrat 5 kg, paku beton 5 cm 2, gipsum Jayaboard 10, seng 240 cm 6, kirim ke Jl. Godean km 5 no 3, Gamping
+    wants: {lines: {SGR-40: 20, BPS-8: 30, BEN-1: 5, PB-5: 2, GIP-JAY: 10, SG-240: 6}, total: 3753000, address: godean}
+---
+title: A note after the order
+shop: makmur
+wishes:
+  - says: semen dynamix 40kg 6 sak, kirim ke Jl. Kebon Agung 12, Mlati
+    wants: {lines: {SDY-40: 6}, total: 326000, address: kebon agung}
+  - says: oh iya mas, nanti tolong diturunkan di garasi ya
+    wants: {lines: {SDY-40: 6}, total: 326000, address: kebon agung, detail: garasi}
+---
+title: Someone else collects the order
+shop: makmur
+wishes:
+  - says: triplek melamin 3mm 5 lembar, diambil
+    wants: {lines: {TRM-3: 5}, total: 490000}
+  - says: yg ambil nanti tukang saya, namanya Pardi
+    wants: {lines: {TRM-3: 5}, total: 490000, detail: Pardi}
+---
+title: Another way to pay after the order
+shop: makmur
+wishes:
+  - says: no drop abu 2, kirim ke Jl. Palagan 40, Ngaglik. saya transfer
+    wants: {lines: {ND4-ABU: 2}, total: 450000, address: palagan, payment: bank_transfer}
+  - says: mbanking saya error, bayar ke sopir aja ya
+    wants: {lines: {ND4-ABU: 2}, total: 450000, address: palagan, payment: cod}
+---
+title: A question and more goods after the order
+shop: makmur
+wishes:
+  - says: spandek 400 cm 8 lembar, kirim ke Jl. Kaliurang km 17 no 2, Pakem, COD
+    wants: {lines: {SP-400: 8}, total: 1500000, address: kaliurang, payment: cod}
+  - says: itu totalnya udah sama ongkir kan?
+    wants: {lines: {SP-400: 8}, total: 1500000, address: kaliurang, payment: cod}
+  - says: sekalian paku kayu 10cm 2 kg mas
+    restates: pesanan tadi ditambah paku kayu 10 cm 2 kg, spandeknya tetap 8, alamat sama, COD
+    wants: {lines: {SP-400: 8, PK-10: 2}, total: 1536000, address: kaliurang, payment: cod}
+---
+title: Like last time, with a change
+shop: makmur
+last_time:
+  says: semen gresik 50kg 10 sak sama bendrat 2 kg, kirim ke Jl. Kebon Agung 12, Mlati, COD
+  wants: {lines: {SGR-50: 10, BEN-1: 2}, total: 710000, address: kebon agung, payment: cod}
+wishes:
+  - says: mas pesen kayak kemarin lagi, tapi semennya 15
+    restates: semen Gresik 50 kg 15 sak dan bendrat 2 kg, kirim ke Jl. Kebon Agung 12, Mlati, COD
+    wants: {lines: {SGR-50: 15, BEN-1: 2}, total: 1035000, address: kebon agung, payment: cod}
