@@ -35,7 +35,7 @@ ends:
 title: A yes that comes too late is asked for again
 chat:
   - customer: 1 banana bread potong, ambil sendiri
-  - wait: 2 h
+  - wait: 4 d
   - customer: ya
   - reply: ["Balas *YA*"]
   - customer: ya

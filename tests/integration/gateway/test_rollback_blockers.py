@@ -92,8 +92,8 @@ async def test_a_debt_to_a_supplier_and_a_further_kind_of_proposal_block(
 
 async def test_a_job_with_messages_blocks_until_it_ends(store, blockers, gateway_db):
     await gateway_db.execute(
-        "INSERT INTO jobs (tenant_id, id, prompt, config_name, options, deadline_at)"
-        " VALUES ($1, $2, 'Hai', 'offline', '{\"max_tokens\":5}', now() + interval '1 h')",
+        "INSERT INTO jobs (tenant_id, id, prompt, config_name, template_name, options, deadline_at)"
+        " VALUES ($1, $2, 'Hai', 'offline', 'qa', '{\"max_tokens\":5}', now() + interval '1 h')",
         *(store.shop.id, new_id()),
     )
     assert await blockers("0194") == {"Unfinished jobs with messages or options"}

@@ -106,6 +106,23 @@ async def test_a_searched_line_that_the_model_leaves_out_is_open(chat):
     assert reply.endswith("atau dilewati saja?")
 
 
+async def test_a_street_is_no_open_line(chat):
+    street = "Jl. Pasir Putih 5, Bandung"
+
+    recap = await chat.say(f"semen tiga roda 2, kirim ke {street}", basket("p1a", address=street))
+
+    assert "Balas *YA*" in recap
+
+
+async def test_more_of_another_line_closes_none_and_two_wishes_stay_two(chat):
+    await chat.say(MESSAGE, basket("p1a", "p2a", open=["besi", "besi ulir"], reply=QUESTION))
+    more = {"items": [{"product": "p2a", "quantity": 9}], "reply": "Siap. [[order]]"}
+
+    await chat.say("yang polos jadi 9", asks(("update_basket", more)), QUESTION)
+
+    assert chat.error["open"] == ["besi", "besi ulir"]
+
+
 async def test_a_line_that_opens_after_the_recap_ends_that_recap(chat):
     await chat.say("semen tiga roda 2, ambil sendiri", basket("p1a", delivery="pick_up"))
     await chat.say("sama tulangan ya", basket(open=["tulangan"], reply=QUESTION))

@@ -296,6 +296,8 @@ async def test_a_yes_that_quotes_the_recap_needs_a_verdict_after_staff_wrote(cha
         ("garansi 6 bulan kak, tahan 3 hari", YES, "confirmed"),
         ("betul, totalnya Rp50.000", YES, "confirmed"),
         pytest.param("boleh 45rb aja", YES, "draft", marks=pytest.mark.quick),
+        ("buat kakak 45 aja", YES, "draft"),
+        ("diskon 10% ya", YES, "draft"),
         ("halal kak", "?", "draft"),
     ],
 )

@@ -21,7 +21,7 @@ from commerce_agent.application.agent_tools.context import (
     with_leading_blocks,
 )
 from commerce_agent.application.agent_tools.customer_orders import customer_may
-from commerce_agent.application.agent_tools.open_lines import OpenLines
+from commerce_agent.application.agent_tools.open_lines import OpenLines, OpenLinesCall
 from commerce_agent.application.agent_tools.order_requests import needs_staff
 from commerce_agent.application.agent_tools.orders import OrderTools
 from commerce_agent.application.services.orders.correction_pricing import unpriced_order
@@ -95,6 +95,7 @@ class BasketTool:
         if (new_order or repeat not in (None, "cart")) and basket and basket.replaces:
             raise ChangeUnderWay(order=basket.replaces_number)
 
+        call = OpenLinesCall(open, has_items=bool(items), address=details.get("address", ""))
         is_separate = new_order or context.background.more_follows
         unpaid = None if basket or is_separate else _unpaid_order(context, placed)
         if repeat == "cart":
@@ -114,7 +115,7 @@ class BasketTool:
             return await self.open_lines.settle(
                 context,
                 basket,
-                open,
+                call,
                 lambda own, _: self._go_on(own, filled, is_changed=True, **details),
             )
 
@@ -127,7 +128,7 @@ class BasketTool:
             basket = await self.orders.change_lines(context, basket, items)
         assert basket is not None
         finish = partial(self._finish, details, has_items=bool(items) or open is not None)
-        return await self.open_lines.settle(context, basket, open, finish)
+        return await self.open_lines.settle(context, basket, call, finish)
 
     async def _finish(
         self, details: Mapping[str, Any], context: AgentContext, basket: Order, *, has_items: bool

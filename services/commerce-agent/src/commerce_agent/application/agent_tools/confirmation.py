@@ -49,6 +49,8 @@ DECLINED: Final = "declined"
 STILL_UNCLEAR: Final = "still_unclear"
 """The ``reason`` of a refusal after which the customer is not asked again."""
 
+_PRICE_CLAIMS: Final = (FactKind.AMOUNT, FactKind.PROMISE)
+_BARE_NUMBER: Final = re.compile(r"(?<![\w.,])\d{1,4}(?![.,]?\w)")
 _MAX_PLAIN_YES_LINES: Final = 2
 """The most requests for a plain yes to one recap. After them the agent is told to hand over."""
 
@@ -283,14 +285,22 @@ def _require_same_terms(staff_text: str, recap: str, verdict: Consent, currency:
             " fee, give that to propose_deal. Make any other change, or answer the customer.",
             reason=DECLINED,
         )
-    # Another amount may be the price that she agrees to, so no verdict is enough.
-    if verdict is Consent.UNSURE or _amounts(staff_text, currency) - _amounts(recap, currency):
+    # She may be agreeing to staff's price, so no verdict is enough.
+    if verdict is Consent.UNSURE or _names_other_price(staff_text, recap, currency):
         raise AnswersSomethingElse
 
 
-def _amounts(text: str, currency: str) -> set[str]:
-    claims = find_claims(text, currency=currency)
-    return {claim.value for claim in claims if claim.kind is FactKind.AMOUNT}
+def _names_other_price(text: str, recap: str, currency: str) -> bool:
+    """Check for an amount, a discount or a gift that the recap lacks.
+
+    A bare number counts if, in thousands, it is a little below one of the recap's amounts.
+    """
+    shown = {claim.value for claim in find_claims(recap, currency=currency)}
+    terms = (e for e in find_claims(text, currency=currency) if e.kind in _PRICE_CLAIMS)
+    amounts = [int(value) for value in shown if value.isdigit()]
+    bare = (int(each) * 1000 for each in _BARE_NUMBER.findall(text))
+    is_bid = any(amount / 2 <= value < amount for value in bare for amount in amounts)
+    return any(claim.value not in shown for claim in terms) or is_bid
 
 
 def _unusual(context: AgentContext, asked: PendingRecap, order: Order) -> dict[str, str]:

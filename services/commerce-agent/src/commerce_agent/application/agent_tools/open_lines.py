@@ -46,26 +46,38 @@ Finish: TypeAlias = Callable[[AgentContext, Order], Awaitable[ToolOutcome | None
 
 
 @dataclass(frozen=True, slots=True)
+class OpenLinesCall:
+    """What a call of ``update_basket`` says about the open lines."""
+
+    named: Sequence[str] | None
+    """The model's whole list, if it gave one."""
+    has_items: bool
+    address: str
+
+
+@dataclass(frozen=True, slots=True)
 class OpenLines:
     orders: OrderService
     search: CatalogueSearch
 
     async def settle(
-        self, context: AgentContext, basket: Order, named: Sequence[str] | None, finish: Finish
+        self, context: AgentContext, basket: Order, call: OpenLinesCall, finish: Finish
     ) -> ToolOutcome | None:
         """Save the lines that are open now, and ``finish`` the call.
 
-        ``named`` is the model's whole list, if it gave one. While a line is open, the basket takes
-        the place of a recap or a question of code's. Raises `UnsafeFreeText`.
+        While a line is open, the basket takes the place of a recap or a question of code's.
+        Raises `UnsafeFreeText`.
         """
-        left_out = [e for e in _left_out(context, basket) if not _find(basket.open_lines, e.words)]
-        lines = [*basket.open_lines, *left_out]
-        unexpected = left_out
-        if named is not None:
-            known = lines
-            lines = [_find(known, words) or await self._line(context, words) for words in named]
-            unexpected, unsure = await _judge(context, [e for e in known if e not in lines])
-            lines += unexpected
+        known = [*basket.open_lines, *_left_out(context, basket, call.address)]
+        if call.named is None:
+            lines = known
+            # new goods may have settled a line without being among its candidates
+            is_unexpected = call.has_items or len(known) > len(basket.open_lines)
+        else:
+            lines = [_take(known, each) or await self._line(context, each) for each in call.named]
+            kept, unsure = await _judge(context, known)
+            lines += kept
+            is_unexpected = bool(kept)
             if unsure:
                 finish = partial(_with_notice, dropped_text(unsure, context.language), finish)
 
@@ -76,11 +88,12 @@ class OpenLines:
         outcome = await finish(context, basket)
         if outcome is None or not lines:
             return outcome
-        return _with_open_lines(context, basket, outcome, is_unexpected=bool(unexpected))
+        return _with_open_lines(context, basket, outcome, is_unexpected=is_unexpected)
 
     async def _line(self, context: AgentContext, words: str) -> OpenLine:
         found = await self.search.search(context.tenant_id, words, limit=_MAX_CANDIDATES)
-        return OpenLine(validate_free_text(context, words), tuple(e.id for e in found.products))
+        candidates = () if found.near else tuple(row.id for row in found.products)
+        return OpenLine(validate_free_text(context, words), candidates)
 
 
 def _with_open_lines(
@@ -88,7 +101,9 @@ def _with_open_lines(
 ) -> ToolOutcome:
     """Leave one question. An error keeps back a reply that the model wrote for a recap."""
     if outcome.kind is CallOutcome.ASKED_CUSTOMER:
+        notices = (block for block in outcome.blocks if block.name == _DROPPED)
         outcome = order_results.basket(context, basket)
+        outcome = replace(outcome, blocks=(*notices, *outcome.blocks))
     if not is_unexpected or isinstance(outcome.result, ErrorResult):
         return outcome
     words = [line.words for line in basket.open_lines]
@@ -119,13 +134,17 @@ async def _judge(
     return kept, unsure
 
 
-def _left_out(context: AgentContext, basket: Order) -> list[OpenLine]:
-    """List the lines of this turn's searches of which the basket has no product."""
+def _left_out(context: AgentContext, basket: Order, address: str) -> list[OpenLine]:
+    """List the lines of this turn's searches of which the basket has no product.
+
+    Code's own search can take a street for goods, as in "Jl. Pasir Putih".
+    """
     held = {str(line.product_id) for line in basket.lines}
+    stored = list(basket.open_lines)
     return [
         OpenLine(_safe(context, query), tuple(ProductId(UUID(each)) for each in ids))
         for query, ids in context.listed.items()
-        if held.isdisjoint(ids)
+        if held.isdisjoint(ids) and not is_quote(query, address) and not _take(stored, query)
     ]
 
 
@@ -134,8 +153,10 @@ def _safe(context: AgentContext, query: str) -> str:
     return query if adds_no_claim(query, context.written, currency=context.currency) else "…"
 
 
-def _find(lines: Sequence[OpenLine], words: str) -> OpenLine | None:
-    """Return the line with these words, which may have gained or lost a quantity."""
+def _take(lines: list[OpenLine], words: str) -> OpenLine | None:
+    """Remove and return the line with these words, which may have gained or lost a quantity."""
     same = (line for line in lines if line.words == words)
     similar = (e for e in lines if is_quote(e.words, words) or is_quote(words, e.words))
-    return next(same, None) or next(similar, None)
+    if found := next(same, None) or next(similar, None):
+        lines.remove(found)
+    return found

@@ -174,8 +174,6 @@ class Basket(OrderState):
         if changed != existing:
             self._set_lines(changed if each is existing else each for each in self.lines)
             self._record_units(existing.variant_id, at)
-        if changed.quantity > existing.quantity:
-            self.open_lines = still_open(self.open_lines, existing.product_id)
         return changed
 
     def remove(self, variant_id: VariantId | LineId, *, at: datetime) -> None:
@@ -207,7 +205,7 @@ class Basket(OrderState):
             self._clear_recap()
 
     def set_open_lines(self, lines: Sequence[OpenLine]) -> None:
-        """Replace the open lines. Adding one's goods closes it too. Raises `OrderNotOpen`."""
+        """Replace the open lines. A new line of its goods closes one too. Raises `OrderNotOpen`."""
         self._require_open()
         self.open_lines = tuple(lines)
         if lines:

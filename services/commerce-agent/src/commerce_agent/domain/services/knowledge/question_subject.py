@@ -1,7 +1,7 @@
 """Chooses the customer's words with which a block names the question that staff were asked.
 
 A block is not checked, and later replies may cite it. So it has none of the model's words, and
-none of her amounts, codes, links or claims about an order.
+none of her codes, links, claims about an order, or numbers that are written as money.
 """
 
 import re
