@@ -8,7 +8,10 @@ import pytest_asyncio
 
 from commerce_agent.application.ports.delivery import CouriersUnavailable
 from commerce_agent.application.services.delivery import DeliverySettings
+from commerce_agent.application.services.orders.deals import DealService
 from commerce_agent.domain.services.delivery.couriers import RateProvider
+from commerce_agent.domain.value_objects.deposits import DepositRule
+from commerce_agent.domain.value_objects.orders.deals import BadDeal, DealTerms
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.infrastructure.delivery.biteship_client import BiteshipClient
 from commerce_agent.infrastructure.delivery.gateways import HttpCourierGateways
@@ -61,6 +64,34 @@ async def test_a_service_that_collects_no_cash_is_not_offered_with_cod(shop, bit
 
     recap = await shop.say("cod aja", quote(payment="cod"), RECAP)
     assert ("tidak menerima COD" in recap, "Cara bayar: COD" in recap) == (True, False)
+
+
+async def agree_to_rest_at_the_door(shop):
+    env = shop.chat_env
+    terms = DealTerms(deposit=DepositRule(percent=50), rest_at_hand_over=True)
+    order_id = await env.db.fetchval("SELECT id FROM orders")
+    await DealService(uow(shop)).propose(env.tenant, order_id, terms)
+    await DealService(uow(shop)).approve(env.tenant, order_id, actor="Ani")
+    await env.drain()
+
+
+async def test_a_rest_at_the_door_goes_with_a_service_that_collects_cash(shop, biteship):
+    await offer_every_method(
+        uow(shop), shop.chat_env.tenant, methods=(PaymentMethod.BANK_TRANSFER,)
+    )
+    await order_to_surabaya(shop, RECAP, courier="jne reg")
+    await agree_to_rest_at_the_door(shop)
+
+    recap = await shop.say("yang termurah", quote(courier="termurah"), RECAP)
+
+    assert ("JNE Reguler" in recap, "dibayar tunai" in recap) == (True, True)
+
+
+async def test_a_service_that_collects_no_cash_has_no_rest_at_the_door(shop, biteship):
+    await order_to_surabaya(shop, RECAP, courier="termurah", payment="transfer")
+
+    with pytest.raises(BadDeal, match="collects no cash"):
+        await agree_to_rest_at_the_door(shop)
 
 
 async def test_a_shop_with_only_cod_lists_no_other_service(shop, biteship):

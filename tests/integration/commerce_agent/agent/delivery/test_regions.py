@@ -104,6 +104,23 @@ async def test_a_street_is_in_the_place_that_she_chose_for_an_estimate(shop, arg
     assert "(Kabupaten Bandung)" in await order_to(shop, "Jl. Melati 5 pagar biru", **arguments)
 
 
+async def test_two_quoted_places_with_different_fees_are_asked_about(shop):
+    for place in ("Kota Bandung", "Buleleng"):
+        estimate = asks(("quote_shipping", {"place": place}))
+        await shop.say(f"ongkir ke {place}?", estimate, says("[[shipping]]"))
+
+    assert "1. Kota Bandung\n2. Kabupaten Buleleng" in await order_to(shop, "Jl. Melati 5")
+
+
+@pytest.mark.parametrize("region", ["Jakarta Selatan", "Buleleng"])
+async def test_a_guess_that_her_address_contradicts_answers_no_question(shop, region):
+    await order_to(shop, RIAU)
+
+    await shop.say("ongkirnya berapa?", quote(region=region), BLOCK)
+
+    assert await stored(shop) == (RIAU, None)
+
+
 async def test_a_street_is_in_the_place_that_she_named_before(shop):
     await shop.say("halo, saya di buleleng", says("Halo, Kak."))
 

@@ -5,10 +5,14 @@ from datetime import timedelta
 
 import pytest
 
+from commerce_agent.application.services.orders.corrections import Correction, CorrectionService
+from commerce_agent.application.services.orders.deals import DealService
+from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.domain.entities.orders.errors import IllegalOrderTransition, RestUnpaid
+from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
 from shared.kernel.clock import utc_now
 from shared.kernel.money import Money
@@ -18,7 +22,12 @@ from tests.support.commerce.payments.settings import offer_every_method
 from tests.support.fakes.scripted_model import asks
 
 HALF_NOW = {"deposit_percent": 50, "rest_on_delivery": True}
+MORE = {"items": [{"product": "p1", "quantity": 4}]}
 REST = "Sisa, dibayar tunai saat pesanan diterima: Rp30.000"
+
+
+def later_day():
+    return (utc_now() + timedelta(days=20)).date()
 
 
 def propose(**terms):
@@ -51,8 +60,33 @@ async def place(chat, **recap):
 async def pay(chat, amount):
     order = await chat.order()
     money = {"method": ManualMethod.BANK_TRANSFER, "amount": Money(amount, "IDR")}
-    money["allow_partial"] = not order.deposit
+    money["allow_partial"] = amount not in (order.due_now.amount, order.outstanding.amount)
     return await chat.after(chat.payments.record(order.tenant_id, order.id, actor="Ani", **money))
+
+
+async def reverse(chat, amount):
+    order = await chat.order()
+    query = "SELECT id FROM payments WHERE amount = $1 ORDER BY id DESC"
+    wrong = {"payment_id": await chat.chat_env.db.fetchval(query, amount), "reason": "Salah"}
+    await chat.after(chat.payments.reverse(order.tenant_id, order.id, actor="Ani", **wrong))
+    return await chat.order()
+
+
+async def approved(chat, **terms):
+    await place(chat)
+    await agree(chat, **terms)
+    await chat.decide()
+    return await chat.order()
+
+
+async def correct(chat, **change):
+    """Change the placed order in the chat, and return it."""
+    await chat.say("ubah ya kak", asks(("change_order", change)), OK)
+    if (await chat.order()).is_open:
+        await chat.say("ya")
+    [row] = await chat.chat_env.db.fetch("SELECT id FROM orders WHERE number IS NOT NULL")
+    async with chat.uow(chat.chat_env.tenant) as uow:
+        return await uow.orders.get(row["id"])
 
 
 async def ship(chat):
@@ -154,19 +188,20 @@ async def test_without_an_agreed_rest_the_goods_wait_for_it(shop):
         await ship(shop)
 
 
-async def test_more_goods_raise_a_fixed_deposit_and_not_the_rest(shop):
+@pytest.mark.parametrize("deposit", [{"deposit": 30_000}, {"deposit_percent": 50}])
+async def test_more_goods_raise_the_deposit_and_not_the_rest(shop, deposit):
     await shop.with_recap()
-    await agree(shop, deposit=30_000, rest_on_delivery=True)
+    await agree(shop, **deposit, rest_on_delivery=True)
     await shop.decide()
 
-    more = asks(("quote_total", {"items": [{"product": "p1", "quantity": 4}]}))
+    more = asks(("quote_total", MORE))
 
     assert f"*DP sekarang: Rp80.000* · {REST}" in await shop.say("jadi 4", more, QUOTE, OK)
 
 
 @pytest.mark.parametrize("is_placed", [False, True])
 async def test_a_day_for_the_rest_holds_once_the_deposit_has_come(shop, is_placed):
-    day = (utc_now() + timedelta(days=20)).date()
+    day = later_day()
     await (place(shop) if is_placed else shop.with_recap())
     await agree(shop, deposit=20_000, pay_on=day.isoformat())
     assert "Sisa, dibayar paling lambat" in await shop.decide()
@@ -191,3 +226,135 @@ async def test_a_reversed_deposit_is_asked_for_again(shop):
     order = await shop.order()
     assert (order.payment_method, order.due_now.amount) == ("bank_transfer", 30_000)
     assert order.can_expire
+
+
+async def test_a_reversed_deposit_ends_the_credit_until_it_comes_again(shop):
+    await approved(shop, deposit_percent=50, pay_on=later_day().isoformat())
+    await pay(shop, 30_000)
+
+    order = await reverse(shop, 30_000)
+
+    assert (order.collect_later, order.can_expire, order.due_now.amount) == (False, True, 30_000)
+    with pytest.raises(IllegalOrderTransition):
+        await ship(shop)
+    await pay(shop, 30_000)
+    order = await shop.order()
+    assert (order.collect_later, order.due_at.date()) == (True, later_day())
+
+
+async def test_credit_that_staff_gave_without_the_deposit_outlasts_its_reversal(shop):
+    order = await approved(shop, deposit_percent=50, pay_on=later_day().isoformat())
+    await DepositService(shop.uow).collect_later(order.tenant_id, order.id, actor="Ani")
+    await pay(shop, 30_000)
+
+    assert (await reverse(shop, 30_000)).collect_later
+
+
+async def test_a_day_after_a_paid_deposit_is_granted_once(shop):
+    await approved(shop, **HALF_NOW)
+    await pay(shop, 30_000)
+
+    await agree(shop, pay_on=later_day().isoformat())
+    await shop.decide()
+
+    order = await shop.order()
+    assert (order.payment_method, order.due_at.date()) == ("bank_transfer", later_day())
+    assert await shop.chat_env.count("domain_events", "name = 'order.credit_granted'") == 1
+    assert not (await reverse(shop, 30_000)).collect_later
+
+
+async def test_a_parcel_that_left_prepaid_does_not_become_cod(shop):
+    await approved(shop, **HALF_NOW)
+    await pay(shop, 10_000)
+    await pay(shop, 50_000)
+    await ship(shop)
+
+    order = await reverse(shop, 10_000)
+
+    assert (order.payment_method, order.collect_later) == ("bank_transfer", True)
+    assert not order.awaits_payout
+
+
+@pytest.mark.parametrize("has_day", [False, True])
+async def test_an_undo_that_takes_the_deposit_off_asks_for_it_again(shop, has_day):
+    rest = {"pay_on": later_day().isoformat()} if has_day else {"rest_on_delivery": True}
+    await approved(shop, deposit=30_000, **rest)
+    await pay(shop, 30_000)
+    order = await shop.order()
+
+    order.withdraw(30_000)
+    order.owe_again(hold=timedelta(hours=1), actor="Ani", at=utc_now())
+
+    assert (order.payment_method, order.collect_later) == ("bank_transfer", False)
+    assert order.can_expire
+
+
+async def test_staff_can_agree_to_the_same_share_of_a_larger_basket(shop):
+    await shop.with_recap()
+    await agree(shop, **HALF_NOW)
+    await shop.decide()
+    await shop.say("jadi 4", asks(("quote_total", MORE)), QUOTE, OK)
+
+    await agree(shop, **HALF_NOW)
+
+    assert "DP sekarang: Rp55.000" in await shop.decide()
+
+
+@pytest.mark.parametrize("is_approved", [False, True])
+async def test_a_deal_outlasts_a_correction_in_the_chat(shop, is_approved):
+    await place(shop)
+    await agree(shop, **HALF_NOW)
+    if is_approved:
+        await shop.decide()
+
+    order = await correct(shop, **MORE)
+
+    assert (order.total.amount, order.has_rest_deal) == (110_000, is_approved)
+    if not is_approved:
+        order = await DealService(shop.uow).approve(order.tenant_id, order.id, actor="Ani")
+    assert (order.deal.status, order.has_rest_deal) == ("approved", True)
+    assert (order.deposit, order.can_expire) == (80_000 if is_approved else 55_000, True)
+
+
+@pytest.mark.parametrize("has_day", [False, True])
+async def test_goods_that_staff_add_after_the_deposit_wait_for_their_money(shop, has_day):
+    rest = {"pay_on": later_day().isoformat()} if has_day else {"rest_on_delivery": True}
+    order = await approved(shop, deposit_percent=50, **rest)
+    await pay(shop, 30_000)
+
+    more = CorrectionRequest(items=(ItemChange(line_id=order.lines[0].id, quantity=4),))
+    wanted = Correction(request=more, actor="Ani", notify=False)
+    await CorrectionService(shop.uow, None).correct(order.tenant_id, order.id, wanted)
+
+    order = await shop.order()
+    assert (order.payment_method, order.due_now.amount) == ("bank_transfer", 50_000)
+    assert order.lacks_deposit
+
+
+@pytest.mark.parametrize("has_day", [False, True])
+async def test_an_order_expires_without_its_agreed_deposit(shop, has_day):
+    rest = {"pay_on": later_day().isoformat()} if has_day else {"rest_on_delivery": True}
+    order = await approved(shop, deposit=30_000, **rest)
+
+    for days in (0, 1, 2):  # staff have written, so they are first asked whether it was paid
+        await shop.at(order.expires_at, days=days, minutes=days)
+
+    assert (await shop.order()).has_expired
+
+
+async def test_staff_who_leave_a_deal_waiting_are_still_asked_whether_it_was_paid(shop):
+    await shop.chat_env.db.execute(
+        "UPDATE channels SET ai_mode = 'answer', allows_demo_model = true"
+    )
+    await shop.chat_env.db.execute("UPDATE tenants SET proposals_off = true")
+    await place(shop)
+    await agree(shop, **HALF_NOW)
+    await shop.after(shop.chat_env.deliver(shop.chat_env.hooks.own("Iya bu lunas", source="app")))
+    order = await shop.order()
+
+    await shop.at(max(order.expires_at, order.deal.proposed_at + timedelta(days=1)), minutes=1)
+
+    order = await shop.order()
+    assert (order.status, order.payment_question_at is not None) == ("confirmed", True)
+    await shop.at(order.expires_at, minutes=1)
+    assert (await shop.order()).has_expired

@@ -396,13 +396,14 @@ class DeliveryService:
         is_for_staff: bool = False,
         is_estimate: bool = False,
         payment_method: PaymentMethod | None = None,
+        collects_rest: bool = False,
         warnings: Warnings | None = None,
     ) -> ShippingOffer:
         """List the ways to ship ``grams``, or else the items, or else one kilogram.
 
         Without a ``subtotal``, the items cost what the customer, or else the public, pays today.
         Without a ``payment_method``, the shop's first is assumed. Free shipping is by the cheapest
-        service, unless staff choose.
+        service, unless staff choose. With ``collects_rest``, the courier is to collect cash anyway.
 
         Raises:
             PlaceUnclear, OutsideDeliveryArea, LocationNeeded, TooFar: the address has no fee.
@@ -440,15 +441,15 @@ class DeliveryService:
             rates = [_own_rate(tenant, route, delivery, grams=grams, subtotal=subtotal)]
             place = delivery.region
 
-        is_cod = False
-        if may_be_cod:
+        is_cod = collects_rest
+        if may_be_cod and not collects_rest:
             method = for_delivery(payment_method or methods[0], delivery)
             is_cod = method is PaymentMethod.COD
 
         threshold = free_threshold(route.free_from(basic, delivery.location), basic.free_from)
         is_free = threshold is not None and subtotal >= threshold
         is_cheapest_only = is_free and not is_for_staff
-        if is_cod and (is_cheapest_only or len(methods) == 1):
+        if is_cod and (is_cheapest_only or collects_rest or len(methods) == 1):
             rates = collecting_cash(rates)
         if is_cheapest_only:
             rates = rates[:1]
@@ -494,6 +495,7 @@ class DeliveryService:
             raise OrderIncomplete("the order is empty", missing="lines")
         if order.delivery is None or order.delivery.method is DeliveryMethod.PICK_UP:
             raise OrderIncomplete("the order has no delivery address", missing="address")
+        deal = order.adjustments.deposit_deal
         return await self.offer(
             order.tenant_id,
             order.delivery,
@@ -501,6 +503,7 @@ class DeliveryService:
             subtotal=order.subtotal.amount if order.number else None,
             customer_id=order.customer_id if may_have_price_list else None,
             payment_method=order.payment_method,
+            collects_rest=deal is not None and deal.rest_at_hand_over,
             warnings=warnings,
         )
 

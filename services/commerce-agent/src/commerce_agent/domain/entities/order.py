@@ -195,7 +195,10 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook, Undo):
             self._move_to(OrderStatus.CONFIRMED)
             self.collect_later = False
             self.due_at = self.rest_asked_at = None
+        earlier_deal = self.adjustments.deposit_deal
         self.take_content(to)
+        if earlier_deal and (deal := self.adjustments.deposit_deal):  # the copy may be older
+            self._change_deposit_deal(replace(deal, has_credit=earlier_deal.has_credit))
         self.refunds = to.refunds
         self.corrected_at = at
         self.terms = replace(to.terms, earlier_totals=earlier_totals)

@@ -225,7 +225,7 @@ def _asked_bill(terms: PriceTerms, lines: Sequence[OrderLine], adjustments: Adju
             Charge(ChargeKind.UNIQUE_AMOUNT, Money(terms.unique_amount, currency)),
             Charge(ChargeKind.ROUNDING, Money(_rounding(due + fee, terms.round_to), currency)),
         ]
-    deposit = terms.deposit.of(lines, due, adjustments.deposit_for(subtotal.amount))
+    deposit = deposit_of(terms, lines, due, adjustments)
     is_part = 0 < deposit < min(due, total(subtotal, found).amount - terms.unique_amount)
     return Bill(
         lines=lines,
@@ -234,6 +234,21 @@ def _asked_bill(terms: PriceTerms, lines: Sequence[OrderLine], adjustments: Adju
         included=taxes if terms.tax.included else (),
         deposit=deposit + terms.unique_amount - terms.balance_code if is_part else 0,
     )
+
+
+def deposit_of(
+    terms: PriceTerms, lines: Sequence[OrderLine], due: int, adjustments: Adjustments
+) -> int:
+    """Return the part of ``due`` that is paid in advance.
+
+    Goods that were added since a deal are paid in full, so that they do not raise its rest.
+    """
+    added = 0
+    if adjustments.deposit and (deal := adjustments.deposit_deal):
+        goods = max(sum(each.amount.amount for each in lines) - deal.subtotal, 0)
+        taxes = 0 if terms.tax.included else sum(terms.tax.service_and_tax(goods))
+        added = min(goods + taxes, due)
+    return added + terms.deposit.of(lines, due - added, adjustments.deposit)
 
 
 def price(

@@ -73,15 +73,17 @@ def with_payment_deal(order: Order, terms: DealTerms, *, actor: str) -> Adjustme
     if not (terms.splits_payment or adjustments.deposit_deal):
         return replace(adjustments, credit=credit)
 
-    deposit = terms.deposit or adjustments.deposit_for(subtotal)
-    if terms.deposit is None and order.paid:  # what has come is then the deposit
+    deposit = terms.deposit
+    if deposit is None and order.paid:  # what has come is then the deposit
         deposit = DepositRule(amount=order.paid)
-    earlier = adjustments.deposit_deal
-    deal = DepositDeal(
-        subtotal=subtotal,
+    earlier = adjustments.deposit_deal or DepositDeal(subtotal=subtotal)
+    deal = replace(
+        earlier,
+        subtotal=subtotal if deposit else earlier.subtotal,
         rest_at_hand_over=terms.rest_at_hand_over,
-        deposit_method=earlier.deposit_method if earlier else None,
+        rest_due_at=None,
     )
+    deposit = deposit or adjustments.deposit
     return replace(adjustments, credit=credit, deposit=deposit, deposit_deal=deal)
 
 

@@ -175,6 +175,11 @@ class Delivery:
         return replace(self, region="", region_code="", postal_code="", needs_region=needs_region)
 
     @property
+    def can_collect_cash(self) -> bool:
+        """False if the chosen courier service has no COD."""
+        return self.quote is None or self.quote.cod_fee is not None
+
+    @property
     def courier_cod_fee(self) -> int:
         """The quoted courier's fee for collecting cash."""
         return (self.quote.cod_fee or 0) if self.quote else 0

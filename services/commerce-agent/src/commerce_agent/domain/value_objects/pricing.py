@@ -8,7 +8,7 @@ from typing import Final
 from uuid import UUID
 
 from commerce_agent.domain.entities.orders.line import OrderLine
-from commerce_agent.domain.value_objects.deposits import MAX_DEPOSIT, DepositRule
+from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import ProductId, VoucherId
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.text import line, optional_line
@@ -217,10 +217,14 @@ class DepositDeal:
     """The terms that staff agreed with a deposit."""
 
     subtotal: int
-    """The goods that staff saw. More goods raise a deposit of a fixed amount by their price."""
+    """The goods that staff saw. More goods raise the deposit by their price."""
     rest_at_hand_over: bool = False
     deposit_method: PaymentMethod | None = None
     """How the deposit was to be paid, once the order has become cash or COD for its rest."""
+    rest_due_at: datetime | None = None
+    """The time of the agreed day, once the order is placed."""
+    has_credit: bool = False
+    """True while the order is collected later only because its deposit is paid."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -240,14 +244,6 @@ class Adjustments:
     """The number of the order whose returned units this one replaces."""
     credit: StaffCredit | None = None
     deposit_deal: DepositDeal | None = None
-
-    def deposit_for(self, subtotal: int) -> DepositRule | None:
-        """Return staff's deposit for these goods. Adding goods never raises an agreed rest."""
-        rule = self.deposit
-        if rule is None or rule.amount is None or self.deposit_deal is None:
-            return rule
-        added = max(subtotal - self.deposit_deal.subtotal, 0)
-        return DepositRule(amount=min(rule.amount + added, MAX_DEPOSIT))
 
 
 SHIPPING: Final = "shipping"

@@ -70,7 +70,9 @@ def with_region(
     """
     chooser = RegionChooser(context.delivery, context.shipping, is_estimate)
     named = chooser.read_answer(delivery, region) if region else ()
-    if named and _is_answer(context, chooser, before, delivery, named):
+    question = _open_question(context, delivery)
+    is_chosen = question is not None and region in question.codes
+    if named and (is_chosen or _is_answer(context, chooser, before, delivery, named)):
         return _answered(chooser, delivery, named)
     if delivery.region_code:
         stored = places_of(delivery)
@@ -148,13 +150,14 @@ def _is_answer(
     """Check for a region that follows the question for it, or that she has just named herself."""
     said = context.said
     if _open_question(context, delivery):
-        return True
+        return _is_said(said, named) or chooser.accepts(delivery, named)
     if (
         before
         and _open_question(context, before)
         and is_same(delivery.address, before.address, said)
     ):
-        return chooser.allows(delivery, named)
+        fits = chooser.allows if _is_said(said, named) else chooser.accepts
+        return fits(delivery, named)
     address = _words(delivery.address)
     if 2 * len(address & _words(said)) > len(address):  # she has just typed the address
         said = re.sub(r"\w+", lambda word: "," if word[0].lower() in address else word[0], said)
@@ -164,17 +167,33 @@ def _is_answer(
 def _earlier_places(
     context: AgentContext, chooser: RegionChooser, before: Delivery | None, delivery: Delivery
 ) -> tuple[Place, ...]:
-    """Return the place that the chat has given without a street. Another street's is not it."""
+    """Return the places that the chat has given without a street. Another street's is none."""
     if chooser.is_estimate or not context.delivery.needs_place:
         return ()
     if before and is_place_only(before.address):
         return chooser.read_answer(delivery, before.region_code or before.address)
     if before and before.address and not before.needs_region:
         return ()
-    if quoted := next((e.region_code for e in context.background.lookups if e.region_code), ""):
-        return chooser.read_answer(delivery, quoted)
+    codes = dict.fromkeys(e.region_code for e in context.background.lookups if e.region_code)
+    if quoted := [place for code in codes for place in chooser.read_answer(delivery, code)]:
+        return _smallest(quoted)
     lines = (e for e in reversed(context.written.splitlines()) if delivery.address not in e)
     return next(filter(None, map(chooser.named_in, lines)), ())
+
+
+def _smallest(places: Sequence[Place]) -> tuple[Place, ...]:
+    """Leave out each place that contains another one."""
+    regions = {each.region for each in places}
+    return tuple(
+        place
+        for place in dict.fromkeys(places)
+        if not any(place.region.contains(each) for each in regions - {place.region})
+    )
+
+
+def _is_said(answer: str, places: Sequence[Place]) -> bool:
+    """Check that an answer names one of these places, be it by a postal code or a part of it."""
+    return any(_is_named(answer, each) for each in places) or overlap(find_places(answer), places)
 
 
 def _is_named(text: str, place: Place) -> bool:

@@ -92,12 +92,16 @@ async def _wait_for_answer(uow: UnitOfWork, order: Order, *, at: datetime) -> da
     """Wait for staff who have written to say whether the order was paid.
 
     The first wait opens the question and extends the reservation. An unanswered question stays
-    open, so that nothing waits a second day.
+    open, so that nothing waits a second day. A waiting deal has its own day before that.
     """
     if order.held_by(Hold.EXPIRY):
         deal = order.waiting_deal
-        until = (deal.proposed_at if deal else order.payment_question_at or at) + MAX_WAIT
-        return until if until > at else None
+        asked_at = (deal.proposed_at if deal else None, order.payment_question_at)
+        until = max(each for each in asked_at if each) + MAX_WAIT
+        if until > at:
+            return until
+        if order.payment_question_at:
+            return None
     since = order.payment_known_at or order.confirmed_at
     is_chased = order.awaits_payment and order.notifies()
     if not is_chased or not await has_staff_written(uow, order, since=since):

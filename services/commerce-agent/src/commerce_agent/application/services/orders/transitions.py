@@ -186,10 +186,7 @@ async def _await_payment(
 def grant_credit(tenant: Tenant, order: Order, credit: StaffCredit, *, at: datetime) -> None:
     """Let a placed order be paid on the agreed day. An agreed deposit must come first."""
     due_at = datetime.combine(credit.pay_on, DUE_TIME, ZoneInfo(tenant.timezone))
-    if order.adjustments.deposit_deal and order.lacks_deposit:
-        order.keep_payment_deadline(due_at)
-    else:
-        order.allow_collect_later(at=at, due_at=due_at, actor=credit.actor)
+    order.grant_agreed_credit(due_at, at=at)
 
 
 def _carry_credit(replaced: Order, order: Order, *, in_chat: bool, at: datetime) -> None:

@@ -17,7 +17,13 @@ from commerce_agent.domain.services.payments.unique_codes import (
     UniqueCode,
     choose_code,
 )
-from commerce_agent.domain.services.pricing import Bill, PriceTerms, price_on, total_before_payment
+from commerce_agent.domain.services.pricing import (
+    Bill,
+    PriceTerms,
+    deposit_of,
+    price_on,
+    total_before_payment,
+)
 from commerce_agent.domain.value_objects.payment_settings import BadPaymentSettings, PaymentSettings
 from commerce_agent.domain.value_objects.payments import PaymentMethod, PaymentProvider
 from shared.kernel.ids import TenantId
@@ -89,7 +95,7 @@ async def with_payment_terms(
     bill = order.bill(tenant.selling.shipping, terms)
     total = bill.total
     assert order.delivery is not None
-    deposit = terms.deposit.of(order.lines, total.amount, order.adjustments.deposit)
+    deposit = deposit_of(terms, order.lines, total.amount, order.adjustments)
     needs_deposit = deposit > order.adjustments.carried and not by_staff
     choices = await _choices(uow, order, total, needs_deposit=needs_deposit)
     method = choices.choose(for_delivery(order.payment_method, order.delivery))
@@ -118,8 +124,9 @@ async def with_corrected_payment(
     has_grown = total.amount > _total_before_payment(order).amount
     has_moved = after.delivery.full_address != order.delivery.full_address
     rules = replace(after.terms.deposit, by_staff_only=after.adjustments.credit is not None)
+    terms = replace(without_payment_terms(after.terms), deposit=rules)
     if method is not order.payment_method or has_grown or has_moved:
-        needs_deposit = rules.of(after.lines, total.amount, after.adjustments.deposit) > 0
+        needs_deposit = deposit_of(terms, after.lines, total.amount, after.adjustments) > 0
         choices = await _choices(uow, after, total, needs_deposit=needs_deposit)
         own = for_delivery(order.payment_method, after.delivery)
         method = choices.choose(method if method in choices.available else own)
@@ -129,7 +136,6 @@ async def with_corrected_payment(
     if method is order.payment_method and not needs_code:
         return after
 
-    terms = replace(without_payment_terms(after.terms), deposit=rules)
     if settings.adds_unique_amount(method):
         bill = price_on(terms, after.lines, after.adjustments)
         code = await _free_code(uow, after, bill, at=at)
@@ -178,8 +184,8 @@ async def payment_offer(
     if order.payment_method is None or order.delivery is None:
         return None
     total = _total_before_payment(order)
-    rules = replace(order.terms.deposit, by_staff_only=False)
-    deposit = rules.of(order.lines, total.amount, order.adjustments.deposit)
+    terms = replace(order.terms, deposit=replace(order.terms.deposit, by_staff_only=False))
+    deposit = deposit_of(terms, order.lines, total.amount, order.adjustments)
     needs_deposit = deposit > order.adjustments.carried
     choices = await _choices(uow, order, total, needs_deposit=needs_deposit)
     wanted = for_delivery(wanted, order.delivery)

@@ -52,6 +52,8 @@ class Negotiation(Basket):
             return
         if self.collect_later or not self.is_in_shop:
             raise BadDeal("This order has left the shop or is paid later, so it has no deposit.")
+        if terms.rest_at_hand_over and self.delivery and not self.delivery.can_collect_cash:
+            raise BadDeal("This courier service collects no cash. Choose another one first.")
         if terms.deposit is None:
             if not (self.deposit or self.paid or self.adjustments.deposit):
                 raise BadDeal("The rest needs a deposit. Give its amount or its percentage.")
@@ -126,7 +128,9 @@ class Negotiation(Basket):
         credit = self.adjustments.credit
         if terms.pay_on not in (None, credit and credit.pay_on):
             return False
-        if terms.deposit not in (None, self.adjustments.deposit):
+        agreed = self.adjustments.deposit_deal
+        is_raised = agreed is not None and self.subtotal.amount > agreed.subtotal
+        if terms.deposit and (terms.deposit != self.adjustments.deposit or is_raised):
             return False
         if terms.rest_at_hand_over and not self.has_rest_deal:
             return False

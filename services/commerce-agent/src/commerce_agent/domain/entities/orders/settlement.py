@@ -34,6 +34,7 @@ from commerce_agent.domain.value_objects.ids import MoneyAccountId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.orders.ready_day import not_before
 from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.domain.value_objects.pricing import DepositDeal
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits
 from shared.kernel.errors import Detail
@@ -435,6 +436,7 @@ class Settlement(OrderState):
                 actor=actor,
             )
         )
+        self._follow_deposit_deal(at)
 
     def allow_collect_later(
         self,
@@ -561,7 +563,6 @@ class Settlement(OrderState):
         self._take_back(WriteOffKind.WAIVED, self.written_off_as(WriteOffKind.WAIVED), at)
         if self.is_sent_cod:
             self.uncollected += uncollected
-        self._follow_deposit_deal(at)
         self._await_payment(hold=hold, at=at)
         self._record(
             OrderReopened(
@@ -584,34 +585,67 @@ class Settlement(OrderState):
         """Note what the courier's account has now been charged for this order."""
         self.courier_holds = amount
 
-    def _follow_deposit_deal(self, at: datetime) -> None:
-        """Give the rest its agreed terms once the deposit is paid.
+    def grant_agreed_credit(self, due_at: datetime, *, at: datetime) -> None:
+        """Let the order be paid at the time of its deal. An agreed deposit must come first."""
+        credit = self.adjustments.credit
+        assert credit is not None
+        deal = self.adjustments.deposit_deal
+        if deal is not None:
+            is_allowed = self.collect_later or not self._lacks_agreed_deposit
+            has_credit = deal.has_credit or (is_allowed and not self.collect_later)
+            self._change_deposit_deal(replace(deal, rest_due_at=due_at, has_credit=has_credit))
+            if not is_allowed:
+                self.due_at = due_at
+                return
+        self.allow_collect_later(at=at, due_at=due_at, actor=credit.actor)
+        self.adjustments = replace(self.adjustments, credit=credit)  # a new day has dropped it
 
-        For a rest at the hand-over, the order becomes a cash or COD order, so that the shop, a
-        courier and the customer are told to collect it. It changes back if the deposit is missing
-        again before the shop has begun.
+    @property
+    def _lacks_agreed_deposit(self) -> bool:
+        return self.is_in_shop and self.missing_deposit.amount > 0
+
+    def _follow_deposit_deal(self, at: datetime) -> None:
+        """Give the rest its agreed terms while the deposit is paid, and end them without it."""
+        is_owed = self.status is OrderStatus.CONFIRMED and self.outstanding.amount > 0
+        if is_owed and self.called_off is None:
+            self._follow_agreed_day(at)
+            self._follow_agreed_hand_over()
+
+    def _follow_agreed_day(self, at: datetime) -> None:
+        """Credit that staff gave apart from the deal does not depend on the deposit."""
+        deal = self.adjustments.deposit_deal
+        if deal is None or deal.rest_due_at is None or self.adjustments.credit is None:
+            return
+        if not (self._lacks_agreed_deposit or self.collect_later):
+            self.grant_agreed_credit(deal.rest_due_at, at=at)
+        elif self._lacks_agreed_deposit and deal.has_credit:
+            self.collect_later = False
+            self._change_deposit_deal(replace(deal, has_credit=False))
+
+    def _follow_agreed_hand_over(self) -> None:
+        """Become a cash or COD order, so that the shop, a courier and the customer are told.
+
+        That needs goods which have yet to leave. It changes back only before the shop has begun.
         """
         deal = self.adjustments.deposit_deal
-        if deal is None or self.status is not OrderStatus.CONFIRMED or self.called_off:
+        if deal is None or not self.is_in_shop:
             return
-        has_deposit = self.deposit > 0 and not self.missing_deposit.amount
-        credit = self.adjustments.credit
-        if has_deposit and credit and not (self.collect_later or self.is_covered):
-            self.allow_collect_later(at=at, actor=credit.actor)
-        elif has_deposit and deal.rest_at_hand_over and deal.deposit_method is None:
-            deal = replace(deal, deposit_method=self.payment_method or PaymentMethod.LINK)
+        is_collected = self.has_rest_deal and self.deposit > 0 and not self._lacks_agreed_deposit
+        is_begun = self.fulfilment_status is not FulfilmentStatus.UNFULFILLED
+        if is_collected and not (deal.deposit_method or self.collect_later):
+            method = self.payment_method or PaymentMethod.LINK
+            self._change_deposit_deal(replace(deal, deposit_method=method))
             self.payment_method = PaymentMethod.CASH if self.is_pick_up else PaymentMethod.COD
-        elif (
-            not has_deposit
-            and deal.deposit_method
-            and self.fulfilment_status is FulfilmentStatus.UNFULFILLED
-        ):
+        elif deal.deposit_method and not (is_collected or is_begun):
             self.payment_method = deal.deposit_method
-            deal = replace(deal, deposit_method=None)
+            self._change_deposit_deal(replace(deal, deposit_method=None))
+
+    def _change_deposit_deal(self, deal: DepositDeal) -> None:
         self.adjustments = replace(self.adjustments, deposit_deal=deal)
 
     def _await_payment(self, *, hold: timedelta, at: datetime) -> None:
         """Give an order that is unpaid again its due date, or its time to pay."""
+        self._follow_deposit_deal(at)
         if not (self.is_in_shop or self.is_paid_at_hand_over):
             self.collect_later = True
         if not self.runs_unpaid:

@@ -242,9 +242,10 @@ class OrderState(Aggregate):
 
     @property
     def has_rest_deal(self) -> bool:
-        """True if staff agreed to a deposit now and the rest at the hand-over."""
+        """True if staff agreed to a deposit now and the rest at a hand-over that can collect it."""
         deal = self.adjustments.deposit_deal
-        return deal is not None and deal.rest_at_hand_over
+        can_collect = self.delivery is None or self.delivery.can_collect_cash
+        return deal is not None and deal.rest_at_hand_over and can_collect
 
     @property
     def pays_rest_at_hand_over(self) -> bool:

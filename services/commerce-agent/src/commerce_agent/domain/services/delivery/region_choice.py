@@ -91,6 +91,11 @@ class RegionChooser:
         has_part = is_namesake or _within(delivery.address, proposed)
         return bool(has_part) and not reading.has_district_and_city
 
+    def accepts(self, delivery: Delivery, proposed: Sequence[Place]) -> bool:
+        """Check that a place which only the model names is served, and fits the address."""
+        served = self._served(proposed)
+        return bool(served) and self.allows(delivery, served)
+
     def named_in(self, message: str) -> tuple[Place, ...]:
         """Return the places of a message without a street. Many goods share a district's name."""
         if has_street(message):

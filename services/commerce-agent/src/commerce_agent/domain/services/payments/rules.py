@@ -144,7 +144,7 @@ def _obstacle(
 def _cod_obstacle(rule: CodRule, delivery: Delivery, total: Money) -> Obstacle | None:
     if rule.limit is not None and total.amount > rule.limit:
         return Obstacle.OVER_LIMIT
-    if delivery.quote is not None and delivery.quote.cod_fee is None:
+    if not delivery.can_collect_cash:
         return Obstacle.COURIER_TAKES_NO_CASH
     coverage = rule.area.match(delivery) if rule.area else Coverage.INSIDE
     if coverage is Coverage.INSIDE:
