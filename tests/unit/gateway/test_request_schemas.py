@@ -12,7 +12,8 @@ NOT_MONEY = re.compile(
     r"""(\w+_)?(minutes?|seconds|days|grams|tokens|quantity|orders|retries|version)
     | on_hand | low_stock_at | lines | written_off | most_per_line | most_holds | max_uses\w*
     | percent | priority | first_reply | resolution | ai_returns_after | daily_limit
-    | min_answer_length | tokens_per_day | concurrency | (order_)?steps | count | exactly""",
+    | min_answer_length | tokens_per_day | concurrency | (order_)?steps | count | exactly
+    | seed | n""",
     re.VERBOSE,
 )
 """The integer fields that count something else. Any other integer is taken for money."""

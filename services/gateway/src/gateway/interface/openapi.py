@@ -99,7 +99,7 @@ _OPENAI_ERROR: dict[str, Any] = {
             "properties": {
                 "message": {"type": "string"},
                 "type": {"type": "string"},
-                "param": {"type": ["string", "null"]},
+                "param": {"anyOf": [{"type": "string"}, {"type": "null"}]},
                 "code": {"type": "string"},
             },
         }

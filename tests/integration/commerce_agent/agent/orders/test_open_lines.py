@@ -52,7 +52,7 @@ async def ask_about_steel(chat):
 async def test_she_gets_the_basket_and_one_question_and_her_answer_brings_the_recap(chat):
     reply = await ask_about_steel(chat)
     assert QUESTION in reply
-    assert "Belum masuk: “besi 10 sni”" in reply
+    assert "Belum masuk: “besi 10 sni 5”" in reply
     assert "YA" not in reply
 
     recap = await chat.say("yang ulir", basket("p3a"))
@@ -93,7 +93,7 @@ async def test_a_line_that_she_drops_is_named_unless_the_verdict_is_sure(chat, v
     recap = await chat.say("besinya ga jadi", basket(open=[]))
     await chat.say("ya")
 
-    assert ("Tidak termasuk: “besi 10 sni”" in recap) == is_named
+    assert ("Tidak termasuk: “besi 10 sni 5”" in recap) == is_named
     placed = await order(chat.chat_env)
     assert (placed["status"], placed["total"]) == ("confirmed", 100_000)
 

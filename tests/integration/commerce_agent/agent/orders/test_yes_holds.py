@@ -294,6 +294,7 @@ async def test_a_yes_that_quotes_the_recap_needs_a_verdict_after_staff_wrote(cha
     ("staff", "verdict", "status"),
     [
         ("garansi 6 bulan kak, tahan 3 hari", YES, "confirmed"),
+        ("Kwitansi bisa, tanpa biaya.", YES, "confirmed"),
         ("betul, totalnya Rp50.000", YES, "confirmed"),
         pytest.param("boleh 45rb aja", YES, "draft", marks=pytest.mark.quick),
         ("buat kakak 45 aja", YES, "draft"),

@@ -74,7 +74,7 @@ class OpenLines:
             # new goods may have settled a line without being among its candidates
             is_unexpected = call.has_items or len(known) > len(basket.open_lines)
         else:
-            lines = [_take(known, each) or await self._line(context, each) for each in call.named]
+            lines = [await self._line(context, each, _take(known, each)) for each in call.named]
             kept, unsure = await _judge(context, known)
             lines += kept
             is_unexpected = bool(kept)
@@ -90,10 +90,12 @@ class OpenLines:
             return outcome
         return _with_open_lines(context, basket, outcome, is_unexpected=is_unexpected)
 
-    async def _line(self, context: AgentContext, words: str) -> OpenLine:
-        found = await self.search.search(context.tenant_id, words, limit=_MAX_CANDIDATES)
-        candidates = () if found.near else tuple(row.id for row in found.products)
-        return OpenLine(validate_free_text(context, words), candidates)
+    async def _line(self, context: AgentContext, words: str, known: OpenLine | None) -> OpenLine:
+        """Build a line with the model's words, which read better than a search's query."""
+        if known is None:
+            found = await self.search.search(context.tenant_id, words, limit=_MAX_CANDIDATES)
+            known = OpenLine(words, () if found.near else tuple(e.id for e in found.products))
+        return replace(known, words=validate_free_text(context, words))
 
 
 def _with_open_lines(

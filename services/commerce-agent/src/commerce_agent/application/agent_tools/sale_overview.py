@@ -122,7 +122,9 @@ class SaleOverview:
             *(each.text for each in reversed(context.history[-_RECENT_MESSAGES:])),
             chosen={line.variant_id for line in basket.lines} if basket else (),
         )
-        kept = {row.id for row in by_interest(rows, interest)[:MAX_EARLIER_PRODUCTS]}
+        choices = {e for line in (basket.open_lines if basket else ()) for e in line.candidates}
+        ranked = sorted(by_interest(rows, interest), key=lambda row: row.id not in choices)
+        kept = {row.id for row in ranked[:MAX_EARLIER_PRODUCTS]}
         rows = [row for row in rows if row.id in kept]
         offered = await with_customer_prices(context, self.price_lists, rows)
         return describe_products(context, offered, interest)
