@@ -22,6 +22,7 @@ from commerce_agent.application.services.conversations.recorded_proposals import
 )
 from commerce_agent.application.services.customers.customer_service import recount_orders
 from commerce_agent.application.services.follow_ups import planning
+from commerce_agent.application.services.orders.changes import review_waiting_correction
 from commerce_agent.application.services.orders.correction_requests import end_request
 from commerce_agent.application.services.orders.hand_overs import give_counted_when_packed
 from commerce_agent.application.services.payments.cod.collections import follow_collections
@@ -145,6 +146,10 @@ EVENT_HANDLERS: Final[Mapping[str, ForEach | Batch | Enqueue]] = {
     }),
     "deals": Enqueue({
         OrderDealProposed | OrderDealDecided: tasks.deal_follow_up,
+    }),
+    "changes that wait for staff": Batch({
+        OrderPaid | OrderPrepared | OrderShipped | OrderDelivered
+        | OrderCorrected: review_waiting_correction,
     }),
     "AI modes": ForEach({
         TenantUpdated: follow_shop_settings,

@@ -7,9 +7,13 @@ import pytest
 import pytest_asyncio
 
 from commerce_agent.application.services.orders.corrections import Correction, CorrectionService
+from commerce_agent.application.services.vouchers import VoucherService
+from commerce_agent.domain.entities.voucher import VoucherTerms
+from commerce_agent.domain.services.delivery.rules import Area
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.payment_settings import CodRule
 from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.domain.value_objects.pricing import Discount
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.consent import chat as chat
 from tests.support.commerce.grocery import add_goods
@@ -132,14 +136,74 @@ async def test_fewer_goods_need_no_yes_and_get_a_new_link(shop):
     assert await payable(shop) == [15_000]
 
 
-async def test_a_swap_in_two_calls_is_one_change(shop):
+@pytest.mark.parametrize("tool", [basket, change])
+async def test_a_swap_in_two_calls_is_one_change(shop, tool):
     await place(shop)
-    calls = (change(item("Seblak", 1)), basket(item("Indomie Ecer", 1)))
+    calls = (change(item("Seblak", 1)), tool(item("Indomie Ecer", 1)))
 
     recap = await shop.say("seblak 1 aja, ganti indomie 1", asks(*calls))
 
     assert "*YA*" in recap
     assert (await the_order(shop))["total"] == 30_000
+
+
+async def test_a_note_is_not_held_back_for_a_second_order(shop):
+    await place(shop)
+    calls = (change(note="jangan pedas"), basket(item("Telur", 1), new_order=True))
+
+    await shop.say("jangan pedas, pesan terpisah telur 1", asks(*calls))
+
+    assert (await the_order(shop))["note"] == "jangan pedas"
+    assert await shop.chat_env.count("orders", "status = 'draft' AND subtotal = 28000") == 1
+
+
+async def test_two_orders_are_changed_in_one_response(shop):
+    await place(shop, "cash")
+    await shop.say("pesan lagi telur 1", asks(basket(item("Telur", 1), new_order=True, **PICK_UP)))
+    await shop.say("ya")
+    rows = await shop.chat_env.db.fetch("SELECT number FROM orders")
+    calls = [change(order=row["number"], note="bungkus rapi") for row in rows]
+
+    await shop.say("dua-duanya bungkus rapi", asks(*calls))
+
+    assert await shop.chat_env.count("orders", "corrected_at IS NOT NULL") == 2
+
+
+async def test_a_way_to_pay_that_she_did_not_choose_waits_for_her_yes(shop):
+    await place(shop, "cod", address=ADDRESS)
+    cod = CodRule(area=Area(cities=("Bandung",)))
+    await offer_every_method(unit_of_work(shop), shop.chat_env.tenant, cod=cod)
+    far = "Jl. Pemuda 1, Surabaya"
+
+    recap = await shop.say(f"kirim ke {far}", asks(change(address=far)))
+    again = await shop.say("jangan pedas", asks(change(note="jangan pedas")))
+
+    assert ("*YA*" in recap, "*YA*" in again) == (True, True)
+    assert (await the_order(shop))["payment_method"] == "cod"
+    await shop.say("ya")
+    assert (await the_order(shop))["payment_method"] != "cod"
+
+
+async def test_a_note_does_not_mark_a_free_order_paid(shop):
+    await shop.chat_env.db.execute("UPDATE variants SET price = 0 WHERE price = 15000")
+    assert (await place(shop))["status"] == "confirmed"
+
+    await shop.say("jangan pedas", asks(change(note="jangan pedas")))
+
+    order = await the_order(shop)
+    assert (order["status"], order["note"]) == ("confirmed", "jangan pedas")
+
+
+async def test_a_change_keeps_a_voucher_whose_only_use_the_order_has(shop):
+    terms = VoucherTerms(discount=Discount(amount_off=5_000), max_uses=1)
+    await VoucherService(unit_of_work(shop)).create(shop.chat_env.tenant, "HEMAT5", terms)
+    before = await place(shop, voucher="HEMAT5", **PICK_UP)
+
+    await shop.say("seblaknya jadi 3", asks(change(item("Seblak", 3))))
+    await shop.say("ya")
+
+    assert (before["total"], await payable(shop)) == (25_000, [40_000])
+    assert (await the_order(shop))["voucher_id"] == before["voucher_id"]
 
 
 async def test_cash_needs_no_yes_and_closes_the_link(shop):
@@ -249,6 +313,23 @@ async def test_like_last_time_copies_the_whole_order_and_then_changes_it(shop, i
     assert '"payment":"cod"' in str(shop.model.calls[-1])
     assert all(part in recap for part in (ADDRESS, "Pardi", "COD", "*YA*"))
     assert await shop.chat_env.count("orders", f"status = 'draft' AND subtotal = {subtotal}") == 1
+
+
+@pytest.mark.parametrize(
+    ("note", "copied"),
+    [
+        ("tanpa kacang; jam 3", "tanpa kacang"),
+        ("besok sore, bagi 1,5 porsi, meja 2, 3; 15.30", "bagi 1,5 porsi, meja 2, 3"),
+    ],
+)
+async def test_like_last_time_copies_the_note_without_its_times(shop, note, copied):
+    await place(shop)
+    await shop.chat_env.db.execute("UPDATE orders SET note = $1", note)
+    await finish(shop)
+
+    await shop.say("kayak kemarin", asks(basket(repeat="last")))
+
+    assert await shop.chat_env.db.fetchval("SELECT note FROM orders WHERE number IS NULL") == copied
 
 
 async def test_like_last_time_says_which_way_to_pay_has_gone(shop):

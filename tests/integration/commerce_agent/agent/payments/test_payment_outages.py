@@ -133,6 +133,27 @@ async def test_a_customer_switches_to_cash_while_the_provider_is_down(recap_at, 
 
 
 @both
+async def test_a_new_total_gets_its_link_only_after_the_old_one_is_closed(recap_at, kind):
+    fake = kind()
+    async with recap_at(fake, "link") as chat_env:
+        await say(chat_env, "ya")
+        old = await chat_env.db.fetchval("SELECT url FROM payments")
+        fake.outage = Status(503)
+        await say(chat_env, "tambah 1 es kopi susu gula aren regular ke pesanan tadi")
+
+        changed = await say(chat_env, "ya")
+
+        assert all(each in changed for each in ("sudah kami ubah", "Rp75.000", "gangguan")), changed
+        assert ("http" in changed, live_charges(fake)) == (False, 1)
+
+        fake.outage = None
+        later = await wait(chat_env, 3)
+        [new] = await chat_env.db.fetch("SELECT url, amount FROM payments WHERE status = 'open'")
+        assert (new["url"] in later, old in later) == (True, False)
+        assert (new["amount"], live_charges(fake)) == (75_000, 1)
+
+
+@both
 async def test_without_another_method_staff_are_told_and_the_code_follows(recap_at, kind):
     fake = kind()
     async with recap_at(fake, "bca_va", timeout=1) as chat_env:

@@ -30,6 +30,7 @@ from shared.kernel.cart import Cart
 from shared.kernel.errors import NotFound
 
 _MAX_NAME_LENGTH = 60
+_WORD_OR_CLOCK = re.compile(r"[A-Za-z]|\b\d\d?[.:]\d\d\b")
 
 
 class NoCart(NotFound):
@@ -80,9 +81,7 @@ class BasketSources:
         if basket.delivery is None and earlier.delivery is not None:
             lacks_pick_up = earlier.is_pick_up and not context.shipping.pick_up
             delivery = None if lacks_pick_up else replace(earlier.delivery, scheduled_for=None)
-            remarks = (each.strip() for each in re.split("[;,]", earlier.note))
-            has_time = any(is_only_time(each) for each in remarks if each)
-            note = None if basket.note or has_time else earlier.note
+            note = None if basket.note else _without_times(earlier.note)
             basket = await self.orders.set_delivery(
                 tenant_id, basket.id, delivery, note=note, fence=fence
             )
@@ -121,6 +120,13 @@ def _first(orders: Sequence[Order], *, prefer: set[OrderStatus]) -> Order:
     if not orders:
         raise NoOrder
     return next((each for each in orders if each.status in prefer), orders[0])
+
+
+def _without_times(note: str) -> str:
+    """Remove the remarks that say only when. A bare number, as in "meja 2, 3", is not one."""
+    remarks = re.split(r"(?=;|,(?!\d))", note)
+    kept = (each for each in remarks if not (is_only_time(each) and _WORD_OR_CLOCK.search(each)))
+    return "".join(kept).lstrip(";, ")
 
 
 def _cart(context: AgentContext) -> Cart:

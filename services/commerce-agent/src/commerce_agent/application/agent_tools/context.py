@@ -143,8 +143,8 @@ class AgentContext:
     """The tools that this turn has called, or is about to call."""
     listed: Mapping[str, Sequence[str]] = field(default_factory=dict)
     """The ids of the products found for each line of a list, until the basket has taken it."""
-    changes_follow: bool = False
-    """True if a further call goes on with this call's change to the basket."""
+    next_change: str | None = None
+    """The order that a further call of this response changes; "" for the present basket."""
     is_foreign: bool = False
     """True if the customer writes in another language than the shop."""
     has_checking_model: bool = False

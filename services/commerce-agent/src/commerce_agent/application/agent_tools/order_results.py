@@ -25,6 +25,7 @@ from commerce_agent.domain.entities.order import Order, OrderLine
 from commerce_agent.domain.entities.orders.errors import BelowMinimum
 from commerce_agent.domain.services.customer_texts.approvals import approval_line
 from commerce_agent.domain.services.customer_texts.delivery import last_address_text, time_text
+from commerce_agent.domain.services.customer_texts.order_requests import goes_ahead_text
 from commerce_agent.domain.services.customer_texts.orders import (
     basket_text,
     cancelled_text,
@@ -303,6 +304,8 @@ def corrected(
     else:
         text = told.text if told else order_text(order, language)
     warnings = [voucher_notice(shown.order, language)] if shown else []
+    if before.waiting_request and before.waiting_request.cancels and not order.waiting_request:
+        warnings.append(goes_ahead_text(language))
     if shown and shown.payment:
         warnings.append(refusal_text(shown.payment, order.currency, language))
     text = "\n".join((*(each for each in warnings if each and each not in text), text))

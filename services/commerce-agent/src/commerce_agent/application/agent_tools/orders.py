@@ -185,8 +185,8 @@ class OrderTools:
             draft = await self.change_lines(context, draft, items)
             if not draft.lines:
                 return order_results.basket(context, draft)
-        if payment:
-            method = resolve_method(payment, context.payment_settings)
+        method = resolve_method(payment, context.payment_settings) if payment else None
+        if method is not None:
             await self.orders.set_payment_method(
                 context.tenant_id, draft.id, method, fence=context.effect()
             )
@@ -214,7 +214,10 @@ class OrderTools:
             return order_results.basket(context, await self._draft(context))
         proposed = found.proposed if found else ()
         recap = partial(order_results.recap, context, has_chosen_method=bool(payment))
-        finish = self.orders.show if context.changes_follow else self.orders.show_or_correct
+        is_part = context.next_change in ("", draft.replaces_number)
+        finish = (
+            self.orders.show if is_part else partial(self.orders.show_or_correct, chosen=method)
+        )
         show = partial(finish, context.tenant_id, draft.id, effect=context.change(recap))
         return await self._check_out(context, draft.id, show, courier=courier, proposed=proposed)
 

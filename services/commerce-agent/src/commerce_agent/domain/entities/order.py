@@ -138,6 +138,7 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook, Undo):
         self._require_cancellable()
         cleaned_reason = optional_line(reason, field="reason", longest=limits.ORDER_REASON)
         self._drop_waiting_deal(actor, at)
+        self.drop_owed_recap()
         self._move_to(OrderStatus.CANCELLED)  # a waiting proof stays: its money may have arrived
         self._record(OrderCancelled(**self._event_fields(at), actor=actor, reason=cleaned_reason))
 
@@ -308,6 +309,13 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook, Undo):
         if self.is_correction:
             self.is_correction = False
             self._record(OrderStarted(**self._event_fields(at)))
+
+    def discard_as_void(self, *, actor: str, at: datetime) -> None:
+        """Cancel a change that can no longer be made. A customer who waits is owed a message."""
+        is_awaited = self.awaits_approval or self.waiting_deal or self.recap_due_since
+        self.cancel(actor=actor, reason="", at=at)
+        if self.is_correction and is_awaited:
+            self.recap_due_since = at
 
     def choose_change_notice(self, *, notify: bool) -> None:
         """Say whether the customer is told of the change that staff began."""

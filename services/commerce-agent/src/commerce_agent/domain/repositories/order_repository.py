@@ -40,6 +40,10 @@ class OrderRepository(Protocol):
         """Check whether a change of the order was placed. The caller holds the order's lock."""
         ...
 
+    async def has_waiting_correction(self, customer_id: CustomerId) -> bool:
+        """Check, without a lock, whether the basket is a correction that waits for staff."""
+        ...
+
     async def change_awaits_approval_since(self, order: Order) -> datetime | None:
         """Return since when a change of the order waits for staff, if it does. Locks nothing."""
         ...

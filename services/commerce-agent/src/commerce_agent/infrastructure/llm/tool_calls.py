@@ -311,7 +311,7 @@ class ToolCalls:
             requested_tools=view.requested_tools(self._journal.steps),
             listed=view.listed_lines(steps),
             images=view.images(self._journal.steps),
-            changes_follow=view.changes_follow(self._journal.steps),
+            next_change=view.next_change(self._journal.steps),
             has_checking_model=self._has_checking_model,
             blocks=view.reply_blocks(self._journal.steps, turn.history),
             parting_words=change.parting_words,

@@ -1,17 +1,19 @@
 """Drafting the change of a placed, unpaid order: a correction, or its replacement."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Final
 
 from commerce_agent.application.ports.turns.shop_agent import Effect, EffectKey, journal_step_for
 from commerce_agent.application.services.orders.items import OrderItem, add_to
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
-from commerce_agent.application.tasks import check_task
+from commerce_agent.application.tasks import check_task, deal_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.decisions import Hold
 from commerce_agent.domain.entities.orders.errors import OrderNotChangeable
 from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.events.order_events import OrderEvent
 from commerce_agent.domain.services.orders.changes import (
     has_lapsed,
     is_abandoned,
@@ -152,9 +154,18 @@ async def find_basket(uow: UnitOfWork, customer_id: CustomerId) -> Order | None:
         return draft
     if not is_void(draft, await uow.orders.get(draft.replaces)):
         return draft
-    draft.cancel(actor=PLATFORM, reason="", at=await uow.now())
+    draft.discard_as_void(actor=PLATFORM, at=await uow.now())
+    if draft.recap_due_since is not None:
+        await uow.tx.enqueue(deal_task(draft.id))
     await uow.flush()
     return None
+
+
+async def review_waiting_correction(uow: UnitOfWork, events: Sequence[OrderEvent]) -> None:
+    """Leave it to a task whether a change that waits for staff is void: its lock comes first."""
+    for customer_id, order_id in {(each.customer_id, each.order_id) for each in events}:
+        if await uow.orders.has_waiting_correction(CustomerId(customer_id)):
+            await uow.tx.enqueue(deal_task(order_id))
 
 
 async def find_replaced(uow: UnitOfWork, draft: Order) -> Order | None:

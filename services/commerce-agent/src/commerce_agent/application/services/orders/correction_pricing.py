@@ -22,6 +22,7 @@ from commerce_agent.domain.services.delivery.routes import (
     courier_place,
 )
 from commerce_agent.domain.services.delivery.schedule import opening_hours
+from commerce_agent.domain.services.orders.changes import has_own_adjustments
 from commerce_agent.domain.services.orders.corrections import corrected_delivery
 from commerce_agent.domain.services.orders.terms import ready_day
 from commerce_agent.domain.services.orders.weighing import (
@@ -105,13 +106,13 @@ async def corrected_by_basket(
         adjustments=basket.adjustments,
         payment_method=basket.payment_method,
     )
-    if (after.adjustments, after.payment_method) != (order.adjustments, order.payment_method):
+    if has_own_adjustments(basket, order) or after.payment_method is not order.payment_method:
         after = replace(after, terms=replace(after.terms, agreed=None))
     await _schedule(uow, tenant, order, after, at, None)
 
     quote = basket.delivery.quote
     fee = None if basket.is_pick_up else basket.adjustments.shipping_fee
-    if _shipping_basis(basket) == _shipping_basis(order):
+    if shipping_basis(basket) == shipping_basis(order):
         await _ship(uow, tenant, order, after, ShippingChoice(fee=fee), quote, at, None)
     elif fee is not None:
         after.charge_parcel(ParcelFee(amount=None, by_staff=fee))
@@ -124,7 +125,7 @@ async def corrected_by_basket(
     return after
 
 
-def _shipping_basis(order: Order) -> tuple[object, ...]:
+def shipping_basis(order: Order) -> tuple[object, ...]:
     """Return the choices without which the order's shipping fee does not apply."""
     assert order.delivery is not None
     courier = order.delivery.quote and order.delivery.quote.code

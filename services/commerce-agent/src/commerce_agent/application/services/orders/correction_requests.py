@@ -28,7 +28,7 @@ from commerce_agent.domain.value_objects.text import line
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
 from commerce_agent.domain.value_objects.ticket_texts import SystemText
 from shared.kernel import limits
-from shared.kernel.ids import TenantId
+from shared.kernel.ids import ConversationId, TenantId
 
 _OPENED_BY: Final = "orders"
 
@@ -57,32 +57,7 @@ class CorrectionRequests:
         """
         async with self.uow(tenant_id, effect) as uow:
             order = await uow.orders.get(order_id)
-            at = await uow.now()
-            (require_stoppable if request.cancels else require_correctable)(order)
-            if request == CorrectionRequest():
-                raise NothingToCorrect
-            if waiting := order.waiting_request:
-                known = {None, *(each.id for each in order.lines)}  # staff may have removed one
-                items = tuple(each for each in waiting.items if each.line_id in known)
-                request = replace(waiting, items=items).merged_with(request)
-                if waiting.cancels != request.cancels:  # its ticket names the other request
-                    await resolve_request_ticket(uow, order, actor=_OPENED_BY, at=at)
-            if not request.cancels:
-                corrected_delivery(order, request)
-                await corrected_lines(uow, order, request.items)
-            order.request_correction(request, at=at)
-            text = "cancellation_requested" if request.cancels else "correction_requested"
-            draft = TicketDraft.of_system(
-                SystemText(text, {"number": order.number or ""}),
-                priority=TicketPriority.HIGH,
-                links=TicketLinks(
-                    conversation_id=effect.key.conversation_id if effect else None,
-                    customer_id=order.customer_id,
-                    order_id=order.id,
-                ),
-                source_key=_ticket_key(order),
-            )
-            await open_ticket(uow, draft, opened_by=_OPENED_BY)
+            await file_request(uow, order, request, effect.key.conversation_id if effect else None)
             await uow.commit(journal_step_for(effect, order))
         return order
 
@@ -123,6 +98,41 @@ class CorrectionRequests:
             await resolve_request_ticket(uow, order, actor=_OPENED_BY, at=at)
             order.drop_request()
             await uow.commit(journal_step_for(effect, order))
+
+
+async def file_request(
+    uow: UnitOfWork,
+    order: Order,
+    request: CorrectionRequest,
+    conversation_id: ConversationId | None,
+) -> None:
+    """Do as `CorrectionRequests.request_correction` for a locked order."""
+    at = await uow.now()
+    (require_stoppable if request.cancels else require_correctable)(order)
+    if request == CorrectionRequest():
+        raise NothingToCorrect
+    if waiting := order.waiting_request:
+        known = {None, *(each.id for each in order.lines)}  # staff may have removed one
+        items = tuple(each for each in waiting.items if each.line_id in known)
+        request = replace(waiting, items=items).merged_with(request)
+        if waiting.cancels != request.cancels:  # its ticket names the other request
+            await resolve_request_ticket(uow, order, actor=_OPENED_BY, at=at)
+    if not request.cancels:
+        corrected_delivery(order, request)
+        await corrected_lines(uow, order, request.items)
+    order.request_correction(request, at=at)
+    text = "cancellation_requested" if request.cancels else "correction_requested"
+    draft = TicketDraft.of_system(
+        SystemText(text, {"number": order.number or ""}),
+        priority=TicketPriority.HIGH,
+        links=TicketLinks(
+            conversation_id=conversation_id,
+            customer_id=order.customer_id,
+            order_id=order.id,
+        ),
+        source_key=_ticket_key(order),
+    )
+    await open_ticket(uow, draft, opened_by=_OPENED_BY)
 
 
 async def end_request(uow: UnitOfWork, event: OrderEvent) -> None:

@@ -13,6 +13,7 @@ from commerce_agent.application.services.delivery import ShippingQuoteNeeded
 from commerce_agent.application.services.orders.changes import CUSTOMER, PLATFORM, require_unpaid
 from commerce_agent.application.services.orders.correction_pricing import (
     corrected_by_basket,
+    shipping_basis,
     unpriced_order,
 )
 from commerce_agent.application.services.orders.correction_requests import resolve_request_ticket
@@ -22,7 +23,6 @@ from commerce_agent.application.services.orders.corrections import (
 )
 from commerce_agent.application.services.orders.items import changes_between
 from commerce_agent.application.services.orders.transitions import grant_credit
-from commerce_agent.application.services.payments.applications import complete_sale
 from commerce_agent.application.services.payments.proof_placement import take_waiting_proofs
 from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.services.vouchers import refresh_voucher, take_voucher_use
@@ -30,13 +30,14 @@ from commerce_agent.application.tasks import correction_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import NotForSale, Order, OrderIncomplete, RecapOutdated
 from commerce_agent.domain.entities.orders.decisions import Hold
-from commerce_agent.domain.entities.orders.errors import OrderNotChangeable
 from commerce_agent.domain.services.orders.approvals import needs_approval
 from commerce_agent.domain.services.orders.changes import (
+    adjustments_after,
     has_lapsed,
+    has_own_adjustments,
     is_changeable,
-    is_void,
     needs_yes,
+    require_not_void,
 )
 from commerce_agent.domain.services.orders.corrections import (
     changed_parts,
@@ -46,6 +47,7 @@ from commerce_agent.domain.services.orders.corrections import (
 from commerce_agent.domain.services.payments.deadlines import hold_for, hold_until_pick_up
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
+from commerce_agent.domain.value_objects.payments import PaymentMethod
 from shared.kernel.errors import Detail, Invalid
 
 
@@ -61,8 +63,7 @@ async def find_corrected(uow: UnitOfWork, basket: Order) -> Order | None:
         basket.become_replacement(at=await uow.now())
         return None
     await require_unpaid(uow, order)
-    if is_void(basket, order):
-        raise OrderNotChangeable("The order has been corrected since.", reason="corrected")
+    require_not_void(basket, order)
     return order
 
 
@@ -95,11 +96,11 @@ async def require_current(uow: UnitOfWork, basket: Order, order: Order) -> None:
 
 
 async def correct_unasked(
-    uow: UnitOfWork, basket: Order, *, notify: bool = False
+    uow: UnitOfWork, basket: Order, *, notify: bool = False, chosen: PaymentMethod | None = None
 ) -> CorrectedOrder | None:
     """Do as `correct_or_wait` if a shown basket is a correction that needs no yes."""
     order = await find_corrected(uow, basket)
-    if order is None or needs_yes(basket, order):
+    if order is None or needs_yes(basket, order, chosen):
         return None
     return await correct_or_wait(uow, basket, order, notify=notify)
 
@@ -107,9 +108,15 @@ async def correct_unasked(
 async def correct_or_wait(
     uow: UnitOfWork, basket: Order, order: Order, *, notify: bool = False
 ) -> CorrectedOrder | None:
-    """Do as `correct`, or leave the basket to wait for staff if it `needs_approval`."""
+    """Do as `correct`, or leave the basket to wait for staff if it `needs_approval`.
+
+    If she has asked to cancel, only her yes leads here, and a change that is made withdraws that.
+    """
     tenant = await uow.tenants.get(order.tenant_id)
     if not needs_approval(basket, tenant.payment_settings.deposits, order):
+        if order.waiting_request and order.waiting_request.cancels:
+            await resolve_request_ticket(uow, order, actor=CUSTOMER, at=await uow.now())
+            order.drop_request()
         return await correct(uow, basket, order, notify=notify)
     if not basket.awaits_approval:
         basket.await_approval(at=await uow.now())
@@ -120,20 +127,18 @@ async def correct(uow: UnitOfWork, basket: Order, order: Order, *, notify: bool)
     """Give the order the content of its shown basket, which ends.
 
     With ``notify``, the customer is sent the new summary.
-    Raises as `take_voucher_use` and `correct_as_customer` do.
+    Raises `CancellationWaiting`, and as `take_voucher_use` and `correct_as_customer` do.
     """
+    order.require_not_held(Hold.CHANGE)
     at = await uow.now()
     after = replace(order)
-    after.take_content(basket)
+    after.take_content(replace(basket, adjustments=adjustments_after(basket, order)))
     await uow.stock.lock(order, after)  # before the voucher, as for a new order
     if basket.used_voucher != order.used_voucher:
         await take_voucher_use(uow, basket, at=at)
     corrected = await correct_as_customer(uow, order, after)
     order.keep_deal_of(basket)
     basket.cancel(actor=PLATFORM, reason="", at=at)
-    if order.waiting_request and order.waiting_request.cancels:  # she wants the order after all
-        await resolve_request_ticket(uow, order, actor=CUSTOMER, at=at)
-        order.drop_request()
 
     await _await_payment(uow, order, corrected.before, at=at)
     await take_waiting_proofs(uow, order, basket_id=basket.id, at=at)
@@ -170,7 +175,8 @@ def request_from(basket: Order, order: Order, *, words: str) -> CorrectionReques
     assert new is not None
     changed = changed_parts(order, basket)
     is_outdated = order.corrected_at is not None and order.corrected_at > basket.created_at
-    is_other_kind = old.method is not new.method or basket.used_voucher != order.used_voucher
+    is_other_kind = shipping_basis(basket) != shipping_basis(order)
+    is_other_kind |= has_own_adjustments(basket, order)
     if is_outdated or is_other_kind or {"sender", "payment_method"} & set(changed):
         return None
     values: dict[str, dict[str, Any]] = {
@@ -191,10 +197,9 @@ def request_from(basket: Order, order: Order, *, words: str) -> CorrectionReques
 
 async def _await_payment(uow: UnitOfWork, order: Order, before: Order, *, at: datetime) -> None:
     """Give a new amount or way to pay the time that a new order would have."""
-    tenant = await uow.tenants.get(order.tenant_id)
-    if not order.total.amount:
-        await complete_sale(uow, order, at=at)
+    if not order.total.amount:  # it was free before, since no correction makes it so
         return
+    tenant = await uow.tenants.get(order.tenant_id)
     if (credit := order.adjustments.credit) and credit != before.adjustments.credit:
         grant_credit(tenant, order, credit, at=at)
     if order.is_on_credit:

@@ -1,6 +1,7 @@
 """Tells staff of a waiting deal, and sends the customer the recap once staff have set a price."""
 
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Final, TypeAlias
@@ -19,7 +20,11 @@ from commerce_agent.application.services.conversations.hand_over import (
 from commerce_agent.application.services.notifications.message_parts import text_parts
 from commerce_agent.application.services.notifications.orders import send_notice
 from commerce_agent.application.services.orders.changes import PLATFORM, find_basket
-from commerce_agent.application.services.orders.customer_corrections import correct_unasked
+from commerce_agent.application.services.orders.correction_requests import file_request
+from commerce_agent.application.services.orders.customer_corrections import (
+    correct_unasked,
+    request_from,
+)
 from commerce_agent.application.services.orders.order_service import preview_order
 from commerce_agent.application.tasks import instructions_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -28,6 +33,10 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.customer_texts.approvals import approval_line
 from commerce_agent.domain.services.customer_texts.deals import decision_line, go_on_line
 from commerce_agent.domain.services.customer_texts.open_lines import open_lines_question
+from commerce_agent.domain.services.customer_texts.order_requests import (
+    change_requested_text,
+    void_change_text,
+)
 from commerce_agent.domain.services.customer_texts.orders import (
     basket_text,
     cancelled_text,
@@ -90,6 +99,7 @@ class DealFollowUp:
                 waiting = await uow.orders.find_with_waiting_deal(conversation.customer_id)
                 is_waiting = waiting is not None
                 await _tell_of_refusal(uow, conversation, _order_id(claim))
+                await _tell_of_void_change(uow, conversation, _order_id(claim))
                 if not is_waiting:
                     conversation.drop_attention(Attention.DEAL_WAITING)
                 if is_waiting:
@@ -122,6 +132,31 @@ async def _tell_of_refusal(uow: UnitOfWork, conversation: Conversation, order_id
         text = f"{decision_line(order, language)}\n\n{order_text(order, language)}"
         await send_notice(uow, conversation, text, [])
     order.drop_owed_recap()
+
+
+async def _tell_of_void_change(
+    uow: UnitOfWork, conversation: Conversation, basket_id: OrderId
+) -> None:
+    """Say what became of a correction whose order was paid, packed or corrected while it waited.
+
+    One that she has agreed to becomes a request, if a request can hold it.
+    """
+    basket = await uow.orders.get(basket_id)
+    if basket.is_open or not (basket.is_correction and basket.recap_due_since and basket.replaces):
+        return
+    basket.drop_owed_recap()
+    if (await uow.customers.get(conversation.customer_id)).blocked:
+        return
+    order = await uow.orders.get(basket.replaces)
+    language = await language_for(uow, conversation)
+    text = void_change_text(order, language)
+    is_agreed = basket.approval_requested_at is not None and order.waiting_request is None
+    if is_agreed and (request := request_from(basket, order, words="")):
+        names = {each.variant_id: (each.name, True, each.unit) for each in basket.lines}
+        with suppress(Conflict, Invalid, NotFound):  # as when the order has left the shop
+            await file_request(uow, order, request, conversation.id)
+            text = change_requested_text(order, names, language)
+    await send_notice(uow, conversation, text, [])
 
 
 async def _is_return_due(uow: UnitOfWork, conversation: Conversation, basket: Order) -> bool:

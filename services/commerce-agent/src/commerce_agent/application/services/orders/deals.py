@@ -18,7 +18,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.customer_texts.deals import approval_reason
 from commerce_agent.domain.services.optimistic_lock import expect_version
-from commerce_agent.domain.services.orders.changes import is_change_void, require_changeable
+from commerce_agent.domain.services.orders.changes import require_not_void
 from commerce_agent.domain.services.payments.deadlines import hold_for
 from commerce_agent.domain.services.pricing import price_on
 from commerce_agent.domain.services.staff_adjustments import approve_deal, with_payment_deal
@@ -73,7 +73,7 @@ class DealService:
         Raises:
             OrderNotFound, NoDealWaiting: there is nothing to approve.
             VersionConflict: the deal or the basket is not the one that staff saw.
-            OrderNotChangeable: the order that the basket would change was paid meanwhile.
+            OrderNotChangeable: the order that the basket would change was paid or corrected.
             DiscountTooLarge, OrderIncomplete: the basket has shrunk too far.
             BadDeal: a placed order can no longer have a deposit.
         """
@@ -87,9 +87,8 @@ class DealService:
             tenant = await uow.tenants.get(tenant_id)
             at = await uow.now()
             if order.is_open:
-                original = await uow.orders.get(order.replaces) if order.replaces else None
-                if original is not None and is_change_void(original):
-                    require_changeable(original)
+                if order.replaces:
+                    require_not_void(order, await uow.orders.get(order.replaces))
                 approve_deal(order, reason=approval_reason(tenant.language), actor=actor, at=at)
             else:
                 await _approve_for_placed(uow, tenant, order, actor=actor, at=at)

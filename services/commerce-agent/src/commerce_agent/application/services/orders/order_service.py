@@ -373,15 +373,25 @@ class OrderService:
         return preview
 
     async def show_or_correct(
-        self, tenant_id: TenantId, order_id: OrderId, *, effect: Effect[OrderPreview]
+        self,
+        tenant_id: TenantId,
+        order_id: OrderId,
+        *,
+        effect: Effect[OrderPreview],
+        chosen: PaymentMethod | None = None,
     ) -> OrderPreview:
-        """Do as `show`, and make a correction that needs no yes. Raises as `show` and `confirm`."""
+        """Do as `show`, and make a correction that needs no yes. Raises as `show` and `confirm`.
+
+        ``chosen`` is the way to pay that the customer has just named.
+        """
         async with self.uow(tenant_id, effect) as uow:
             order = await uow.orders.get(order_id)
             if order.open_lines:
                 raise LineOpen
             preview = await preview_order(uow, order)
-            corrected = await customer_corrections.correct_unasked(uow, preview.order)
+            corrected = await customer_corrections.correct_unasked(
+                uow, preview.order, chosen=chosen
+            )
             preview = replace(preview, corrected=corrected)
             await uow.commit(journal_step_for(effect, preview))
         return preview

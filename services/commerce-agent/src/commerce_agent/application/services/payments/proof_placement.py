@@ -31,7 +31,7 @@ from commerce_agent.domain.entities.payments.proof import (
     UnmatchedProof,
 )
 from commerce_agent.domain.events.payment_events import CustomerProofUnmatched
-from commerce_agent.domain.services.orders.changes import is_change_void
+from commerce_agent.domain.services.orders.changes import is_void
 from commerce_agent.domain.services.payments.proof_matching import (
     Candidate,
     Match,
@@ -75,7 +75,8 @@ async def _lock_orders_beside(
 ) -> Payables:
     locked = await lock_orders(uow, await uow.payment_proofs.latest_orders(customer_id))
     original = await uow.orders.get(basket.replaces) if basket and basket.replaces else None
-    is_void = original is not None and is_change_void(original)
+    if basket and original and is_void(basket, original):
+        basket = None
     expecting = await _expecting(uow, customer_id, list(locked.values()), at)
     placed = sorted(
         locked.values(), key=lambda order: _likelihood(order, order in expecting), reverse=True
@@ -83,7 +84,7 @@ async def _lock_orders_beside(
     return Payables(
         customer_id=customer_id,
         at=at,
-        basket=basket if basket and basket.lines and not is_void else None,
+        basket=basket if basket and basket.lines else None,
         placed=placed,
         expecting=expecting,
     )

@@ -25,7 +25,9 @@ from commerce_agent.application.ports.turns.shop_agent import (
 )
 from commerce_agent.application.ports.turns.tool_names import (
     CHANGE_BASKET,
+    CHANGE_ORDER,
     CONFIRM,
+    FILL_BASKET,
     HAND_OVER,
     PAY,
     QUOTE_TOTAL,
@@ -210,14 +212,20 @@ def has_placed(exchange: Exchange) -> bool:
     return PAY not in asked and any(map(_asks_payment, exchange.done.values()))
 
 
-def changes_follow(steps: Sequence[JournalStep]) -> bool:
-    """Check whether the call that runs now is only a part of one change to the basket.
+def next_change(steps: Sequence[JournalStep]) -> str | None:
+    """Return the order that the response's next change names: "" for the present basket.
 
-    An earlier release's tools changed one line each, and a further call then asked for the recap.
+    It is ``None`` if no change follows the call that runs now, or a new order does. An earlier
+    release's tools changed one line each, and a further call then asked for the recap.
     """
     pending = [request for each in exchanges(steps)[-1:] for _, request in each.pending()]
-    is_one_line = any(each.name in ONE_LINE_TOOLS for each in pending[:1])
-    return is_one_line or any(each.action in (CHANGE_BASKET, QUOTE_TOTAL) for each in pending[1:])
+    if any(each.name in ONE_LINE_TOOLS for each in pending[:1]):
+        return ""
+    changes = (CHANGE_BASKET, CHANGE_ORDER, FILL_BASKET, QUOTE_TOTAL)
+    call = next((each for each in pending[1:] if each.action in changes), None)
+    if call is None or call.action == FILL_BASKET or call.args.get("new_order"):
+        return None
+    return str(call.args.get("order") or "").strip().upper()
 
 
 def _asks_payment(done: ToolResultStep) -> bool:

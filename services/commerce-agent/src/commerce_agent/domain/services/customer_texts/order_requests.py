@@ -12,6 +12,7 @@ from commerce_agent.domain.services.delivery.regions import Level, find_region
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.ids import VariantId
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
 from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
 
@@ -32,6 +33,12 @@ _TEXTS: Final = {
         "Pesanannya kami tahan dulu, dan keputusannya kami kabari di sini.",
         "change_withdrawn": "Permintaan ubah ini ditarik, jadi pesanan *{number}* tidak berubah.",
         "cancel_withdrawn": "Permintaan pembatalan ditarik. Pesanan *{number}* tetap berjalan:",
+        "goes_ahead": "Permintaan pembatalan ditarik, jadi pesanannya tetap berjalan.",
+        "void": "Pesanan *{number}* {cause}, jadi perubahan yang tadi menunggu tidak jadi. Kalau "
+        "masih perlu, kabari kami di sini ya.",
+        "paid": "sudah dibayar",
+        "prepared": "sudah kami siapkan",
+        "corrected": "sudah diubah tim kami",
         "return": "📝 Permintaan retur pesanan *{number}* sudah diteruskan ke tim kami.",
         "revised": "📝 Permintaan retur pesanan *{number}* kami ubah jadi:",
         "undecided": "Permintaan ini belum disetujui. Keputusannya kami kabari di sini.",
@@ -52,6 +59,12 @@ _TEXTS: Final = {
         "the order, and will tell you the decision here.",
         "change_withdrawn": "This request is withdrawn, so order *{number}* stays as it is.",
         "cancel_withdrawn": "Your request to cancel is withdrawn. Order *{number}* goes ahead:",
+        "goes_ahead": "Your request to cancel is withdrawn, so the order goes ahead.",
+        "void": "Order *{number}* {cause}, so the change that was waiting has not been made. Tell "
+        "us here if you still want it.",
+        "paid": "has been paid",
+        "prepared": "has been prepared",
+        "corrected": "has been changed by our team",
         "return": "📝 Your return request for order *{number}* is with our team.",
         "revised": "📝 Your return request for order *{number}* is now for:",
         "undecided": "It is not approved yet. We will tell you the decision here.",
@@ -102,6 +115,18 @@ def change_requested_text(
 
 def cancellation_requested_text(order: Order, language: str) -> str:
     return _words(language)["cancel"].format(number=order.number)
+
+
+def goes_ahead_text(language: str) -> str:
+    return _words(language)["goes_ahead"]
+
+
+def void_change_text(order: Order, language: str) -> str:
+    """Say why the change that waited for staff was not made to this order."""
+    words = _words(language)
+    is_begun = order.fulfilment_status is not FulfilmentStatus.UNFULFILLED
+    cause = "paid" if order.status.is_paid else "prepared" if is_begun else "corrected"
+    return words["void"].format(number=order.number, cause=words[cause])
 
 
 def return_requested_text(

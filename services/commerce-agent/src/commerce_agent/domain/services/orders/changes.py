@@ -11,8 +11,10 @@ from datetime import datetime
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.errors import OrderNotChangeable
 from commerce_agent.domain.services.catalogue.option_choice import requests_for
+from commerce_agent.domain.services.payments.rules import for_delivery
 from commerce_agent.domain.services.pricing import discounts
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import Adjustments
 from shared.kernel.errors import Detail
 from shared.kernel.exact import Tally
@@ -51,8 +53,25 @@ def is_void(change: Order, original: Order) -> bool:
     return is_change_void(original) or (change.is_correction and corrected_at > change.created_at)
 
 
-def needs_yes(change: Order, original: Order) -> bool:
-    """Check whether a priced correction makes the customer pay more, or gives her other goods."""
+def require_not_void(change: Order, original: Order) -> None:
+    """Raise `OrderNotChangeable` if a begun change `is_void`."""
+    if is_void(change, original):
+        require_changeable(original)
+        raise OrderNotChangeable("The order has been corrected since.", reason="corrected")
+
+
+def needs_yes(change: Order, original: Order, chosen: PaymentMethod | None = None) -> bool:
+    """Check whether a priced correction makes the customer pay more, or gives her other goods.
+
+    It also needs a yes to withdraw her request to cancel, and for a new way to pay other than the
+    one that she has just ``chosen``.
+    """
+    assert change.delivery is not None
+    hers = (original.payment_method, chosen or original.payment_method)
+    if change.payment_method not in {for_delivery(each, change.delivery) for each in hers}:
+        return True
+    if original.waiting_request and original.waiting_request.cancels:
+        return True
     is_dearer = change.total.amount > original.total.amount
     is_more_due = change.due_now.amount > original.due_now.amount
     had = _units(original)
@@ -97,6 +116,30 @@ def is_copy(draft: Order, original: Order) -> bool:
         and draft.waiting_deal is None
     )
     return is_changeable(original) and has_same_terms and has_same_content(draft, original)
+
+
+def has_own_adjustments(change: Order, original: Order) -> bool:
+    """Check whether a change has a voucher, or terms from staff, other than its order's."""
+    return change.adjustments not in (original.adjustments, _carried_adjustments(original))
+
+
+def adjustments_after(change: Order, original: Order) -> Adjustments:
+    """Return a correction's adjustments without the carried limits that its bill does not need.
+
+    Those limits are for the customer's change, and must not bind staff's next correction.
+    """
+    adjustments = change.adjustments
+    given = original.adjustments.discount
+    bounded = _carried_adjustments(original).discount
+    if given is None or adjustments.discount != bounded:
+        return adjustments
+    candidates = [given]
+    if bounded is not None:
+        capped = replace(bounded.discount, min_spend=given.discount.min_spend)
+        candidates.append(replace(given, discount=capped))
+    billed = discounts(change.lines, adjustments)
+    looser = (replace(adjustments, discount=each) for each in candidates)
+    return next((each for each in looser if discounts(change.lines, each) == billed), adjustments)
 
 
 def has_same_content(one: Order, other: Order) -> bool:

@@ -179,6 +179,17 @@ class SqlOrderRepository(TenantStore):
         query = select_replacement(order).with_only_columns(orders.c.id)
         return await self._connection.scalar(query) is not None
 
+    async def has_waiting_correction(self, customer_id: CustomerId) -> bool:
+        has_deal = literal_column(f"({HAS_WAITING_DEAL})", Boolean)
+        query = select(orders.c.id).where(
+            orders.c.tenant_id == self._tenant_id,
+            orders.c.customer_id == customer_id,
+            orders.c.status == OrderStatus.DRAFT,
+            orders.c.is_correction,
+            orders.c.approval_requested_at.is_not(None) | has_deal,
+        )
+        return await self._connection.scalar(query) is not None
+
     async def change_awaits_approval_since(self, order: Order) -> datetime | None:
         query = select(orders.c.approval_requested_at).where(
             orders.c.tenant_id == self._tenant_id,
