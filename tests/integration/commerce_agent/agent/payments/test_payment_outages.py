@@ -123,8 +123,7 @@ async def test_a_customer_switches_to_cash_while_the_provider_is_down(recap_at, 
         fake.outage = outage
         placed = await say(chat_env, "ya")
         assert ("Bisa juga tunai saat ambil" in placed, "coba sebentar" in placed) == (True, False)
-        assert "Cara bayar: tunai" in await say(chat_env, "bayar tunai aja deh")
-        assert "Bayar tunai di toko" in await say(chat_env, "ya")
+        assert "Bayar tunai di toko" in await say(chat_env, "bayar tunai aja deh")
 
         fake.outage = None
         assert await wait(chat_env, 2) == ""
