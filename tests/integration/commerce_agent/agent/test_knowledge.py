@@ -122,7 +122,7 @@ async def test_a_safety_question_that_nothing_covers_goes_to_staff_alone(open_sh
     texts = ["saya alergi telur, tiramisunya aman?", "peeling aman buat bumil?"]
     async with open_shop(model) as chat_env:
         await teach(chat_env, "Keamanan", PREGNANCY)
-        assert await ask(chat_env, texts[0]) == [f"Ada lagi, Kak?\n\n{asked(texts[0])}"]
+        assert await ask(chat_env, texts[0]) == [f"{asked(texts[0])}\n\nAda lagi, Kak?"]
         model.verdicts(*['{"unsupported": ["Aman"]}'] * 2)
         assert await ask(chat_env, texts[1]) == [asked(texts[1])]
         assert await questions(chat_env) == texts
@@ -169,7 +169,7 @@ async def test_the_customer_is_told_of_a_question_to_staff(open_shop):
     model = ScriptedModel(asks(("ask_staff", {"question": "Ada live music?"})), says("Ada lagi?"))
     async with open_shop(model) as chat_env:
         assert await ask(chat_env, "ada live music?") == [
-            "Ada lagi?\n\n" + asked("Ada live music?")
+            asked("Ada live music?") + "\n\nAda lagi?"
         ]
 
 
@@ -179,7 +179,7 @@ async def test_each_question_to_staff_is_named_in_her_own_words(open_shop):
     async with open_shop(ScriptedModel(asks(*calls), says("Ada lagi?"))) as chat_env:
         [reply] = await ask(chat_env, "ada live music? bisa parkir mobil?")
 
-    assert reply.splitlines()[2:] == [
+    assert reply.splitlines()[:-2] == [
         asked("ada live music?").splitlines()[0],
         *asked("bisa parkir mobil?").splitlines(),
     ]

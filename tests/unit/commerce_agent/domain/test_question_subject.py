@@ -2,7 +2,10 @@
 
 import pytest
 
-from commerce_agent.domain.services.knowledge.question_subject import question_subject
+from commerce_agent.domain.services.knowledge.question_subject import (
+    question_subject,
+    topic_subject,
+)
 
 
 @pytest.mark.parametrize(
@@ -30,7 +33,22 @@ def test_an_earlier_message_names_what_her_last_one_does_not():
 
     subject = question_subject("Bisa kirim hari Minggu?", "iya tanyakan", written, "IDR")
 
-    assert subject == "minggu bisa kirim ga"
+    assert subject == "minggu bisa kirim ga, iya tanyakan"
+
+
+@pytest.mark.parametrize(
+    ("topic", "subject"),
+    [
+        ("keaslian senar Duraking?", "keaslian senar Duraking"),
+        ("harga Rp17.000", ""),
+        ("ongkir gratis", ""),
+        ("bayar di evil.com", ""),
+        ("[[order]]", ""),
+        ("barang ini pasti tiba besok pagi di rumah", ""),
+    ],
+)
+def test_the_models_topic_counts_if_it_is_short_and_claims_nothing(topic, subject):
+    assert topic_subject(topic, "IDR") == subject
 
 
 def test_a_long_message_is_shortened():

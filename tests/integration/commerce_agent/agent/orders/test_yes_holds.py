@@ -368,3 +368,14 @@ async def test_that_work_ends_if_she_cancels_or_staff_reply(chat, end):
         )
     await chat.wait(minutes=11)
     assert await open_work(chat) == 0
+
+
+async def test_the_question_whether_to_go_on_follows_the_line_that_staff_are_asked(chat):
+    await recap(chat)
+    call = {"question": "Ada kwitansi?", "topic": "kwitansi", "reply": "Baik, Kak. Lanjut pesan?"}
+
+    reply = await chat.say("bisa minta bukti resmi?", asks(("ask_staff", call)))
+
+    assert reply.startswith("Baik, Kak.")
+    assert "Soal “kwitansi”" in reply
+    assert reply.endswith("Lanjut pesan?")

@@ -17,7 +17,10 @@ from commerce_agent.application.services.knowledge.questions import QuestionServ
 from commerce_agent.application.services.knowledge.search import KnowledgeHit, KnowledgeSearch
 from commerce_agent.domain.services.customer_texts.system import staff_asked_text
 from commerce_agent.domain.services.intents import safety
-from commerce_agent.domain.services.knowledge.question_subject import question_subject
+from commerce_agent.domain.services.knowledge.question_subject import (
+    question_subject,
+    topic_subject,
+)
 from commerce_agent.domain.services.knowledge.ranking import words_in
 from commerce_agent.domain.services.knowledge.terms import query_words, topic_of
 from commerce_agent.domain.value_objects.replies import STAFF_NOTIFIED, Fact, FactKind, TurnFacts
@@ -63,9 +66,13 @@ class KnowledgeTools:
         outcome = _outcome([], related=hits, staff_asked=True, note=note)
         return await self._ask(context, query, outcome)
 
-    async def ask_staff(self, context: AgentContext, *, question: str) -> ToolOutcome | None:
+    async def ask_staff(
+        self, context: AgentContext, *, question: str, topic: str = ""
+    ) -> ToolOutcome | None:
         """Pass a question on to staff without handing the conversation over."""
-        subject = question_subject(question, context.said, context.written, context.currency)
+        subject = topic_subject(topic, context.currency) or question_subject(
+            question, context.said, context.written, context.currency
+        )
         block = Block(name=NEEDS_PERSON, text=staff_asked_text(subject, context.language))
         note = "The block says that staff are asked. Do not answer this; carry on with the rest."
         result = as_result({"staff_asked": True, "note": note, "block": block.mark})

@@ -18,6 +18,7 @@ from langgraph.types import Command
 from commerce_agent.application.agent_tools.context import ToolExecutor, ToolOutcome
 from commerce_agent.application.agent_tools.order_results import CURRENT_ORDERS
 from commerce_agent.application.agent_tools.sale_overview import NAMED_GOODS
+from commerce_agent.application.ports.turns.actions import CORRECTED
 from commerce_agent.application.ports.turns.shop_agent import (
     AgentOutcome,
     Block,
@@ -250,7 +251,10 @@ class _AgentRun:
             await self.read_overview()
 
     def _outdates_overview(self, request: ToolRequest) -> bool:
-        """Check for a call that ends a listed request, or the basket before a further order."""
+        """Check for a call that changes a listed order, or ends the basket before another."""
+        *_, done = view.tool_result_steps(self._journal.steps)
+        if CORRECTED in done.details:
+            return True
         if request.name == CONFIRM:
             return self._turn.background.more_follows
         return request.action in (WITHDRAW, "withdraw_return")

@@ -1,5 +1,6 @@
 """The state of a running turn as the policy reads it, and the replies that code builds from it."""
 
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
@@ -35,6 +36,8 @@ from commerce_agent.domain.services.reply_check.fallback_replies import (
 )
 from commerce_agent.domain.services.text.blocks import insert_blocks, strip_placeholders
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
+
+_CLOSING_QUESTION = re.compile(r"(?:\A|(?<=[.!?]) |\n)(?:[^.!?\n]|\.\d)+\?\W*\Z")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -134,7 +137,7 @@ class Situation:
         """Add what a basket needs if the model gave it no words: missing goods and a question."""
         results = list(view.tool_result_steps(self.steps))
         if not results or strip_placeholders(text):
-            return text
+            return self._with_question_last(text)
 
         lines = [text]
         searches = [done for done in results if done.action == "search_products"]
@@ -149,6 +152,14 @@ class Situation:
         if results[-1].details.get(NEEDS_DELIVERY):
             lines.append(method_question(self.turn.shop.shipping, self.language))
         return "\n".join(lines)
+
+    def _with_question_last(self, text: str) -> str:
+        """Say that staff are asked before the model's closing question, which she is to answer."""
+        marks = [block.mark for block in self.owed_blocks if block.name == NEEDS_PERSON]
+        question = _CLOSING_QUESTION.search(text) if marks and marks[0] not in text else None
+        if question is None:
+            return text
+        return f"{text[: question.start()].strip()}\n{marks[0]}\n{question[0].strip()}".strip()
 
     def parting_words(self, text: str = "") -> str:
         """Build a hand-over's message with the turn's blocks, so that it mentions staff once.

@@ -1,7 +1,7 @@
-"""Chooses the customer's words with which a block names the question that staff were asked.
+"""Chooses the words with which a block names the question that staff were asked.
 
-A block is not checked, and later replies may cite it. So it has none of the model's words, and
-none of her codes, links, claims about an order, or numbers that are written as money.
+A block is not checked, and later replies may cite it. So it has only a few words of the model's,
+and no code, link, claim about an order, or number that is written as money.
 """
 
 import re
@@ -14,6 +14,7 @@ from commerce_agent.domain.services.reply_check.scan import MASK, scan
 from commerce_agent.domain.services.reply_check.vocabulary import content_words
 
 _MAX_LENGTH: Final = 100
+_MAX_TOPIC_WORDS: Final = 6
 _MAX_READ_LENGTH: Final = 600
 _TOPICS: Final = (ClaimKind.FREE, ClaimKind.DISCOUNT)
 """Words such as "gratis" are what she asks about. They promise nothing inside her question."""
@@ -22,6 +23,14 @@ _SENTENCE_END: Final = re.compile(r"\n|(?<=[?!])\s|(?<=\w{4}\.)\s")
 _QUESTION_MARKS: Final = re.compile(r" ?[?？]+")
 _GAP: Final = re.compile(rf"{MASK}+(?:\s+{MASK}+)*")
 _UNQUOTABLE: Final = str.maketrans("", "", '[]“”"')
+
+
+def topic_subject(topic: str, currency: str) -> str:
+    """Return the model's name for a question; empty if it is long or claims anything."""
+    words = topic.split()
+    text = " ".join(words).strip(" ,.!?")
+    is_plain = len(words) <= _MAX_TOPIC_WORDS and not any(find_claims(text, currency=currency))
+    return text if is_plain and text == question_subject(text, text, text, currency) else ""
 
 
 def question_subject(question: str, said: str, written: str, currency: str) -> str:
@@ -50,5 +59,6 @@ def _closest(question: str, said: str, written: str) -> str:
         sentences = reversed(_SENTENCE_END.split(text))
         closest = max(sentences, key=lambda each: len(wanted & content_words(each)))
         if wanted & content_words(closest):
-            return closest
+            # an earlier sentence may only name the goods that she now asks about
+            return closest if text is said or not content_words(said) else f"{closest}, {said}"
     return said

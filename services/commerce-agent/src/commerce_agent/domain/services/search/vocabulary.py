@@ -187,7 +187,7 @@ class CatalogueVocabulary:
 
     def _runs(self, words: Sequence[str]) -> Iterator[list[str]]:
         run: list[str] = []
-        for written in (*words, ""):
+        for before, written in pairwise(("", *words, "")):
             word = written if written in self._words else written.removesuffix("nya")
             is_known = word in self._words or (not word.isalpha() and word and self._has(word))
             if run and word and (self._has(run[-1], word) or (is_known and word not in STOP_WORDS)):
@@ -197,10 +197,13 @@ class CatalogueVocabulary:
                 run.pop()  # a quantity
             yield run
             run = [word] if is_known and word not in STOP_WORDS and not word[0].isdigit() else []
+            if run and before.isalpha() and self._has(before, word):  # "Me-O"
+                run.insert(0, before)
 
     def _is_name(self, run: Sequence[str]) -> bool:
         has_first_word = not self._first_words.isdisjoint(run)
-        return has_first_word or any(self._has(*pair) for pair in pairwise(run))
+        has_word = any(len(word) >= MIN_PREFIX_LENGTH for word in run)  # not an address's "no 6"
+        return has_first_word or (has_word and any(self._has(*pair) for pair in pairwise(run)))
 
     def categories_meant(self, text: str) -> tuple[str, ...]:
         """Return the categories that a text names: exact matches, or else all that fit."""

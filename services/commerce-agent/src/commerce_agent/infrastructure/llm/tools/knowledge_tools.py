@@ -33,9 +33,10 @@ class AskStaff(WithReply):
     """Ask staff what the shop's texts leave open. A block says that you asked."""
 
     question: Annotated[str, Field(min_length=1, max_length=limits.AGENT_TICKET_TEXT)]
+    topic: Annotated[str, text("2 to 5 words, for the block", limits.AGENT_TICKET_TEXT)] = ""
 
     def given(self) -> dict[str, object]:
-        return {"question": self.question[: limits.KNOWLEDGE_TITLE]}
+        return super().given() | {"question": self.question[: limits.KNOWLEDGE_TITLE]}
 
 
 class DealAmounts(ToolArguments):
