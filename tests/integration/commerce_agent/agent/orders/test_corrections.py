@@ -372,7 +372,8 @@ async def test_a_new_total_gets_a_unique_amount_and_cash_loses_it(shop):
     assert (fewer["total"], (await the_order(shop))["total"]) == (15_000 + code, 15_000)
 
 
-async def test_a_yes_does_not_undo_what_staff_have_corrected_since(shop):
+@pytest.mark.parametrize("words", ["ya", "sikat"])
+async def test_a_yes_does_not_undo_what_staff_have_corrected_since(shop, words):
     order = await place(shop)
     await shop.say("tambah telur 1", asks(basket(item("Telur", 1))))
     wanted = Correction(request=CorrectionRequest(note="dari staf"), actor="Ani", notify=False)
@@ -380,7 +381,7 @@ async def test_a_yes_does_not_undo_what_staff_have_corrected_since(shop):
         shop.chat_env.tenant, order["id"], wanted
     )
 
-    await shop.say("ya", OK)
+    await shop.say(words, *([] if words == "ya" else [asks(("confirm_order", {}))]), OK)
 
     order = await the_order(shop)
     assert shop.error["code"] == "order_not_changeable"
