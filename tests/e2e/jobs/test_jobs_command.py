@@ -51,7 +51,12 @@ class JobsCli:
     def starts(self, *words):
         environment = dict(self.stack.environment) | self.environment
         return subprocess.Popen(
-            [COMMAND, *words], env=environment, stderr=subprocess.PIPE, text=True
+            [COMMAND, *words],
+            env=environment,
+            stderr=subprocess.PIPE,
+            text=True,
+            # tests that were started in the background pass on an ignored SIGINT
+            preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),
         )
 
     async def reads(self, *words: str) -> Any:
