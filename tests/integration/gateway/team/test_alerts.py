@@ -17,7 +17,12 @@ from commerce_agent.domain.entities.broadcast import Broadcast, BroadcastDraft, 
 from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.conversation import HandOver
 from commerce_agent.domain.entities.product import ProductDraft
-from commerce_agent.domain.events.order_events import OrderConfirmed, OrderPaid, OrderProofReceived
+from commerce_agent.domain.events.order_events import (
+    OrderConfirmed,
+    OrderCorrected,
+    OrderPaid,
+    OrderProofReceived,
+)
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
@@ -261,6 +266,58 @@ async def test_a_proof_names_what_is_due_now_to_those_who_may_check_it(
     [alert] = owner.alerts
     assert alert["body"].endswith(body)
     assert (cashier.titles, packer.titles) == (["Cek pembayaran KB-1"], [])
+
+
+@pytest.mark.parametrize(
+    ("actor", "old", "new", "told"),
+    [
+        ("customer", "bank_transfer", "cod", "Kini Rp150.000, dibayar tunai saat diterima."),
+        ("customer", "cod", "cod", "Kini Rp150.000, dibayar tunai saat diterima."),
+        ("customer", "cash", "qris", "Kini Rp150.000, menunggu pembayaran."),
+        ("customer", "bank_transfer", "qris", None),
+        ("Ani", "cod", "cod", None),
+    ],
+)
+async def test_a_customers_corrections_give_one_alert_with_the_order_as_it_is(
+    platform, shop, actor, old, new, told
+):
+    owner = await a_browser(platform, shop, "owner")
+    muted = await a_browser(platform, shop)
+    await muted.call("PUT", body={"kinds": ["order_paid"]})
+    await deliver(platform, shop, HOOKS.message("Halo"))
+    order = new_id()
+    customer = await platform.db.fetchval(
+        "INSERT INTO orders (tenant_id, id, customer_id, currency, number, charged, total)"
+        " SELECT $1, $2, id, 'IDR', 'KB-1', 150000, 150000 FROM customers"
+        " WHERE tenant_id = $1 RETURNING customer_id",
+        *(shop.id, order),
+    )
+    await platform.db.execute(
+        "UPDATE orders SET status = 'confirmed', expires_at = platform_now() + interval '1 day',"
+        " payment_method = $2, awaits_cash = $3 WHERE id = $1",
+        *(order, new, new == "cod"),
+    )
+    ids = {"tenant_id": shop.id, "order_id": order, "customer_id": customer, "number": "KB-1"}
+    money = {"amount": 90_000, "previous_amount": 80_000, "currency": "IDR"}
+    method = ({"field": "payment_method", "old": old, "new": new},) if old != new else ()
+
+    for changes in (method, (), ()):
+        async with SqlUnitOfWork(platform.agent.work.database, shop.id) as uow:
+            what = {"changed": ("items",), "changes": changes, "actor": actor}
+            uow.tx.record(OrderCorrected(**ids, **money, **what, occurred_at=await uow.now()))
+            await uow.commit()
+        await platform.work()
+    assert owner.alerts == []
+    await platform.db.execute(
+        "UPDATE queue_messages SET available_at = platform_now()"
+        " WHERE tenant_id = $1 AND kind = $2",
+        *(shop.id, SEND_ALERT_TASK),
+    )
+    await platform.work()
+
+    alerts = [(each["title"], each["body"].partition(": ")[2]) for each in owner.alerts]
+    assert alerts == ([("Pesanan KB-1 diubah pelanggan", told)] if told else [])
+    assert muted.alerts == []
 
 
 @pytest.mark.parametrize("is_paid_meanwhile", [True, False])

@@ -480,6 +480,8 @@ class Alert:
     reason: Attention | None = None
     """Why a chat needs a person, unless it was handed over."""
     work: WorkAlert | None = None
+    correction_id: UUID | None = None
+    """The event of a customer's correction, of which those who get ``kind`` are told."""
 
     def task(self, event_id: UUID) -> Task:
         payload = {
@@ -490,8 +492,11 @@ class Alert:
             "actor": self.actor,
             "reason": self.reason,
             "work": self.work and asdict(self.work),
+            "correction_id": self.correction_id and str(self.correction_id),
         }
-        key = f"{event_id} {self.device_id or self.member_id}"
+        # An order's next correction replaces the alert that still waits.
+        cause = f"corrected {self.subject_id}" if self.correction_id else event_id
+        key = f"{cause} {self.device_id or self.member_id}"
         return Task(queue=Queue.CRM_TASKS, kind=SEND_ALERT_TASK, key=key, payload=payload)
 
     @classmethod
@@ -505,6 +510,7 @@ class Alert:
             actor=payload["actor"],
             reason=Attention(payload["reason"]) if payload.get("reason") else None,
             work=WorkAlert(**payload["work"]) if payload.get("work") else None,
+            correction_id=UUID(each) if (each := payload.get("correction_id")) else None,
         )
 
 

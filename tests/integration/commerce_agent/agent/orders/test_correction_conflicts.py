@@ -20,7 +20,7 @@ from commerce_agent.domain.value_objects.orders.corrections import CorrectionReq
 from commerce_agent.domain.value_objects.pricing import Discount, Percent, StaffDiscount
 from tests.support.commerce.own_number.haggle import OK, propose
 from tests.support.commerce.own_number.haggle import chat as chat
-from tests.support.commerce.payments.settings import offer_every_method
+from tests.support.commerce.payments.settings import offer_every_method, send_proof
 from tests.support.fakes.scripted_model import asks
 
 
@@ -174,3 +174,34 @@ async def test_her_change_leaves_staffs_discount_for_their_next_correction(chat,
     await correct(chat, order, items=(ItemChange(line_id=order.lines[0].id, quantity=1),))
 
     assert (await now(chat, order)).total.amount == 22_500
+
+
+async def test_a_receipt_for_a_total_that_is_not_agreed_yet_is_announced_as_unmatched(chat):
+    order = await place(chat)
+    await wait_for_deal(chat)
+
+    assert await send_proof(
+        chat.uow, order.tenant_id, order.customer_id, claimed=True, amount=120_000
+    )
+
+    assert await chat.chat_env.count("domain_events", "name LIKE '%proof_unmatched'") == 1
+
+
+@pytest.mark.parametrize(
+    ("wait", "is_read"),
+    [(wait_for_approval, True), (wait_for_approval, False), (wait_for_deal, False)],
+)
+async def test_a_proof_goes_on_the_order_while_its_change_waits_for_staff(chat, wait, is_read):
+    order = await place(chat)
+    await wait(chat)
+    read = {"amount": (await chat.order()).total.amount} if is_read else {}
+
+    assert await send_proof(chat.uow, order.tenant_id, order.customer_id, claimed=is_read, **read)
+
+    assert (await now(chat, order)).proof_at is not None
+    assert await chat.chat_env.count("domain_events", "name = 'order.proof_received'") == 1
+    assert await chat.chat_env.count("unmatched_proofs") == 0
+    if wait is wait_for_approval:
+        approvals = OrderApprovalService(chat.uow, OrderChanges(chat.uow, None))
+        changed = await approvals.approve(order.tenant_id, (await chat.order()).id, actor="Ani")
+        assert (changed.total.amount, changed.proof_at is not None) == (125_000, True)

@@ -73,6 +73,23 @@ async def test_a_reading_is_kept_and_pays_nothing(unpaid_order):
         )
 
 
+async def test_a_receipt_for_a_change_goes_on_the_order_and_her_yes_is_still_asked(unpaid_order):
+    more = asks(
+        ("change_order", {"items": [{"product": "p1a", "quantity": 3}], "reply": "[[order]]"})
+    )
+    async with unpaid_order(more, reader=Reader(is_receipt=True, amount=75_000)) as chat_env:
+        assert "Rp75.000" in "\n".join(await ask(chat_env, "jadi 3 ya"))
+        await chat_env.all_sent()
+
+        assert "*YA*" in await send_photo(chat_env, "")
+        assert await chat_env.count("orders", "total = 50000 AND proof_at IS NOT NULL") == 1
+        await chat_env.all_sent()
+        await ask(chat_env, "ya")
+
+        assert await chat_env.count("orders", "total = 75000 AND proof_at IS NOT NULL") == 1
+        assert await chat_env.count("payment_proofs") == 1
+
+
 async def test_a_proof_for_a_cancelled_order_is_acknowledged(open_shop, tmp_path):
     model = a_sale("transfer", CHECK, says("Baik, Kak."))
     async with open_shop(model, media_dir=tmp_path, resources={"files": Photos()}) as chat_env:

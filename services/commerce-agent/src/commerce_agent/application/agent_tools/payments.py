@@ -57,6 +57,7 @@ from commerce_agent.domain.services.customer_texts.payments import (
     unapplied_money,
 )
 from commerce_agent.domain.services.customer_texts.proofs import (
+    checking_line,
     order_question,
     proof_text,
     unmatched_text,
@@ -429,8 +430,11 @@ def _checking_text(
 
 
 def _acknowledgement(context: AgentContext, sent: SentProofs) -> ToolOutcome:
-    """Thank for a file that is on no order."""
-    text = unmatched_text(sent.for_basket or sent.unmatched, context.currency, context.language)
+    """Thank for a file that is for a basket, or on no order."""
+    if sent.for_basket:
+        text = checking_line([], context.language, sent.for_basket)
+    else:
+        text = unmatched_text(sent.unmatched, context.currency, context.language)
     block = Block(name="payment proof", text=text)
     result = as_result({"note": _PROOF_NOTE, "block": block.mark})
     return ToolOutcome(result=result, facts=(STAFF_NOTIFIED,), blocks=(block,))

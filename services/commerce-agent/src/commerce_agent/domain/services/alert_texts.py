@@ -1,7 +1,7 @@
 """The wording of alerts, in Indonesian and English."""
 
 from collections.abc import Mapping
-from typing import Final
+from typing import Final, Literal
 
 from commerce_agent.domain.value_objects.alert import AlertKind
 from commerce_agent.domain.value_objects.tenants.locale import Language
@@ -64,9 +64,37 @@ _PROOF_WITHOUT_AMOUNT: Final = {
     Language.INDONESIAN: "Bukti bayar baru masuk.",
     Language.ENGLISH: "A proof came in.",
 }
+_CORRECTION: Final = {
+    Language.INDONESIAN: {
+        "title": "Pesanan {name} diubah pelanggan",
+        "paid": "Kini {amount}, sudah dibayar.",
+        "cash": "Kini {amount}, dibayar tunai saat diterima.",
+        "unpaid": "Kini {amount}, menunggu pembayaran.",
+        "part_paid": "Kini {amount}, sudah dibayar sebagian.",
+    },
+    Language.ENGLISH: {
+        "title": "The customer changed order {name}",
+        "paid": "Now {amount}, paid.",
+        "cash": "Now {amount}, paid in cash at hand-over.",
+        "unpaid": "Now {amount}, awaiting payment.",
+        "part_paid": "Now {amount}, partly paid.",
+    },
+}
 TEST_MARK: Final = {Language.INDONESIAN: "[Uji coba]", Language.ENGLISH: "[Test]"}
 OVERDUE_MARK: Final = {Language.INDONESIAN: "Terlambat!", Language.ENGLISH: "Overdue!"}
 _UNNAMED: Final = {Language.INDONESIAN: "Pelanggan", Language.ENGLISH: "A customer"}
+
+
+def correction_text(
+    language: Language,
+    *,
+    name: str,
+    amount: str,
+    payment: Literal["paid", "part_paid", "cash", "unpaid"],
+) -> tuple[str, str]:
+    """Return the title and the body that say what an order is after its customer's correction."""
+    words = _CORRECTION[language]
+    return words["title"].format(name=name), words[payment].format(amount=amount)
 
 
 def alert_text(

@@ -2,6 +2,7 @@
 
 import asyncio
 from dataclasses import asdict, dataclass, replace
+from functools import partial
 from typing import Final
 from uuid import UUID
 
@@ -11,10 +12,16 @@ from sqlalchemy import bindparam, delete, select, text, update
 from commerce_agent.application.ports.webhooks import CallbackResult, CallbackSender
 from commerce_agent.application.queries.conversation_queries import MAX_COUNT
 from commerce_agent.application.tasks import Alert, WorkAlert
-from commerce_agent.domain.services.alert_texts import OVERDUE_MARK, TEST_MARK, alert_text
+from commerce_agent.domain.services.alert_texts import (
+    OVERDUE_MARK,
+    TEST_MARK,
+    alert_text,
+    correction_text,
+)
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.services.text.ticket_subjects import subject_in
 from commerce_agent.domain.value_objects.alert import AlertKind, PushSubscription
+from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.domain.value_objects.ticket_texts import TEXTS, SystemText
 from commerce_agent.infrastructure.alerts.contact import NO_CONTACT, NO_CONTACT_ADVICE, find_contact
@@ -63,6 +70,7 @@ _CUSTOMER_NAME: Final = text(
 )
 _ORDER: Final = select(
     *orders.c["number", "total", "due_now", "currency", "is_test", "proof_at"],
+    *orders.c["status", "paid", "awaits_cash", "awaits_deposit"],
     IS_PACKED.label("is_packed"),
 ).filter_by(tenant_id=bindparam("tenant"), id=bindparam("id"))
 _UNMATCHED_PROOF: Final = text(
@@ -220,6 +228,9 @@ async def _write(
     """Write the alert for its member. ``None`` if its subject is gone or hidden from them."""
     if alert.work is not None:
         return await _write_of_work(tx, alert.work, alert.subject_id, member, tag=tag)
+    if alert.correction_id is not None:  # the task's key is the same for each correction
+        tag = f"{alert.correction_id} {alert.device_id or member.id}"
+        return await _write_of_correction(tx, alert.subject_id, member, tag=tag)
     subject = {"tenant": tx.tenant_id, "id": alert.subject_id}
     amount = ""
     is_test = False
@@ -281,6 +292,33 @@ async def _write(
     )
     if is_test:
         title = f"{TEST_MARK[member.language]} {title}"
+    return Notification(
+        title=title, body=f"{member.shop}: {body}", url=url, lang=member.language, tag=tag
+    )
+
+
+async def _write_of_correction(
+    tx: Transaction, order_id: UUID, member: Recipient, *, tag: str
+) -> Notification | None:
+    """Write what a corrected order is now. ``None`` if it has ended meanwhile."""
+    found = await tx.connection.execute(_ORDER, {"tenant": tx.tenant_id, "id": order_id})
+    if (order := found.first()) is None:
+        return None
+    amount = format_money(Money(order.total, order.currency), member.language)
+    write = partial(correction_text, member.language, name=order.number, amount=amount)
+    if OrderStatus(order.status).is_paid:
+        title, body = write(payment="paid")
+    elif order.status != OrderStatus.CONFIRMED:
+        return None
+    elif order.paid:
+        title, body = write(payment="part_paid")
+    else:
+        title, body = write(
+            payment="cash" if order.awaits_cash and not order.awaits_deposit else "unpaid"
+        )
+    if order.is_test:
+        title = f"{TEST_MARK[member.language]} {title}"
+    url = f"/console/orders/{order_id}"
     return Notification(
         title=title, body=f"{member.shop}: {body}", url=url, lang=member.language, tag=tag
     )

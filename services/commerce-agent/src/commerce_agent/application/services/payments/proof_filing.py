@@ -31,6 +31,8 @@ from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payments.proof import (
     PROOF_WINDOW,
+    PaymentProof,
+    Proof,
     ProofFile,
     ProofStatus,
     ReceiptReading,
@@ -38,7 +40,9 @@ from commerce_agent.domain.entities.payments.proof import (
 )
 from commerce_agent.domain.services.bank_lines.linking import is_same_transfer
 from commerce_agent.domain.services.customer_texts.proofs import checking_line
+from commerce_agent.domain.services.orders.changes import is_void
 from commerce_agent.domain.services.payments.deadlines import hold_for
+from commerce_agent.domain.services.payments.proof_matching import Candidate
 from commerce_agent.domain.services.text.message_text import (
     FILE_TYPES,
     PAYMENT_PROOF,
@@ -66,8 +70,11 @@ class SentProofs:
     """The orders that the files are on."""
     unmatched: Sequence[UnmatchedProof] = ()
     basket: Order | None = None
-    for_basket: Sequence[UnmatchedProof] = ()
-    """The basket's proofs, unless the files are about something else."""
+    for_basket: Sequence[Proof] = ()
+    """The basket's proofs, unless the files are about something else.
+
+    Those of a correction are on its order.
+    """
     is_on_no_order: bool = False
     """True if the files, or without any a proof of the last day, are on no order."""
     is_unreadable: bool = False
@@ -194,15 +201,30 @@ async def read_sent_proofs(
     since = await uow.now() - PROOF_WINDOW
     latest = [p for p in unmatched if (p.id in files if files else p.created_at > since)]
     for_basket = [proof for proof in unmatched if basket and proof.basket_id == basket.id]
+    if basket and basket.replaces and (corrected := orders.get(basket.replaces)):
+        for_correction = _for_unanswered_correction(proofs, basket, corrected)
+    else:
+        for_correction = []
     is_unreadable = bool(files) and not (orders or latest)
     return SentProofs(
         orders=list(orders.values()),
         unmatched=unmatched,
         basket=basket,
-        for_basket=for_basket if set(for_basket) & set(latest) else (),
+        for_basket=for_basket if set(for_basket) & set(latest) else for_correction,
         is_on_no_order=is_unreadable or (bool(latest) and not orders),
         is_unreadable=is_unreadable,
     )
+
+
+def _for_unanswered_correction(
+    proofs: Sequence[PaymentProof], basket: Order, order: Order
+) -> list[PaymentProof]:
+    """Return the order's proofs that may be for a correction which still lacks her yes."""
+    is_asked = basket.is_correction and basket.shown is not None
+    if not is_asked or basket.awaits_approval or basket.waiting_deal or is_void(basket, order):
+        return []
+    asked = Candidate(order).ever_asked()
+    return [each for each in proofs if each.order_id == order.id and each.read_amount not in asked]
 
 
 async def acknowledge_proofs(

@@ -31,7 +31,7 @@ from commerce_agent.domain.entities.payments.proof import (
     UnmatchedProof,
 )
 from commerce_agent.domain.events.payment_events import CustomerProofUnmatched
-from commerce_agent.domain.services.orders.changes import is_void
+from commerce_agent.domain.services.orders.changes import has_lapsed, is_void
 from commerce_agent.domain.services.payments.proof_matching import (
     Candidate,
     Match,
@@ -231,8 +231,9 @@ async def _apply(
     uow: UnitOfWork, match: Match, payables: Payables, waiting: Sequence[UnmatchedProof]
 ) -> bool:
     """Put the files on the placed orders. They stay the customer's for a basket, or for nothing."""
-    placed = [order for order in match.orders if not order.is_open]
-    basket_id = next((order.id for order in match.orders if order.is_open), None)
+    orders = dict.fromkeys(_paid_through(order, payables) for order in match.orders)
+    placed = [order for order in orders if not order.is_open]
+    basket_id = next((order.id for order in orders if order.is_open), None)
     known = {proof.id: proof for proof in waiting}
     is_filed = False
     for file in match.files:
@@ -254,6 +255,14 @@ async def _apply(
             await _keep(uow, file, payables, basket_id)
             is_filed = True
     return is_filed
+
+
+def _paid_through(order: Order, payables: Payables) -> Order:
+    """Return the order that a basket corrects, which its money pays with or without the change."""
+    if not (order.is_open and order.is_correction):
+        return order
+    standing = (each for each in payables.placed if not has_lapsed(each))
+    return next((each for each in standing if each.id == order.replaces), order)
 
 
 async def _keep(

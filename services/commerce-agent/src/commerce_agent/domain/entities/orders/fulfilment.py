@@ -41,6 +41,13 @@ class Fulfilment(Settlement):
         is_unpaid = self.status is OrderStatus.CONFIRMED and self.missing_deposit.amount > 0
         return is_unpaid and self.is_in_shop and not self.collect_later
 
+    @property
+    def owes_at_hand_over(self) -> bool:
+        """True if all that is owed is due at a hand-over to come, so that it cannot be overdue."""
+        is_ahead = self.fulfilment_status is not FulfilmentStatus.DELIVERED
+        is_due_apart = self.collect_later or self.lacks_deposit or self.uncollected > 0
+        return self.awaits_cash and is_ahead and not is_due_apart
+
     def require_goods(self) -> None:
         """Raise `IllegalOrderTransition` for an opening balance."""
         if not self.kind.rules.counts_as_sale:

@@ -9,6 +9,7 @@ from uuid import UUID
 
 from sqlalchemy import Row, select, text
 
+from commerce_agent.application.services.orders.changes import CUSTOMER
 from commerce_agent.application.tasks import Alert, dispatch_alerts_task
 from commerce_agent.domain.entities.bank_feeds.feed import PROOF_ALERT_DELAY
 from commerce_agent.domain.entities.broadcast import PauseReason
@@ -24,6 +25,7 @@ from commerce_agent.domain.events.conversation_events import (
 )
 from commerce_agent.domain.events.order_events import (
     OrderConfirmed,
+    OrderCorrected,
     OrderPaid,
     OrderPartPaid,
     OrderProofReceived,
@@ -33,12 +35,14 @@ from commerce_agent.domain.events.payment_events import CustomerProofUnmatched, 
 from commerce_agent.domain.events.product_events import StockLow
 from commerce_agent.domain.events.proposal_events import ProposalAnswered, ProposalClosed
 from commerce_agent.domain.value_objects.alert import AlertKind
+from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.tenants.role import Role
 from commerce_agent.infrastructure.persistence.alerts.recipients import Recipient, recipients
 from commerce_agent.infrastructure.persistence.alerts.tables import alert_senders
 from commerce_agent.infrastructure.persistence.alerts.work import dispatch_work_alerts
 from commerce_agent.infrastructure.persistence.bank_feeds.store import SqlBankFeedStore
+from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.work.kinds import PROOFS
 from shared.alerts import MAX_ALERT_AGE
 from shared.channels.attention import Attention
@@ -49,6 +53,9 @@ from shared.persistence.unit_of_work import Transaction
 _BATCH_SIZE: Final = 500
 _MAX_LOW_STOCK_ALERTS: Final = 5
 """For one action, such as an import. Each alert opens the list of all that is low."""
+_CORRECTION_DELAY: Final = timedelta(minutes=3)
+"""The time for which an order's alert waits for the customer's next correction."""
+_CASH_METHODS: Final = (PaymentMethod.CASH, PaymentMethod.COD)
 _WAITING_REASONS: Final = (Attention.ARRIVED_LATE, Attention.UNREADABLE)
 _SALE_KINDS: Final = (AlertKind.CASH_ORDER, AlertKind.ORDER_PAID, AlertKind.PART_PAID)
 """These are no news to the member who records the proposal or the payment."""
@@ -126,7 +133,7 @@ class SqlAlertDispatcher:
 
 async def _dispatch(tx: Transaction, members: Collection[Recipient]) -> None:
     values = {"tenant": tx.tenant_id, "most": _BATCH_SIZE, "max_age": MAX_ALERT_AGE}
-    values |= {"names": [*_KINDS, *_RECORDINGS]}
+    values |= {"names": [*_KINDS, *_RECORDINGS, OrderCorrected.name]}
     values |= {"shop_pause": SHOP_PAUSE, "model_outage": MODEL_OUTAGE}
     events = (await tx.connection.execute(_NEW_EVENTS, values)).all()
     if not events:
@@ -136,6 +143,8 @@ async def _dispatch(tx: Transaction, members: Collection[Recipient]) -> None:
     low_stock_alerts: Counter[str] = Counter()
     recorders = {(e.tx, e.body.get("actor")) for e in events if e.name in _RECORDINGS}
     for event in events:
+        if event.name == OrderCorrected.name and event.is_recent:
+            await _dispatch_correction(tx, event, members)
         kind = _KINDS.get(event.name)
         subject = _subject(kind, event) if kind else None
         if kind is None or subject is None or not event.is_recent:
@@ -167,6 +176,46 @@ async def _dispatch(tx: Transaction, members: Collection[Recipient]) -> None:
         await tx.enqueue(dispatch_alerts_task())
 
 
+async def _dispatch_correction(
+    tx: Transaction, event: Row[Any], members: Collection[Recipient]
+) -> None:
+    """Tell of a customer's correction those who get an alert of the order, as it was or is."""
+    if event.body["actor"] != CUSTOMER:
+        return
+    order_id = UUID(event.body["order_id"])
+    kinds = await _kinds_of_order(tx, order_id, event)
+    for member in members:
+        wanted = (each for each in kinds if each not in member.muted)
+        kind = next((each for each in wanted if any(_audience(each, event, [member]))), None)
+        for target in member.targets if kind else ():
+            alert = Alert(
+                kind=kind,
+                subject_id=order_id,
+                member_id=member.id,
+                device_id=target,
+                correction_id=event.id,
+            )
+            await tx.enqueue(replace(alert.task(event.id), delay=_CORRECTION_DELAY))
+
+
+async def _kinds_of_order(tx: Transaction, order_id: UUID, event: Row[Any]) -> list[AlertKind]:
+    """Return the alerts that announce a corrected order. One that awaits a transfer has none."""
+    query = select(*orders.c["status", "payment_method", "paid", "proof_at"])
+    found = await tx.connection.execute(query.filter_by(tenant_id=tx.tenant_id, id=order_id))
+    if (order := found.first()) is None:
+        return []
+    changes = event.body.get("changes") or ()
+    earlier = [each["old"] for each in changes if each["field"] == "payment_method"]
+    is_paid = OrderStatus(order.status).is_paid
+    applies = {
+        AlertKind.CASH_ORDER: any(m in _CASH_METHODS for m in (order.payment_method, *earlier)),
+        AlertKind.ORDER_PAID: is_paid,
+        AlertKind.PART_PAID: order.paid > 0 and not is_paid,
+        AlertKind.PAYMENT_PROOF: order.proof_at is not None,
+    }
+    return [kind for kind, does in applies.items() if does]
+
+
 async def _delay(tx: Transaction, event: Row[Any], subject: UUID) -> timedelta:
     """Return how long an alert waits. A proof needs none if the bank confirms it meanwhile."""
     feeds = SqlBankFeedStore(tx.connection, tx.tenant_id)
@@ -182,7 +231,7 @@ def _subject(kind: AlertKind, event: Row[Any]) -> UUID | None:
     if event.body.get("is_outage"):
         return None  # an outage has one alert for all chats
     if kind is AlertKind.CASH_ORDER:
-        is_cash = event.body.get("payment_method") in (PaymentMethod.CASH, PaymentMethod.COD)
+        is_cash = event.body.get("payment_method") in _CASH_METHODS
         return UUID(event.body["order_id"]) if is_cash else None
     if kind is AlertKind.PART_PAID:
         return None if event.body.get("is_carried") else UUID(event.body["order_id"])

@@ -33,6 +33,11 @@ _DUE = orders.c.outstanding
 _COURIER = case((IS_HELD, of_courier(money_accounts.c.name)), else_="")
 _DUE_AT = func.coalesce(orders.c.due_at, orders.c.confirmed_at, orders.c.created_at).label("since")
 IS_HANDED_OVER = orders.c.awaits_cash & (orders.c.fulfilment_status == FulfilmentStatus.DELIVERED)
+_OWES_AT_HAND_OVER = (  # as `Order.owes_at_hand_over`
+    orders.c.awaits_cash
+    & (orders.c.fulfilment_status != FulfilmentStatus.DELIVERED)
+    & ~(orders.c.collect_later | orders.c.awaits_deposit | (orders.c.uncollected > 0))
+)
 IS_OWED = (orders.c.is_on_credit | IS_HANDED_OVER) & (_DUE > 0)
 
 
@@ -40,7 +45,7 @@ def is_overdue(tenant_id: TenantId | ColumnElement[Any]) -> ColumnElement[bool]:
     """Match the orders on credit whose due day is over, in the shop's time zone."""
     today = func.date_trunc("day", func.platform_now(), tenants.c.timezone)
     start = select(today).where(tenants.c.id == tenant_id).scalar_subquery()
-    return orders.c.is_on_credit & (orders.c.due_at < start)
+    return orders.c.is_on_credit & (orders.c.due_at < start) & ~_OWES_AT_HAND_OVER
 
 
 class SqlReceivableQueries(SqlQueries):
