@@ -447,6 +447,12 @@ DIFFERENCES = (
         ],
         corrects="A yes with a way to pay that the recap had offered placed no order.",
     ),
+    Difference(
+        release="0.5.0",
+        case="again: A yes that comes too late is asked for again",
+        now=["step 4: the reply lacks 'Balas *YA*'"],
+        corrects=_YES_IGNORED,
+    ),
     Difference(release="0.4.0", case="outage: owner", now="paused", corrects=_STUCK_WITH_STAFF),
     Difference(release="0.4.0", case="outage: pauses", now=1, corrects=_STUCK_WITH_STAFF),
     Difference(
