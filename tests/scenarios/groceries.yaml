@@ -106,8 +106,7 @@ chat:
   - customer: ya
 ends:
   orders:
-    - {status: confirmed, lines: {TLR: 1}}
-    - {status: confirmed, lines: {TM: 1}}
+    - {status: confirmed, lines: {TLR: 1, TM: 1}}
 ---
 title: The address with a landmark
 shop: tini

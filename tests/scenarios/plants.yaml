@@ -10,7 +10,7 @@ ends:
   orders:
     - {status: confirmed, lines: {LM: 1, KM: 3, MT: 1}, address: Kalibata City}
 ---
-title: Pot and soil, then a second order
+title: Pot and soil, then more for the same order
 shop: hijau
 chat:
   - customer: min pot tanah liat yg kecil 4 ya, pupuk cair 1
@@ -21,8 +21,7 @@ chat:
   - customer: ya
 ends:
   orders:
-    - {status: confirmed, lines: {PT-15: 4, PC: 1}, delivery: pick_up}
-    - {status: confirmed, lines: {MT: 2}, delivery: pick_up}
+    - {status: confirmed, lines: {PT-15: 4, PC: 1, MT: 2}, delivery: pick_up}
 ---
 title: Cancels and comes back
 shop: hijau

@@ -55,6 +55,8 @@ def test_things_and_their_numbers_are_read(text: str, items: list[str]) -> None:
         ("i'd like two iced lattes please", ["add 2 iced lattes"]),
         ("apakah saya bisa memesan bolu satu buah?", ["add 1 bolu"]),
         ("tambah 1 lagi", ["add 1"]),
+        ("pesanan 0003 tambah 2 kuas", ["add 2 kuas"]),
+        ("mau 2 kuas dan 5 besi 10", ["add 2 kuas", "add 5 besi <10>"]),
         ("jadi 3 aja ya", ["set 3"]),
         ("croissantnya jadi 3", ["set 3 croissant"]),
         ("make it 3", ["set 3"]),

@@ -237,7 +237,9 @@ def _items(part: Sequence[quantities.Token]) -> Iterator[Item]:
     item = Item()
     for at, token in enumerate(part):
         if isinstance(token, quantities.Count):
-            if item.quantity is not None and _is_variant_number(part, at):  # "2 box yang dua sisi"
+            # "2 box yang dua sisi", "5 besi 10"
+            is_size = _is_variant_number(part, at) or (number_leads and _ends_name(part, at))
+            if item.quantity is not None and is_size:
                 item = replace(item, sizes=(*item.sizes, str(token.number)))
                 continue
             if item.is_bare_number and not item.counter:  # "42 satu" is one in size 42
@@ -326,6 +328,14 @@ def _is_variant_number(part: Sequence[quantities.Token], at: int) -> bool:
     following = part[at + 1] if at + 1 < len(part) else _WHICH
     is_name = isinstance(following, str) and following != _WHICH and not is_variant_word(following)
     return at > 0 and part[at - 1] == _WHICH and is_name
+
+
+def _ends_name(part: Sequence[quantities.Token], at: int) -> bool:
+    """Check whether a number without a unit follows a name and has nothing to count."""
+    token = part[at]
+    is_plain = isinstance(token, quantities.Count) and not token.counter
+    is_last = all(isinstance(each, quantities.StopWord) for each in part[at + 1 :])
+    return is_plain and is_last and _ends_in_name(part[:at])
 
 
 def _describes(rest: Sequence[quantities.Token]) -> bool:

@@ -11,6 +11,7 @@ from offline_model.parsing.lexicon import JOINERS
 from offline_model.parsing.normalise import read
 from offline_model.parsing.notes import read_notes, read_times
 from offline_model.parsing.order_actions import OrderAction, read_actions
+from offline_model.parsing.order_numbers import without_last_digits
 from offline_model.parsing.phrases import NON_PURCHASE_PATTERNS
 from offline_model.parsing.sentences import asks, is_question, plain, sentences
 from offline_model.parsing.whole_basket import read_basket_change, read_keep_only
@@ -97,7 +98,7 @@ def read_purchase(message: str) -> tuple[Purchase, str]:
     )
     _, rest = read_notes(rest)
     parser = _PurchaseParser()
-    for sentence, mark in sentences(rest):
+    for sentence, mark in sentences(without_last_digits(rest)):
         parser.take(sentence, mark)
     parser.share_number(message)
     actions = parser.actions

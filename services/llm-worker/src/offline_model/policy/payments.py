@@ -57,7 +57,7 @@ def with_payment_choice(dialogue: Dialogue) -> Dialogue:
     return replace(dialogue, texts=tuple(texts), incoming=tuple(incoming), payment=words)
 
 
-def switches_placed_order(dialogue: Dialogue, tools: Tools) -> bool:
+def switches_placed_order(dialogue: Dialogue, tools: Tools, **number: str) -> bool:
     """Check whether the customer names another method than their placed order has.
 
     Raises `MissingCalls`.
@@ -65,7 +65,7 @@ def switches_placed_order(dialogue: Dialogue, tools: Tools) -> bool:
     match = _CHOICE.search(dialogue.payment)
     if match is None or dialogue.changes:
         return False
-    status = tools.ask(STATUS)
+    status = tools.ask(STATUS, **number)
     order = status.data.get("order", {}) if status else {}
     named = next(name for name in _METHODS if match[name])
     if named == "va":

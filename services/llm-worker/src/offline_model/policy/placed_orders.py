@@ -7,6 +7,7 @@ from typing import Final
 from offline_model.dialogue import Dialogue, Result
 from offline_model.parsing.normalise import read
 from offline_model.parsing.order_actions import OrderAction
+from offline_model.parsing.order_numbers import read_order_numbers
 from offline_model.parsing.phrases import is_yes
 from offline_model.parsing.sentences import sentences
 from offline_model.policy.basket import Basket, basket_of
@@ -20,8 +21,6 @@ PAY: Final = "initiate_payment"
 CHECK_PAYMENT: Final = "check_payment_status"
 ORDERS: Final = "get_customer_orders"
 
-_NUMBER: Final = re.compile(r"(?<![\w-])[A-Z0-9]{1,8}-\d{4}-\d{4,6}(?![\w-])", re.IGNORECASE)
-"""An order number as customers see it."""
 _CAPTIONED: Final = re.compile(r"\[(?:picture|document)[^\]]*\][^?]+")
 """A file with a caption that asks nothing."""
 _ORDER_DETAIL: Final = re.compile(
@@ -29,6 +28,11 @@ _ORDER_DETAIL: Final = re.compile(
     re.IGNORECASE,
 )
 """Order details. Other remarks may be objections, so consent is not proposed with them."""
+
+
+def named_orders(dialogue: Dialogue) -> list[str]:
+    """Return the order numbers in the unanswered messages."""
+    return read_order_numbers("\n".join(dialogue.texts), "\n".join(dialogue.replies))
 
 
 class PlacedOrders:
@@ -136,10 +140,7 @@ class PlacedOrders:
 
     def _number(self) -> dict[str, str]:
         """Return the order number in the messages as tool arguments."""
-        for text in self._dialogue.texts:
-            if match := _NUMBER.search(text):
-                return {"order": match[0].upper()}
-        return {}
+        return {"order": numbers[0]} if (numbers := named_orders(self._dialogue)) else {}
 
     def _report(self, result: Result | None, key: str) -> None:
         if result is None:

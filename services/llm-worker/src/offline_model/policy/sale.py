@@ -30,7 +30,7 @@ from offline_model.policy.lookups import STATUS
 from offline_model.policy.measures import tidy
 from offline_model.policy.naming import contains_word, item_named, name_of, words_of
 from offline_model.policy.options import Options, without_options
-from offline_model.policy.placed_orders import PlacedOrders
+from offline_model.policy.placed_orders import PlacedOrders, named_orders
 from offline_model.policy.planned_basket import MIN_SIZE, Plan
 from offline_model.policy.planner import Planner
 from offline_model.policy.resolver import Catalogue, ItemResolver
@@ -75,7 +75,11 @@ class Sale:
         if self._is_about_shipping():
             self.taken.update(range(len(self._dialogue.incoming)))
             return
-        started = start_basket(self._dialogue, self._tools, self._order)
+        if self._dialogue.changes and len(named_orders(self._dialogue)) > 1:
+            self._order.ask("one_order")
+            self.taken.update(range(len(self._dialogue.incoming)))
+            return
+        started = start_basket(self._dialogue, self._tools, self._order, self._resolver)
         if started is not None:
             self.taken.update(range(len(self._dialogue.incoming)))
             if started.failed:
