@@ -66,3 +66,16 @@ def test_the_policy_names_the_places_and_not_the_zone():
     assert list(delivery_terms(BY_DISTANCE, "IDR", "en"))[1:] == [
         "Shipping is free from Rp100.000, only for 0–3 km."
     ]
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("id", "Tanpa ongkir, khusus ke: Kota Bandung."),
+        ("en", "Shipping is free, only to: Kota Bandung."),
+    ],
+)
+def test_the_policy_names_no_threshold_of_zero(language, text):
+    rules = replace(ZONES, zones=(replace(ZONES.zones[0], free_from=0),))
+
+    assert list(delivery_terms(ShippingRule(), "IDR", language, rules))[1:] == [text]

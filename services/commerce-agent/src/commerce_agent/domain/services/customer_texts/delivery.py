@@ -283,10 +283,11 @@ _FEE_TEXTS: Final[Mapping[str, Mapping[str, str]]] = {
         "flat": "Ongkir {fee} per pesanan",
         "tier": "sampai {reach:g} km {fee}",
         "tiers": "Ongkir menurut jarak dari toko: {tiers}",
-        "free_from": "tanpa ongkir mulai belanja {amount}",
-        "free_in_zone": "Tanpa ongkir mulai belanja {amount}, khusus ke: {places}.",
-        "free_in_tier": "Tanpa ongkir mulai belanja {amount}, khusus jarak {start:g}–{reach:g} km.",
-        "free_elsewhere": "Ke tempat lain, tanpa ongkir mulai belanja {amount}.",
+        "free_from": "tanpa ongkir{threshold}",
+        "threshold": " mulai belanja {amount}",
+        "free_in_zone": "Tanpa ongkir{threshold}, khusus ke: {places}.",
+        "free_in_tier": "Tanpa ongkir{threshold}, khusus jarak {start:g}–{reach:g} km.",
+        "free_elsewhere": "Ke tempat lain, tanpa ongkir{threshold}.",
         "no_pick_up": "Pesanan hanya dikirim, tidak bisa diambil sendiri.",
         "only_pick_up": "Pesanan hanya bisa diambil di toko, tidak dikirim.",
         "by_place": "Ongkir tergantung tujuan",
@@ -300,10 +301,11 @@ _FEE_TEXTS: Final[Mapping[str, Mapping[str, str]]] = {
         "flat": "Shipping costs {fee} per order",
         "tier": "up to {reach:g} km {fee}",
         "tiers": "Shipping costs depend on the distance from the shop: {tiers}",
-        "free_from": "nothing for orders from {amount}",
-        "free_in_zone": "Shipping is free from {amount}, only to: {places}.",
-        "free_in_tier": "Shipping is free from {amount}, only for {start:g}–{reach:g} km.",
-        "free_elsewhere": "Elsewhere, shipping is free from {amount}.",
+        "free_from": "nothing for orders{threshold}",
+        "threshold": " from {amount}",
+        "free_in_zone": "Shipping is free{threshold}, only to: {places}.",
+        "free_in_tier": "Shipping is free{threshold}, only for {start:g}–{reach:g} km.",
+        "free_elsewhere": "Elsewhere, shipping is free{threshold}.",
         "no_pick_up": "Orders are only delivered and cannot be picked up.",
         "only_pick_up": "Orders can only be picked up at the shop and are not delivered.",
         "by_place": "Shipping costs depend on the destination",
@@ -325,6 +327,9 @@ def delivery_terms(
     def money(amount: int) -> str:
         return format_money(Money(amount, currency), language)
 
+    def threshold(amount: int) -> str:
+        return words["threshold"].format(amount=money(amount)) if amount else ""
+
     phrases: list[str] = []
     if not rule.delivers:
         yield words["only_pick_up"]
@@ -337,11 +342,11 @@ def delivery_terms(
         phrases.append(words["tiers"].format(tiers=", ".join(tiers)))
     elif rule.flat_fee:
         phrases.append(words["flat"].format(fee=money(rule.flat_fee)))
-    by_place = list(_free_places(rule, rules, words, money)) if phrases else []
+    by_place = list(_free_places(rule, rules, words, threshold)) if phrases else []
     if by_place and rule.free_from is not None:
-        by_place.append(words["free_elsewhere"].format(amount=money(rule.free_from)))
+        by_place.append(words["free_elsewhere"].format(threshold=threshold(rule.free_from)))
     elif phrases and rule.free_from is not None:
-        phrases.append(words["free_from"].format(amount=money(rule.free_from)))
+        phrases.append(words["free_from"].format(threshold=threshold(rule.free_from)))
     if phrases:
         yield f"{'; '.join(phrases)}."
     yield from by_place
@@ -355,18 +360,18 @@ def _free_places(
     rule: ShippingRule,
     rules: DeliveryRules | None,
     words: Mapping[str, str],
-    money: Callable[[int], str],
+    threshold: Callable[[int], str],
 ) -> Iterator[str]:
     """Yield a sentence for each zone and distance with its own threshold for free shipping."""
     for zone in rules.zones if rules else ():
         if zone.free_from is not None:
             places = "; ".join(zone.area.entries)
-            yield words["free_in_zone"].format(amount=money(zone.free_from), places=places)
+            yield words["free_in_zone"].format(threshold=threshold(zone.free_from), places=places)
     start = 0.0
     for tier in rule.tiers:
         if tier.free_from is not None:
-            amount = money(tier.free_from)
-            yield words["free_in_tier"].format(amount=amount, start=start, reach=tier.kilometres)
+            least = threshold(tier.free_from)
+            yield words["free_in_tier"].format(threshold=least, start=start, reach=tier.kilometres)
         start = tier.kilometres
 
 
