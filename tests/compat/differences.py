@@ -287,11 +287,14 @@ DIFFERENCES = (
         now=["staff"],
         corrects="A customer never heard that her payment had arrived.",
     ),
-    Difference(
-        release="0.5.0",
-        case="chats: state after a name of two places",
-        now="ordering",
-        corrects="An address in Jakarta got the fee of a regency of the same name.",
+    *(
+        Difference(
+            release=release,
+            case="chats: state after a name of two places",
+            now="checkout",
+            corrects="A customer was asked about a namesake to which the shop does not deliver.",
+        )
+        for release in ("0.6.0", "0.7.0")
     ),
     Difference(
         release="0.5.0",
