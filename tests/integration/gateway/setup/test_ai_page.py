@@ -47,7 +47,7 @@ async def test_one_key_connects_the_recommended_model(
     page = await ai.page()
     form = page.partition('id="recommended"')[2].partition("</form>")[0]
     assert re.findall(r'name="(\w+)"', form) == ["provider", "api_key"]
-    assert "About Rp54.000 for 100 chats" in page
+    assert "About Rp48.000 for 100 chats" in page
     assert "Used today: about Rp0." in page
     assert "Counted today" not in page
 
@@ -65,7 +65,7 @@ async def test_one_key_connects_the_recommended_model(
     await connect(data={"provider": "gemini", "api_key": "AIza-key"})
     assert tuple(*await gateway_db.fetch(query, shop.id)) == ("gemini-3.5-flash-lite", "low")
     page = await ai.page()
-    assert "About Rp24.000 for 100 chats" in page
+    assert "About Rp22.000 for 100 chats" in page
     assert page.count("A free key is for test chats only") == 1
     await connect(data={"provider": "openai", "api_key": "sk-key", "model": "not-listed"})
     page = await ai.page()

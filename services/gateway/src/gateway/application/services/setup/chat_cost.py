@@ -8,7 +8,7 @@ from commerce_agent.domain.value_objects.reports.cost_rates import CostRates
 from llm_worker.domain.value_objects.prices import Prices, TokenUsage
 from shared.kernel.money import Money
 
-_ORDER_CHAT: Final = TokenUsage(input=30_600, output=2_000)
+_ORDER_CHAT: Final = TokenUsage(input=26_000, output=2_000)
 """A chat that ends in an order. ``order-cost`` measured the input, and the output is assumed."""
 _MESSAGES_PER_CHAT: Final = 3
 
