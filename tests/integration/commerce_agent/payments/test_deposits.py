@@ -10,12 +10,11 @@ from commerce_agent.application.services.orders.deposits import (
     DepositService,
 )
 from commerce_agent.application.services.payments.checkout_page import payment_page
-from commerce_agent.application.services.payments.escalations import escalate_overdue
 from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.domain.entities.orders.errors import RestUnpaid
 from commerce_agent.domain.services.customer_texts.orders import order_text, recap_text
 from commerce_agent.domain.services.orders.guards import CannotRequestRest
-from commerce_agent.domain.services.payments.deposits import dues_of, is_rest_overdue
+from commerce_agent.domain.services.payments.deposits import dues_of
 from commerce_agent.domain.value_objects.deposits import DepositRule, DepositSettings
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.infrastructure.persistence.orders.receivables import SqlReceivableQueries
@@ -119,26 +118,6 @@ async def test_the_rest_is_asked_for_once_and_reported_when_overdue(shop):
     assert (await owed.list(shop.tenant_id)).count == 0
 
 
-@pytest.mark.parametrize(("method", "after"), [("cash", ["rest_overdue"]), ("cod", [])])
-async def test_a_rest_that_is_paid_at_the_hand_over_is_not_overdue_before_it(shop, method, after):
-    order = await placed(shop, method)
-    await pay(shop, order, 50_000)
-    owed = SqlReceivableQueries(shop.database)
-
-    await passes(shop, days=10)
-    await shop.orders.ship(shop.tenant_id, order.id)
-    await passes(shop, days=2)
-
-    order = await reload(shop, order)
-    assert (await tickets(shop, order), order.rest_asked_at) == ([], None)
-    assert (await owed.list(shop.tenant_id)).overdue.amount == 0
-    assert not is_rest_overdue(order, "Asia/Jakarta", order.due_at + timedelta(days=5))
-
-    await shop.orders.deliver(shop.tenant_id, order.id)
-    await passes(shop, days=1)
-    assert await tickets(shop, order) == after
-
-
 async def test_an_order_that_is_collected_later_ships_unpaid(shop):
     deposits = DepositService(shop.orders.uow)
     order = await placed(shop, "bank_transfer")
@@ -235,9 +214,7 @@ async def test_a_customer_who_has_paid_the_courier_is_neither_asked_nor_overdue(
     order = await placed(shop, "cod")
     await pay(shop, order, 50_000)
     await shop.orders.ship(shop.tenant_id, order.id)
-    async with shop.orders.uow(shop.tenant_id) as uow:  # as release 0.7.0 did for a slow parcel
-        await escalate_overdue(uow, await uow.orders.get(order.id), at=await uow.now())
-        await uow.commit()
+    await passes(shop, days=10)
     assert await tickets(shop, order) != []
 
     await shop.orders.deliver(shop.tenant_id, order.id)

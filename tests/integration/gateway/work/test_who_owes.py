@@ -128,13 +128,13 @@ async def test_home_calls_overdue_only_what_the_list_does(shirts, http, owner, g
     await gateway_db.execute(
         "UPDATE orders SET due_at = now() - interval '3 days' WHERE id = $1", parcel["id"]
     )
-    assert await listed(shirts, "?overdue=true") == {}  # its rest is due at the door
-    assert "Overdue payments" not in await text_of(http, "/console/home", owner)
-
-    await gateway_db.execute("UPDATE orders SET collect_later = true WHERE id = $1", parcel["id"])
-
     assert await listed(shirts, "?overdue=true") == {parcel["id"]: 80_000}
     assert "Overdue payments" in await text_of(http, "/console/home", owner)
+
+    await shirts.do(parcel, "ship")
+
+    assert await listed(shirts, "?overdue=true") == {}
+    assert "Overdue payments" not in await text_of(http, "/console/home", owner)
 
 
 async def test_a_row_shows_the_next_due_day_that_has_not_passed(shirts, http, owner, gateway_db):

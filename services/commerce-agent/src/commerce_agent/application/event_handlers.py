@@ -148,7 +148,7 @@ EVENT_HANDLERS: Final[Mapping[str, ForEach | Batch | Enqueue]] = {
         OrderDealProposed | OrderDealDecided: tasks.deal_follow_up,
     }),
     "changes that wait for staff": Batch({
-        OrderPaid | OrderPrepared | OrderShipped | OrderDelivered
+        OrderPaid | OrderPartPaid | OrderPrepared | OrderShipped | OrderDelivered
         | OrderCorrected: review_waiting_correction,
     }),
     "AI modes": ForEach({

@@ -4,16 +4,23 @@ import random
 from datetime import timedelta
 
 import pytest
+from sqlalchemy import select
 
+from commerce_agent.application.services.orders.approvals import OrderApprovalService
+from commerce_agent.application.services.orders.changes import OrderChanges
 from commerce_agent.application.services.orders.corrections import Correction, CorrectionService
 from commerce_agent.application.services.orders.deals import DealService
 from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
+from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
+from commerce_agent.application.services.proposals.payments import move_payday
 from commerce_agent.domain.entities.orders.errors import IllegalOrderTransition, RestUnpaid
+from commerce_agent.domain.services.payments.deposits import is_rest_overdue
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
+from commerce_agent.infrastructure.persistence.orders.receivables import is_overdue
 from shared.kernel.clock import utc_now
 from shared.kernel.money import Money
 from tests.support.commerce.own_number.haggle import OK, QUOTE
@@ -358,3 +365,90 @@ async def test_staff_who_leave_a_deal_waiting_are_still_asked_whether_it_was_pai
     assert (order.status, order.payment_question_at is not None) == ("confirmed", True)
     await shop.at(order.expires_at, minutes=1)
     assert (await shop.order()).has_expired
+
+
+async def pay_deposit_of(chat, order):
+    """Pay a placed order while a change of it is the newest order."""
+    money = {"method": ManualMethod.BANK_TRANSFER, "amount": order.due_now}
+    return await chat.after(chat.payments.record(order.tenant_id, order.id, actor="Ani", **money))
+
+
+async def postpone(chat, order):
+    day = utc_now() + timedelta(days=30)
+    async with chat.uow(order.tenant_id) as uow:
+        await move_payday(uow, [order.id], day, actor="Ani")
+        await uow.commit()
+    return day
+
+
+@pytest.mark.parametrize("is_agreed", [False, True])
+async def test_only_a_rest_that_was_agreed_for_the_hand_over_waits_for_it(shop, is_agreed):
+    await offer_every_method(shop.uow, shop.chat_env.tenant)
+    await (approved(shop, **HALF_NOW) if is_agreed else place(shop, payment="cod"))
+    await pay(shop, 30_000)
+    await shop.chat_env.db.execute("UPDATE orders SET due_at = now() - interval '3 days'")
+
+    order = await shop.order()
+    async with shop.uow(order.tenant_id) as uow:
+        await process_rest(uow, order, at=await uow.now())
+        is_listed = await uow.tx.connection.scalar(select(is_overdue(order.tenant_id)))
+        await uow.commit()
+
+    assert is_listed == is_rest_overdue(order, "Asia/Jakarta", utc_now()) == (not is_agreed)
+    assert await shop.chat_env.count("tickets") == (not is_agreed)
+
+
+async def test_a_change_that_awaits_approval_becomes_a_request_with_the_deposit(shop):
+    order = await approved(shop, deposit=20_000, pay_on=later_day().isoformat())
+    await shop.say("jadi 4", asks(("change_order", MORE)), OK)
+    assert "perlu dikonfirmasi" in await shop.say("ya")
+
+    told = await pay_deposit_of(shop, order)
+
+    assert told.count("sudah diteruskan ke tim") == 1
+    assert (await shop.orders.get(order.tenant_id, order.id)).waiting_request.items
+    assert (await shop.order()).status == "cancelled"
+
+
+async def test_she_is_told_that_a_deposit_has_ended_the_change_with_a_waiting_deal(shop):
+    order = await approved(shop, deposit=20_000)
+    await shop.say("jadi 4", asks(("change_order", MORE)), OK)
+    await agree(shop, discount=5_000)
+
+    assert "sudah dibayar sebagian, jadi perubahan" in await pay_deposit_of(shop, order)
+
+
+@pytest.mark.parametrize("has_day", [False, True])
+async def test_a_yes_after_the_deposit_files_the_change_as_a_request(shop, has_day):
+    rest = {"pay_on": later_day().isoformat()} if has_day else {"rest_on_delivery": True}
+    order = await approved(shop, deposit=20_000, **rest)
+    await shop.say("jadi 4", asks(("change_order", MORE)), OK)
+    await pay_deposit_of(shop, order)
+
+    code = (await shop.order()).shown.code  # the payment's notice has come between
+    assert "sudah diteruskan ke tim" in await shop.say(f"ya {code}")
+
+    assert (await shop.orders.get(order.tenant_id, order.id)).waiting_request.items
+
+
+async def test_the_deposit_keeps_the_day_that_staff_have_recorded_since(shop):
+    order = await approved(shop, deposit=20_000, pay_on=later_day().isoformat())
+    day = await postpone(shop, order)
+
+    await pay(shop, 20_000)
+
+    order = await shop.order()
+    assert (order.collect_later, order.due_at) == (True, day)
+
+
+@pytest.mark.parametrize("deposit", [{}, {"deposit": 20_000}])
+async def test_her_change_keeps_the_day_that_staff_have_recorded_meanwhile(shop, deposit):
+    order = await approved(shop, **deposit, pay_on=later_day().isoformat())
+    await shop.say("jadi 4", asks(("change_order", MORE)), OK)
+    day = await postpone(shop, order)
+    assert "perlu dikonfirmasi" in await shop.say("ya")
+
+    approvals = OrderApprovalService(shop.uow, OrderChanges(shop.uow, None))
+    order = await approvals.approve(order.tenant_id, (await shop.order()).id, actor="Ani")
+
+    assert (order.total.amount, order.due_at) == (110_000, day)

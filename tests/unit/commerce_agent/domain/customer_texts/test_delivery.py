@@ -35,3 +35,9 @@ def test_a_shop_that_does_not_deliver_names_no_fee():
     assert list(delivery_terms(ShippingRule(delivers=False, flat_fee=9000), "IDR", "id")) == [
         "Pesanan hanya bisa diambil di toko, tidak dikirim."
     ]
+
+
+def test_a_fee_that_no_order_pays_is_not_named():
+    rule = ShippingRule(flat_fee=10_000, free_from=0)
+    assert list(delivery_terms(rule, "IDR", "en")) == ["Shipping is free."]
+    assert list(delivery_terms(rule, "IDR", "id")) == ["Tanpa ongkir."]

@@ -177,7 +177,9 @@ def request_from(basket: Order, order: Order, *, words: str) -> CorrectionReques
     is_outdated = order.corrected_at is not None and order.corrected_at > basket.created_at
     is_other_kind = shipping_basis(basket) != shipping_basis(order)
     is_other_kind |= has_own_adjustments(basket, order)
-    if is_outdated or is_other_kind or {"sender", "payment_method"} & set(changed):
+    deal = order.adjustments.deposit_deal  # its deposit may have made the order cash or COD
+    methods = (order.payment_method, (deal and deal.deposit_method) or order.payment_method)
+    if is_outdated or is_other_kind or "sender" in changed or basket.payment_method not in methods:
         return None
     values: dict[str, dict[str, Any]] = {
         "recipient": {"recipient_name": new.recipient_name, "recipient_phone": new.recipient_phone},
@@ -195,12 +197,22 @@ def request_from(basket: Order, order: Order, *, words: str) -> CorrectionReques
     return CorrectionRequest(words=words, **given)
 
 
+def _has_new_credit(order: Order, before: Order) -> bool:
+    """Check for credit to grant. A higher limit alone keeps the day, which staff may have moved."""
+    credit = order.adjustments.credit
+    earlier = before.adjustments.credit
+    deal = order.adjustments.deposit_deal
+    is_same_day = credit and earlier and credit.pay_on == earlier.pay_on
+    is_granted = before.due_at and (deal is None or deal.rest_due_at)
+    return credit != earlier and not (is_same_day and is_granted)
+
+
 async def _await_payment(uow: UnitOfWork, order: Order, before: Order, *, at: datetime) -> None:
     """Give a new amount or way to pay the time that a new order would have."""
     if not order.total.amount:  # it was free before, since no correction makes it so
         return
     tenant = await uow.tenants.get(order.tenant_id)
-    if (credit := order.adjustments.credit) and credit != before.adjustments.credit:
+    if (credit := order.adjustments.credit) and _has_new_credit(order, before):
         grant_credit(tenant, order, credit, at=at)
     if order.is_on_credit:
         await process_rest(uow, order, at=at)

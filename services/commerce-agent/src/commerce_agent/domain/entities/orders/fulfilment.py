@@ -43,7 +43,10 @@ class Fulfilment(Settlement):
 
     @property
     def owes_at_hand_over(self) -> bool:
-        """True if all that is owed is due at a hand-over to come, so that it cannot be overdue."""
+        """True if a deal leaves all that is owed to a hand-over to come, so it is not overdue."""
+        deal = self.adjustments.deposit_deal
+        if deal is None or not deal.rest_at_hand_over:
+            return False
         is_ahead = self.fulfilment_status is not FulfilmentStatus.DELIVERED
         is_due_apart = self.collect_later or self.lacks_deposit or self.uncollected > 0
         return self.awaits_cash and is_ahead and not is_due_apart

@@ -617,7 +617,8 @@ class Settlement(OrderState):
         if deal is None or deal.rest_due_at is None or self.adjustments.credit is None:
             return
         if not (self._lacks_agreed_deposit or self.collect_later):
-            self.grant_agreed_credit(deal.rest_due_at, at=at)
+            # Staff may have moved the day since the deal.
+            self.grant_agreed_credit(self.due_at or deal.rest_due_at, at=at)
         elif self._lacks_agreed_deposit and deal.has_credit:
             self.collect_later = False
             self._change_deposit_deal(replace(deal, has_credit=False))
@@ -681,6 +682,8 @@ class Settlement(OrderState):
             is_ahead = self.ready is not None and at < self.ready.starts_at + timedelta(days=1)
             term = timedelta(0) if is_ahead else REST_TERM
         due_at = agreed if agreed and agreed > at else at + term
+        if self.adjustments.credit and (deal := self.adjustments.deposit_deal):
+            self.due_at = self.due_at or deal.rest_due_at
         self.due_at = self.due_at or not_before(self.ready, due_at)
         if self.called_off is None:  # a pending cancellation is finished at that time
             self.expires_at = None

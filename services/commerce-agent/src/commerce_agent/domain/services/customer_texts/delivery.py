@@ -283,6 +283,7 @@ _FEE_TEXTS: Final[Mapping[str, Mapping[str, str]]] = {
         "flat": "Ongkir {fee} per pesanan",
         "tier": "sampai {reach:g} km {fee}",
         "tiers": "Ongkir menurut jarak dari toko: {tiers}",
+        "always_free": "Tanpa ongkir",
         "free_from": "tanpa ongkir{threshold}",
         "threshold": " mulai belanja {amount}",
         "free_in_zone": "Tanpa ongkir{threshold}, khusus ke: {places}.",
@@ -301,6 +302,7 @@ _FEE_TEXTS: Final[Mapping[str, Mapping[str, str]]] = {
         "flat": "Shipping costs {fee} per order",
         "tier": "up to {reach:g} km {fee}",
         "tiers": "Shipping costs depend on the distance from the shop: {tiers}",
+        "always_free": "Shipping is free",
         "free_from": "nothing for orders{threshold}",
         "threshold": " from {amount}",
         "free_in_zone": "Shipping is free{threshold}, only to: {places}.",
@@ -345,6 +347,8 @@ def delivery_terms(
     by_place = list(_free_places(rule, rules, words, threshold)) if phrases else []
     if by_place and rule.free_from is not None:
         by_place.append(words["free_elsewhere"].format(threshold=threshold(rule.free_from)))
+    elif phrases and rule.free_from == 0:
+        phrases = [words["always_free"]]
     elif phrases and rule.free_from is not None:
         phrases.append(words["free_from"].format(threshold=threshold(rule.free_from)))
     if phrases:

@@ -37,6 +37,7 @@ _TEXTS: Final = {
         "void": "Pesanan *{number}* {cause}, jadi perubahan yang tadi menunggu tidak jadi. Kalau "
         "masih perlu, kabari kami di sini ya.",
         "paid": "sudah dibayar",
+        "part_paid": "sudah dibayar sebagian",
         "prepared": "sudah kami siapkan",
         "corrected": "sudah diubah tim kami",
         "return": "📝 Permintaan retur pesanan *{number}* sudah diteruskan ke tim kami.",
@@ -63,6 +64,7 @@ _TEXTS: Final = {
         "void": "Order *{number}* {cause}, so the change that was waiting has not been made. Tell "
         "us here if you still want it.",
         "paid": "has been paid",
+        "part_paid": "has been partly paid",
         "prepared": "has been prepared",
         "corrected": "has been changed by our team",
         "return": "📝 Your return request for order *{number}* is with our team.",
@@ -125,7 +127,8 @@ def void_change_text(order: Order, language: str) -> str:
     """Say why the change that waited for staff was not made to this order."""
     words = _words(language)
     is_begun = order.fulfilment_status is not FulfilmentStatus.UNFULFILLED
-    cause = "paid" if order.status.is_paid else "prepared" if is_begun else "corrected"
+    cause = "prepared" if is_begun else "part_paid" if order.paid else "corrected"
+    cause = "paid" if order.status.is_paid else cause
     return words["void"].format(number=order.number, cause=words[cause])
 
 

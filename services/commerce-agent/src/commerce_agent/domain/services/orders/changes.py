@@ -48,15 +48,19 @@ def is_change_void(original: Order) -> bool:
 
 
 def is_void(change: Order, original: Order) -> bool:
-    """Do as `is_change_void`. A correction is also void if it would take back a later one."""
-    corrected_at = original.corrected_at or change.created_at
-    return is_change_void(original) or (change.is_correction and corrected_at > change.created_at)
+    """Do as `is_change_void`. A correction is also void after a part payment or a later one."""
+    is_outdated = (original.corrected_at or change.created_at) > change.created_at
+    has_money = original.paid > 0 and is_changeable(original)
+    return is_change_void(original) or (change.is_correction and (is_outdated or has_money))
 
 
 def require_not_void(change: Order, original: Order) -> None:
     """Raise `OrderNotChangeable` if a begun change `is_void`."""
     if is_void(change, original):
         require_changeable(original)
+        if original.paid:
+            detail = "Money has arrived for this order. Staff have to settle it first."
+            raise OrderNotChangeable(detail, reason="money_received")
         raise OrderNotChangeable("The order has been corrected since.", reason="corrected")
 
 
@@ -120,7 +124,28 @@ def is_copy(draft: Order, original: Order) -> bool:
 
 def has_own_adjustments(change: Order, original: Order) -> bool:
     """Check whether a change has a voucher, or terms from staff, other than its order's."""
-    return change.adjustments not in (original.adjustments, _carried_adjustments(original))
+    own = _as_agreed(_without_outdated_credit(change, original))
+    return own not in map(_as_agreed, (original.adjustments, _carried_adjustments(original)))
+
+
+def _as_agreed(adjustments: Adjustments) -> Adjustments:
+    """Leave out what a deposit deal notes as its order is placed and paid."""
+    if (deal := adjustments.deposit_deal) is None:
+        return adjustments
+    deal = replace(deal, deposit_method=None, rest_due_at=None, has_credit=False)
+    return replace(adjustments, deposit_deal=deal)
+
+
+def _without_outdated_credit(change: Order, original: Order) -> Adjustments:
+    """Drop a day to pay that a change has copied, if staff have since given its order another."""
+    credit = change.adjustments.credit
+    if credit is None or original.adjustments.credit or not original.collect_later:
+        return change.adjustments
+    if change.deal and change.deal.proposed_at >= change.created_at:  # it has a deal of its own
+        is_copied = original.deal is not None and original.deal.terms.pay_on == credit.pay_on
+        if change.deal.terms.pay_on == credit.pay_on or not is_copied:
+            return change.adjustments
+    return replace(change.adjustments, credit=None)
 
 
 def adjustments_after(change: Order, original: Order) -> Adjustments:
@@ -128,7 +153,7 @@ def adjustments_after(change: Order, original: Order) -> Adjustments:
 
     Those limits are for the customer's change, and must not bind staff's next correction.
     """
-    adjustments = change.adjustments
+    adjustments = _without_outdated_credit(change, original)
     given = original.adjustments.discount
     bounded = _carried_adjustments(original).discount
     if given is None or adjustments.discount != bounded:

@@ -33,8 +33,9 @@ _DUE = orders.c.outstanding
 _COURIER = case((IS_HELD, of_courier(money_accounts.c.name)), else_="")
 _DUE_AT = func.coalesce(orders.c.due_at, orders.c.confirmed_at, orders.c.created_at).label("since")
 IS_HANDED_OVER = orders.c.awaits_cash & (orders.c.fulfilment_status == FulfilmentStatus.DELIVERED)
-_OWES_AT_HAND_OVER = (  # as `Order.owes_at_hand_over`
+_OWES_AT_HAND_OVER: ColumnElement[bool] = (  # as `Order.owes_at_hand_over`
     orders.c.awaits_cash
+    & orders.c.adjustments["deposit_deal"]["rest_at_hand_over"].as_boolean().is_(True)
     & (orders.c.fulfilment_status != FulfilmentStatus.DELIVERED)
     & ~(orders.c.collect_later | orders.c.awaits_deposit | (orders.c.uncollected > 0))
 )
