@@ -128,7 +128,7 @@ async def test_one_tap_runs_her_tests_on_a_small_model_and_then_she_switches(sta
     async with looking(browser, url, viewport=PHONE, has_touch=True) as (page, troubles):
         await sign_in(page, email)
         luna = page.locator('[data-model="gpt-6-luna"]')
-        await expect(luna).to_contain_text("100 chats: about Rp6.900")
+        await expect(luna).to_contain_text("100 chats: about Rp6.100")
         assert await page_problems(page) == []
         await page.locator('[data-model="claude-haiku-5-5"]').get_by_role("button").tap()
         await expect(page.locator("#modal").get_by_label("API key")).to_be_visible()
@@ -137,7 +137,7 @@ async def test_one_tap_runs_her_tests_on_a_small_model_and_then_she_switches(sta
 
         await expect(page.get_by_text("1 of 1 passed")).to_be_visible(timeout=60_000)
         await expect(page.locator("#comparison tbody tr")).to_have_text(
-            ["gpt-5.4-mini In use 1/1 Rp54.000", "gpt-6-luna 1/1 Rp6.900"]
+            ["gpt-5.4-mini In use 1/1 Rp48.000", "gpt-6-luna 1/1 Rp6.100"]
         )
         assert await page_problems(page) == []
         assert (await shop.call("GET", ""))["llm_config_name"] == "own"

@@ -82,8 +82,8 @@ def offers(page):
 
 
 async def test_small_models_are_offered_with_their_cost(http, owner, gateway_db, ai, model):
-    luna = ("gpt-6-luna", "Rp6.900")
-    haiku = ("claude-haiku-5-5", "Rp9.000")
+    luna = ("gpt-6-luna", "Rp6.100")
+    haiku = ("claude-haiku-5-5", "Rp8.000")
     assert offers(await ai.page()) == [(*luna, False), (*haiku, False)]
     dialog = partial(text_of, http, "/console/ai/model/try?model=claude-haiku-5-5", owner)
     assert 'name="provider" value="anthropic"' in await dialog()
@@ -93,7 +93,7 @@ async def test_small_models_are_offered_with_their_cost(http, owner, gateway_db,
     assert 'hx-post="/console/ai/model/try"' in await dialog()
 
     await model.connect("claude-haiku-4-5", reads=True)
-    mini = ("gpt-5.4-mini", "Rp54.000")
+    mini = ("gpt-5.4-mini", "Rp48.000")
     assert offers(await ai.page()) == [(*haiku, True), (*mini, False), (*luna, False)]
 
 

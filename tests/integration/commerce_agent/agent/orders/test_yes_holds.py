@@ -293,7 +293,7 @@ async def test_a_yes_that_quotes_the_recap_needs_a_verdict_after_staff_wrote(cha
 @pytest.mark.parametrize(
     ("staff", "verdict", "status"),
     [
-        ("garansi 6 bulan kak, tahan 3 hari", YES, "confirmed"),
+        ("garansi 30 hari kak, siap jam 10", YES, "confirmed"),
         ("Kwitansi bisa, tanpa biaya.", YES, "confirmed"),
         ("betul, totalnya Rp50.000", YES, "confirmed"),
         pytest.param("boleh 45rb aja", YES, "draft", marks=pytest.mark.quick),
@@ -370,12 +370,13 @@ async def test_that_work_ends_if_she_cancels_or_staff_reply(chat, end):
     assert await open_work(chat) == 0
 
 
-async def test_the_question_whether_to_go_on_follows_the_line_that_staff_are_asked(chat):
+@pytest.mark.parametrize("last", ["Lanjut pesan?", "Kirim ke Jl. Mawar?"])
+async def test_the_question_whether_to_go_on_follows_the_line_that_staff_are_asked(chat, last):
     await recap(chat)
-    call = {"question": "Ada kwitansi?", "topic": "kwitansi", "reply": "Baik, Kak. Lanjut pesan?"}
+    call = {"question": "Ada kwitansi?", "topic": "kwitansi", "reply": f"Baik, Kak. {last}"}
 
     reply = await chat.say("bisa minta bukti resmi?", asks(("ask_staff", call)))
 
     assert reply.startswith("Baik, Kak.")
     assert "Soal “kwitansi”" in reply
-    assert reply.endswith("Lanjut pesan?")
+    assert reply.endswith(last)

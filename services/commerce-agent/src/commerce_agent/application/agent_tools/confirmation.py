@@ -50,6 +50,7 @@ STILL_UNCLEAR: Final = "still_unclear"
 """The ``reason`` of a refusal after which the customer is not asked again."""
 
 _BARE_NUMBER: Final = re.compile(r"(?<![\w.,])\d{1,4}(?![.,]?\w)")
+_MAX_DAY: Final = 31
 _MAX_PLAIN_YES_LINES: Final = 2
 """The most requests for a plain yes to one recap. After them the agent is told to hand over."""
 
@@ -292,13 +293,14 @@ def _require_same_terms(staff_text: str, recap: str, verdict: Consent, currency:
 def _names_other_price(text: str, recap: str, currency: str) -> bool:
     """Check for an amount or a percentage off that the recap lacks.
 
-    A bare number counts if, in thousands, it is a little below one of the recap's amounts.
+    A bare number counts if, in thousands, it is a little below one of the recap's amounts. One
+    that may be a day or an hour proves nothing, and is left to the checking model.
     """
     shown = {claim.value for claim in find_claims(recap, currency=currency)}
     claims = find_claims(text, currency=currency)
     terms = (each for each in claims if each.kind is FactKind.AMOUNT or each.value.endswith("%"))
     amounts = [int(value) for value in shown if value.isdigit()]
-    bare = (int(each) * 1000 for each in _BARE_NUMBER.findall(text))
+    bare = (int(each) * 1000 for each in _BARE_NUMBER.findall(text) if int(each) > _MAX_DAY)
     is_bid = any(amount / 2 <= value < amount for value in bare for amount in amounts)
     return any(claim.value not in shown for claim in terms) or is_bid
 

@@ -37,7 +37,8 @@ from commerce_agent.domain.services.reply_check.fallback_replies import (
 from commerce_agent.domain.services.text.blocks import insert_blocks, strip_placeholders
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 
-_CLOSING_QUESTION = re.compile(r"(?:\A|(?<=[.!?]) |\n)(?:[^.!?\n]|\.\d)+\?\W*\Z")
+_SHORT_FORM = r"(?<=\b\w\w)\."  # as in "Jl.", which ends no sentence
+_CLOSING_QUESTION = re.compile(rf"(?:\A|(?<=[.!?]) |\n)(?:[^.!?\n]|\.\d|{_SHORT_FORM})+\?\W*\Z")
 
 
 @dataclass(frozen=True, kw_only=True)
