@@ -17,6 +17,9 @@ from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.services.proposals.payments import move_payday
 from commerce_agent.domain.entities.orders.errors import IllegalOrderTransition, RestUnpaid
+from commerce_agent.domain.services.customer_texts.delivery import date_text
+from commerce_agent.domain.services.customer_texts.orders import order_text
+from commerce_agent.domain.services.orders.changes import start_change
 from commerce_agent.domain.services.payments.deposits import is_rest_overdue
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
@@ -373,8 +376,8 @@ async def pay_deposit_of(chat, order):
     return await chat.after(chat.payments.record(order.tenant_id, order.id, actor="Ani", **money))
 
 
-async def postpone(chat, order):
-    day = utc_now() + timedelta(days=30)
+async def postpone(chat, order, to=None):
+    day = to or utc_now() + timedelta(days=30)
     async with chat.uow(order.tenant_id) as uow:
         await move_payday(uow, [order.id], day, actor="Ani")
         await uow.commit()
@@ -433,12 +436,32 @@ async def test_a_yes_after_the_deposit_files_the_change_as_a_request(shop, has_d
 
 async def test_the_deposit_keeps_the_day_that_staff_have_recorded_since(shop):
     order = await approved(shop, deposit=20_000, pay_on=later_day().isoformat())
-    day = await postpone(shop, order)
+    day = await postpone(shop, order, to=order.due_at + timedelta(days=10))
+    moved = later_day() + timedelta(days=10)
+    order = await shop.order()
+    assert start_change(order, at=utc_now()).adjustments.credit.pay_on == moved
+    assert date_text(moved, "id") in order_text(order, "id")
 
     await pay(shop, 20_000)
 
     order = await shop.order()
     assert (order.collect_later, order.due_at) == (True, day)
+    assert date_text(moved, "id") in order_text(order, "id")
+
+
+async def test_a_new_deposit_with_the_same_day_still_lets_her_pay_the_rest_later(shop):
+    day = later_day().isoformat()
+    order = await approved(shop, deposit=20_000, pay_on=day)
+    await shop.say("jadi 4", asks(("change_order", MORE)), OK)
+    await agree(shop, deposit=10_000, pay_on=day)
+    as_before = {"items": [{"product": "p1", "quantity": 2}]}
+    await shop.say("2 aja", asks(("change_order", as_before)), OK)
+    assert "DP sekarang: Rp10.000" in await shop.decide()
+
+    await pay_deposit_of(shop, await shop.orders.get(order.tenant_id, order.id))
+
+    order = await shop.orders.get(order.tenant_id, order.id)
+    assert (order.paid, order.collect_later) == (10_000, True)
 
 
 @pytest.mark.parametrize("deposit", [{}, {"deposit": 20_000}])

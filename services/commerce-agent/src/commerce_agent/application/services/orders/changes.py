@@ -11,13 +11,13 @@ from commerce_agent.application.tasks import check_task, deal_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.decisions import Hold
-from commerce_agent.domain.entities.orders.errors import OrderNotChangeable
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.events.order_events import OrderEvent
 from commerce_agent.domain.services.orders.changes import (
     has_lapsed,
     is_abandoned,
     is_void,
+    money_received,
     require_changeable,
     start_change,
 )
@@ -193,8 +193,7 @@ async def require_unpaid(uow: UnitOfWork, order: Order) -> None:
     """Raise `OrderNotChangeable` if the order has money or work, so that only staff correct it."""
     require_changeable(order)
     if order.paid or any(each.unconfirmed for each in await _unpaid_attempts(uow, order)):
-        detail = "Money has arrived for this order. Staff have to settle it first."
-        raise OrderNotChangeable(detail, reason="money_received")
+        raise money_received()
 
 
 async def _unpaid_attempts(uow: UnitOfWork, order: Order) -> list[Payment]:

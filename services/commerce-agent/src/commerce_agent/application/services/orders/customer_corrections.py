@@ -203,8 +203,9 @@ def _has_new_credit(order: Order, before: Order) -> bool:
     earlier = before.adjustments.credit
     deal = order.adjustments.deposit_deal
     is_same_day = credit and earlier and credit.pay_on == earlier.pay_on
-    is_granted = before.due_at and (deal is None or deal.rest_due_at)
-    return credit != earlier and not (is_same_day and is_granted)
+    if deal and deal.rest_due_at is None:  # a new deposit was agreed
+        return True
+    return credit != earlier and not (is_same_day and before.due_at)
 
 
 async def _await_payment(uow: UnitOfWork, order: Order, before: Order, *, at: datetime) -> None:

@@ -34,7 +34,7 @@ from commerce_agent.domain.value_objects.ids import MoneyAccountId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.orders.ready_day import not_before
 from commerce_agent.domain.value_objects.payments import PaymentMethod
-from commerce_agent.domain.value_objects.pricing import DepositDeal
+from commerce_agent.domain.value_objects.pricing import DepositDeal, StaffCredit
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits
 from shared.kernel.errors import Detail
@@ -601,6 +601,15 @@ class Settlement(OrderState):
         self.adjustments = replace(self.adjustments, credit=credit)  # a new day has dropped it
 
     @property
+    def agreed_credit(self) -> StaffCredit | None:
+        """A deal's credit, with the day to which staff have moved it while its deposit was due."""
+        credit, deal = self.adjustments.credit, self.adjustments.deposit_deal
+        if not (credit and deal and deal.rest_due_at and self.due_at):
+            return credit
+        days = round((self.due_at - deal.rest_due_at) / timedelta(days=1))
+        return replace(credit, pay_on=credit.pay_on + timedelta(days=days))
+
+    @property
     def _lacks_agreed_deposit(self) -> bool:
         return self.is_in_shop and self.missing_deposit.amount > 0
 
@@ -617,7 +626,7 @@ class Settlement(OrderState):
         if deal is None or deal.rest_due_at is None or self.adjustments.credit is None:
             return
         if not (self._lacks_agreed_deposit or self.collect_later):
-            # Staff may have moved the day since the deal.
+            self.adjustments = replace(self.adjustments, credit=self.agreed_credit)
             self.grant_agreed_credit(self.due_at or deal.rest_due_at, at=at)
         elif self._lacks_agreed_deposit and deal.has_credit:
             self.collect_later = False

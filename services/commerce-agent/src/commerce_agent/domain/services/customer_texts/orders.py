@@ -528,7 +528,7 @@ def _dues(order: Order, language: str) -> Iterator[str]:
     """Yield what is paid, due now and due later, unless simply the total is due."""
     if not order.is_open and order.status is not OrderStatus.CONFIRMED:
         return
-    credit = order.adjustments.credit
+    credit = order.agreed_credit
     day = date_text(credit.pay_on, language) if credit else ""
     when = hand_over_time(order, language)
     at_hand_over = "at_hand_over" if order.pays_rest_at_hand_over else ""

@@ -54,13 +54,18 @@ def is_void(change: Order, original: Order) -> bool:
     return is_change_void(original) or (change.is_correction and (is_outdated or has_money))
 
 
+def money_received() -> OrderNotChangeable:
+    """Build the refusal to change an order that has money."""
+    detail = "Money has arrived for this order. Staff have to settle it first."
+    return OrderNotChangeable(detail, reason="money_received")
+
+
 def require_not_void(change: Order, original: Order) -> None:
     """Raise `OrderNotChangeable` if a begun change `is_void`."""
     if is_void(change, original):
         require_changeable(original)
         if original.paid:
-            detail = "Money has arrived for this order. Staff have to settle it first."
-            raise OrderNotChangeable(detail, reason="money_received")
+            raise money_received()
         raise OrderNotChangeable("The order has been corrected since.", reason="corrected")
 
 
@@ -186,7 +191,7 @@ def _content(order: Order) -> tuple[object, ...]:
 
 def _carried_adjustments(order: Order) -> Adjustments:
     """Keep a staff discount from growing with the order, or from covering a smaller one."""
-    adjustments = order.adjustments
+    adjustments = replace(order.adjustments, credit=order.agreed_credit)
     if deal := adjustments.deposit_deal:  # the carried deposit makes the change cash or COD again
         adjustments = replace(adjustments, deposit_deal=replace(deal, deposit_method=None))
     given = order.adjustments.discount
