@@ -122,6 +122,17 @@ async def test_only_public_or_stated_vouchers_are_offered_and_applied(chat):
     assert shop_data(chat)["vouchers"][0].endswith("takes Rp5.000 off the basket")
 
 
+@pytest.mark.parametrize("count", [5, 6])
+async def test_vouchers_that_do_not_fit_are_not_hidden(chat, count):
+    for number in range(count):
+        await add_voucher(chat, f"UMUM{number}", public=True)
+
+    await chat.say("ada promo?", OK)
+
+    assert len(shop_data(chat)["vouchers"]) == 5
+    assert ("unlisted_vouchers" in shop_data(chat)) == (count > 5)
+
+
 @pytest.mark.parametrize("limit", ["max_uses", "max_uses_per_customer"])
 async def test_a_voucher_without_a_use_left_is_not_offered(chat, limit):
     await add_voucher(chat, "UMUM", public=True, **{limit: 2})

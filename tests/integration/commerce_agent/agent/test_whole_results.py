@@ -161,3 +161,18 @@ async def test_a_long_order_counts_the_lines_that_are_not_shown(chat):
     await chat.say("halo", "Halo, Kak.")
 
     assert chat.shop_data["their_orders"][0]["items"][-1] == "… and 2 more"
+    assert "unlisted_orders" not in chat.shop_data
+
+
+async def test_open_orders_that_do_not_fit_are_not_hidden(chat):
+    for number in range(1, 7):
+        call = {"items": [{"product": f"p{number}a", "quantity": 1}], "delivery": "pick_up"}
+        add = asks(("update_basket", call | {"new_order": number > 1, "reply": "[[order]]"}))
+        await chat.say("pesanan baru, semen 1, ambil sendiri", search("semen"), add)
+        await chat.say("ya")
+        await chat.chat_env.db.execute("UPDATE orders SET holds_stock = false")
+
+    await chat.say("halo", "Halo, Kak.")
+
+    assert len(chat.shop_data["their_orders"]) == 5
+    assert "older open ones" in chat.shop_data["unlisted_orders"]

@@ -8,6 +8,7 @@ from zoneinfo import ZoneInfo
 from commerce_agent.application.agent_tools import order_results
 from commerce_agent.application.agent_tools.basket_lines import line_code
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
+from commerce_agent.application.agent_tools.customer_orders import MAX_PLACED
 from commerce_agent.application.agent_tools.prices import money_text
 from commerce_agent.application.agent_tools.vouchers import public_vouchers
 from commerce_agent.domain.entities.order import Order
@@ -40,6 +41,8 @@ _MISSING_RECORDS: Final = (
     " never say that there is none"
 )
 _FURTHER_ORDER: Final = "they want one; once the first is placed, start it in the same reply"
+_UNLISTED_ORDERS: Final = "they may have older open ones; never say that these are all"
+_UNLISTED_VOUCHERS: Final = "the shop has more; never say that these are all"
 _ONE_TRANSFER: Final = "one transfer may pay all"
 _OWN_PRICES: Final = "this customer has their own; search before you name one"
 _RETURN_STATES: Final = {
@@ -78,9 +81,11 @@ def describe_background(
     known |= TurnFacts(shop=tuple(f"{_OVERRIDE}:\n{each}" for each in corrections))
     if together := _unpaid_together(orders):
         known |= TurnFacts(amounts=(AmountFact(AmountRole.TOTAL, together),))
+    lacks_orders = len(orders) >= MAX_PLACED or len(orders) < len(background.order_ids)
     data = {
         "customer_name": name,
         "their_orders": [_order(context, each, returns) for each in orders],
+        "unlisted_orders": _UNLISTED_ORDERS if lacks_orders else "",
         "unpaid_together": together and f"{money_text(context, together)}; {_ONE_TRANSFER}",
         "payment_proof_on_no_order": _UNMATCHED_PROOF if background.unmatched_proofs else "",
         "order_records": _MISSING_RECORDS if background.may_lack_orders else "",
@@ -88,6 +93,7 @@ def describe_background(
         "prices": _OWN_PRICES if context.has_price_list and background.catalogue else "",
         "categories": background.categories,
         "vouchers": vouchers,
+        "unlisted_vouchers": _UNLISTED_VOUCHERS if background.has_more_vouchers else "",
         "looked_up_earlier": lookups,
         f"{_OVERRIDE}; newest first": [{"passage": each} for each in corrections],
     }

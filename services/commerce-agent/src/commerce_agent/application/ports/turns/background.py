@@ -60,6 +60,7 @@ class Background:
     categories: tuple[str, ...] = ()
     """Ends in an ellipsis if the shop has more."""
     vouchers: tuple[PublicVoucher, ...] = ()
+    has_more_vouchers: bool = False
     lookups: tuple[Lookup, ...] = ()
     blocks: tuple[str, ...] = ()
     """The blocks of earlier turns, and notifications. An optional block may not have been sent."""

@@ -5,7 +5,6 @@ Lookups come from the journals of earlier turns, so erasure and retention remove
 
 from collections.abc import Iterator, Mapping
 from datetime import datetime
-from itertools import islice
 from typing import Any, Final
 from uuid import UUID
 
@@ -187,10 +186,12 @@ def to_background(row: Mapping[str, Any], tenant: Tenant, customer_name: str | N
         if order.get("id") and order.get("number")
     )
     listed = (*row["orders"], *row["delivered"], *row["with_returns"], *row["with_requests"])
+    vouchers = tuple(_usable_vouchers(row["vouchers"]))
     return Background(
         customer_name=customer_name or "",
         categories=(*categories[:_MAX_CATEGORIES], *("…" for _ in categories[_MAX_CATEGORIES:])),
-        vouchers=tuple(islice(_usable_vouchers(row["vouchers"]), _MAX_VOUCHERS)),
+        vouchers=vouchers[:_MAX_VOUCHERS],
+        has_more_vouchers=len(vouchers) > _MAX_VOUCHERS,
         lookups=tuple(_lookups(row["lookups"], tenant)),
         blocks=tuple(row["blocks"]),
         corrections=tuple(row["corrections"]),
