@@ -372,6 +372,9 @@ async def test_20_invalid_answer_is_retried_once_and_then_fails_the_job(
     job_id = await jobs.submit()
     await jobs.rest()
     job = await jobs.job(job_id)
+    if (jobs.shape, kind) == ("anthropic", "only thoughts"):  # it sends its reasoning apart
+        assert (job["status"], job["result"]) == ("COMPLETED", "<think>hm</think>")
+        return
     assert (job["status"], job["error_code"], job["result"]) == (
         "FAILED",
         "model_answer_invalid",
@@ -468,13 +471,12 @@ async def test_21_ten_megabytes_are_not_kept(jobs: JobPath) -> None:
     await jobs.assert_clean()
 
 
-async def test_21_result_is_cut_at_the_maximum_length(jobs: JobPath) -> None:
+async def test_21_result_above_the_maximum_length_fails_the_job(jobs: JobPath) -> None:
     jobs.llm.script(Say("kopi " * 30_000))
     job_id = await jobs.submit()
     await jobs.settle()
     job = await jobs.job(job_id)
-    assert job["status"] == "COMPLETED"
-    assert len(job["result"]) <= 100_000
+    assert (job["status"], job["error_code"]) == ("FAILED", "model_answer_truncated")
     await jobs.assert_clean()
 
 

@@ -30,6 +30,7 @@ from schemathesis.specs.openapi.checks import (
 
 from commerce_agent.application.ports.imports.sheets import SheetFormat
 from gateway.application.services.llm import configs as llm_configs
+from gateway.interface.openai_errors import OPENAI_PATHS
 from gateway.main import create_api
 from shared.kernel.ids import new_id
 from tests.support import rows
@@ -265,6 +266,7 @@ async def everything(platform: AttackedPlatform) -> Mapping[str, str]:
         "delivery_id": str(delivery),
         "batch_id": batch.json()["batch_id"],
         "name": "kasir",
+        "model": "kasir",
         "type": "main",
         "tenant_id": tenant.slug,
         "tenant": tenant.slug,
@@ -309,7 +311,7 @@ async def conforms(full_shop: FullShop, case: Any) -> None:
     # no worker runs here, and to say so is the documented answer of a probe
     unanswered = answer.status_code == 503 and answer.json()["code"] == "llm_probe_unanswered"
     case.validate_response(answer, checks=CHECKS if unanswered else [not_a_server_error, *CHECKS])
-    if answer.status_code >= 400:
+    if answer.status_code >= 400 and not case.operation.path.startswith(OPENAI_PATHS):
         assert answer.headers["content-type"] == "application/problem+json"
 
 

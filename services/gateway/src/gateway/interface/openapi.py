@@ -203,9 +203,9 @@ def _add_examples(document: dict[str, Any]) -> None:
 def _scopes(app: FastAPI) -> Mapping[tuple[str, str], Collection[Scope]]:
     """Return each authenticated route's scopes. Any one grants access; with none, any key does."""
     return {
-        (route.path, method.lower()): sorted(set(_required_scopes(route.dependant)))
+        (route.path_format, method.lower()): sorted(set(_required_scopes(route.dependant)))
         for route in iter_route_contexts(app.routes)
-        if route.path and isinstance(route.original_route, ApiRoute)
+        if route.path_format and isinstance(route.original_route, ApiRoute)
         for method in route.methods or ()
     }
 
