@@ -66,3 +66,17 @@ chat:
 ends:
   orders:
     - {status: confirmed, lines: {RP-DON: 2}}
+---
+title: After ordering, a yes to a change that her payment has overtaken goes to staff
+chat:
+  - customer: 2 donat kentang, ambil sendiri
+  - customer: ya
+  - customer: tambah 1 cinnamon roll
+  - pays: exactly
+  - customer: ya
+  - reply: [sudah diteruskan ke tim, 1 × Cinnamon Roll]
+  - reply_lacks: [tanpa catatan, sekali lagi]
+ends:
+  orders:
+    - {status: paid, lines: {RP-DON: 2}}
+    - {status: draft}

@@ -76,6 +76,7 @@ class Shop:
     """The titles and texts of the knowledge, if the prompt has all of it."""
     has_orders: bool = False
     """The customer has an open order."""
+    shows_basket: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -330,6 +331,7 @@ def read_shop(prompt: str) -> Shop:
         policies=tuple(sorted(policies, key=lambda each: not is_in_language(each, language))),
         passages=tuple((title, text) for title, _, text in passages) or None,
         has_orders='"their_orders":' in prompt,
+        shows_basket='"basket":' in prompt,
     )
 
 

@@ -55,8 +55,13 @@ class PlacedOrders:
         return None
 
     def propose_consent(self) -> None:
-        """Submit a yes that comes with an order detail. The platform decides if it is consent."""
-        if not any(map(_ORDER_DETAIL.search, self._dialogue.texts)):
+        """Submit a yes that comes with an order detail. The platform decides if it is consent.
+
+        A yes to a change whose order was paid meanwhile needs no detail. It has no basket to show.
+        """
+        shop = self._dialogue.shop
+        is_void = shop.has_orders and not shop.shows_basket
+        if not (is_void or any(map(_ORDER_DETAIL.search, self._dialogue.texts))):
             return
         for sentence, _ in sentences("\n".join(self._dialogue.texts)):
             if is_yes(read(sentence).text):
@@ -71,7 +76,8 @@ class PlacedOrders:
             self._order.block(confirmed)
             self._pay()
         else:
-            if not (confirmed.failed or "changed" in confirmed.data):
+            is_request = not self._dialogue.shop.shows_basket
+            if not (confirmed.failed or is_request or "changed" in confirmed.data):
                 self._order.say("price_changed" if confirmed.data.get("repriced") else "look_again")
             self._order.block(confirmed)
         self._order.closes = True

@@ -81,7 +81,7 @@ async def test_a_receipt_for_a_change_goes_on_the_order_and_her_yes_is_still_ask
         assert "Rp75.000" in "\n".join(await ask(chat_env, "jadi 3 ya"))
         await chat_env.all_sent()
 
-        assert "*YA*" in await send_photo(chat_env, "")
+        assert "jadi diubah seperti di atas? Balas *YA*" in await send_photo(chat_env, "")
         assert await chat_env.count("orders", "total = 50000 AND proof_at IS NOT NULL") == 1
         await chat_env.all_sent()
         await ask(chat_env, "ya")

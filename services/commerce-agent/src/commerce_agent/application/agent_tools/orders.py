@@ -80,7 +80,7 @@ from commerce_agent.domain.services.delivery.places import Place
 from commerce_agent.domain.services.intents.consent import is_quote
 from commerce_agent.domain.services.intents.order_confirmation import unknown_words
 from commerce_agent.domain.services.intents.payment_words import resolve_method
-from commerce_agent.domain.services.orders.changes import require_not_void
+from commerce_agent.domain.services.orders.changes import is_void, require_not_void
 from commerce_agent.domain.services.orders.recap_content import recap_content
 from commerce_agent.domain.value_objects.catalogue.units import Units
 from commerce_agent.domain.value_objects.ids import OrderId
@@ -384,7 +384,12 @@ class OrderTools:
         if question is None and not isinstance(error, AnswersSomethingElse):
             raise error
         if order.is_correction and order.replaces:  # no yes could make a void change
-            require_not_void(order, await self.orders.get(context.tenant_id, order.replaces))
+            original = await self.orders.get(context.tenant_id, order.replaces)
+            # Staff decide a request, so what may be a yes is enough for one.
+            is_request = isinstance(error, AnswersSomethingElse) and is_void(order, original)
+            if is_request and await self._ask_staff_instead(context, order):
+                return None
+            require_not_void(order, original)
         if block := question or plain_yes_line(context, asked, order):
             result = error_result(error.code, error.detail, block=block.mark)
             return ToolOutcome(result=result, blocks=(block,))

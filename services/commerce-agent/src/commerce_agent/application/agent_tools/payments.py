@@ -217,7 +217,7 @@ class PaymentTools:
         if basket.shown is None:
             return thanks
         if asked and (line := plain_yes_line(context, asked, basket)):
-            text = order_question(sent.for_basket, basket.currency, context.language)
+            text = order_question(sent.for_basket, basket, context.language)
             block = replace(line, text=text, question=asked.question)
             return replace(
                 thanks,

@@ -184,7 +184,7 @@ def _wanted_name(
             name += words["sold_out"]
 
     details = [option.label for option in item.options or ()]
-    if item.note is not None:
+    if item.note or (item.note is not None and line and line.note):
         details.append(item.note or words["no_note"])
     return f"{name} ({'; '.join(details)})" if details else name
 

@@ -25,10 +25,11 @@ _TEXTS: Final = {
         "di sini.",
         "unmatched": "Terima kasih 🙏 Bukti transfernya kami cek dulu. Nominal yang terbaca, "
         "{amount}, belum cocok dengan tagihan, jadi tim kami akan mengabari di sini.",
-        "ask": "Terima kasih 🙏 Bukti transfer {amount} kami cek dulu. Pesanan di atas jadi "
-        "dibuat? Balas *YA* untuk memesan.",
+        "ask": "Terima kasih 🙏 Bukti transfer {amount} kami cek dulu. {question}",
         "ask_unread": "Terima kasih 🙏 Kalau itu bukti pembayaran, kirimannya sedang kami cek. "
-        "Pesanan di atas jadi dibuat? Balas *YA* untuk memesan.",
+        "{question}",
+        "place": "Pesanan di atas jadi dibuat? Balas *YA* untuk memesan.",
+        "change": "Pesanan *{number}* jadi diubah seperti di atas? Balas *YA* untuk mengubahnya.",
         "placed": "Bukti transfernya sedang kami cek. Hasilnya kami kabari di sini.",
         "placed_unread": "Kirimannya sedang kami cek. Kalau itu bukti pembayaran, hasilnya kami "
         "kabari di sini. Kalau bukan, balas *cara bayar*.",
@@ -49,10 +50,10 @@ _TEXTS: Final = {
         "result here.",
         "unmatched": "Thank you 🙏 We are checking your receipt. The amount that we read, "
         "{amount}, does not match a bill yet, so our team will get back to you here.",
-        "ask": "Thank you 🙏 We will check your receipt for {amount}. Shall I place the order "
-        "above? Reply *YES* to order.",
-        "ask_unread": "Thank you 🙏 If that is a proof of payment, we will check it. Shall I place "
-        "the order above? Reply *YES* to order.",
+        "ask": "Thank you 🙏 We will check your receipt for {amount}. {question}",
+        "ask_unread": "Thank you 🙏 If that is a proof of payment, we will check it. {question}",
+        "place": "Shall I place the order above? Reply *YES* to order.",
+        "change": "Shall I change order *{number}* as above? Reply *YES* to change it.",
         "placed": "We are checking your receipt, and will let you know the result here.",
         "placed_unread": "We are checking what you sent. If it is a proof of payment, we will let "
         "you know the result here. If not, reply *how to pay*.",
@@ -90,11 +91,14 @@ def unmatched_text(proofs: Sequence[UnmatchedProof], currency: str, language: st
     return _words(language)["unmatched"].format(amount=amount)
 
 
-def order_question(proofs: Sequence[Proof], currency: str, language: str) -> str:
-    """Ask whether to place the recap that these files were sent for."""
+def order_question(proofs: Sequence[Proof], basket: Order, language: str) -> str:
+    """Ask whether to place the recap that these files were sent for, or to make its change."""
+    words = _words(language)
     total = _total(proofs)
-    amount = format_money(Money(total, currency), language)
-    return _words(language)["ask" if total else "ask_unread"].format(amount=amount)
+    amount = format_money(Money(total, basket.currency), language)
+    question = words["change" if basket.is_correction else "place"]
+    question = question.format(number=basket.replaces_number)
+    return words["ask" if total else "ask_unread"].format(amount=amount, question=question)
 
 
 def placed_line(proofs: Sequence[Proof], language: str) -> str:
