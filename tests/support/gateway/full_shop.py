@@ -524,6 +524,7 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         "endpoint_id": ids["endpoint"],
         "tool_id": ids["tool"],
         "name": "rahasia",
+        "model": "rahasia",
         "type": "main",
         "product_id": ids["product"],
         "variant_id": ids["variant"],

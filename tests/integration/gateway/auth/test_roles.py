@@ -151,4 +151,7 @@ async def _ask(
 
 
 def _lacks_scope(answer: httpx2.Response) -> bool:
-    return answer.status_code == 403 and answer.json()["code"] == "scope_missing"
+    if answer.status_code != 403:
+        return False
+    body = answer.json()
+    return body.get("error", body)["code"] == "scope_missing"  # OpenAI's routes nest it

@@ -1,5 +1,6 @@
 """`/docs` can be searched, and its examples work on the demo's shop as they are published."""
 
+import asyncio
 import json
 import re
 import shlex
@@ -60,6 +61,18 @@ async def send_example(http, operation, ids):
     return await http.request(method, url, json=json.loads(body) if body else None)
 
 
+async def accepted_as_job(db, request):
+    """Send a request that waits for a worker, of which none runs here, until it has its job."""
+    count = "SELECT count(*) FROM jobs"
+    before = await db.fetchval(count)
+    sending = asyncio.create_task(request)
+    while await db.fetchval(count) == before:
+        await asyncio.wait([sending], timeout=0.05)
+        assert not sending.done(), sending.result().text
+    sending.cancel()
+    await asyncio.wait([sending])
+
+
 async def a_channel_on(http, waha):
     body = {"kind": "waha", "name": "Own server", "base_url": waha.url, "api_key": waha.api_key}
     response = await http.post("/v1/crm/tenants/kopi-braga/channels", json=body)
@@ -87,6 +100,9 @@ async def test_every_example_works_on_the_demo_shop(database, test_database, tmp
         for name in EXAMPLES:
             if name == "get_whatsapp_session":
                 ids["channel_id"] = await a_channel_on(http, waha)
+            if name == "create_chat_completion":
+                await accepted_as_job(test_database, send_example(http, operations[name], ids))
+                continue
             response = await send_example(http, operations[name], ids)
             if response.is_success:
                 ids |= ids_from(name, response.json())

@@ -28,7 +28,8 @@ PROMISES = [
     ("question", ANSWER, "system._STAFF_ASKED system._MESSAGE_PASSED_ON"),
     ("question", ANSWER, "system.ANSWER_FOLLOWS_LINES delivery.staff_asked"),
     ("deal", "Deals to approve", "deals.waiting deals.waiting_day deals.named"),
-    ("approval", "Large orders to approve", "approvals.waiting"),
+    ("deal", "Deals to approve", "deals.waiting_split"),
+    ("approval", "Large orders to approve", "approvals.waiting approvals.correction"),
     ("payment_question", "Were these orders paid?", "approvals.payment"),
     ("proof", PROOF, "proofs.checking proofs.receipt proofs.placed proofs.placed_unread"),
     ("proof", PROOF, "orders.proof_waits balance_summary.proof"),
@@ -53,6 +54,8 @@ FAILED_BOOKING = "delivery.not_sent"
 """It needs a courier, so ``shipments/test_packing_pages.py`` finds it on Home."""
 NEEDS_NO_STAFF = {
     "deals.set": "staff have acted",
+    "deals.set_split": "staff have acted",
+    "order_requests.corrected": "staff have acted",
     "order_notifications.order.expired": "nothing will happen",
     "payment_methods.later": "the platform sends the details, and else gives payment_methods.staff",
 }

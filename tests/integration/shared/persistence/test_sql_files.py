@@ -112,4 +112,7 @@ def test_the_files_list_the_transitions_that_order_status_does():
 def test_sql_in_python_takes_its_status_lists_from_order_status():
     modules = [path for path in source_files("*.py") if "migrations" not in path.parts]
 
-    assert [path for path in modules if order_status_lists(path.read_text())] == []
+    found = [path.name for path in modules if order_status_lists(path.read_text())]
+
+    # `shared` cannot import the statuses; test_decisions.py compares this one with the domain
+    assert found == ["waiting_sql.py"]

@@ -26,14 +26,14 @@ class MediaJobFiles:
     store: MediaStore
 
     async def load(self, tenant_id: TenantId, options: JobOptions) -> JobOptions:
-        media = ShopMedia(self.store, tenant_id)
-        return options.with_parts([[await _loaded(media, part)] for part in options.parts()])
+        files = ShopMedia(self.store, tenant_id)
+        return options.with_parts([[await _loaded(files, part)] for part in options.parts()])
 
 
-async def _loaded(media: ShopMedia, part: Json) -> Json:
+async def _loaded(files: ShopMedia, part: Json) -> Json:
     if part["type"] != STORED_FILE:
         return part
-    data = await media.find(part["path"])
+    data = await files.find(part["path"])
     if data is None:
         raise JobFileMissing
     mimetype = image_type(data)
