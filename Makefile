@@ -1,4 +1,4 @@
-# What people and CI type. Needs Python 3.11 or newer, make, and uv or pip; a server only Docker.
+# What people and CI type. Needs Python 3.15 or newer, make, and uv or pip; a server only Docker.
 
 .DEFAULT_GOAL := help
 SHELL := /bin/sh
@@ -6,8 +6,8 @@ SHELL := /bin/sh
 # uv from the machine, else a private copy that `make setup` puts into .tools
 UV ?= $(shell command -v uv 2>/dev/null || echo .tools/bin/uv)
 # the first Python that is new enough, for getting that copy
-PYTHON ?= $(shell for python in python3 python3.14 python3.13 python3.12 python3.11; do \
-	$$python -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null \
+PYTHON ?= $(shell for python in python3 python3.15; do \
+	$$python -c 'import sys; sys.exit(sys.version_info < (3, 15))' 2>/dev/null \
 		&& { echo $$python; break; }; done)
 export UV_PYTHON_DOWNLOADS := never
 
@@ -17,11 +17,11 @@ ENVIRONMENT := .venv/.synced
 BENCH_ENVIRONMENT := .venv/.synced-bench
 BIN := .venv/bin
 # Biome formats and lints JavaScript and CSS. Its makers publish it on npm, not on PyPI.
-BIOME_VERSION := 2.6.11
+BIOME_VERSION := 2.6.13
 BIOME := .tools/biome/.installed-$(BIOME_VERSION)
-# OpenAI's JavaScript SDK, for the tests of chat completions. Version 7 needs Node.js 22.
-OPENAI_JS_VERSION := 6.49.0
-ZOD_VERSION := 4.7.2
+# OpenAI's JavaScript SDK, for the tests of chat completions.
+OPENAI_JS_VERSION := 7.83.0
+ZOD_VERSION := 4.7.4
 OPENAI_JS := .tools/openai-js/.installed-$(OPENAI_JS_VERSION)-$(ZOD_VERSION)
 # Three workers keep two cores busy while tests wait. They take whole modules, in the order of
 # testpaths in pyproject.toml. Without cached bytecode, every process that a test starts would
@@ -183,12 +183,12 @@ $(BIOME) $(OPENAI_JS):
 
 .tools/bin/uv:
 	@test -n "$(PYTHON)" || { \
-		echo "AI Platform needs Python 3.11 or newer, and found none. Install it and try again."; exit 1; }
+		echo "AI Platform needs Python 3.15 or newer, and found none. Install it and try again."; exit 1; }
 	@echo "uv is not installed; getting a private copy into .tools"
 	@if $(PYTHON) -m pip --version >/dev/null 2>&1; then \
-		$(PYTHON) -m pip install --quiet --target .tools --upgrade 'uv>=0.13,<0.14'; \
+		$(PYTHON) -m pip install --quiet --target .tools --upgrade 'uv>=0.14,<0.15'; \
 	elif $(PYTHON) -c 'import ensurepip' 2>/dev/null; then \
-		$(PYTHON) -m venv .tools && .tools/bin/pip install --quiet 'uv>=0.13,<0.14'; \
+		$(PYTHON) -m venv .tools && .tools/bin/pip install --quiet 'uv>=0.14,<0.15'; \
 	else \
 		echo "Neither uv, nor pip, nor Python's venv module is installed."; \
 		echo "Install one of them and try again, on Debian and Ubuntu: apt install python3-venv"; \
