@@ -58,7 +58,7 @@ class Number:
 @asynccontextmanager
 async def a_platform(
     options: Options, settings: dict[str, str], stubs: Stubs, *, shops: int = TENANTS
-) -> AsyncIterator["Bench"]:
+) -> AsyncIterator[Bench]:
     """Gateway and database with all shops; the workers are started by the parts."""
     folder = Path(tempfile.mkdtemp(dir=options.folder))
     async with Platform(folder, settings=settings) as platform:
@@ -206,7 +206,7 @@ class Bench:
         services = {name: [each.pid] for name, each in self.platform.processes.items()}
         return CpuMeter(**services, postgresql=[self.platform.postgres.pid])
 
-    def watch_memory(self) -> "Memory":
+    def watch_memory(self) -> Memory:
         return Memory([self.platform.processes[name].pid for name in WORKERS])
 
     async def watch_connections(self) -> None:

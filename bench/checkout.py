@@ -45,7 +45,7 @@ class _NewCustomer:
 
     address = ""
 
-    async def get(self, *ids: UUID) -> "_NewCustomer":
+    async def get(self, *ids: UUID) -> _NewCustomer:
         return self
 
     async def recent(self, *ids: UUID) -> tuple[()]:

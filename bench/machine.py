@@ -114,7 +114,7 @@ def _read(pid: int, name: str) -> str:
     """Read a file of the process in /proc; empty if the process has ended, even while reading."""
     try:
         return Path(f"/proc/{pid}/{name}").read_text()
-    except (FileNotFoundError, ProcessLookupError):
+    except FileNotFoundError, ProcessLookupError:
         return ""
 
 

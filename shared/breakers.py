@@ -107,7 +107,7 @@ def read_request(message: bytes) -> ResetRequest | None:
         body: dict[str, Any] = orjson.loads(message)
         name = body["name"]
         return ResetRequest(str(body["id"]), None if name is None else str(name))
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return None
 
 

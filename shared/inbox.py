@@ -156,7 +156,7 @@ class InboxWriter:
             self._wake()
         await self._disconnect()
 
-    def accept(self, event: InboxEvent) -> "asyncio.Future[None]":
+    def accept(self, event: InboxEvent) -> asyncio.Future[None]:
         """Store an event and enqueue its task. The future resolves after the commit.
 
         Idempotent: the same body for the same endpoint is stored only once.
@@ -309,7 +309,7 @@ class InboxWriter:
                 await connection.close(timeout=1)
 
 
-def _resolve(stored: "asyncio.Future[None]", error: InboxUnavailable | None) -> None:
+def _resolve(stored: asyncio.Future[None], error: InboxUnavailable | None) -> None:
     if stored.done():  # the request was cancelled; the row may still have been stored
         return
     if error is None:

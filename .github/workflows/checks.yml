@@ -1,5 +1,5 @@
-# `make check` and `make test-all` on every Python, each with another PostgreSQL. Tests that kill a
-# server start one of their own, hence the packages.
+# `make check` and `make test-all` on every supported PostgreSQL. Tests that kill a server start one
+# of their own, hence the packages.
 name: checks
 
 on:
@@ -17,17 +17,13 @@ concurrency:
 
 jobs:
   checks:
-    name: Python ${{ matrix.python }}, PostgreSQL ${{ matrix.postgres }}
+    name: PostgreSQL ${{ matrix.postgres }}
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - {python: "3.11", postgres: "15"}
-          - {python: "3.12", postgres: "16"}
-          - {python: "3.13", postgres: "17"}
-          - {python: "3.14", postgres: "18"}
+        postgres: ["15", "16", "17", "18"]
     services:
       postgres:
         image: postgres:${{ matrix.postgres }}
@@ -44,7 +40,6 @@ jobs:
         ports: ["5672:5672"]
         options: --health-cmd "rabbitmq-diagnostics -q check_port_connectivity" --health-interval 10s --health-timeout 10s --health-retries 10
     env:
-      UV_PYTHON: ${{ matrix.python }}
       TEST_DATABASE_URL: postgresql://postgres@127.0.0.1:5432/postgres
       TEST_REDIS_URL: redis://127.0.0.1:6379/0
       TEST_RABBITMQ_URL: amqp://guest:guest@127.0.0.1:5672/
@@ -55,7 +50,11 @@ jobs:
           fetch-depth: 0 # tests/upgrade runs the previous release
       - uses: actions/setup-python@e797f83bcb11b83ae66e0230d6156d7c80228e7c # v6.0.0
         with:
-          python-version: ${{ matrix.python }}
+          python-version-file: .python-version
+      - uses: actions/setup-node@2028fbc5c25fe9cf00d9f06a71cc4710d4507903 # v6.0.0
+        with:
+          node-version: 26
+          package-manager-cache: false
       - run: make setup
       - run: make check
       - run: make docs

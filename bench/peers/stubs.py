@@ -117,7 +117,7 @@ class Model(_Http):
 
     delay = 0.0
     holds = False
-    held: list["Model"] = []
+    held: list[Model] = []
     completion = _completion(ANSWER)
     verdict = _completion('{"unsupported": []}')
     stream_start, stream_rest = _stream(ANSWER)

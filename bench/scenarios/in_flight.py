@@ -94,7 +94,7 @@ def _client(http: bool) -> str:
 
 
 async def _memory(
-    server: PostgresForTests, redis: RedisForTests, load: Load, stubs: "Stubs", *, http: bool
+    server: PostgresForTests, redis: RedisForTests, load: Load, stubs: Stubs, *, http: bool
 ) -> Row:
     """Measure the growth of the process per turn, while all turns wait for the model."""
     db = await server.database()

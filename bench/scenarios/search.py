@@ -44,7 +44,7 @@ class Listing:
     price: int
     variants: tuple[str, ...] = ("",)
 
-    def with_variant(self) -> "Listing":
+    def with_variant(self) -> Listing:
         """Make a variant of the end of a title, as in "Mouse Q20 - Hitam"."""
         name, _, variant = self.name.rpartition(" - ")
         return Listing(name, self.category, self.price, (variant,)) if name else self

@@ -41,7 +41,7 @@ class SubscriptionBuffer:
                 timer.cancel()
         return self._messages.popleft() if self._messages else None
 
-    def __aiter__(self) -> "SubscriptionBuffer":
+    def __aiter__(self) -> SubscriptionBuffer:
         return self
 
     async def __anext__(self) -> bytes:

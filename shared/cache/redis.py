@@ -7,7 +7,7 @@ from contextlib import AbstractAsyncContextManager
 from datetime import timedelta
 from functools import partial
 from time import monotonic
-from typing import Any, TypeVar
+from typing import Any
 
 import structlog
 from redis.asyncio import BlockingConnectionPool, Redis
@@ -18,8 +18,6 @@ from shared.cache.port import SubscriptionBuffer
 from shared.kernel.batcher import MAX_BATCH_SIZE, Batcher
 from shared.kernel.waiting import sleep_until
 from shared.messaging.cancellation import cancel_and_wait
-
-T = TypeVar("T")
 
 log = structlog.get_logger()
 
@@ -164,7 +162,7 @@ class RedisCache:
         await self._redis.aclose(close_connection_pool=True)
         await self._pubsub_client.aclose()
 
-    async def _execute(
+    async def _execute[T](
         self, command: Callable[[], Awaitable[T]], default: T | None, seconds: float = _TIMEOUT
     ) -> T | None:
         if self._now() < self._down_until:
@@ -285,7 +283,7 @@ class _Topics:
             for name in list(self._unconfirmed):
                 self._confirm(name)
         if pubsub is not None:
-            await pubsub.aclose()  # type: ignore[no-untyped-call]  # redis-py has no types here
+            await pubsub.aclose()
 
     async def _read(self) -> None:
         """Dispatch messages until cancelled, reconnecting when the connection is lost."""
@@ -332,6 +330,6 @@ class _Subscription:
         await self._topics.leave(self._buffer, self._names)
 
 
-async def _pass_through(pushed: T) -> T:
+async def _pass_through[T](pushed: T) -> T:
     """Replace redis-py's default push handler, which logs every message with its content."""
     return pushed

@@ -77,7 +77,7 @@ class Choices:
         return asdict(self) | {"options": [asdict(option) for option in self.options]}
 
     @classmethod
-    def from_json(cls, stored: Mapping[str, Any]) -> "Choices":
+    def from_json(cls, stored: Mapping[str, Any]) -> Choices:
         options = tuple(Choice(**option) for option in stored["options"])
         return cls(options, stored["list_label"], stored["numbered"])
 

@@ -463,6 +463,6 @@ class PlatformSettings(Group):
         return (*self.security.outbound_allow_hosts, *_hosts(self.couriers.biteship_server_url))
 
     @classmethod
-    def from_environment(cls) -> "PlatformSettings":
+    def from_environment(cls) -> PlatformSettings:
         """Read the environment; a bad value raises pydantic's error with the variable's name."""
         return cls()

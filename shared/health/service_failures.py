@@ -105,7 +105,7 @@ class SqlFailureStore:
         try:
             async with asyncio.timeout(_WRITE_TIMEOUT_SECONDS):
                 await statement.commit(self.database, call.tenant_id, key | values)
-        except (Unavailable, DBAPIError, TimeoutError):
+        except Unavailable, DBAPIError, TimeoutError:
             # The caller needs the service's answer, which may be money. The next call writes again.
             self._cleared.discard(call)
             log.warning("service_call_not_recorded", outside_service=call.service.value)

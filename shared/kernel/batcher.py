@@ -9,11 +9,6 @@ import math
 import time
 from collections import deque
 from collections.abc import Awaitable, Callable, Hashable, Sequence
-from typing import Generic, TypeVar
-
-G = TypeVar("G", bound=Hashable)
-W = TypeVar("W")
-R = TypeVar("R")
 
 _DEFAULT_BATCH_SIZE = 10
 MAX_BATCH_SIZE = 100
@@ -23,14 +18,14 @@ _BATCH_SECONDS = 0.05
 Small batches let the next stage, often in another process, start sooner. Large ones use less CPU.
 """
 
-BatchHandler = Callable[[G, Sequence[W]], Awaitable[Sequence[R | Exception]]]
+type BatchHandler[G, W, R] = Callable[[G, Sequence[W]], Awaitable[Sequence[R | Exception]]]
 """Processes one group's batch and returns a result or an error per item, in order.
 
 An exception that it raises fails the whole batch.
 """
 
 
-class Batcher(Generic[G, W, R]):
+class Batcher[G: Hashable, W, R]:
     """Collects concurrent `submit` calls into batches and returns each caller's own result.
 
     At most one batch per group runs at a time, and an item always joins a batch that starts after
@@ -40,7 +35,7 @@ class Batcher(Generic[G, W, R]):
 
     def __init__(
         self,
-        together: "BatchHandler[G, W, R]",
+        together: BatchHandler[G, W, R],
         *,
         small: int = _DEFAULT_BATCH_SIZE,
         monotonic: Callable[[], float] = time.monotonic,
@@ -93,7 +88,7 @@ class Batcher(Generic[G, W, R]):
         return size
 
 
-def _resolve(future: "asyncio.Future[R]", result: R | Exception) -> None:
+def _resolve[R](future: asyncio.Future[R], result: R | Exception) -> None:
     if future.done():  # the caller was cancelled
         return
     if isinstance(result, Exception):

@@ -56,7 +56,7 @@ class Cart:
         }
 
     @classmethod
-    def find(cls, content: Mapping[str, Any]) -> "Cart | None":
+    def find(cls, content: Mapping[str, Any]) -> Cart | None:
         """Read a stored message's ``content``. Returns ``None`` unless it lists a cart's items."""
         order = content.get("order") or {}
         items = tuple(

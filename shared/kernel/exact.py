@@ -2,24 +2,22 @@
 
 from collections import Counter
 from decimal import ROUND_HALF_UP, Decimal
-from typing import TYPE_CHECKING, TypeAlias, TypeVar
+from typing import TYPE_CHECKING, TypeAlias
 
 Exact: TypeAlias = int | Decimal
 """A number of steps or minor units. It is never a float."""
 
-_K = TypeVar("_K")
-
 
 if TYPE_CHECKING:
 
-    class Tally(dict[_K, Exact]):
+    class Tally[K](dict[K, Exact]):
         """A ``Counter`` whose counts may have decimals. Its stubs allow only integers."""
 
-        def __add__(self, other: "Tally[_K]") -> "Tally[_K]": ...
-        def __sub__(self, other: "Tally[_K]") -> "Tally[_K]": ...
-        def __or__(self, other: "Tally[_K]") -> "Tally[_K]": ...  # type: ignore[override]
-        def __and__(self, other: "Tally[_K]") -> "Tally[_K]": ...
-        def __pos__(self) -> "Tally[_K]": ...
+        def __add__(self, other: Tally[K]) -> Tally[K]: ...
+        def __sub__(self, other: Tally[K]) -> Tally[K]: ...
+        def __or__(self, other: Tally[K]) -> Tally[K]: ...  # type: ignore[override]
+        def __and__(self, other: Tally[K]) -> Tally[K]: ...
+        def __pos__(self) -> Tally[K]: ...
         def total(self) -> Exact: ...
 
 else:

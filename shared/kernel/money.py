@@ -20,12 +20,12 @@ class Price:
     currency: str
 
     @staticmethod
-    def of(amount: Exact | float, currency: str) -> "Price":
+    def of(amount: Exact | float, currency: str) -> Price:
         """Return a price, which is `Money` if it is whole."""
         value = exact(amount)
         return Money(value, currency) if isinstance(value, int) else Price(value, currency)
 
-    def rounded(self) -> "Money":
+    def rounded(self) -> Money:
         return Money(nearest(self.amount), self.currency)
 
     def __eq__(self, other: object) -> bool:
@@ -37,10 +37,10 @@ class Price:
         return hash((self.amount, self.currency))
 
     @overload
-    def __add__(self: "Money", other: "Money") -> "Money": ...  # type: ignore[misc]
+    def __add__(self: Money, other: Money) -> Money: ...  # type: ignore[misc]
     @overload
-    def __add__(self, other: "Price") -> "Price": ...
-    def __add__(self, other: "Price") -> "Price":
+    def __add__(self, other: Price) -> Price: ...
+    def __add__(self, other: Price) -> Price:
         if other.currency != self.currency:
             raise CurrencyMismatch(
                 Detail(
@@ -52,10 +52,10 @@ class Price:
         return Price.of(self.amount + other.amount, self.currency)
 
     @overload
-    def __mul__(self: "Money", quantity: int) -> "Money": ...  # type: ignore[misc]
+    def __mul__(self: Money, quantity: int) -> Money: ...  # type: ignore[misc]
     @overload
-    def __mul__(self, quantity: Exact) -> "Price": ...
-    def __mul__(self, quantity: Exact) -> "Price":
+    def __mul__(self, quantity: Exact) -> Price: ...
+    def __mul__(self, quantity: Exact) -> Price:
         return Price.of(self.amount * quantity, self.currency)
 
 

@@ -17,7 +17,7 @@ def read_retry_after(value: str | None, *, now: datetime, longest: timedelta) ->
         return None
     try:
         seconds = _seconds(value.strip(), now)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None
     if isnan(seconds):
         return None

@@ -6,20 +6,16 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
 from datetime import timedelta
 from time import monotonic
-from typing import Generic, TypeVar
-
-K = TypeVar("K")
-V = TypeVar("V")
 
 
 @dataclass(slots=True)
-class _Entry(Generic[V]):
+class _Entry[V]:
     lock: asyncio.Lock = field(default_factory=asyncio.Lock)
     value: V | None = None
     read_at: float = float("-inf")
 
 
-class TtlCache(Generic[K, V]):
+class TtlCache[K, V]:
     """A read-through LRU cache with a TTL. It caches ``None`` results too.
 
     Concurrent requests for a key share one read. ``capacity`` bounds the memory used when callers

@@ -6,7 +6,6 @@ from contextlib import suppress
 
 async def sleep_until(woken: asyncio.Event, longest: float | None) -> None:
     """Sleep until the event is set, for at most ``longest`` seconds."""
-    # not wait_for: before Python 3.12 it loses a cancellation that coincides with the event
     with suppress(TimeoutError):
         async with asyncio.timeout(longest):
             await woken.wait()

@@ -101,7 +101,7 @@ class MediaFolder:
             return None
         try:
             file = (self._folder / path).resolve()
-        except (ValueError, RuntimeError):  # a NUL, an unencodable character or a loop of links
+        except ValueError, RuntimeError:  # a NUL, an unencodable character or a loop of links
             return None
         try:
             file.stat()

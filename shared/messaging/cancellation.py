@@ -13,8 +13,7 @@ async def cancel_and_wait(
 ) -> None:
     """Cancel the tasks repeatedly until all have ended or ``within`` seconds have passed.
 
-    Once is not enough: before Python 3.12, ``asyncio.wait_for``, which drivers use, swallows a
-    cancellation that arrives together with the result.
+    Once is not enough: a driver can swallow a cancellation that arrives together with its result.
     """
     running = {task for task in tasks if not task.done()}
     loop = asyncio.get_running_loop()

@@ -10,7 +10,7 @@ from datetime import timedelta
 from typing import Final
 
 import structlog
-from sqlalchemy import bindparam, func, select
+from sqlalchemy import Interval, bindparam, func, select, type_coerce
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.ext.asyncio import AsyncConnection
 
@@ -71,7 +71,7 @@ async def stalled_workers(database: Database, *, with_grace: bool = True) -> lis
 
 async def read_beat_ages(connection: AsyncConnection) -> dict[str, timedelta]:
     """Return the time since each service's last beat. Needs the operator role."""
-    query = select(heartbeats.c.service, func.now() - heartbeats.c.beat_at)
+    query = select(heartbeats.c.service, type_coerce(func.now() - heartbeats.c.beat_at, Interval))
     return dict((await connection.execute(query)).all())
 
 

@@ -102,5 +102,5 @@ def row_id(body: bytes) -> UUID | None:
     """Return the task id in a message, or ``None`` if it is not a wake-up message."""
     try:
         return UUID(orjson.loads(body)["id"])
-    except (orjson.JSONDecodeError, KeyError, TypeError, ValueError, AttributeError):
+    except orjson.JSONDecodeError, KeyError, TypeError, ValueError, AttributeError:
         return None

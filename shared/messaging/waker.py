@@ -88,7 +88,6 @@ class PostgresWaker:
 
     async def _send_pending(self, connection: asyncpg.Connection) -> None:
         try:
-            # not wait_for: before Python 3.12 it can swallow a cancellation
             async with asyncio.timeout(_KEEPALIVE_INTERVAL.total_seconds()):
                 await self._has_pending.wait()
         except TimeoutError:

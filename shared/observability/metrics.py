@@ -77,7 +77,7 @@ async def _handle_scrape(reader: asyncio.StreamReader, writer: asyncio.StreamWri
             body = generate_latest(REGISTRY)
             writer.write(_HEAD.format(length=len(body)).encode() + body)
             await writer.drain()
-    except (OSError, TimeoutError, asyncio.IncompleteReadError, asyncio.LimitOverrunError):
+    except OSError, TimeoutError, asyncio.IncompleteReadError, asyncio.LimitOverrunError:
         pass  # the scraper disconnected
     finally:
         writer.close()
@@ -98,7 +98,7 @@ async def read_metrics(socket_path: Path) -> bytes:
             writer.write(b"GET /metrics HTTP/1.1\r\nhost: localhost\r\n\r\n")
             response = await reader.read()
             writer.close()
-    except (OSError, TimeoutError):
+    except OSError, TimeoutError:
         return b""
     head, _, body = response.partition(b"\r\n\r\n")
     is_whole = head.endswith(b"content-length: %d" % len(body))

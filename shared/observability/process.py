@@ -5,7 +5,7 @@ import gc
 import signal
 import sys
 from collections.abc import Awaitable, Callable, Coroutine, Mapping
-from typing import Any, TypeVar
+from typing import Any
 
 import structlog
 from pydantic import ValidationError
@@ -16,7 +16,6 @@ from shared.observability import logging
 from shared.observability.metrics import serve_metrics
 from shared.observability.tracing import export_traces
 
-T = TypeVar("T")
 Serve = Callable[[PlatformSettings, asyncio.Event], Awaitable[None]]
 """Runs a service until the event is set, then finishes its in-flight work and returns."""
 
@@ -56,7 +55,7 @@ def settings_or_exit() -> PlatformSettings:
         sys.exit(_settings_problem(error))
 
 
-def run_tuned(work: Coroutine[Any, Any, T]) -> T:
+def run_tuned[T](work: Coroutine[Any, Any, T]) -> T:
     """Run a coroutine like `asyncio.run`, with the services' event loop and GC settings."""
     tune_garbage_collector()
     with asyncio.Runner(loop_factory=loop_factory()) as runner:

@@ -79,7 +79,7 @@ def parse_url(url: str) -> URL:
     """
     try:
         parsed = make_url(url.strip())
-    except (ArgumentError, ValueError):
+    except ArgumentError, ValueError:
         parsed = None
     if parsed is None or parsed.get_backend_name() not in ("postgres", "postgresql"):
         raise UnusableDatabaseUrl("The database URL must look like postgresql://user@host/db")

@@ -3,16 +3,13 @@
 import asyncio
 import random
 from collections.abc import Awaitable, Callable
-from typing import TypeVar
 
 from shared.persistence.database import Contended
-
-T = TypeVar("T")
 
 MAX_CONTENTION_ATTEMPTS = 5
 
 
-async def retry_on_contention(
+async def retry_on_contention[T](
     unit: Callable[[], Awaitable[T]], rng: random.Random | None = None
 ) -> T:
     """Run ``unit``, retrying on contention: five attempts, with random pauses of up to 0.32 s.

@@ -15,7 +15,6 @@ from typing import (
     Final,
     Literal,
     NewType,
-    TypeVar,
     Union,
     get_args,
     get_origin,
@@ -25,14 +24,12 @@ from uuid import UUID
 
 from sqlalchemy import Table
 
-T = TypeVar("T")
-
 _SCALARS: Final = {str, bytes, bool, int, float, Decimal, UUID, date, datetime, timedelta, NoneType}
 _CONTAINERS: Final = {Union, UnionType, list, dict, Sequence, Mapping}
 _SET_BY_REPOSITORY: Final = ("tenant_id", "id", "version")
 
 
-def from_row(cls: type[T], row: Mapping[Any, Any], /, **given: object) -> T:
+def from_row[T](cls: type[T], row: Mapping[Any, Any], /, **given: object) -> T:
     """Build a dataclass from ``given`` and, for every other field, the column of its name.
 
     Raises:

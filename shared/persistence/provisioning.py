@@ -122,7 +122,7 @@ async def _create_database(admin: asyncpg.Connection, name: str) -> None:
         await admin.execute(f"GRANT {OWNER} TO CURRENT_USER")
     try:
         await create_database(admin, name, locale=_LOCALE)
-    except (asyncpg.WrongObjectTypeError, asyncpg.InvalidParameterValueError):
+    except asyncpg.WrongObjectTypeError, asyncpg.InvalidParameterValueError:
         await create_database(admin, name)  # the server does not have that locale
 
 

@@ -59,7 +59,7 @@ def read_secret_key(value: SecretStr, name: str) -> bytes:
     """
     try:
         key = base64.b64decode(value.get_secret_value(), validate=True)
-    except (binascii.Error, ValueError):
+    except binascii.Error, ValueError:
         key = b""
     if len(key) != _KEY_BYTES:
         raise WeakKey(f"{name} must be {_KEY_BYTES} random bytes in base64")
@@ -93,7 +93,7 @@ class KeyRing:
         self._reload()
         return self._wrap(tenant_id, os.urandom(_KEY_BYTES))
 
-    def tenant(self, tenant_id: TenantId, wrapped_key: bytes) -> "TenantCipher":
+    def tenant(self, tenant_id: TenantId, wrapped_key: bytes) -> TenantCipher:
         """Unwrap a tenant's key and return its cipher.
 
         Raises:

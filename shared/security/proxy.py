@@ -26,7 +26,7 @@ class Proxy:
     exceptions: tuple[str, ...] = ()
 
     @classmethod
-    def from_environment(cls, environment: Mapping[str, str] = os.environ) -> "Proxy | None":
+    def from_environment(cls, environment: Mapping[str, str] = os.environ) -> Proxy | None:
         """Return the configured proxy, if any.
 
         Raises:

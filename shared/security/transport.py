@@ -92,7 +92,7 @@ class CheckedTransport(httpx2.AsyncBaseTransport):
         *,
         connect: float | None = None,
         read: float | None = None,
-    ) -> "StreamedResponse":
+    ) -> StreamedResponse:
         """Send a request without building httpx2 objects, to save CPU. Timeouts are in seconds.
 
         Callers must retry, because a keep-alive connection that has just closed may still be used.

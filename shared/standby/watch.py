@@ -97,7 +97,7 @@ async def _follow(database: Database, gate: Gate) -> None:
                 log.warning("bucket_not_checked", hint="Is `ai-platform daily-backups` running?")
                 await _set_check_due(database, None)
             state = await read_state(database)
-        except (Unavailable, DBAPIError):  # the last state holds until the database is back
+        except Unavailable, DBAPIError:  # the last state holds until the database is back
             continue
         if state is not (gate.state or InstallationState.LIVE):
             log.warning("installation_state_changed", state=state.value)

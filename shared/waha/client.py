@@ -72,7 +72,7 @@ class ServerVersion:
     tier: str | None = None
 
     @classmethod
-    def read(cls, response: Any) -> "ServerVersion":
+    def read(cls, response: Any) -> ServerVersion:
         return cls(
             version=name(dig(response, "version")) or "",
             engine=name(dig(response, "engine")),
@@ -149,7 +149,7 @@ class WahaClient:
         """Get the server's version. It is empty if the server or the key does not allow that."""
         try:
             return ServerVersion.read(await self._json("GET", "/api/server/version"))
-        except (WahaRefused, WahaUnauthorized):
+        except WahaRefused, WahaUnauthorized:
             return ServerVersion()
 
     async def qr(self) -> bytes:

@@ -58,7 +58,7 @@ class OwnAddresses:
     """The address that contains the phone number."""
 
     @classmethod
-    def read(cls, envelope: Any) -> "OwnAddresses":
+    def read(cls, envelope: Any) -> OwnAddresses:
         me = as_dict(dig(envelope, "me"))
         known = [found for key in ("id", "lid", "jid") if (found := normalise(me.get(key)))]
         number = next((found for found in known if kind(found) is AddressKind.PERSON), None)

@@ -210,7 +210,7 @@ def _unix_time(value: Any) -> float | None:
     """Convert a time as Go writes it."""
     try:
         return datetime.fromisoformat(value).timestamp()
-    except (TypeError, ValueError, OverflowError):
+    except TypeError, ValueError, OverflowError:
         return None
 
 

@@ -69,7 +69,7 @@ class RawMessage:
     is_view_once: bool
 
     @classmethod
-    def read(cls, payload: dict[str, Any]) -> "RawMessage":
+    def read(cls, payload: dict[str, Any]) -> RawMessage:
         data = as_dict(payload.get("_data"))
         outer = message = as_dict(dig(data, "message|Message"))
         view_once = _is_flagged_view_once(data)

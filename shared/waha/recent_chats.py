@@ -4,7 +4,7 @@ import asyncio
 import re
 from collections.abc import Awaitable
 from dataclasses import dataclass
-from typing import Final, TypeVar
+from typing import Final
 
 import structlog
 
@@ -14,7 +14,6 @@ from shared.waha.client import WahaClient
 
 log = structlog.get_logger()
 
-_Value = TypeVar("_Value")
 _DIRECTORY_TIMEOUT_SECONDS: Final = 4
 
 
@@ -57,7 +56,7 @@ async def read_recent_chats(waha: WahaClient) -> list[RecentChat]:
     return list(chats.values())
 
 
-async def _or_empty(directory: Awaitable[dict[str, _Value]]) -> dict[str, _Value]:
+async def _or_empty[Value](directory: Awaitable[dict[str, Value]]) -> dict[str, Value]:
     """Read names or addresses that only add to the list, so a failure must not hide the chats."""
     try:
         async with asyncio.timeout(_DIRECTORY_TIMEOUT_SECONDS):

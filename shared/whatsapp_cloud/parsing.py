@@ -71,7 +71,7 @@ class _Change:
     value: dict[str, Any]
 
     @classmethod
-    def read(cls, entry: Any, change: Any) -> "_Change":
+    def read(cls, entry: Any, change: Any) -> _Change:
         value = as_dict(dig(change, "value"))
         session = name(dig(value, "metadata", "phone_number_id")) or name(dig(entry, "id"))
         return cls(name(dig(change, "field")) or "", session or "", value)

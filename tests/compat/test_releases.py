@@ -45,7 +45,7 @@ def test_further_imports_of_a_release_resolve():
         for name in path.read_text().split():
             try:
                 resolve_name(name if ":" in name else f"{name}:")
-            except (ImportError, AttributeError):
+            except ImportError, AttributeError:
                 gone.append(name)
     assert gone == []
 
@@ -59,7 +59,7 @@ def _check_name(module, name, old):
             if isinstance(found, RenamedMember) and _is_field(value, found.new_name):
                 return None
             value = found.definition(value) if isinstance(found, RenamedMember) else found
-    except (ImportError, AttributeError):
+    except ImportError, AttributeError:
         return "is gone"
     if old is None:
         return None

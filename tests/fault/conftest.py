@@ -56,14 +56,14 @@ def engine() -> Engine:
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def path(opened_path: "WholePath", engine: Engine) -> "WholePath":
+async def path(opened_path: WholePath, engine: Engine) -> WholePath:
     """The module's own `opened_path`, with nothing of an earlier test."""
     await opened_path.begin_anew(engine=engine)
     return opened_path
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def opened_platform(postgres: PostgresForTests) -> AsyncIterator["AttackedPlatform"]:
+async def opened_platform(postgres: PostgresForTests) -> AsyncIterator[AttackedPlatform]:
     from tests.support.faults.attacked_platform import (
         open_attacked_platform,  # what only some tests need to load
     )
@@ -73,7 +73,7 @@ async def opened_platform(postgres: PostgresForTests) -> AsyncIterator["Attacked
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def platform(opened_platform: "AttackedPlatform") -> AsyncIterator["AttackedPlatform"]:
+async def platform(opened_platform: AttackedPlatform) -> AsyncIterator[AttackedPlatform]:
     """The platform with a new shop. Afterwards everything stored has been processed, and
     the auditor finds nothing."""
     opened_platform.tenant = await opened_platform.move_in()

@@ -90,7 +90,7 @@ async def test_a_message_and_a_job_go_through_all_four(
             _lose_and_restore(platform, tmp_path)
 
 
-def _lose_and_restore(platform: "Platform", folder: Path) -> None:
+def _lose_and_restore(platform: Platform, folder: Path) -> None:
     """Dump the database with PostgreSQL's own tools, drop it, and restore it."""
     dump = "pg_dump --username=postgres --format=custom ai_platform > platform.dump"
     restore = "pg_restore --username=postgres --dbname=ai_platform --exit-on-error < platform.dump"

@@ -12,7 +12,7 @@ _BLOCKED = (
 )
 
 
-async def until_blocked(db: TestDatabase, other: "asyncio.Future[Any]") -> None:
+async def until_blocked(db: TestDatabase, other: asyncio.Future[Any]) -> None:
     """Return when a session of this database waits for a lock, or the other side has ended."""
     async with db.admin() as connection:
         await until(lambda: other.done() or connection.fetchval(_BLOCKED))

@@ -54,7 +54,7 @@ def _timed_out(condition: Callable[[], Any], seconds: float, result: Any) -> Tim
     try:
         source = inspect.getsource(condition).strip()
         variables = inspect.getclosurevars(condition).nonlocals
-    except (OSError, TypeError, ValueError):  # a partial or a built-in
+    except OSError, TypeError, ValueError:  # a partial or a built-in
         source = repr(condition)
         variables = {}
     lines = [f"waited {seconds:g} s for: {source}", f"last result: {result!r:.500}"]

@@ -99,5 +99,5 @@ def as_recorded(value, recorded):
     if isinstance(value, dict) and isinstance(recorded, dict):
         return {name: as_recorded(value[name], recorded[name]) for name in value.keys() & recorded}
     if isinstance(value, list) and isinstance(recorded, list) and len(value) == len(recorded):
-        return list(map(as_recorded, value, recorded))
+        return list(map(as_recorded, value, recorded, strict=True))
     return value

@@ -41,7 +41,7 @@ class Target:
         return _required(self.pepper, "API_KEY_PEPPER")
 
     @asynccontextmanager
-    async def open(self) -> AsyncIterator["Database"]:
+    async def open(self) -> "AsyncIterator[Database]":
         """Open the database as the runtime role."""
         from shared.persistence.database import open_database  # most commands open none
 

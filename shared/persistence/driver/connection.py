@@ -7,7 +7,7 @@ is done on it, without a separate ping.
 import asyncio
 import time
 from collections.abc import Awaitable, Sequence
-from typing import Any, Final, Literal, TypeVar
+from typing import Any, Final, Literal
 
 import asyncpg
 from sqlalchemy import Connection
@@ -16,8 +16,6 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from sqlalchemy.util import await_only
 
 from shared.persistence.driver.deferred import DeferredWrite, combine
-
-T = TypeVar("T")
 
 IDLE_SECONDS: Final = 10
 """The server aborts a transaction that is idle for this long.
@@ -110,7 +108,7 @@ class AutoBeginConnection(asyncpg.Connection):  # type: ignore[misc]  # it has n
         self.owns_transaction = False
         return _OpenTransaction(self) if is_open else super().transaction(**options)
 
-    async def _await_command(self, sql: str, command: Awaitable[T]) -> T:
+    async def _await_command[T](self, sql: str, command: Awaitable[T]) -> T:
         try:
             result = await command
         except asyncio.CancelledError:

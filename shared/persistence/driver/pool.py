@@ -7,17 +7,15 @@ for it. Under load, some waiters then time out while others are served repeatedl
 import asyncio
 import time
 from collections import deque
-from typing import Any, TypeVar
+from typing import Any
 
 from sqlalchemy.ext.asyncio import AsyncConnection, AsyncEngine
 from sqlalchemy.pool import AsyncAdaptedQueuePool
 from sqlalchemy.util import await_only
 from sqlalchemy.util.queue import AsyncAdaptedQueue, Empty, Full
 
-T = TypeVar("T")
 
-
-class FairQueue(AsyncAdaptedQueue[T]):
+class FairQueue[T](AsyncAdaptedQueue[T]):
     """A queue that hands each new item directly to the longest waiter."""
 
     def __init__(self, maxsize: int = 0, use_lifo: bool = False) -> None:

@@ -121,7 +121,7 @@ MOVES: Final = st.lists(
 class HostileModel(RuleBasedStateMachine):
     """Customers, staff, provider, time and deaths around an adversary."""
 
-    def __init__(self, shops: "Shops") -> None:
+    def __init__(self, shops: Shops) -> None:
         super().__init__()
         self._do = shops.do
         self.shop = shops.do(shops.open())

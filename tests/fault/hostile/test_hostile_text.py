@@ -592,7 +592,7 @@ async def resolves(address: str) -> bool:
     """Whether there is anybody behind this name at all; only then is somebody refused."""
     try:
         await asyncio.get_running_loop().getaddrinfo(httpx2.URL(address).host, 80)
-    except (OSError, UnicodeError):
+    except OSError, UnicodeError:
         return False
     return True
 

@@ -62,7 +62,7 @@ class WahaLedger:
     @classmethod
     async def read(
         cls, connection: asyncpg.Connection, waha: FakeWaha, tenants: Collection[UUID]
-    ) -> "WahaLedger":
+    ) -> WahaLedger:
         """Of these tenants."""
         channels = await connection.fetch(
             "SELECT tenant_id, session FROM channels WHERE tenant_id = ANY($1) AND base_url ~ $2",
@@ -218,7 +218,7 @@ class ReceiverLedger:
     _found: list[Violation] = field(default_factory=list)
 
     @classmethod
-    async def read(cls, connection: asyncpg.Connection, receiver: Receiver) -> "ReceiverLedger":
+    async def read(cls, connection: asyncpg.Connection, receiver: Receiver) -> ReceiverLedger:
         found = await connection.fetch(_DELIVERIES, f"http://127.0.0.1:{receiver.port}/%")
         return cls(
             receiver=receiver,

@@ -58,7 +58,7 @@ class Tables:
                 self._has_id.add(table)
 
     @classmethod
-    async def read(cls, connection: asyncpg.Connection) -> "Tables":
+    async def read(cls, connection: asyncpg.Connection) -> Tables:
         return cls(await connection.fetch(_COLUMNS))
 
     @property

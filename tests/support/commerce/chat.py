@@ -253,7 +253,7 @@ class ChatEnv:
         assert isinstance(number, int)
         return number
 
-    def thinking(self, claim: Claim) -> "asyncio.Task[str]":
+    def thinking(self, claim: Claim) -> asyncio.Task[str]:
         """Begin to handle a claim beside the test."""
         return asyncio.create_task(self.do(claim))
 

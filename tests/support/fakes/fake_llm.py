@@ -286,7 +286,7 @@ class FakeLlm:
         try:
             while await self._exchange(reader, writer, connection):
                 pass
-        except (ConnectionError, asyncio.IncompleteReadError, asyncio.CancelledError):
+        except ConnectionError, asyncio.IncompleteReadError, asyncio.CancelledError:
             pass  # the client went away, or the server ends: both are a provider's daily life
         finally:
             self._open.discard(task)

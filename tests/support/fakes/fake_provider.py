@@ -124,7 +124,7 @@ class FakeServer:
                 await self._exchange(reader, writer)
         except _Broken:
             writer.transport.abort()
-        except (ConnectionError, asyncio.IncompleteReadError, asyncio.CancelledError):
+        except ConnectionError, asyncio.IncompleteReadError, asyncio.CancelledError:
             pass  # the client went away, or the server ends
         finally:
             self._open.discard(task)

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from copy import deepcopy
 from dataclasses import fields
 from types import TracebackType
-from typing import Any, Generic, Self, TypeVar
+from typing import Any, Self
 from uuid import UUID
 
 from commerce_agent.application.ports.turns.shop_agent import EffectKey, ToolResultStep
@@ -23,8 +23,6 @@ from shared.kernel.errors import Conflict, NotFound
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
 
-A = TypeVar("A", Tenant, Channel, Product, Customer)
-
 
 class MemoryShop:
     """What has been committed, for every tenant. Called, it opens a unit of work."""
@@ -34,7 +32,7 @@ class MemoryShop:
         self.effects: dict[EffectKey, str] = {}
         self.events: list[DomainEvent] = []
 
-    def __call__(self, tenant_id: TenantId, effect: EffectKey | None = None) -> "MemoryUnitOfWork":
+    def __call__(self, tenant_id: TenantId, effect: EffectKey | None = None) -> MemoryUnitOfWork:
         return MemoryUnitOfWork(self, tenant_id, effect)
 
     async def add(self, tenant: Tenant) -> None:
@@ -45,7 +43,7 @@ class MemoryShop:
         self.stored[tenant.id] = deepcopy(tenant)
 
 
-class MemoryRepository(Generic[A]):
+class MemoryRepository[A: (Tenant, Channel, Product, Customer)]:
     """Hands out copies and remembers them."""
 
     def __init__(
@@ -91,21 +89,21 @@ class MemoryRepository(Generic[A]):
             if isinstance(stored, self._kind) and _owner(stored) == self._tenant_id
         ]
 
-    async def taken_skus(self: "MemoryRepository[Product]", skus: Iterable[str]) -> frozenset[str]:
+    async def taken_skus(self: MemoryRepository[Product], skus: Iterable[str]) -> frozenset[str]:
         used = {variant.sku for product in self._committed() for variant in product.variants}
         return frozenset(used & set(skus))
 
     async def find_by_addresses(
-        self: "MemoryRepository[Customer]", addresses: Iterable[str]
+        self: MemoryRepository[Customer], addresses: Iterable[str]
     ) -> tuple[Customer, ...]:
         wanted = set(addresses)
         return tuple([c for c in await self.all() if wanted & set(c.addresses)])
 
-    async def find_by_phone(self: "MemoryRepository[Customer]", phone: Phone) -> Customer | None:
+    async def find_by_phone(self: MemoryRepository[Customer], phone: Phone) -> Customer | None:
         return next((c for c in await self.all() if c.phone == phone), None)
 
     async def move_addresses(
-        self: "MemoryRepository[Customer]", *, source: Customer, target: Customer
+        self: MemoryRepository[Customer], *, source: Customer, target: Customer
     ) -> None:
         moved = source.addresses
         source.addresses = ()

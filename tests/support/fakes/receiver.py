@@ -100,7 +100,7 @@ class Receiver:
         self._open.add(task)
         try:
             await self._exchange(reader, writer)
-        except (ConnectionError, asyncio.IncompleteReadError, asyncio.CancelledError):
+        except ConnectionError, asyncio.IncompleteReadError, asyncio.CancelledError:
             pass  # the caller went away, or the test is over
         finally:
             self._open.discard(task)

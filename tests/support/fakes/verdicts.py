@@ -2,9 +2,6 @@
 
 import json
 from collections import deque
-from typing import Generic, TypeVar
-
-T = TypeVar("T")
 
 NOTHING_UNSUPPORTED = '{"unsupported": []}'
 UNSURE = '{"consent": "unsure"}'
@@ -24,7 +21,7 @@ def default_verdict(system_text: str) -> str | None:
     return next((each for each in _DEFAULTS if each in system_text), None)
 
 
-class Verdicts(Generic[T]):
+class Verdicts[T]:
     """Scripted answers to checking requests. A text for one question never answers another."""
 
     def __init__(self) -> None:

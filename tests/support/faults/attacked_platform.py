@@ -121,7 +121,7 @@ class AttackedPlatform:
         return await _a_tenant(self.path, **tenant)
 
     @asynccontextmanager
-    async def visit(self) -> AsyncIterator["Visit"]:
+    async def visit(self) -> AsyncIterator[Visit]:
         """A hostile visit, in the neighbour's presence."""
         ended = asyncio.Event()
         life = asyncio.create_task(self._live(ended))

@@ -30,10 +30,8 @@ from contextvars import ContextVar
 from dataclasses import asdict, dataclass
 from enum import StrEnum
 from functools import wraps
-from typing import Any, TypeVar
+from typing import Any
 from weakref import WeakKeyDictionary
-
-T = TypeVar("T")
 
 
 class Operation(StrEnum):
@@ -187,7 +185,7 @@ class _Crossings:
         self._busy: WeakKeyDictionary[asyncio.Task[Any], bool] = WeakKeyDictionary()
         self._to_commit: WeakKeyDictionary[asyncio.Task[Any], bool] = WeakKeyDictionary()
 
-    async def cross(self, operation: Operation, what: str, do: Callable[[], Awaitable[T]]) -> T:
+    async def cross[T](self, operation: Operation, what: str, do: Callable[[], Awaitable[T]]) -> T:
         """Do it, as one boundary."""
         work = _work()
         if work is None:
@@ -205,7 +203,7 @@ class _Crossings:
         self.leave(hit)
         return answer
 
-    async def _look(
+    async def _look[T](
         self,
         operation: Operation,
         what: str,

@@ -65,7 +65,7 @@ class Enumeration:
                     return recording
         return await self._record(_Pulse())
 
-    async def _record(self, pulse: "_Pulse") -> Recording:
+    async def _record(self, pulse: _Pulse) -> Recording:
         async with self.laboratory.places, pulse, self._run(None) as run:
             return await record(self.scenario, run)
 

@@ -132,9 +132,9 @@ class Laboratory:
     environment: Mapping[str, str]
     rabbit: RabbitForTests | None = None
     """Carries the hints of all runs, each on queues of its own."""
-    places: "Places" = field(default_factory=lambda: Places(_AT_ONCE))
+    places: Places = field(default_factory=lambda: Places(_AT_ONCE))
     """For the runs that go on at once."""
-    _numbers: "itertools.count[int]" = field(default_factory=itertools.count)
+    _numbers: itertools.count[int] = field(default_factory=itertools.count)
 
     @asynccontextmanager
     async def run(
@@ -144,7 +144,7 @@ class Laboratory:
         services: Sequence[str] = SERVICES,
         patch: str | None = None,
         timeout: float = TIMEOUT_SECONDS,
-    ) -> AsyncIterator["Run"]:
+    ) -> AsyncIterator[Run]:
         """A run in which nothing has happened yet. ``patch`` is planted into every service."""
         number = next(self._numbers)
         folder = self.folder / f"run-{number}"

@@ -66,7 +66,7 @@ class Recording:
     """A run in which nothing broke."""
 
     boundaries: tuple[Boundary, ...]
-    events: "Counter[str]"
+    events: Counter[str]
     model_calls: int
 
 
@@ -134,7 +134,7 @@ async def _assert_events(run: Run, recording: Recording, missing: int) -> None:
     assert +found == +expected, f"too many: {found - expected}, too few: {expected - found}"
 
 
-async def _events(run: Run) -> "Counter[str]":
+async def _events(run: Run) -> Counter[str]:
     rows = await run.fetch("SELECT name FROM domain_events")
     return Counter(row["name"] for row in rows)
 

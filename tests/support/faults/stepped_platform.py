@@ -154,7 +154,7 @@ class SteppedPlatform:
             return "postponed"
         return "done"
 
-    def sending(self, claim: Claim) -> "asyncio.Task[str]":
+    def sending(self, claim: Claim) -> asyncio.Task[str]:
         """Begin to send beside the test."""
         return asyncio.create_task(self.send(claim))
 

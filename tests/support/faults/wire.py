@@ -135,7 +135,7 @@ class Served:
     good: Shop
 
     @classmethod
-    async def by(cls, stack: Stack) -> "Served":
+    async def by(cls, stack: Stack) -> Served:
         return cls(stack, await stack.a_shop("hostile"), await stack.a_shop("good"))
 
     @asynccontextmanager

@@ -28,7 +28,7 @@ class PackingShop:
         self.must = must
         self._items: dict[str, dict[str, str]] = {}
 
-    async def open(self) -> "PackingShop":
+    async def open(self) -> PackingShop:
         methods = {"methods": ["bank_transfer", "cod", "cash"], "bank_accounts": [ACCOUNT]}
         await self.must("PUT", "/payment-methods", methods)
         for body in (a_garment("Gamis"), a_garment("Kebaya", lead_days=7)):

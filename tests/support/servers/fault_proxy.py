@@ -189,7 +189,7 @@ class FaultProxy:
 
     def _set(
         self,
-        fault: "_Fault",
+        fault: _Fault,
         *,
         swallows: bool = False,
         holds_ends: bool = False,
@@ -204,7 +204,7 @@ class FaultProxy:
         if not self._listening:
             self._listen()
 
-    def _cut(self, link: "_Link") -> None:
+    def _cut(self, link: _Link) -> None:
         self.cuts += 1
         self._set(_pass)
         link.abort()
@@ -227,7 +227,7 @@ class FaultProxy:
         else:
             await self._loop.create_connection(lambda: protocol, *self._upstream)
 
-    def take(self, link: "_Link", towards: Direction, data: bytes) -> None:
+    def take(self, link: _Link, towards: Direction, data: bytes) -> None:
         """Bytes have come; the fault decides what becomes of them. To a server that has closed
         they are an error, as a kernel answers them, also where its end was held."""
         if towards == "up" and link.server_closed and not self.swallows:
@@ -240,18 +240,18 @@ class FaultProxy:
         seconds, jitter = self._latency
         return max(0, seconds + self._rng.uniform(-jitter, jitter)) if seconds or jitter else 0
 
-    def forget(self, link: "_Link") -> None:
+    def forget(self, link: _Link) -> None:
         self._links.discard(link)
 
 
 _Fault = Callable[["_Link", Direction, bytes], None]
 
 
-def _pass(link: "_Link", towards: Direction, data: bytes) -> None:
+def _pass(link: _Link, towards: Direction, data: bytes) -> None:
     link.pass_on(towards, data)
 
 
-def _swallow(link: "_Link", towards: Direction, data: bytes) -> None:
+def _swallow(link: _Link, towards: Direction, data: bytes) -> None:
     link.lossy = True
 
 
@@ -338,7 +338,7 @@ class _Link:
         else:
             self.pass_on(towards, None)
 
-    def hold(self, receiver: "_End", *, full: bool) -> None:
+    def hold(self, receiver: _End, *, full: bool) -> None:
         """Let the sender wait while the receiver's buffer is full."""
         source = self._client if receiver is self._server else self._server
         if full:
@@ -351,7 +351,7 @@ class _Link:
         self._client.abort()
         self._server.abort()
 
-    def end_lost(self, lost: "_End", error: Exception | None) -> None:
+    def end_lost(self, lost: _End, error: Exception | None) -> None:
         """One end is gone. The other follows, unless nothing may be heard of it."""
         if self.proxy.holds_ends and not self._aborted:
             self.lossy = True

@@ -95,7 +95,7 @@ class ForkedService:
 
     name: str
     pid: int
-    _server: "_Connection" = field(repr=False)
+    _server: _Connection = field(repr=False)
     _exit: list[int] = field(default_factory=list, repr=False)
 
     def poll(self) -> int | None:
@@ -166,7 +166,7 @@ def spawn(
     env: Mapping[str, str],
     log: Path,
     *,
-    boundaries: "BoundaryPlan | None" = None,
+    boundaries: BoundaryPlan | None = None,
     patch: str | None = None,
 ) -> ForkedService:
     """Start a service, or several in one process; its output is appended to ``log``.

@@ -15,7 +15,7 @@ def commands(marker: str) -> dict[int, str]:
         try:
             command = (folder / "cmdline").read_bytes()
             told = command + (folder / "environ").read_bytes()
-        except (FileNotFoundError, ProcessLookupError, PermissionError):
+        except FileNotFoundError, ProcessLookupError, PermissionError:
             continue
         if command and marker.encode() in told:  # a zombie has no command line any more
             found[int(folder.name)] = command.replace(b"\0", b" ").decode(errors="replace")

@@ -58,7 +58,7 @@ class RabbitForTests:
         private: bool = False,
         port: int | None = None,
         config: str | None = None,
-        joins: "RabbitForTests | None" = None,
+        joins: RabbitForTests | None = None,
     ) -> None:
         given = os.environ.get("TEST_RABBITMQ_URL")
         self._folder: Path | None = None

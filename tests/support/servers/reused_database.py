@@ -44,7 +44,7 @@ _SEQUENCES = """
     FROM pg_sequences WHERE schemaname = 'public'
 """
 
-_by_url: dict[str, "ReusedDatabase"] = {}
+_by_url: dict[str, ReusedDatabase] = {}
 
 
 def make_or_borrow_engine(url: str, **pool: object) -> AsyncEngine:
@@ -117,7 +117,7 @@ class ReusedDatabase:
             if await self._admin.fetchval(_SCHEMA_VERSION) != self._schema_version:
                 return False
             self._deleted_rows += await self._admin.fetchval(self._delete_rows)
-        except (asyncpg.LockNotAvailableError, asyncpg.ConnectionDoesNotExistError):
+        except asyncpg.LockNotAvailableError, asyncpg.ConnectionDoesNotExistError:
             return False
         await self._admin.execute(self._restore_seeds)
         await set_clock(self._admin)

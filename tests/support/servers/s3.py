@@ -70,7 +70,7 @@ def _create_bucket(weed, ports, endpoint):
     def is_writable() -> bool:
         try:
             store.put("ready", b"x")
-        except (BaseError, OSError):
+        except BaseError, OSError:
             subprocess.run(
                 [weed, "shell", f"-master={master}", f"-filer={filer}"],
                 input=f"s3.bucket.create -name {BUCKET}\n",

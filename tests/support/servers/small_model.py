@@ -28,7 +28,7 @@ def main(name: str) -> None:
         prompt = tokenizer.apply_chat_template(messages, add_generation_prompt=True, tokenize=False)
         ids = tokenizer(prompt + start)["input_ids"]
         before, cache = prefixes.get(messages[0]["content"], ([], DynamicCache()))
-        shared = sum(takewhile(bool, map(eq, before, ids[:-1])))
+        shared = sum(takewhile(bool, map(eq, before, ids[:-1], strict=False)))
         if surplus := cache.get_seq_length() - shared:
             cache.crop(-surplus)
         tokens = model.generate(

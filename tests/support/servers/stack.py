@@ -306,7 +306,7 @@ class Stack:
         waha: FakeWaha | None = None,
         products: tuple[Json, ...] = (),
         engine: Engine = "NOWEB",
-    ) -> "Shop":
+    ) -> Shop:
         """A tenant with one channel: on ``waha``, or a simulated one; its model is ``llm``, or the
         offline one."""
         self.auditor.watch(llm=llm, waha=waha)

@@ -19,7 +19,7 @@ from gateway.interface.http.protocol import MAX_HEADER_BYTES
 
 
 def post(body: bytes, *headers: bytes, line: bytes = b"POST /hook HTTP/1.1") -> bytes:
-    return b"\r\n".join([line, b"Content-Length: %d" % len(body), *headers, b"", body])
+    return b"\r\n".join([line, b"Host: x", b"Content-Length: %d" % len(body), *headers, b"", body])
 
 
 class Line:
@@ -94,7 +94,7 @@ async def test_no_header_is_left_for_the_next_request(line: Line) -> None:
     assert line.headers[b"Key"] == b"first"
     line.reply(b"{}")
     line.hears(post(b"bb"))
-    assert line.headers == {b"Content-Length": b"2"}
+    assert line.headers == {b"Host": b"x", b"Content-Length": b"2"}
 
 
 @pytest.mark.parametrize(

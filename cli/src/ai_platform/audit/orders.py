@@ -43,7 +43,7 @@ def _differences(row: Mapping[str, Any]) -> str:
     decoded = {name: json.loads(row[name]) for name in _JSON_COLUMNS if isinstance(row[name], str)}
     try:
         values = derived_values(to_order({**row, **decoded}, decoded["lines"]))
-    except (Invalid, ValueError, TypeError, KeyError):
+    except Invalid, ValueError, TypeError, KeyError:
         return "cannot be read"
     wrong = (name for name, value in values.items() if row[name] != value)
     return "; ".join(f"{name} is {row[name]} instead of {values[name]}" for name in wrong)

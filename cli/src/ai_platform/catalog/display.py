@@ -98,7 +98,7 @@ def _print_faults(report: ImportReport, console: Console) -> None:
 
 def report_as_json(report: ImportReport) -> dict[str, Any]:
     """The report with the fields that the REST API returns."""
-    fields = asdict(replace(report, read_list=None)) | {"rows": report.rows}
+    fields: dict[str, Any] = asdict(replace(report, read_list=None)) | {"rows": report.rows}
     del fields["expected"], fields["sample"], fields["read_list"]
     for fault in fields["faults"]:
         del fault["message_id"], fault["values"]

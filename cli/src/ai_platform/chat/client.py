@@ -49,7 +49,7 @@ class SimulatorClient:
             base_url=self._base_url, headers=headers, timeout=_TIMEOUT, trust_env=False
         )
 
-    async def __aenter__(self) -> "SimulatorClient":
+    async def __aenter__(self) -> SimulatorClient:
         return self
 
     async def __aexit__(self, *_: object) -> None:
@@ -75,7 +75,7 @@ class SimulatorClient:
         known = ", ".join(shop["slug"] for shop in shops) or "none"
         raise CommandFailed(f"There is no shop {wanted} with a simulated number (known: {known})")
 
-    async def join(self, shop: Shop) -> "Phone":
+    async def join(self, shop: Shop) -> Phone:
         """Create a new simulated customer of the shop."""
         path = f"/simulator/api/tenants/{quote(shop.slug)}/customers"
         customer = await self._post(path, {})
@@ -119,7 +119,7 @@ class SimulatorClient:
                         name = value.strip()
                     elif field == "data":
                         yield name, json.loads(value)
-        except (httpx2.HTTPError, ValueError):
+        except httpx2.HTTPError, ValueError:
             return
 
 
@@ -161,5 +161,5 @@ class Phone:
 def _detail(response: httpx2.Response) -> str:
     try:
         return f": {response.json()['detail']}"
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return ""

@@ -6,14 +6,12 @@ import signal
 import sys
 from collections.abc import Coroutine
 from pathlib import Path
-from typing import Annotated, Any, TypeVar
+from typing import Annotated, Any
 
 import typer
 
 from ai_platform.errors import CommandFailed, root_cause
 from shared.kernel.audit_actor import ActorKind, AuditActor, Via, acting_as
-
-T = TypeVar("T")
 
 DataDirOption = Annotated[
     Path | None,
@@ -27,7 +25,7 @@ DataDirOption = Annotated[
 JsonOption = Annotated[bool, typer.Option("--json", help="Print JSON.")]
 
 
-def run(work: Coroutine[Any, Any, T]) -> T:
+def run[T](work: Coroutine[Any, Any, T]) -> T:
     """Run a command's coroutine, converting expected errors into messages for the user.
 
     Raises:
@@ -45,7 +43,7 @@ def run(work: Coroutine[Any, Any, T]) -> T:
         raise CommandFailed(message) from error
 
 
-async def interruptible(work: Coroutine[Any, Any, T], message: str) -> T:
+async def interruptible[T](work: Coroutine[Any, Any, T], message: str) -> T:
     """Let ``work`` clean up on SIGTERM as on Ctrl-C, then fail with ``message``."""
     task = asyncio.ensure_future(work)
     if sys.platform != "win32":
@@ -59,7 +57,7 @@ async def interruptible(work: Coroutine[Any, Any, T], message: str) -> T:
 def _user_name() -> str:
     try:
         return getpass.getuser()
-    except (KeyError, OSError):  # a container's user may have no name
+    except KeyError, OSError:  # a container's user may have no name
         return ""
 
 

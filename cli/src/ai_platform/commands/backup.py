@@ -8,7 +8,7 @@ from contextlib import contextmanager, nullcontext
 from functools import partial
 from pathlib import Path
 from tempfile import TemporaryFile
-from typing import IO, TYPE_CHECKING, Annotated, Any, Literal, TypeVar
+from typing import IO, TYPE_CHECKING, Annotated, Any, Literal
 
 import typer
 
@@ -18,7 +18,6 @@ from ai_platform.errors import CommandFailed
 if TYPE_CHECKING:
     from ai_platform.backup.archive import ArchiveReader
 
-_T = TypeVar("_T")
 _STREAM = Path("-")
 _Load = Callable[["ArchiveReader"], Awaitable[str]]
 
@@ -288,9 +287,9 @@ async def _restore(
     return describe_restore(restored, archive.manifest, data_dir)
 
 
-async def _guarded(
-    verb: str, work: Coroutine[Any, Any, _T], *, after: str = "Nothing was changed"
-) -> _T:
+async def _guarded[T](
+    verb: str, work: Coroutine[Any, Any, T], *, after: str = "Nothing was changed"
+) -> T:
     """Clean up on SIGTERM as on Ctrl-C, and name what the database refused."""
     import asyncpg
 

@@ -252,7 +252,7 @@ def _is_customers(context: typer.Context | None) -> bool:
 @asynccontextmanager
 async def _shop(
     path: Path | None, tenant: str | None, *, customers: bool
-) -> AsyncIterator["tuple[CatalogueSheets | CustomerSheets, TenantId, Database]"]:
+) -> "AsyncIterator[tuple[CatalogueSheets | CustomerSheets, TenantId, Database]]":
     from ai_platform.targets import find_target
     from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
     from commerce_agent.application.services.imports.customer_service import CustomerSheets

@@ -86,9 +86,7 @@ class DemoLoader:
     ai_tests: AiTestService | None = None
 
     @classmethod
-    def over(
-        cls, database: Database, keys: KeyRing, pepper: SecretStr, media: Path
-    ) -> "DemoLoader":
+    def over(cls, database: Database, keys: KeyRing, pepper: SecretStr, media: Path) -> DemoLoader:
         """Build a loader for this database."""
         uow = partial(SqlUnitOfWork, database)
         key_store = SqlApiKeyStore(database)

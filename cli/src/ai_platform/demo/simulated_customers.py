@@ -106,7 +106,7 @@ class ShopperSimulation:
         return None
 
 
-def _next_message(shopper: Shopper, reply: str, words: "ShopperPhrases") -> str | None:
+def _next_message(shopper: Shopper, reply: str, words: ShopperPhrases) -> str | None:
     """Choose the next message by the emoji in the shop's reply; ``None`` if none is left."""
     for sign, mood, text in (
         ("✅", ShopperState.ORDERED, words.pay),

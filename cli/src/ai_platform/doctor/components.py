@@ -85,7 +85,7 @@ async def check_search(database_url: str, settings: EmbeddingSettings) -> Findin
             has_pgvector = await database.fetchval(HAS_PGVECTOR)
         finally:
             await database.close()
-    except (OSError, UnusableDatabaseUrl, asyncpg.PostgresError, asyncpg.InterfaceError):
+    except OSError, UnusableDatabaseUrl, asyncpg.PostgresError, asyncpg.InterfaceError:
         return note(_SEARCH_SUBJECT, "was not checked, because the database does not connect")
     if not has_pgvector:
         return note(

@@ -12,13 +12,13 @@ from ai_platform.embedded.options import free_port
 from ai_platform.embedded.unprivileged import namespaces_work
 from ai_platform.errors import CommandFailed
 
-OLDEST_PYTHON = (3, 11)
+OLDEST_PYTHON = (3, 15)
 
 
 def check_python() -> Finding:
     version = platform.python_version()
     if sys.version_info < OLDEST_PYTHON:
-        return failed("Python", f"{version} is too old: install Python 3.11 or newer")
+        return failed("Python", f"{version} is too old: install Python 3.15 or newer")
     return ok("Python", version)
 
 

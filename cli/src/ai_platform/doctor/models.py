@@ -38,7 +38,7 @@ async def check_models(url: str) -> AsyncIterator[Finding]:
         return
     try:
         owners = await _inspect_all(url)
-    except (DomainError, UnsafeRole, SQLAlchemyError, OSError, ValueError):
+    except DomainError, UnsafeRole, SQLAlchemyError, OSError, ValueError:
         yield note(_SUBJECT, "not checked: the database or its schema is not ready")
         return
     today = utc_now().date()

@@ -5,7 +5,7 @@ import os
 import sys
 from dataclasses import asdict, dataclass, replace
 from pathlib import Path
-from typing import Self, TypeVar
+from typing import Self
 
 from pydantic import SecretStr
 from pyrage.x25519 import Identity
@@ -15,8 +15,6 @@ from ai_platform.errors import CommandFailed
 from shared.config.env_file import load_env_file
 from shared.kernel.demo import COFFEE_SHOP, DEMO_SLUGS
 from shared.security.crypto import new_secret_key, read_secret_key
-
-T = TypeVar("T")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -158,7 +156,7 @@ def save_demo(data_dir: DataDir, demo: DemoCredentials) -> None:
     _write(data_dir.demo_of(demo.tenant_slug), demo)
 
 
-def _read(path: Path, kind: type[T]) -> T | None:
+def _read[T](path: Path, kind: type[T]) -> T | None:
     try:
         return kind(**json.loads(path.read_text()))
     except FileNotFoundError:

@@ -28,7 +28,7 @@ class Addresses:
     redis: str
 
     @classmethod
-    def embedded_database(cls, postgres: EmbeddedPostgres, *, redis: str) -> "Addresses":
+    def embedded_database(cls, postgres: EmbeddedPostgres, *, redis: str) -> Addresses:
         return cls(
             database=postgres.url(RUNTIME, DATABASE),
             migration=postgres.url(OWNER, DATABASE),

@@ -226,7 +226,7 @@ def _stop_orphan(cluster: Path) -> None:
     status = cluster / "postmaster.pid"
     try:
         pid = int(status.read_text().split()[0])
-    except (FileNotFoundError, IndexError, ValueError):
+    except FileNotFoundError, IndexError, ValueError:
         return
     deadline = time.monotonic() + _STOP_TIMEOUT_SECONDS
     while _runs_on(cluster, pid):
@@ -241,7 +241,7 @@ def _runs_on(cluster: Path, pid: int) -> bool:
     if sys.platform == "linux":
         try:
             command = Path(f"/proc/{pid}/cmdline").read_text(errors="replace")
-        except (FileNotFoundError, ProcessLookupError):
+        except FileNotFoundError, ProcessLookupError:
             return False
     else:
         argv = ["ps", "-o", "args=", "-p", str(pid)]

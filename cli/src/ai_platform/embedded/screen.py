@@ -90,7 +90,7 @@ class Screen:
         try:
             # output may be piped to a program, so it must not be wrapped or highlighted
             self._console.print(text, soft_wrap=True, highlight=False)
-        except (OSError, SystemExit):  # rich leaves the program when a pipe breaks
+        except OSError, SystemExit:  # rich leaves the program when a pipe breaks
             self._is_open = False
 
 

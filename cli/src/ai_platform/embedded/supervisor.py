@@ -326,5 +326,5 @@ def _is_ok(url: str) -> bool:
     try:
         with opener.open(url, timeout=2) as response:
             return int(response.status) == 200
-    except (OSError, urllib.error.URLError):
+    except OSError, urllib.error.URLError:
         return False

@@ -1,6 +1,7 @@
 """A REST client for LLM jobs and AI tests."""
 
 import asyncio
+import builtins
 import json
 import re
 import time
@@ -51,7 +52,7 @@ class JobsClient:
             trust_env=False,
         )
 
-    async def __aenter__(self) -> "JobsClient":
+    async def __aenter__(self) -> JobsClient:
         return self
 
     async def __aexit__(self, *_: object) -> None:
@@ -125,7 +126,7 @@ class JobsClient:
             run = await self._request_with_retries("GET", f"{runs}/{run['id']}")
         return run
 
-    async def list(self, *, status: str | None, limit: int) -> list[Json]:
+    async def list(self, *, status: str | None, limit: int) -> builtins.list[Json]:
         """Return up to ``limit`` jobs, newest first."""
         found: list[Json] = []
         query: Json = {} if status is None else {"status": status}
@@ -242,7 +243,7 @@ class JobsClient:
             data = problem.get("data")
             detail = str(problem["detail"])
             detail += "".join(f"; {_field_error(each)}" for each in problem.get("errors", ()))
-        except (ValueError, KeyError, TypeError, AttributeError):
+        except ValueError, KeyError, TypeError, AttributeError:
             code = None
             data = None
             detail = ""

@@ -31,7 +31,7 @@ def _prompt_of(job: Json) -> str:
         if isinstance(content, str):
             return content
         return "\n".join(part["text"] for part in content if "text" in part)
-    except (LookupError, TypeError):  # it has no messages, or invalid ones
+    except LookupError, TypeError:  # it has no messages, or invalid ones
         return str(job.get("prompt") or "")
 
 

@@ -44,7 +44,7 @@ def first_object(path: Path) -> Json | None:
     """Return a file's first line, if that is a JSON object."""
     try:
         value = json.loads(path.read_bytes().lstrip().partition(b"\n")[0])
-    except (OSError, ValueError, RecursionError):
+    except OSError, ValueError, RecursionError:
         return None
     return value if isinstance(value, dict) else None
 

@@ -6,20 +6,17 @@ not used here, so the node is a bare `Runnable` that stores its result on its in
 
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from langchain_core.runnables import Runnable, RunnableConfig
 from langgraph.channels import EphemeralValue
 from langgraph.pregel import NodeBuilder, Pregel
 
-In = TypeVar("In")
-Out = TypeVar("Out")
-
 MAX_TURNS_IN_GRAPH = 32
 """Has no effect: every turn runs inside the agent's graph."""
 
 
-class OneStepGraph(Generic[In, Out]):
+class OneStepGraph[In, Out]:
     """Runs a coroutine function as a graph. Built once and safe for concurrent runs."""
 
     def __init__(self, agent: Callable[[In], Awaitable[Out]]) -> None:
@@ -39,12 +36,12 @@ class OneStepGraph(Generic[In, Out]):
 
 
 @dataclass(slots=True, eq=False, repr=False)
-class _Step(Generic[In, Out]):
+class _Step[In, Out]:
     given: In
     outcome: Out = field(init=False)
 
 
-class _Node(Runnable[_Step[In, Out], None]):
+class _Node[In, Out](Runnable[_Step[In, Out], None]):
     def __init__(self, agent: Callable[[In], Awaitable[Out]]) -> None:
         self._agent = agent
 

@@ -11,4 +11,5 @@ async def find_text(
     self: SqlSendStore, conversation_id: ConversationId, native_id: str
 ) -> str | None:
     key = {"tenant_id": self._tenant_id, "conversation_id": conversation_id, "native_id": native_id}
-    return await self._connection.scalar(select(sends.c.body).filter_by(**key))
+    text: str | None = await self._connection.scalar(select(sends.c.body).filter_by(**key))
+    return text

@@ -86,7 +86,7 @@ class ScenarioEnvironment:
         return self.work.database
 
     @property
-    def uow(self) -> "partial[SqlUnitOfWork]":
+    def uow(self) -> partial[SqlUnitOfWork]:
         return partial(SqlUnitOfWork, self.database)
 
     @property

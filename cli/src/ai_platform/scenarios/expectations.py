@@ -67,7 +67,7 @@ class ActualState:
     @classmethod
     async def read(
         cls, owner: asyncpg.Connection, tenant_id: TenantId, address: str
-    ) -> "ActualState":
+    ) -> ActualState:
         customer = await owner.fetchrow(_CUSTOMER, tenant_id, address)
         orders = await owner.fetch(_ORDERS, tenant_id, customer["id"]) if customer else ()
         stock = await owner.fetch(_STOCK, tenant_id)

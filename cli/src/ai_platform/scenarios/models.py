@@ -117,12 +117,12 @@ class Usage:
     orders: int = 0
 
     @classmethod
-    async def read(cls, owner: asyncpg.Connection, tenant_id: TenantId) -> "Usage":
+    async def read(cls, owner: asyncpg.Connection, tenant_id: TenantId) -> Usage:
         [row] = await owner.fetch(_USAGE, tenant_id)
         return cls(*map(int, row))
 
-    def __add__(self, other: "Usage") -> "Usage":
-        return Usage(*map(add, astuple(self), astuple(other)))
+    def __add__(self, other: Usage) -> Usage:
+        return Usage(*map(add, astuple(self), astuple(other), strict=True))
 
     @property
     def dollars(self) -> float:

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator, Mapping
 from datetime import timedelta
 from pathlib import Path
-from typing import Annotated, Any, ClassVar, Literal, TypeVar
+from typing import Annotated, Any, ClassVar, Literal
 
 import yaml
 from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, ValidationError, model_validator
@@ -12,8 +12,6 @@ from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, ValidationEr
 from ai_platform.errors import CommandFailed
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentMethod, PaymentStatus
-
-M = TypeVar("M", bound=BaseModel)
 
 _DURATION = re.compile(r"(\d+) ?(s|min|h|d)")
 _SECONDS = {"s": 1, "min": 60, "h": 3600, "d": 86400}
@@ -125,7 +123,7 @@ class Step(StrictModel):
     """The shop sets stock levels, by SKU."""
 
     @model_validator(mode="after")
-    def _is_one(self) -> "Step":
+    def _is_one(self) -> Step:
         if len(self.model_fields_set) != 1:
             raise ValueError("a step is one thing: customer, reply, wait, …")
         return self
@@ -221,7 +219,7 @@ def read_folder(folder: Path) -> list[LoadedScenario]:
     return found
 
 
-def read_file(file: Path, model: type[M]) -> Iterator[M]:
+def read_file[M: BaseModel](file: Path, model: type[M]) -> Iterator[M]:
     """Yield each document of a file. Raises `CommandFailed`."""
     for number, parsed in enumerate(documents(file), start=1):
         try:

@@ -197,7 +197,7 @@ class SendTimeouts:
     """The maximum age of a claim when its call starts, on the process's clock."""
 
     @classmethod
-    def of(cls, *, unknown: timedelta, call: timedelta) -> "SendTimeouts":
+    def of(cls, *, unknown: timedelta, call: timedelta) -> SendTimeouts:
         """Derive consistent timeouts, with at most 30 s for a call and 5 s for a claim."""
         return cls(
             unknown=unknown,

@@ -32,7 +32,7 @@ class Day:
     chat_env: ChatEnv
     chance: random.Random
     native_ids: list[str] = field(default_factory=list)
-    running: list[tuple["asyncio.Task[str]", Barrier]] = field(default_factory=list)
+    running: list[tuple[asyncio.Task[str], Barrier]] = field(default_factory=list)
     offset: float = 0.0
 
     async def live(self) -> None:

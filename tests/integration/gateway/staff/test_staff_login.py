@@ -46,7 +46,7 @@ def login(database: Database) -> StaffLogin:
     return StaffLogin(SqlSessions(database), Passwords(), PEPPER, now=_always_later())
 
 
-def _always_later() -> "_Later":
+def _always_later() -> _Later:
     return _Later()
 
 

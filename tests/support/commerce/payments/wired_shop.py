@@ -4,7 +4,7 @@ from collections.abc import AsyncIterator
 from contextlib import aclosing, asynccontextmanager
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import Any, Generic, TypeVar, cast
+from typing import Any, cast
 
 from commerce_agent.application.services.payments.payment_account_service import (
     PaymentAccountService,
@@ -27,11 +27,9 @@ from tests.support.commerce.payments.shop import PaymentEnv
 from tests.support.fakes.fake_provider import FakeProvider
 from tests.support.fakes.fake_xendit import FakeXendit
 
-F = TypeVar("F", bound=FakeProvider)
-
 
 @dataclass
-class WiredShop(Generic[F]):
+class WiredShop[F: FakeProvider]:
     payment_env: PaymentEnv
     fake: F
 
@@ -55,7 +53,7 @@ class WiredShop(Generic[F]):
 
 
 @asynccontextmanager
-async def wire(payment_env: PaymentEnv, fake: F) -> AsyncIterator[WiredShop[F]]:
+async def wire[F: FakeProvider](payment_env: PaymentEnv, fake: F) -> AsyncIterator[WiredShop[F]]:
     """Start the fake, and make an account there the shop's default."""
     uow = partial(SqlUnitOfWork, payment_env.database)
     accounts = PaymentAccountService(uow, KeyRing(rows.MASTER_KEY), utc_now)

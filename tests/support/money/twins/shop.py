@@ -101,7 +101,7 @@ class Event:
     """Something that a customer does, in both shops."""
 
     text: str
-    happen: Callable[["TwinShop"], Awaitable[None]]
+    happen: Callable[[TwinShop], Awaitable[None]]
 
     def __str__(self):
         return self.text

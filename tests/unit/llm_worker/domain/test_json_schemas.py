@@ -8,7 +8,7 @@ from llm_worker.domain.services.json_schemas import JsonSchema
 
 class Node(BaseModel):
     name: str
-    children: list["Node"]
+    children: list[Node]
 
 
 def nested_choices(depth):

@@ -18,6 +18,7 @@ from llm_worker.infrastructure.llm.errors import (
     ModelUnavailable,
     as_platform_error,
 )
+from llm_worker.infrastructure.llm.providers.openai_chat import build_client
 
 KEY = "local-secret"
 PROMPT = "alamat saya Jalan Melati nomor 12 Bandung"
@@ -29,9 +30,7 @@ async def translated(status, body, headers=None):
     content = {"text": body} if isinstance(body, str) else {"json": body}
     transport = httpx2.MockTransport(lambda _: httpx2.Response(status, headers=headers, **content))
     async with httpx2.AsyncClient(transport=transport) as http:
-        client = openai.AsyncOpenAI(
-            api_key=KEY, base_url="http://127.0.0.1/v1", http_client=http, max_retries=0
-        )
+        client = build_client(base_url="http://127.0.0.1/v1", api_key=KEY, http=http)
         with pytest.raises(openai.APIStatusError) as caught:
             await client.chat.completions.create(
                 model="claude-sonnet-4-5", messages=[{"role": "user", "content": PROMPT}]

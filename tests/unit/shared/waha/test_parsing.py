@@ -454,7 +454,7 @@ def keepable(value: Any) -> bool:
         return "\\u0000" not in json.dumps(value, allow_nan=False) and bool(
             json.dumps(value, ensure_ascii=False).encode()
         )
-    except (ValueError, UnicodeEncodeError):
+    except ValueError, UnicodeEncodeError:
         return False
 
 

@@ -101,7 +101,7 @@ class SeenOrder:
         }
         return next((topic for topic, is_different in differs.items() if is_different), None)
 
-    def covers(self, other: "SeenOrder") -> bool:
+    def covers(self, other: SeenOrder) -> bool:
         """Check that a yes to this order holds for another: no further goods and no more to pay."""
         has_no_more = all(units <= self.lines.get(item, 0) for item, units in other.lines.items())
         return has_no_more and other.total <= self.total

@@ -7,7 +7,7 @@ repeats that for what the handlers changed. An event given to ``uow.tx.record`` 
 from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from types import UnionType
-from typing import Any, Final, Generic, TypeVar
+from typing import Any, Final
 
 from commerce_agent.application import tasks
 from commerce_agent.application.services import expenses
@@ -64,11 +64,9 @@ from commerce_agent.domain.events.tenant_events import MemberChanged, TenantUpda
 from shared.kernel.events import DomainEvent
 from shared.messaging.port import Task
 
-H = TypeVar("H")
-
 
 @dataclass(frozen=True)
-class Step(Generic[H]):
+class Step[H]:
     """Rows of the table: event types, which include their subclasses, and the handler of each."""
 
     handlers: Mapping[type[DomainEvent] | UnionType, H]

@@ -500,7 +500,7 @@ class Alert:
         return Task(queue=Queue.CRM_TASKS, kind=SEND_ALERT_TASK, key=key, payload=payload)
 
     @classmethod
-    def of(cls, claim: Claim) -> "Alert":
+    def of(cls, claim: Claim) -> Alert:
         payload = claim.payload
         return cls(
             kind=AlertKind(payload["kind"]) if payload["kind"] else None,

@@ -46,9 +46,9 @@ class HttpToolEndpoints:
         try:
             async with asyncio.timeout(timeout.total_seconds()):
                 response = await self._post(url, headers, body)
-        except (AddressRefused, httpx2.InvalidURL, httpx2.UnsupportedProtocol):
+        except AddressRefused, httpx2.InvalidURL, httpx2.UnsupportedProtocol:
             response = ToolResponse(failure=ToolFailure.ADDRESS_REFUSED)
-        except (TimeoutError, httpx2.TimeoutException):
+        except TimeoutError, httpx2.TimeoutException:
             response = ToolResponse(failure=ToolFailure.TIMEOUT)
         except httpx2.HTTPError:
             response = ToolResponse(failure=ToolFailure.UNREACHABLE)

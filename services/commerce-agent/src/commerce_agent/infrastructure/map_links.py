@@ -40,7 +40,7 @@ class HttpMapLinkResolver:
                 self._open_http(self._allow_hosts, timeout=_TIMEOUT) as client,
             ):
                 return await _follow(client, link)
-        except (TimeoutError, httpx2.HTTPError, httpx2.InvalidURL, AddressRefused):
+        except TimeoutError, httpx2.HTTPError, httpx2.InvalidURL, AddressRefused:
             return None
 
 

@@ -143,7 +143,7 @@ class MootaClient:
     def parse_webhook(self, body: bytes, *, at: datetime) -> list[BankReading]:
         try:
             items = json.loads(body, parse_float=str, parse_int=str, parse_constant=str)
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             items = None  # the error would hold the body
         if not isinstance(items, list):
             raise BadFeedWebhook
@@ -280,6 +280,6 @@ def _count(number: object) -> int:
 def _time(text: Any) -> datetime | None:
     try:
         moment = datetime.fromisoformat(text)
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         return None
     return moment if moment.tzinfo else moment.replace(tzinfo=_ZONE)

@@ -8,7 +8,7 @@ from contextlib import aclosing, asynccontextmanager
 from dataclasses import dataclass, replace
 from functools import cached_property
 from io import BytesIO
-from typing import Any, Final, Self, TypeVar
+from typing import Any, Final, Self
 
 import httpx2
 import structlog
@@ -29,8 +29,6 @@ from shared.security.addresses import AddressRefused
 from shared.security.outbound import open_client
 
 log = structlog.get_logger()
-
-_Parsed = TypeVar("_Parsed", bound=BaseModel)
 
 
 class TranscriptionResponse(BaseModel):
@@ -80,9 +78,9 @@ class HttpTranscriber:
         return await post_audio(self.client, "audio/transcriptions", TranscriptionResponse, **form)
 
 
-async def post_audio(
-    client: httpx2.AsyncClient, url: str, kind: type[_Parsed], **request: Any
-) -> _Parsed:
+async def post_audio[Parsed: BaseModel](
+    client: httpx2.AsyncClient, url: str, kind: type[Parsed], **request: Any
+) -> Parsed:
     """Send audio and parse the response. Raises: as `Transcriber.transcribe`."""
     body = b""
     try:

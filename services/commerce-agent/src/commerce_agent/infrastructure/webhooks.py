@@ -59,9 +59,9 @@ class HttpCallbackSender:
         try:
             async with asyncio.timeout(seconds):
                 status, retry_after = await self._post(url, headers, body)
-        except (AddressRefused, httpx2.InvalidURL, httpx2.UnsupportedProtocol):
+        except AddressRefused, httpx2.InvalidURL, httpx2.UnsupportedProtocol:
             return CallbackResult(error="The address is not public, or not https", final=True)
-        except (TimeoutError, httpx2.TimeoutException):
+        except TimeoutError, httpx2.TimeoutException:
             return CallbackResult(error=f"No answer came within {seconds:g} seconds")
         except httpx2.HTTPError as error:
             return CallbackResult(error=f"The address cannot be reached ({type(error).__name__})")

@@ -100,7 +100,7 @@ async def _read_limit(graph: GraphClient) -> int | None:
     try:
         params = {"fields": _LIMIT_FIELD}
         number = await graph.request("GET", graph.account.phone_number_id, params=params)
-    except (MetaRefused, MetaUnavailable):
+    except MetaRefused, MetaUnavailable:
         return None  # the last known limit stays
     return read_messaging_limit(number.get(_LIMIT_FIELD))
 

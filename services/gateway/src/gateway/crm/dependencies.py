@@ -8,7 +8,7 @@ through ``Depends``, because every dependency adds overhead.
 """
 
 from collections.abc import AsyncIterator, Awaitable, Callable
-from typing import TYPE_CHECKING, Annotated, Any, TypeAlias, TypeVar, cast, get_type_hints
+from typing import TYPE_CHECKING, Annotated, Any, cast, get_type_hints
 
 from fastapi import Depends, Request
 from starlette.requests import HTTPConnection
@@ -38,9 +38,6 @@ from gateway.wiring.container import Container, HelpdeskServices
 from shared.kernel.clock import utc_now
 from shared.kernel.errors import NotFound, Unauthorized
 from shared.kernel.ids import TenantId
-
-T = TypeVar("T")
-_Provider = TypeVar("_Provider", bound=Callable[..., Awaitable[object]])
 
 _PROVIDERS: dict[object, Callable[..., Awaitable[Any]]] = {}
 
@@ -105,14 +102,14 @@ def _field_provider(kind: object) -> Callable[[Request], Awaitable[object]]:
     return get_service
 
 
-def _composed(build: _Provider) -> _Provider:
+def _composed[Provider: Callable[..., Awaitable[object]]](build: Provider) -> Provider:
     """Register the provider of a service that is built for each request, by its return type."""
     _PROVIDERS[get_type_hints(build)["return"]] = build
     return build
 
 
 if TYPE_CHECKING:
-    Service: TypeAlias = Annotated[T, "provided by the container"]
+    type Service[T] = Annotated[T, "provided by the container"]
 else:
 
     class Service:

@@ -46,7 +46,7 @@ class QueueHealth:
         try:
             async with asyncio.timeout(_TIMEOUT_SECONDS):
                 statuses = await queue_status(self._database)
-        except (DatabaseUnavailable, TimeoutError):
+        except DatabaseUnavailable, TimeoutError:
             return False
         for queue in Queue:
             kinds = [status for status in statuses if status.queue == queue]

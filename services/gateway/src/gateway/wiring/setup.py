@@ -76,5 +76,5 @@ async def _fetch(allow_hosts: Sequence[str], url: str) -> str | None:
             if response.status_code in _GATEWAY_ERRORS:
                 return None
             return await anext(response.aiter_text(100), "")
-    except (httpx2.HTTPError, AddressRefused):
+    except httpx2.HTTPError, AddressRefused:
         return None

@@ -168,7 +168,7 @@ class _Score:
     """The number of other item words found in the category and description."""
 
     @classmethod
-    def of(cls, item: Item, product: naming.Product) -> "_Score":
+    def of(cls, item: Item, product: naming.Product) -> _Score:
         own = naming.words_of(naming.name_of(product))
         kinds = [
             naming.words_of(str(each.get("name") or "")) for each in naming.variants_of(product)

@@ -4,7 +4,7 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from enum import StrEnum
-from typing import Any, Final, Protocol, TypeAlias, TypeVar
+from typing import Any, Final, Protocol, TypeAlias
 
 import orjson
 
@@ -37,8 +37,6 @@ from commerce_agent.domain.value_objects.tenants.service_rules import BusinessHo
 from shared.kernel.errors import DomainError
 from shared.kernel.exact import json_number
 from shared.kernel.ids import ConversationId, TenantId
-
-T = TypeVar("T")
 
 NO_ROOM_FOR_IMAGE: Final = "This reply has no room for another image. Offer to send it next."
 _LIMIT_NOTE: Final = (
@@ -95,7 +93,7 @@ class AgentContext:
     """The recap that the pending messages confirm, as decided by code."""
     effect: Callable[[], EffectKey]
     """Returns the key under which a tool that changes state commits."""
-    change: "EffectFactory"
+    change: EffectFactory
     """Builds an `Effect`, which also journals the outcome. The tool then returns ``None``."""
     asked: PendingRecap | None = None
     """The current recap, if it has reached the customer."""
@@ -186,7 +184,7 @@ class ToolOutcome:
 class EffectFactory(Protocol):
     """Builds a tool call's `Effect` from a function that describes its outcome."""
 
-    def __call__(self, describe: Callable[[T], ToolOutcome], /) -> Effect[T]: ...
+    def __call__[T](self, describe: Callable[[T], ToolOutcome], /) -> Effect[T]: ...
 
 
 ToolExecutor: TypeAlias = Callable[..., Awaitable[ToolOutcome | None]]
@@ -200,7 +198,7 @@ value is accepted in place of a `ToolOutcome`.
 def with_leading_blocks(context: AgentContext, *blocks: Block) -> AgentContext:
     """Return a context whose effects journal these blocks before their own."""
 
-    def change(describe: Callable[[T], ToolOutcome], /) -> Effect[T]:
+    def change[T](describe: Callable[[T], ToolOutcome], /) -> Effect[T]:
         def with_blocks(changed: T) -> ToolOutcome:
             outcome = describe(changed)
             return replace(outcome, blocks=(*blocks, *outcome.blocks))
@@ -242,7 +240,7 @@ def error_data(error: DomainError) -> dict[str, object]:
     data = error.data | ({"note": _LIMIT_NOTE} if isinstance(error, BadQuantity) else {})
     if isinstance(error, OutOfStock):
         counts = data.keys() & {"wanted", "available"}
-        data |= {name: error.unit.to_number(data[name]) for name in counts}
+        data |= {name: error.unit.to_number(error.data[name]) for name in counts}
     if isinstance(error, BelowMinimum):
         data["quantity"] = error.unit.to_number(error.steps)
     if isinstance(error, UnknownOption):

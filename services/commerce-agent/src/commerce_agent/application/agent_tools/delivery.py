@@ -337,7 +337,7 @@ class DeliveryTools:
             return not_sent(context, order, outcome)
         try:
             tracking = await self.shipping.track(order)
-        except (TrackingNotFound, CouriersUnavailable, CourierKeyRefused):
+        except TrackingNotFound, CouriersUnavailable, CourierKeyRefused:
             return tracked(context, outcome, None)
         return tracked(context, outcome, tracking) if tracking else outcome
 

@@ -371,7 +371,7 @@ def insufficient_stock(order: Order, error: OutOfStock) -> ToolOutcome:
 
 def below_minimum(context: AgentContext, order: Order, error: BelowMinimum) -> ToolOutcome:
     """Build the result that asks the customer for more of a product, in place of the recap."""
-    data = error.data | {"quantity": error.unit.to_number(error.steps)}
+    data: dict[str, Any] = error.data | {"quantity": error.unit.to_number(error.steps)}
     question = minimum_text(context.language, unit=error.unit, **data)
     block = Block(name=BASKET_BLOCK, text=f"{basket_text(order, context.language)}\n\n{question}")
     outcome = _outcome(context, {}, [order], block, state=ConversationState.ORDERING)

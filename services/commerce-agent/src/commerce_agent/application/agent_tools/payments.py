@@ -238,7 +238,7 @@ class PaymentTools:
             outcome = await self.show_recap(
                 context, basket.id, to_outcome=lambda shown: after_thanks(recap(context, shown))
             )
-        except (Conflict, Invalid, NotFound):  # it can no longer be ordered; staff have a ticket
+        except Conflict, Invalid, NotFound:  # it can no longer be ordered; staff have a ticket
             return thanks
         return outcome and after_thanks(outcome)
 

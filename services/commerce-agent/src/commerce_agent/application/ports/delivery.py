@@ -175,6 +175,6 @@ def notified_booking(body: bytes) -> str:
     """
     try:
         found = json.loads(body)["order_id"]
-    except (ValueError, LookupError, TypeError, RecursionError):
+    except ValueError, LookupError, TypeError, RecursionError:
         return ""
     return found if isinstance(found, str) and BOOKING_ID.fullmatch(found) else ""

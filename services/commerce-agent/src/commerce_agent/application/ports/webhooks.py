@@ -29,7 +29,7 @@ class CallbackSubject:
     delivery_id: UUID | None = None
 
     @classmethod
-    def by(cls, claim: Claim) -> "CallbackSubject":
+    def by(cls, claim: Claim) -> CallbackSubject:
         """Read the subject from a task's payload. Raises `UnreadableCallbackTask`."""
         try:
             if "delivery_id" in claim.payload:

@@ -88,7 +88,7 @@ class Debtor:
     def has_waiting_proof(self) -> bool:
         return any(debt.has_waiting_proof for debt in self.debts)
 
-    def net(self) -> "Debtor":
+    def net(self) -> Debtor:
         """Return them with only the uncovered part of each debt."""
         nothing = Money(0, self.unapplied.currency)
         debts = [replace(debt, amount=debt.uncovered, covered=nothing) for debt in self.debts]

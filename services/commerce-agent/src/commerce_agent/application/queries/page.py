@@ -4,15 +4,12 @@ import base64
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 import orjson
 
 from shared.kernel import limits
 from shared.kernel.errors import Invalid
-
-T = TypeVar("T")
-U = TypeVar("U")
 
 MAX_PAGE_SIZE = 200
 
@@ -28,17 +25,17 @@ class BadLimit(Invalid):
 
 
 @dataclass(frozen=True, slots=True)
-class Page(Generic[T]):
+class Page[T]:
     """One page of a list. ``next_cursor`` is ``None`` on the last page."""
 
     data: tuple[T, ...]
     next_cursor: str | None = None
 
-    def map(self, convert: Callable[[T], U]) -> "Page[U]":
+    def map[U](self, convert: Callable[[T], U]) -> Page[U]:
         return Page(tuple(map(convert, self.data)), self.next_cursor)
 
 
-async def all_pages(read: Callable[..., Awaitable[Page[T]]]) -> AsyncIterator[Sequence[T]]:
+async def all_pages[T](read: Callable[..., Awaitable[Page[T]]]) -> AsyncIterator[Sequence[T]]:
     """Yield the rows of each page. ``read`` takes a ``limit`` and a ``cursor``."""
     cursor = None
     while True:
@@ -61,7 +58,7 @@ class Paging:
         self.after = {} if cursor is None else decode_cursor(cursor, **key)
         self._names = tuple(key)
 
-    def page(self, rows: Sequence[T], key_of: Callable[[T], Sequence[object]]) -> Page[T]:
+    def page[T](self, rows: Sequence[T], key_of: Callable[[T], Sequence[object]]) -> Page[T]:
         def cursor_of(row: T) -> str:
             return encode_cursor(**dict(zip(self._names, key_of(row), strict=True)))
 
@@ -75,7 +72,7 @@ def validate_limit(limit: int) -> int:
     return limit
 
 
-def page_of(rows: Sequence[T], limit: int, cursor_of: Callable[[T], str]) -> Page[T]:
+def page_of[T](rows: Sequence[T], limit: int, cursor_of: Callable[[T], str]) -> Page[T]:
     """Build a page from a query for ``limit + 1`` rows. The extra row signals a next page."""
     items = tuple(rows[:limit])
     return Page(items, cursor_of(items[-1]) if len(rows) > limit else None)

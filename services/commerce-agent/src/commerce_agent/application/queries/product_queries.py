@@ -141,7 +141,7 @@ class ProductRow:
                 stock[variant.unit] += variant.stock
         return stock
 
-    def priced_for(self, customer: CustomerPrices) -> "ProductRow":
+    def priced_for(self, customer: CustomerPrices) -> ProductRow:
         """Return the product with the offers that a customer gets."""
         variants = tuple(replace(variant, customer=customer) for variant in self.variants)
         return replace(self, variants=variants)

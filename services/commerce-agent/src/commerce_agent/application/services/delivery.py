@@ -6,7 +6,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime
 from math import ceil
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 import structlog
 
@@ -268,9 +268,6 @@ class ShippingQuoteNeeded(Conflict):
     message = "Choose a courier service for this address and weight."
 
 
-ItemT = TypeVar("ItemT", bound=Item)
-
-
 async def add_shipping_terms(
     uow: UnitOfWork,
     order: Order,
@@ -346,7 +343,7 @@ async def has_weights(uow: UnitOfWork, items: Sequence[Item]) -> bool:
     return all([await _weigh_item(uow, item, default=0) for item in goods])
 
 
-def with_weight(items: Sequence[ItemT]) -> Sequence[ItemT]:
+def with_weight[ItemT: Item](items: Sequence[ItemT]) -> Sequence[ItemT]:
     """Leave out custom items beside products, where they are a service such as embroidery."""
     return [each for each in items if not each.is_custom] or items
 

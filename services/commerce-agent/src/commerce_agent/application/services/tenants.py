@@ -35,7 +35,7 @@ class AiBehaviour:
     gives_advice: bool | None = None
 
     @classmethod
-    def of(cls, tenant: Tenant) -> "AiBehaviour":
+    def of(cls, tenant: Tenant) -> AiBehaviour:
         return cls(
             persona=tenant.profile.persona,
             tone=tenant.profile.tone,

@@ -113,7 +113,7 @@ class WhatsAppTemplateService:
             draft = await self.catalog.submit(tenant, channel, draft)
         try:
             return await self._store(draft)
-        except (WhatsAppTemplateExists, VersionConflict):  # a sync stored it at the same moment
+        except WhatsAppTemplateExists, VersionConflict:  # a sync stored it at the same moment
             return await self._store(draft)
 
     async def create_standard(

@@ -36,7 +36,7 @@ class Ending:
     """In minor units, without what the payment method adds, such as a unique amount."""
     handed_over: bool | None = None
 
-    def unmet_in(self, found: "Ending") -> str | None:
+    def unmet_in(self, found: Ending) -> str | None:
         """Return the first field that code judges and that differs."""
         names = ("handed_over", "order_placed", "lines", "total")
         return next((n for n in names if getattr(self, n) not in (None, getattr(found, n))), None)

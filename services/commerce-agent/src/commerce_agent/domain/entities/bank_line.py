@@ -99,7 +99,7 @@ class LineReport:
     is_fresh: bool
     created_at: datetime
 
-    def repeats(self, other: "LineReport") -> bool:
+    def repeats(self, other: LineReport) -> bool:
         """Check for a feed or program that sends the same again. Each file counts by itself."""
         is_same = (self.sources, self.day, self.api_id) == (other.sources, other.day, other.api_id)
         return is_same and LineSource.FILE not in self.sources
@@ -204,7 +204,7 @@ class BankLine(Aggregate):
         is_transfer = self.is_fresh and self.origin is None
         return is_transfer and not (self.is_explained or self.is_held or self.awaits_match)
 
-    def merge(self, other: "BankLine", import_id: UUID | None = None) -> None:
+    def merge(self, other: BankLine, import_id: UUID | None = None) -> None:
         """Take what another report of the same line adds. The text stays, and so stays erased."""
         report = replace(other._report(import_id), text=other.text if self.text else "")
         earlier = self.reports or (self._report(None),)

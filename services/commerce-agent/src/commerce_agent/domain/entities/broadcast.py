@@ -106,7 +106,7 @@ class BroadcastDraft:
     """``None`` for either selects the number's default."""
     respects_quiet_hours: bool = True
 
-    def validated(self) -> "BroadcastDraft":
+    def validated(self) -> BroadcastDraft:
         """Return the draft with normalized texts.
 
         Raises:
@@ -154,7 +154,7 @@ class Broadcast(Aggregate):
     @classmethod
     def create(
         cls, tenant_id: TenantId, draft: BroadcastDraft, *, actor: str, at: datetime
-    ) -> "Broadcast":
+    ) -> Broadcast:
         """Create a draft. Raises as `BroadcastDraft.validated` does."""
         return cls(
             id=BroadcastId(new_id()),

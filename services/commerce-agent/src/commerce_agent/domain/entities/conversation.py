@@ -597,7 +597,7 @@ class Conversation(Aggregate):
         """Keep the incident that a return to the AI would have ended."""
         self.incident_since = since
 
-    def absorb(self, gone: "Conversation", *, owner_epoch: int, sends: int, messages: int) -> None:
+    def absorb(self, gone: Conversation, *, owner_epoch: int, sends: int, messages: int) -> None:
         """Take in the same customer's other chat, from which ``sends`` and ``messages`` have moved.
 
         The stronger owner wins: staff, then paused, then AI.
@@ -638,7 +638,7 @@ class Conversation(Aggregate):
         self.owner_epoch += 1
         self.owner_reason = reason
 
-    def _event_fields(self, at: datetime) -> "_EventFields":
+    def _event_fields(self, at: datetime) -> _EventFields:
         return {"tenant_id": self.tenant_id, "occurred_at": at, "conversation_id": self.id}
 
 

@@ -166,7 +166,7 @@ class Customer(Aggregate):
         address: str | None = None,
         language: str | None = None,
         note: str | None = None,
-    ) -> "Customer":
+    ) -> Customer:
         """Create a customer manually. Raises `BadText`, `BadPhone`, `UnknownLanguage`."""
         customer = cls(
             id=CustomerId(new_id()),
@@ -191,7 +191,7 @@ class Customer(Aggregate):
         at: datetime,
         phone: Phone | None = None,
         push_name: str | None = None,
-    ) -> "Customer":
+    ) -> Customer:
         """Create a customer from their first message.
 
         The WhatsApp name is sanitized, never rejected, so that a bad name cannot lose a message.
@@ -222,7 +222,7 @@ class Customer(Aggregate):
         phone: Phone | None,
         name: str | None,
         at: datetime,
-    ) -> "Customer":
+    ) -> Customer:
         """Create the record that keeps a person private, without an event. Raises `BadAddress`."""
         contact = cls(
             id=CustomerId(new_id()),
@@ -383,7 +383,7 @@ class Customer(Aggregate):
         self.private_since = at if self.is_private else None
         self._record(CustomerUpdated(**self._event_fields(at), fields=("ai_mode",)))
 
-    def take_stricter_mode(self, duplicate: "Customer", *, at: datetime) -> None:
+    def take_stricter_mode(self, duplicate: Customer, *, at: datetime) -> None:
         """Keep the stricter mode of two merged records. Either may have messages until ``at``."""
         self.ai_mode = min(self.ai_mode, duplicate.ai_mode, key=_STRICTEST_FIRST.index)
         self.private_since = at if self.is_private else None
@@ -401,11 +401,11 @@ class Customer(Aggregate):
     def record_written_language(self, language: Language) -> None:
         self.written_language = language
 
-    def take_addresses_of(self, duplicate: "Customer") -> None:
+    def take_addresses_of(self, duplicate: Customer) -> None:
         self.addresses = (*self.addresses, *duplicate.addresses)
         duplicate.addresses = ()
 
-    def fill_profile_from(self, duplicate: "Customer") -> None:
+    def fill_profile_from(self, duplicate: Customer) -> None:
         """Fill the empty fields from a customer who is merged into this one."""
         self.name = self.name or duplicate.name
         self.phone = self.phone or duplicate.phone
@@ -425,7 +425,7 @@ class Customer(Aggregate):
         self.address = address or self.address
         self.marketing_consent = consent or self.marketing_consent
 
-    def _merge_marketing_consent(self, duplicate: "Customer") -> None:
+    def _merge_marketing_consent(self, duplicate: Customer) -> None:
         """Keep consent only if neither record has opted out or withdrawn since it was given."""
         withdrawals = (self.marketing_withdrawn_at, duplicate.marketing_withdrawn_at)
         self.marketing_withdrawn_at = max(filter(None, withdrawals), default=None)
@@ -441,7 +441,7 @@ class Customer(Aggregate):
             self.blocked = blocked
             self._record(CustomerUpdated(**self._event_fields(at), fields=("blocked",)))
 
-    def _event_fields(self, at: datetime) -> "_EventFields":
+    def _event_fields(self, at: datetime) -> _EventFields:
         return {"tenant_id": self.tenant_id, "occurred_at": at, "customer_id": self.id}
 
 

@@ -82,7 +82,7 @@ class Expense:
     actor: str = ""
     member_id: UUID | None = None
 
-    def reversal(self, *, note: str, actor: str, at: datetime) -> "Expense":
+    def reversal(self, *, note: str, actor: str, at: datetime) -> Expense:
         """Return the entry that takes this one back. Raises `ExpenseNotReversible`."""
         if self.source is not ExpenseSource.MANUAL or self.position:
             raise ExpenseNotReversible

@@ -114,7 +114,7 @@ class FollowUp(Aggregate):
         due_at: datetime,
         at: datetime,
         state: FollowUpState = FollowUpState.SCHEDULED,
-    ) -> "FollowUp":
+    ) -> FollowUp:
         follow_up = cls(
             id=follow_up_id,
             tenant_id=tenant_id,
@@ -136,7 +136,7 @@ class FollowUp(Aggregate):
         *,
         author: str | None,
         at: datetime,
-    ) -> "FollowUp":
+    ) -> FollowUp:
         """Create a back-in-stock message that waits for its product."""
         request = cls.plan(
             FollowUpId(new_id()),

@@ -57,7 +57,7 @@ class Label(Aggregate):
     version: int = 1
 
     @classmethod
-    def create(cls, tenant_id: TenantId, name: str, color: str, description: str = "") -> "Label":
+    def create(cls, tenant_id: TenantId, name: str, color: str, description: str = "") -> Label:
         """Create a label. Raises `BadText`, `BadColor`."""
         return cls(
             id=LabelId(new_id()),
@@ -123,7 +123,7 @@ class ConversationLabel:
         actor: str | None = None,
         reason: str = "",
         confidence: float | None = None,
-    ) -> "ConversationLabel":
+    ) -> ConversationLabel:
         """Create a label assignment. ``actor`` names the specific person or rule.
 
         Raises:

@@ -100,7 +100,7 @@ class Member(Aggregate):
         password_hash: str | None = None,
         preset: MemberPreset | None = None,
         rights: Collection[Right] | None = None,
-    ) -> "Member":
+    ) -> Member:
         """Create a member. Raises `BadText`, `BadEmail`, `BadRights`."""
         member = cls(
             id=user_id,

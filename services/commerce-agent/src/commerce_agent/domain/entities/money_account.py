@@ -150,7 +150,7 @@ class AccountEntry:
     actor: str = ""
     member_id: UUID | None = None
 
-    def reversal(self, *, position: int, note: str, actor: str, at: datetime) -> "AccountEntry":
+    def reversal(self, *, position: int, note: str, actor: str, at: datetime) -> AccountEntry:
         """Return the entry that takes this one back, as if the money had never moved."""
         return replace(
             self,

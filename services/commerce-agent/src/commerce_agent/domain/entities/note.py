@@ -42,7 +42,7 @@ class Note(Aggregate):
         author: str,
         members: Iterable[Member],
         at: datetime,
-    ) -> "Note":
+    ) -> Note:
         """Create a note; ``@Ani`` mentions the member of that name. Raises `BadText`."""
         cleaned = paragraph(text, field="text")
         if not cleaned:

@@ -99,7 +99,7 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook, Undo):
         at: datetime,
         is_test: bool = False,
         order_id: OrderId | None = None,
-    ) -> "Order":
+    ) -> Order:
         """Create an empty draft order."""
         order = cls(
             id=order_id or OrderId(new_id()),
@@ -168,7 +168,7 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook, Undo):
 
     def correct(
         self,
-        to: "Order",
+        to: Order,
         *,
         changed: tuple[str, ...],
         actor: str,
@@ -223,7 +223,7 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook, Undo):
         )
         return surplus - waived
 
-    def take_content(self, other: "Order") -> None:
+    def take_content(self, other: Order) -> None:
         """Take all that a correction can change from a priced copy."""
         self.lines = other.lines
         self.delivery = other.delivery
@@ -236,7 +236,7 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook, Undo):
         self.payment_method = other.payment_method
         self.terms = other.terms
 
-    def keep_deal_of(self, basket: "Order") -> None:
+    def keep_deal_of(self, basket: Order) -> None:
         """Take the deal of the basket that corrected this order, unless its own still waits."""
         if basket.deal is not None and self.waiting_deal is None:
             self.deal = basket.deal
@@ -282,14 +282,14 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook, Undo):
         """Forget a request that is withdrawn, or whose order has ended."""
         self.requested = None
 
-    def copy_basket_of(self, original: "Order") -> None:
+    def copy_basket_of(self, original: Order) -> None:
         """Start a change from an order's lines, note and approved deal."""
         self.lines = original.lines
         self.note = original.note
         if original.deal and original.deal.status is DealStatus.APPROVED:
             self.deal = original.deal
 
-    def become_change_of(self, original: "Order") -> None:
+    def become_change_of(self, original: Order) -> None:
         """Replace an order once this draft is confirmed, with its delivery and payment method."""
         self.replaces = original.id
         self.replaces_number = original.number or ""
@@ -322,7 +322,7 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook, Undo):
         self.is_quiet_change = not notify
 
     def become_exchange_of(
-        self, original: "Order", *, credit: int, fee: StaffShippingFee | None
+        self, original: Order, *, credit: int, fee: StaffShippingFee | None
     ) -> None:
         """Send an exchange's new items where the original went, for ``fee`` if there is one."""
         assert original.delivery is not None
@@ -338,7 +338,7 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook, Undo):
         """Note the money that an exchange takes over from the original order."""
         self.adjustments = replace(self.adjustments, carried=amount)
 
-    def keep_payment_method_of(self, original: "Order") -> None:
+    def keep_payment_method_of(self, original: Order) -> None:
         self.payment_method = original.payment_method
 
     def waive_recap(self, *, at: datetime) -> None:
@@ -404,7 +404,7 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook, Undo):
         if self.terms.payment_label == PaymentMethod.COD.name:
             self.terms = replace(self.terms, min_payment_fee=self.delivery.courier_cod_fee)
 
-    def _totals_before(self, corrected: "Order") -> tuple[EarlierTotal, ...]:
+    def _totals_before(self, corrected: Order) -> tuple[EarlierTotal, ...]:
         """Return the earlier totals after a correction: the first one, and the latest others."""
         earlier = self.terms.earlier_totals
         present = EarlierTotal(self.total.amount, self.deposit)

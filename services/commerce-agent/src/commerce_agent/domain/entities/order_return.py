@@ -83,7 +83,7 @@ class ReturnStatus(StrEnum):
     def waits_for_staff(self) -> bool:
         return self in (ReturnStatus.REQUESTED, ReturnStatus.RECEIVED)
 
-    def can_become(self, target: "ReturnStatus") -> bool:
+    def can_become(self, target: ReturnStatus) -> bool:
         return target in _NEXT.get(self, ())
 
 

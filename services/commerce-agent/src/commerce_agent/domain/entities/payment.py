@@ -129,7 +129,7 @@ class Payment(PaymentAttempt):
         closes_at: datetime,
         at: datetime,
         code_method: PaymentMethod | None = None,
-    ) -> "Payment":
+    ) -> Payment:
         """Record a payment attempt before the provider is called.
 
         This lets a status check recover the attempt after a crash.
@@ -175,7 +175,7 @@ class Payment(PaymentAttempt):
         at: datetime,
         paid_at: datetime | None = None,
         paid_into: str = "",
-    ) -> "Payment":
+    ) -> Payment:
         """Create a payment for money that staff took themselves. `receive` books the money."""
         payment = cls(
             id=PaymentId(new_id()),
@@ -219,7 +219,7 @@ class Payment(PaymentAttempt):
         account: str,
         actor: str,
         at: datetime,
-    ) -> "Payment":
+    ) -> Payment:
         """Create a payment that stands in for money which a courier holds. `move_advance` fills it.
 
         ``method`` and ``account`` are the way in which its refunds leave, unless they name one.
@@ -609,7 +609,7 @@ class Payment(PaymentAttempt):
         """List a refund that staff paid themselves, so that it can be reversed."""
         self.payouts += (payout,)
 
-    def take_records_of(self, wrong: "Payment") -> None:
+    def take_records_of(self, wrong: Payment) -> None:
         """Take over the settled debts and the listed refunds of the receipt that it corrects."""
         self.remitted = wrong.remitted
         self.payouts = wrong.payouts

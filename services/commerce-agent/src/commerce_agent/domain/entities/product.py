@@ -110,7 +110,7 @@ class Product(Aggregate):
     @classmethod
     def create(
         cls, draft: ProductDraft, *, tenant_id: TenantId, currency: str, at: datetime
-    ) -> "Product":
+    ) -> Product:
         """Create a product priced in the shop's ``currency``.
 
         Raises:
@@ -462,7 +462,7 @@ class Product(Aggregate):
         if changes:
             self._record(ProductUpdated(**self._event_fields(at), fields=tuple(changes)))
 
-    def _event_fields(self, at: datetime) -> "_EventFields":
+    def _event_fields(self, at: datetime) -> _EventFields:
         return {"tenant_id": self.tenant_id, "occurred_at": at, "product_id": self.id}
 
 

@@ -89,7 +89,7 @@ class QuickReply(Aggregate):
     version: int = 1
 
     @classmethod
-    def create(cls, tenant_id: TenantId, draft: ReplyDraft) -> "QuickReply":
+    def create(cls, tenant_id: TenantId, draft: ReplyDraft) -> QuickReply:
         """Raises `BadText` for an image that the shop may not use."""
         _check_image(tenant_id, draft.image)
         return cls(id=QuickReplyId(new_id()), tenant_id=tenant_id, draft=draft)

@@ -115,7 +115,7 @@ def quoted_service(order: Order) -> str:
     return order.delivery.quote.code if order.delivery and order.delivery.quote else ""
 
 
-def needs_courier(order: Order, earlier: "Shipment | None") -> bool:
+def needs_courier(order: Order, earlier: Shipment | None) -> bool:
     """Check for a parcel in the shop, or a shipped one whose ``earlier`` booking has ended."""
     if order.fulfilment_status is FulfilmentStatus.SHIPPED and earlier is not None:
         return not order.tracking or earlier.is_named_by(order)

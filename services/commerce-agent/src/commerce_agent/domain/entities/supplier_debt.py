@@ -46,7 +46,7 @@ class SupplierDebt:
     """The unpaid ones, oldest first. Each has the amount that is left of it."""
 
     @classmethod
-    def of(cls, entries: Sequence[SupplierEntry]) -> "SupplierDebt | None":
+    def of(cls, entries: Sequence[SupplierEntry]) -> SupplierDebt | None:
         """Let one supplier's payments pay the oldest purchases. ``entries`` are oldest first."""
         purchases: list[SupplierEntry] = []
         for entry in entries:

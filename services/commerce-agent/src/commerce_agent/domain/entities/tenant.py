@@ -219,7 +219,7 @@ class Tenant(Aggregate):
         profile: ShopProfile | None = None,
         llm_config_name: str = "offline",
         forgets_quiet_chats: bool | None = None,
-    ) -> "Tenant":
+    ) -> Tenant:
         """Create a tenant. The caller generates the id because the key is wrapped for it.
 
         Raises:

@@ -108,7 +108,7 @@ class TicketDraft:
         priority: TicketPriority,
         source_key: str,
         links: TicketLinks | None = None,
-    ) -> "TicketDraft":
+    ) -> TicketDraft:
         """Draft a ticket that the platform writes. Its subject and description are in English."""
         return cls(
             subject=text.subject(),
@@ -182,7 +182,7 @@ class Ticket(Aggregate):
         opened_by: str,
         sla: Sla,
         at: datetime,
-    ) -> "Ticket":
+    ) -> Ticket:
         """Create a ticket. ``opened_by`` is a person, ``ai`` or a platform component.
 
         In a unit of work use `open_ticket`, which assigns the number and deduplicates by source.
@@ -379,7 +379,7 @@ class Ticket(Aggregate):
         if self.status.is_final:
             raise TicketClosed
 
-    def _event_fields(self, actor: str, at: datetime) -> "_EventFields":
+    def _event_fields(self, actor: str, at: datetime) -> _EventFields:
         return {
             "tenant_id": self.tenant_id,
             "occurred_at": at,

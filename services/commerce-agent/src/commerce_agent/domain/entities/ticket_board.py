@@ -83,7 +83,7 @@ class TicketBoard(Aggregate):
         at: datetime,
         columns: Iterable[Column] = DEFAULT_COLUMNS,
         is_default: bool = False,
-    ) -> "TicketBoard":
+    ) -> TicketBoard:
         """Create a board. Raises `BadBoard`, `BadText`."""
         return cls(
             id=BoardId(new_id()),

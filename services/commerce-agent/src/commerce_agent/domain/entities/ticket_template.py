@@ -64,9 +64,7 @@ class TicketTemplate(Aggregate):
     version: int = 1
 
     @classmethod
-    def create(
-        cls, content: TemplateDraft, *, tenant_id: TenantId, at: datetime
-    ) -> "TicketTemplate":
+    def create(cls, content: TemplateDraft, *, tenant_id: TenantId, at: datetime) -> TicketTemplate:
         template_id = TicketTemplateId(new_id())
         return cls(id=template_id, tenant_id=tenant_id, content=content, created_at=at)
 

@@ -136,7 +136,7 @@ class PriceTerms:
     def weighing_rounding(self) -> int:
         return self.kept_total.rounding if self.kept_total else 0
 
-    def under(self, rule: ShippingRule, delivery: Delivery, given: Adjustments) -> "PriceTerms":
+    def under(self, rule: ShippingRule, delivery: Delivery, given: Adjustments) -> PriceTerms:
         """Add a shop's rule. A zone's or a courier's fee replaces its own. Raises as `price`."""
         fee = self.shipping_fee
         place_free_from = self.place_free_from

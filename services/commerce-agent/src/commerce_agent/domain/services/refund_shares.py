@@ -8,6 +8,7 @@ import math
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
+from typing import Any
 from uuid import UUID
 
 from commerce_agent.domain.entities.order import Order
@@ -163,7 +164,8 @@ def refit_refunds(order: Order) -> None:
 
 def _within(share: Share, maximum: Share) -> Share:
     parts = ("net", "service", "tax", "discount")
-    return replace(share, **{e: min(getattr(share, e), max(getattr(maximum, e), 0)) for e in parts})
+    capped: dict[str, Any] = {e: min(getattr(share, e), max(getattr(maximum, e), 0)) for e in parts}
+    return replace(share, **capped)
 
 
 def _owed(refunds: Refunds, shares: Sequence[Share]) -> list[Share]:

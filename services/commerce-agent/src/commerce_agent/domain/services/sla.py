@@ -32,27 +32,27 @@ class SlaClock:
     """The due time, if it was missed."""
 
     @classmethod
-    def start(cls, target: timedelta, at: datetime, hours: BusinessHours) -> "SlaClock":
+    def start(cls, target: timedelta, at: datetime, hours: BusinessHours) -> SlaClock:
         return cls(target=target, left=target).run(at, hours)
 
     @property
     def is_running(self) -> bool:
         return self.due_at is not None
 
-    def run(self, at: datetime, hours: BusinessHours) -> "SlaClock":
+    def run(self, at: datetime, hours: BusinessHours) -> SlaClock:
         """Resume the timer. Idempotent."""
         if self.left is None:
             return self
         return replace(self, due_at=hours.after(at, self.left), left=None)
 
-    def stop(self, at: datetime, hours: BusinessHours) -> "SlaClock":
+    def stop(self, at: datetime, hours: BusinessHours) -> SlaClock:
         """Pause the timer. Idempotent."""
         clock = self.tick(at, hours)
         if clock.due_at is None:
             return clock
         return replace(clock, due_at=None, left=max(hours.between(at, clock.due_at), _ZERO))
 
-    def with_target(self, target: timedelta, at: datetime, hours: BusinessHours) -> "SlaClock":
+    def with_target(self, target: timedelta, at: datetime, hours: BusinessHours) -> SlaClock:
         """Change the target, keeping the elapsed time."""
         paused = self.stop(at, hours)
         assert paused.left is not None
@@ -68,7 +68,7 @@ class SlaClock:
         left = hours.between(at, self.due_at)
         return hours.after(at, max(left - self.target / 4, _ZERO))
 
-    def tick(self, at: datetime, hours: BusinessHours) -> "SlaClock":
+    def tick(self, at: datetime, hours: BusinessHours) -> SlaClock:
         """Record a warning or breach that is due."""
         if self.due_at is None or self.breached_at is not None:
             return self

@@ -42,7 +42,7 @@ class AlertKind(StrEnum):
     """A stalled worker, a nearly full disk, an old release, or a failing outside service."""
 
     @classmethod
-    def of(cls, problem: ProblemKind) -> "AlertKind":
+    def of(cls, problem: ProblemKind) -> AlertKind:
         if problem in (
             ProblemKind.BACKUP_FAILED,
             ProblemKind.COPY_FAILED,

@@ -53,7 +53,7 @@ class Location:
     def url(self) -> str:
         return f"https://www.google.com/maps?q={self.latitude},{self.longitude}"
 
-    def metres_to(self, other: "Location") -> float:
+    def metres_to(self, other: Location) -> float:
         """Return the great-circle (haversine) distance, accurate to 0.6 %."""
         north = math.radians(other.latitude - self.latitude)
         east = math.radians(other.longitude - self.longitude)
@@ -161,7 +161,7 @@ class Delivery:
         postal_code = "" if self.postal_code in self.address else self.postal_code
         return ", ".join(filter(None, (self.address, region, postal_code)))
 
-    def with_region_of(self, other: "Delivery") -> "Delivery":
+    def with_region_of(self, other: Delivery) -> Delivery:
         """Return a copy that is in the same region as ``other``."""
         return replace(
             self,
@@ -171,7 +171,7 @@ class Delivery:
             needs_region=other.needs_region,
         )
 
-    def without_region(self, *, needs_region: bool = False) -> "Delivery":
+    def without_region(self, *, needs_region: bool = False) -> Delivery:
         return replace(self, region="", region_code="", postal_code="", needs_region=needs_region)
 
     @property

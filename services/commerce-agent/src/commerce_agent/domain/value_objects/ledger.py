@@ -62,13 +62,13 @@ class Balance:
         """The amount that can still be refunded."""
         return self.captured + self.borne + self.advanced - self.refunded
 
-    def capture(self, amount: int, *, applied: bool) -> tuple["Balance", tuple[Posting, ...]]:
+    def capture(self, amount: int, *, applied: bool) -> tuple[Balance, tuple[Posting, ...]]:
         """Return the balance and postings after a capture."""
         return self.add(amount, LedgerAccount.CAPTURED, applied=applied)
 
     def add(
         self, amount: int, source: LedgerAccount, *, applied: bool
-    ) -> tuple["Balance", tuple[Posting, ...]]:
+    ) -> tuple[Balance, tuple[Posting, ...]]:
         """Return the balance and postings after money comes from ``source``, or goes back to it."""
         account = LedgerAccount.ALLOCATED if applied else LedgerAccount.UNAPPLIED
         changes = {source: -amount if source is LedgerAccount.REFUNDED else amount, account: amount}
@@ -77,17 +77,17 @@ class Balance:
             (source, account, max(amount, 0)), (account, source, max(-amount, 0))
         )
 
-    def refund(self, amount: int) -> tuple["Balance", tuple[Posting, ...]]:
+    def refund(self, amount: int) -> tuple[Balance, tuple[Posting, ...]]:
         """Return the balance and postings after a refund, which uses unapplied money first."""
         after, postings = self._withdraw(amount, LedgerAccount.REFUNDED)
         return replace(after, refunded=self.refunded + amount), postings
 
-    def reverse(self) -> tuple["Balance", tuple[Posting, ...]]:
+    def reverse(self) -> tuple[Balance, tuple[Posting, ...]]:
         """Return the balance and postings after the provider reverses the remaining amount."""
         after, postings = self._withdraw(self.left, LedgerAccount.CAPTURED)
         return replace(after, captured=self.captured - self.left), postings
 
-    def apply(self, amount: int) -> tuple["Balance", tuple[Posting, ...]]:
+    def apply(self, amount: int) -> tuple[Balance, tuple[Posting, ...]]:
         """Return the balance and postings after money is applied, or taken off if negative."""
         after = replace(self, unapplied=self.unapplied - amount, allocated=self.allocated + amount)
         return after, self._postings(
@@ -95,7 +95,7 @@ class Balance:
             (LedgerAccount.ALLOCATED, LedgerAccount.UNAPPLIED, max(-amount, 0)),
         )
 
-    def _withdraw(self, amount: int, to: LedgerAccount) -> tuple["Balance", tuple[Posting, ...]]:
+    def _withdraw(self, amount: int, to: LedgerAccount) -> tuple[Balance, tuple[Posting, ...]]:
         unapplied = min(amount, self.unapplied)
         allocated = amount - unapplied
         after = replace(

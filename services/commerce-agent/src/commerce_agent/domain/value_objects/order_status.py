@@ -22,7 +22,7 @@ class OrderStatus(StrEnum):
     REFUNDED = "refunded"
     """Fully refunded."""
 
-    def can_transition_to(self, target: "OrderStatus") -> bool:
+    def can_transition_to(self, target: OrderStatus) -> bool:
         return target in TRANSITIONS[self]
 
     @property
@@ -78,7 +78,7 @@ class FulfilmentStatus(StrEnum):
     RETURNED = "returned"
     """Refused or never collected, and back in stock."""
 
-    def can_transition_to(self, target: "FulfilmentStatus") -> bool:
+    def can_transition_to(self, target: FulfilmentStatus) -> bool:
         return target in _NEXT.get(self, ())
 
     @property

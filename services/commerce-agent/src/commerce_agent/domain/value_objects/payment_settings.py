@@ -138,18 +138,18 @@ class PaymentSettings:
         is_exempt = method is PaymentMethod.QRIS and not self.unique_amount_qris
         return self.unique_amount and method.needs_proof and not is_exempt
 
-    def with_transfer_codes(self) -> "PaymentSettings":
+    def with_transfer_codes(self) -> PaymentSettings:
         """Switch the unique amount on for transfers, and leave QRIS totals as they are."""
         on_qris = self.adds_unique_amount(PaymentMethod.QRIS)
         return replace(self, unique_amount=True, unique_amount_qris=on_qris)
 
-    def for_order(self, delivery: Delivery | None, total: Money) -> "PaymentSettings":
+    def for_order(self, delivery: Delivery | None, total: Money) -> PaymentSettings:
         """Return the settings with one order's COD fee as a fixed amount. ``total`` excludes it."""
         fee = rated_fee(self.cod.fee, self.cod.rate, total.amount)
         cod = replace(self.cod, fee=fee, rate=Percent())
         return replace(self, cod=cod).with_courier_fee(delivery)
 
-    def with_courier_fee(self, delivery: Delivery | None) -> "PaymentSettings":
+    def with_courier_fee(self, delivery: Delivery | None) -> PaymentSettings:
         """Raise the COD fee to what the delivery's courier charges for collecting the cash."""
         fee = delivery.courier_cod_fee if delivery else 0
         return replace(self, cod=replace(self.cod, fee=fee)) if fee > self.cod.fee else self

@@ -53,7 +53,7 @@ class PaymentStatus(StrEnum):
     DISPUTED = "disputed"
     """The customer's bank disputes the payment."""
 
-    def can_become(self, target: "PaymentStatus") -> bool:
+    def can_become(self, target: PaymentStatus) -> bool:
         return target in TRANSITIONS[self]
 
     @property
@@ -101,7 +101,7 @@ class ManualMethod(StrEnum):
         return self is not ManualMethod.BANK_TRANSFER
 
     @classmethod
-    def _missing_(cls, value: object) -> "ManualMethod | None":
+    def _missing_(cls, value: object) -> ManualMethod | None:
         name = re.sub(r"[\s-]+", "_", str(value).strip().lower())
         return next((each for each in cls if name == each or name in _SYNONYMS[each]), None)
 
@@ -155,7 +155,7 @@ class PaymentMethod(StrEnum):
         return self in (PaymentMethod.CASH, PaymentMethod.COD)
 
     @property
-    def without_courier(self) -> "PaymentMethod":
+    def without_courier(self) -> PaymentMethod:
         """The method for goods that reached the customer with no courier to collect for them."""
         return PaymentMethod.CASH if self is PaymentMethod.COD else self
 

@@ -37,7 +37,7 @@ class Percent:
             raise BadPercent
 
     @classmethod
-    def parse(cls, number: Decimal | float) -> "Percent":
+    def parse(cls, number: Decimal | float) -> Percent:
         """Convert a number such as ``12.5``. Raises `BadPercent`."""
         exact = Decimal(str(number))
         if not exact.is_finite() or not 0 <= exact <= 100 or exact != round(exact, 2):
@@ -274,7 +274,7 @@ class RefundItems:
     """Units, by line id."""
     shipping: bool = False
     fees: bool = False
-    shares: tuple["Share", ...] = ()
+    shares: tuple[Share, ...] = ()
     """The rest of the units' value, if a credit has covered a part of them."""
 
 
@@ -303,10 +303,10 @@ class Share:
     def amount(self) -> int:
         return self.net + self.service + self.tax
 
-    def __neg__(self) -> "Share":
+    def __neg__(self) -> Share:
         return replace(Share(item=self.item) - self, restocked=-self.restocked)
 
-    def __sub__(self, taken: "Share") -> "Share":
+    def __sub__(self, taken: Share) -> Share:
         return Share(
             item=self.item,
             quantity=exact(self.quantity - taken.quantity),
@@ -371,13 +371,13 @@ class Refunds:
         """The part of the total that returns took off what was still due."""
         return sum(each.amount for each in self.done if each.is_credit)
 
-    def without(self, refunds: Sequence[Refund], *, at: datetime) -> "Refunds":
+    def without(self, refunds: Sequence[Refund], *, at: datetime) -> Refunds:
         """Move reversed refunds from `done` to `undone`."""
         negated = (replace(e, shares=tuple(-share for share in e.shares), at=at) for e in refunds)
         done = tuple(each for each in self.done if each not in refunds)
         return replace(self, done=done, undone=(*self.undone, *refunds, *negated))
 
-    def moved(self, old: Sequence[OrderLine], new: Sequence[OrderLine]) -> "Refunds":
+    def moved(self, old: Sequence[OrderLine], new: Sequence[OrderLine]) -> Refunds:
         """Follow the lines to their new positions. A removed line's shares get no item."""
         at = {each.id: str(position) for position, each in enumerate(new, start=1)}
         items = {str(position): at.get(each.id, "") for position, each in enumerate(old, start=1)}

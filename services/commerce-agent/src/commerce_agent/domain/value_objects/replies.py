@@ -173,14 +173,17 @@ class TurnFacts:
     def read_results(self) -> list[Any]:
         return [json.loads(each) for each in self.results if each.startswith("{")]
 
-    def __or__(self, newer: "TurnFacts") -> "TurnFacts":
+    def __or__(self, newer: TurnFacts) -> TurnFacts:
         """Combine two sets. For the same variant or order, the newer fact replaces the older."""
         if newer is NO_FACTS:
             return self
         products = {(each.name, each.variant): each for each in (*self.products, *newer.products)}
         orders = {each.id or each.number: each for each in (*self.orders, *newer.orders)}
         joined = {e.name: getattr(self, e.name) + getattr(newer, e.name) for e in fields(self)}
-        latest = {"products": tuple(products.values()), "orders": tuple(orders.values())}
+        latest: dict[str, Any] = {
+            "products": tuple(products.values()),
+            "orders": tuple(orders.values()),
+        }
         return TurnFacts(**joined | latest)
 
 

@@ -15,11 +15,11 @@ class TicketStatus(StrEnum):
     """Solved, but a customer reply can still reopen it."""
     CLOSED = "closed"
 
-    def can_become(self, target: "TicketStatus") -> bool:
+    def can_become(self, target: TicketStatus) -> bool:
         return target in TRANSITIONS[self]
 
     @property
-    def targets(self) -> tuple["TicketStatus", ...]:
+    def targets(self) -> tuple[TicketStatus, ...]:
         """The statuses reachable from this one, in workflow order."""
         return tuple(target for target in TicketStatus if self.can_become(target))
 

@@ -106,7 +106,7 @@ class TemplateContent:
         parts = (header and f"*{header}*", self.render_body(value_of), self.footer)
         return "\n\n".join(part for part in parts if part)
 
-    def validated(self) -> "TemplateContent":
+    def validated(self) -> TemplateContent:
         """Check and normalize a text that staff wrote.
 
         Raises:
@@ -136,7 +136,7 @@ class TemplateContent:
         body = re.sub(r"\n{3,}", "\n\n", body)
         return TemplateContent(body=body, header=header, footer=footer, buttons=buttons)
 
-    def numbered(self) -> tuple["TemplateContent", dict[str, str]]:
+    def numbered(self) -> tuple[TemplateContent, dict[str, str]]:
         """Replace the body's names by 1, 2, …, and return the name behind each number."""
         names: dict[str, str] = {}
 

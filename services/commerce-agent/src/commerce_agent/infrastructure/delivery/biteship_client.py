@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
-from typing import Any, Final, Literal, TypeVar
+from typing import Any, Final, Literal
 from urllib.parse import quote
 
 import httpx2
@@ -39,8 +39,6 @@ from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
 from commerce_agent.infrastructure.payment.wire import read_money, read_nested, read_text
 from shared.kernel import limits
 from shared.kernel.errors import Detail, DomainError
-
-M = TypeVar("M", bound=BaseModel)
 
 BITESHIP_URL: Final = "https://api.biteship.com"
 _BAD_KEY: Final = ("40000001", "40002001", "40002003")
@@ -312,7 +310,7 @@ def _events(body: dict[str, Any]) -> tuple[TrackingEvent, ...]:
     return tuple(TrackingEvent(each.updated_at, tidy_line(each.note)) for each in reversed(events))
 
 
-def _readable(model: type[M], items: object) -> Iterator[M]:
+def _readable[M: BaseModel](model: type[M], items: object) -> Iterator[M]:
     """Yield the items of a list that fit a model. One odd courier must not hide the others."""
     for item in items if isinstance(items, list) else ():
         with suppress(ValidationError):

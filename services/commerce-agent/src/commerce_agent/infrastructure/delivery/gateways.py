@@ -149,7 +149,7 @@ class HttpCourierGateways:
     has_sandbox: bool = False
 
     @classmethod
-    def of(cls, settings: PlatformSettings) -> "HttpCourierGateways":
+    def of(cls, settings: PlatformSettings) -> HttpCourierGateways:
         return cls(
             ProviderHttp([*settings.courier_hosts, "api.biteship.com:443"], timeout=_TIMEOUT),
             settings.couriers.biteship_server_url or BITESHIP_URL,

@@ -31,7 +31,7 @@ class Segment(NamedTuple):
     x1: float
     text: str
 
-    def overlaps(self, other: "Segment") -> bool:
+    def overlaps(self, other: Segment) -> bool:
         return self.x0 < other.x1 and other.x0 < self.x1
 
 

@@ -26,7 +26,7 @@ def read_pdf_rows(data: bytes, password: str) -> list[Row]:
     """Read every page. Raises `UnreadableFile`, `PasswordRequired`, `WrongFilePassword`."""
     try:
         return _read_pages(_open(data, password).pages)
-    except (Invalid, MemoryError):
+    except Invalid, MemoryError:
         raise
     except Exception as error:  # the library has no one error for a damaged file
         if isinstance(error.__context__, MemoryError):

@@ -106,7 +106,7 @@ def _decode(value: str, parameters: str) -> str:
     charset = re.search(r"CHARSET=([\w-]+)", parameters)
     try:
         return data.decode(charset[1] if charset else "utf-8")
-    except (LookupError, ValueError):
+    except LookupError, ValueError:
         return data.decode("cp1252", "replace")
 
 

@@ -16,6 +16,8 @@ from python_calamine import (
     CalamineError,
     CalamineSheet,
     CalamineWorkbook,
+    MergedCellsNotLoaded,
+    MergedCellsNotSupported,
     SheetTypeEnum,
     SheetVisibleEnum,
 )
@@ -71,7 +73,10 @@ def read_workbook(data: bytes) -> list[Table]:
     @lru_cache(maxsize=1)
     def load(name: str) -> tuple[CalamineSheet, CellDetails]:
         with _translated_errors():
-            sheet = book.get_sheet_by_name(name)
+            try:
+                sheet = book.get_sheet_by_name(name, load_merged_cells=True)
+            except MergedCellsNotSupported:  # OpenDocument
+                sheet = book.get_sheet_by_name(name, load_merged_cells=False)
             _check_area(sheet)
             return sheet, read_cell_details(xlsx, name) if xlsx else CellDetails()
 
@@ -119,11 +124,11 @@ def _records(sheet: CalamineSheet, details: CellDetails) -> Iterator[Record]:
     if sheet.start is None or sheet.end is None:
         return
     width = sheet.end[1] + 1
-    merged_down = {
-        (top, left): bottom
-        for (top, left), (bottom, right) in sheet.merged_cell_ranges or ()
-        if left == right
-    }
+    try:
+        merged = sheet.merged_cell_ranges
+    except MergedCellsNotLoaded, MergedCellsNotSupported:
+        merged = []
+    merged_down = {(top, left): bottom for (top, left), (bottom, right) in merged if left == right}
     carried: dict[int, tuple[int, Cell]] = {}
     """By column: the last row of a merged cell, and its value."""
     # calamine yields the empty rows above the data, but not the empty columns to its left

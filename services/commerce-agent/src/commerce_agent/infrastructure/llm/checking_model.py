@@ -7,7 +7,7 @@ from functools import partial
 from hashlib import sha256
 from itertools import takewhile
 from time import monotonic
-from typing import Final, TypeVar
+from typing import Final
 
 from langchain_core.messages import BaseMessage, HumanMessage, SystemMessage
 
@@ -36,8 +36,6 @@ from llm_worker.infrastructure.llm.model_call import ModelCaller
 from llm_worker.infrastructure.llm.probe import ask_planted_doubts
 from llm_worker.infrastructure.llm.timeout import DeadlineExceeded, LLMTimeoutError
 from shared.kernel.errors import DomainError
-
-T = TypeVar("T")
 
 CONSENT_TIMEOUT: Final = timedelta(seconds=40)
 """For all models together. A tool asks for consent, and has to end within its own timeout."""
@@ -205,7 +203,7 @@ class CheckingModel:
         verdict = await self.verdict(data, messages, read, time, needs_trust=True)
         return verdict or Consent.UNSURE
 
-    async def verdict(
+    async def verdict[T](
         self,
         subject: str,
         messages: Sequence[BaseMessage],

@@ -104,7 +104,7 @@ class CRMLangGraphRunner:
 
 
 class _State(TypedDict):
-    run: "_AgentRun"
+    run: _AgentRun
     outcome: AgentOutcome | None
     """Set by the node that ends the turn."""
 

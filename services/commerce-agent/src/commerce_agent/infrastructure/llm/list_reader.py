@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from itertools import islice
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from langchain_core.messages import AIMessage, BaseMessage, HumanMessage, SystemMessage
 from pydantic import TypeAdapter
@@ -27,8 +27,6 @@ from shared.kernel import limits
 from shared.kernel.errors import Detail, DomainError
 from shared.media.conversion import BadImage
 from shared.persistence.database import Database
-
-T = TypeVar("T")
 
 _DEADLINE: Final = timedelta(minutes=10)
 """For all retries and fallbacks. Each call has the model's own timeout."""
@@ -134,7 +132,7 @@ class ModelListReader:
         answer = await self._ask(models, prompt, _ProposedColumns)
         return answer.columns if answer.is_table else None
 
-    async def _ask(
+    async def _ask[T](
         self,
         models: ReadingModels,
         prompt: Sequence[BaseMessage],

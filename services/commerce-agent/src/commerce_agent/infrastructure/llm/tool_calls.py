@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import Callable
 from dataclasses import replace
-from typing import Any, Final, TypeVar, cast
+from typing import Any, Final, cast
 
 import httpx2
 import orjson
@@ -60,8 +60,6 @@ from shared.persistence.database import Contended, DatabaseUnavailable
 
 log = structlog.get_logger()
 
-T = TypeVar("T")
-A = TypeVar("A", bound=ToolArguments)
 
 TOOL_TIMEOUT_SECONDS: Final = 50
 """Above three timeouts of a provider's client, and below a turn's default deadline."""
@@ -177,7 +175,7 @@ class ToolCalls:
         try:
             async with asyncio.timeout(TOOL_TIMEOUT_SECONDS * self._turn.slowness):
                 outcome = await self._run(request, change)
-        except (DatabaseUnavailable, Contended):
+        except DatabaseUnavailable, Contended:
             raise  # not reported to the model: the turn is retried later
         except (Unavailable, OSError, httpx2.HTTPError) as error:
             if change.step is not None:
@@ -207,7 +205,7 @@ class ToolCalls:
         """Check whether the conversation was handed over in this exchange."""
         return view.has_handed_over(exchange)
 
-    async def _run(self, request: ToolRequest, change: "_EffectRecorder") -> ToolOutcome | None:
+    async def _run(self, request: ToolRequest, change: _EffectRecorder) -> ToolOutcome | None:
         if custom := self._find_custom(request.name):
             return await self._run_custom(custom, request, change)
         name, args = offered_call(request.name, request.args)
@@ -249,7 +247,7 @@ class ToolCalls:
         raise error(self._tools.explain_missing(name, self.state, has_orders))
 
     async def _run_custom(
-        self, tool: CustomTool, request: ToolRequest, change: "_EffectRecorder"
+        self, tool: CustomTool, request: ToolRequest, change: _EffectRecorder
     ) -> ToolOutcome | None:
         """Call one of the shop's own tools. They may run in every state."""
         _check_readable(request)
@@ -262,7 +260,7 @@ class ToolCalls:
             self._context(change), tool=tool, arguments=request.args, repeats=repeats
         )
 
-    def _context(self, change: "_EffectRecorder") -> AgentContext:
+    def _context(self, change: _EffectRecorder) -> AgentContext:
         turn = self._turn
         incoming = tuple(view.customer_messages(self._journal.steps))
         text = unquoted_customer_text(incoming)
@@ -332,7 +330,7 @@ class _EffectRecorder:
     def key(self) -> EffectKey:
         return self._journal.effect(self._request, call=self._call)
 
-    def __call__(self, describe: Callable[[T], ToolOutcome], /) -> Effect[T]:
+    def __call__[T](self, describe: Callable[[T], ToolOutcome], /) -> Effect[T]:
         def journaled(outcome: T) -> ToolResultStep:
             self.step = _result_step(self._request, describe(outcome))
             return self.step
@@ -377,7 +375,7 @@ def _check_readable(request: ToolRequest) -> None:
         raise BadArguments(f"The arguments could not be read: {request.problem}")
 
 
-def parse_arguments(schema: type[A], request: ToolRequest) -> A:
+def parse_arguments[A: ToolArguments](schema: type[A], request: ToolRequest) -> A:
     """Validate a call's decoded arguments. Raises `BadArguments`."""
     _check_readable(request)
     try:

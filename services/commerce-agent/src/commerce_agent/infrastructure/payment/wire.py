@@ -89,7 +89,7 @@ def read_money(amount: str, code: str) -> Money | None:
     try:
         unit = currency(code)
         minor = Decimal(amount).scaleb(minor_digits(unit))
-    except (ArithmeticError, UnknownCurrency):
+    except ArithmeticError, UnknownCurrency:
         return None
     if not minor.is_finite() or abs(minor) >= _MAX_AMOUNT or minor != minor.to_integral_value():
         return None

@@ -138,4 +138,5 @@ def to_delivery(row: Mapping[str, Any] | None) -> Delivery | None:
 
 
 def _to_quote(row: dict[str, Any]) -> ShippingQuote:
-    return ShippingQuote(**row | {"expires_at": datetime.fromisoformat(row["expires_at"])})
+    values: dict[str, Any] = {**row, "expires_at": datetime.fromisoformat(row["expires_at"])}
+    return ShippingQuote(**values)

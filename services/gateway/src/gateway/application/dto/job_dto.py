@@ -129,10 +129,10 @@ class JobStatusDTO:
     reasoning: str | None = field(default=None, repr=False)
 
     @classmethod
-    def of(cls, job: Job) -> "JobStatusDTO":
+    def of(cls, job: Job) -> JobStatusDTO:
         return cls(job_id=job.id, **{name: getattr(job, name) for name in _COPIED_FIELDS})
 
-    def completed(self, run: int, ended: Mapping[str, Any]) -> "JobStatusDTO":
+    def completed(self, run: int, ended: Mapping[str, Any]) -> JobStatusDTO:
         """Return a completed copy; ``ended`` is the completion payload from `shared.jobs`."""
         timestamps = {
             name: datetime.fromisoformat(ended[name]).astimezone(UTC) for name in _TIMESTAMP_FIELDS

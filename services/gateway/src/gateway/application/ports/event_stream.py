@@ -21,7 +21,7 @@ class StreamCursor:
         return f"{self.tx}-{self.id}"
 
     @classmethod
-    def read(cls, written: str) -> "StreamCursor":
+    def read(cls, written: str) -> StreamCursor:
         """Parse a cursor's string form. Raises `ValueError`."""
         tx, _, event_id = written.partition("-")
         if not (tx.isascii() and tx.isdecimal() and len(tx) < 20):

@@ -88,7 +88,7 @@ class AwaitedJobs:
             self._leave(request, job.job_id if job else _new_id(request), may_repeat=True)
             raise
 
-    async def stream(self, request: WaitingRequest) -> AsyncGenerator[str | JobStatusDTO, None]:
+    async def stream(self, request: WaitingRequest) -> AsyncGenerator[str | JobStatusDTO]:
         """Yield the job, then pieces of its text as they are written, and last the job's end.
 
         Raises:

@@ -37,7 +37,7 @@ class InvalidBatch(Invalid):
     message = "A batch must have 1 to 1000 jobs, and all of them must be valid."
 
     @classmethod
-    def by(cls, error: Invalid, index: int) -> "InvalidBatch":
+    def by(cls, error: Invalid, index: int) -> InvalidBatch:
         """Build the error for a batch whose job at ``index`` is invalid."""
         return cls(f"job {index}: {error.detail}", index=index, reason=error.code)
 

@@ -443,7 +443,7 @@ class JobWatcher:
         seen: str | None,
         lasting: timedelta,
         heard: SubscriptionBuffer | None = None,
-    ) -> AsyncGenerator[JobUpdate, None]:
+    ) -> AsyncGenerator[JobUpdate]:
         """Stream a job's status changes and text until it finishes or ``lasting`` has passed.
 
         The current status comes first, unless its id equals ``seen``. The final status is always

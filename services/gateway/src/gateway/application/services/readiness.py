@@ -54,6 +54,6 @@ class ReadinessService:
         try:
             async with asyncio.timeout(2):
                 await self.ask_database()
-        except (Unavailable, TimeoutError):
+        except Unavailable, TimeoutError:
             return "missing"
         return "ok"

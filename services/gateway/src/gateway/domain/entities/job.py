@@ -162,7 +162,7 @@ class Job(Aggregate):
         job_id: JobId | None = None,
         options: JobOptions = NO_OPTIONS,
         request_digest: UUID | None = None,
-    ) -> "Job":
+    ) -> Job:
         """Create a queued job.
 
         Raises:
@@ -230,7 +230,7 @@ class Job(Aggregate):
         )
         return job
 
-    def copy_for_retry(self, *, at: datetime) -> "Job":
+    def copy_for_retry(self, *, at: datetime) -> Job:
         """Create a new job with the same request and time limit, outside any batch.
 
         Raises:

@@ -51,11 +51,11 @@ class LinkToken:
     text: str = field(repr=False)
 
     @classmethod
-    def new(cls, tenant_id: TenantId) -> "LinkToken":
+    def new(cls, tenant_id: TenantId) -> LinkToken:
         return cls(tenant_id, tenant_id.hex + secrets.token_hex(24))
 
     @classmethod
-    def parse(cls, text: str) -> "LinkToken":
+    def parse(cls, text: str) -> LinkToken:
         """Raises `LinkExpired`."""
         match = _TOKEN.fullmatch(text)
         if match is None:

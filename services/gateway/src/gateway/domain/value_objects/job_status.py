@@ -15,7 +15,7 @@ class JobStatus(StrEnum):
     FAILED = "FAILED"
     CANCELLED = "CANCELLED"
 
-    def can_transition_to(self, target: "JobStatus") -> bool:
+    def can_transition_to(self, target: JobStatus) -> bool:
         return target in TRANSITIONS[self]
 
     @property

@@ -25,7 +25,7 @@ class LoginFailures:
         """Return the remaining time of the lock; zero without one."""
         return max((self.locked_until or now) - now, timedelta(0))
 
-    def add_for_account(self, now: datetime) -> "LoginFailures":
+    def add_for_account(self, now: datetime) -> LoginFailures:
         """Count a failure. From the fifth on, each locks twice as long as the one before."""
         expired = self.failures_expire_at is not None and self.failures_expire_at <= now
         failures = 1 if expired else self.failures + 1
@@ -36,11 +36,11 @@ class LoginFailures:
             failures_expire_at=now + ACCOUNT_FAILURES_TTL,
         )
 
-    def refund_for_account(self) -> "LoginFailures":
+    def refund_for_account(self) -> LoginFailures:
         """Take back the last failure, and the lock that it set."""
         return replace(self, failures=max(self.failures - 1, 0), locked_until=None)
 
-    def add_for_client(self, now: datetime, count: int = 1) -> "LoginFailures":
+    def add_for_client(self, now: datetime, count: int = 1) -> LoginFailures:
         """Count failures in a leaky bucket; a negative ``count`` takes them back.
 
         Many people may share a client address, so its lock is short and does not grow.

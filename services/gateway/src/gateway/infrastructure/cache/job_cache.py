@@ -62,13 +62,11 @@ def _read(values: dict[str, Any]) -> JobStatusDTO | None:
         return None
     for name in _TIMESTAMP_FIELDS:
         values[name] = values[name] and datetime.fromisoformat(values[name])
-    return JobStatusDTO(
-        **values
-        | {
-            "job_id": JobId(values["job_id"]),
-            "status": JobStatus(values["status"]),
-            "pipeline": Pipeline(values["pipeline"]),
-            "retry_of": values["retry_of"] and JobId(values["retry_of"]),
-            "batch_id": values["batch_id"] and UUID(values["batch_id"]),
-        }
-    )
+    values |= {
+        "job_id": JobId(values["job_id"]),
+        "status": JobStatus(values["status"]),
+        "pipeline": Pipeline(values["pipeline"]),
+        "retry_of": values["retry_of"] and JobId(values["retry_of"]),
+        "batch_id": values["batch_id"] and UUID(values["batch_id"]),
+    }
+    return JobStatusDTO(**values)

@@ -168,7 +168,7 @@ async def send_balance_summary(
         return await _preview(view, summaries, summary, has_changed=True)
     try:
         chat_id = await summaries.send(view.tenant_id, summary, actor=view.caller.name)
-    except (RecipientOptedOut, ChatOfColleague, CustomerUnreachable, WindowClosed):
+    except RecipientOptedOut, ChatOfColleague, CustomerUnreachable, WindowClosed:
         return await _preview(view, summaries, summary)
     return done(_("The statement is being sent."), go_to=f"/console/inbox/{chat_id}")
 

@@ -185,12 +185,12 @@ async def _stream(
 
 
 async def _events(
-    updates: AsyncGenerator[str | JobStatusDTO, None],
+    updates: AsyncGenerator[str | JobStatusDTO],
     begun: ChatCompletion,
     open_jobs: JobUnitOfWorkFactory,
     tenant: TenantId,
     body: ChatCompletionCreate,
-) -> AsyncGenerator[bytes, None]:
+) -> AsyncGenerator[bytes]:
     opening = begun.event({"role": "assistant", "content": "", "refusal": None})
     with_usage = bool(body.stream_options and body.stream_options.include_usage)
     sent = ""
@@ -205,7 +205,7 @@ async def _events(
                 yield start + ended.last_events(rest_of(ended.text, sent), with_usage=with_usage)
 
 
-async def _with_errors(first: bytes, events: AsyncGenerator[bytes, None]) -> AsyncIterator[bytes]:
+async def _with_errors(first: bytes, events: AsyncGenerator[bytes]) -> AsyncIterator[bytes]:
     """Send an error as an event, because a client takes a stream that just stops as complete."""
     async with aclosing(events):
         yield first

@@ -66,7 +66,7 @@ class _Request:
         self._ended = 0
         try:
             self._parser.feed_data(data)
-        except (httptools.HttpParserError, httptools.HttpParserUpgrade):
+        except httptools.HttpParserError, httptools.HttpParserUpgrade:
             return False
         return self._started == self._ended == 1
 
@@ -103,7 +103,8 @@ class FastPathHttp(BoundedHttp):
         self._responded = False
         """True if a fast path responded since the keep-alive timer was set."""
 
-    def data_received(self, data: bytes) -> None:
+    def data_received(self, data: bytes | memoryview) -> None:
+        data = bytes(data)
         if self._active_request:
             self._pipelined += data
             self.flow.pause_reading()

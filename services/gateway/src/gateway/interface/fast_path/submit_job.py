@@ -75,7 +75,7 @@ class _SubmittingFastPath(ABC):
             return False
         try:
             answer = self._read(caller, target, header_map, body)
-        except (ValueError, RecursionError, HTTPException):
+        except ValueError, RecursionError, HTTPException:
             return False
         if answer is None:
             return False

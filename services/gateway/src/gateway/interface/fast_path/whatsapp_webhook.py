@@ -52,7 +52,7 @@ class WhatsAppFastPath:
             if self._endpoint.is_discarded(body):  # the ASGI endpoint acknowledges it
                 return False
             self._endpoint.room.enter(destination.tenant_id)
-        except (UnknownEndpoint, TooBusy):  # the ASGI endpoint sends the error
+        except UnknownEndpoint, TooBusy:  # the ASGI endpoint sends the error
             return False
         event = InboxEvent(
             destination.tenant_id, destination.source, signed_by, body, stored_headers

@@ -239,7 +239,7 @@ async def _handle_or_problem(request: Request, handle: Handler) -> Response:
     """Turn expected errors into responses, so that they are stored and replayed too."""
     try:
         return await handle(request)
-    except (CommitUnclear, ConfirmationRequired):  # the caller is told to repeat the latter
+    except CommitUnclear, ConfirmationRequired:  # the caller is told to repeat the latter
         raise
     except (DomainError, HTTPException, RequestValidationError) as error:
         return errors.response(errors.error_response(error, request.scope), request.scope)

@@ -2,11 +2,9 @@
 
 import asyncio
 from collections.abc import Coroutine
-from typing import Any, TypeVar
+from typing import Any
 
 from fastapi import Request
-
-T = TypeVar("T")
 
 CLIENT_HAS_LEFT = 499
 """The status of a response that nobody waits for, as nginx logs it."""
@@ -14,7 +12,7 @@ _WATCH_DELAY_SECONDS = 0.5
 """Delay before watching the connection: clients rarely disconnect sooner."""
 
 
-async def while_connected(request: Request, waiting: Coroutine[Any, Any, T], otherwise: T) -> T:
+async def while_connected[T](request: Request, waiting: Coroutine[Any, Any, T], otherwise: T) -> T:
     """Await ``waiting``, or return ``otherwise`` if the client disconnects first.
 
     The request body must already have been read.

@@ -76,7 +76,7 @@ class BoundedHttp(HttpToolsProtocol):
     patience = _HEADER_TIMEOUT
     most = _MAX_CONNECTIONS
     """The connection limit. A process that runs only the gateway sets it to `max_connections`."""
-    _idle: ClassVar["dict[BoundedHttp, None]"] = {}
+    _idle: ClassVar[dict[BoundedHttp, None]] = {}
     """This process's connections with no request in progress, longest idle first."""
 
     def __init__(self, *args: Any, **more: Any) -> None:
@@ -98,7 +98,7 @@ class BoundedHttp(HttpToolsProtocol):
         self._idle.pop(self, None)
         super().connection_lost(exc)
 
-    def data_received(self, data: bytes) -> None:
+    def data_received(self, data: bytes | memoryview) -> None:
         self._non_body_bytes += len(data)
         super().data_received(data)
         if self._non_body_bytes > MAX_HEADER_BYTES:

@@ -22,7 +22,7 @@ class QueryParameters:
     """Accepted name prefixes, which dependencies declare in ``reads`` and parse themselves."""
 
     @classmethod
-    def of(cls, route: Dependant) -> "QueryParameters":
+    def of(cls, route: Dependant) -> QueryParameters:
         fields = get_flat_params(route)
         return cls(
             names=frozenset(each.alias for each in fields if isinstance(each.field_info, Query)),

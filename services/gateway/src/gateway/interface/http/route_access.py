@@ -6,7 +6,7 @@ A route needs an API key or a member's token unless one of its dependencies is m
 
 import inspect
 from collections.abc import Callable, Collection
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from fastapi import Depends, FastAPI, Request
 from fastapi.dependencies.models import Dependant
@@ -17,13 +17,11 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 from gateway.interface.http.api_route import ApiRoute, authenticate
 from gateway.interface.http.tenant_check import TENANT_PARAMETER, check_path_tenant
 
-F = TypeVar("F", bound=Callable[..., Any])
-
 _ACCESS_CONTROLS: Final[list[Callable[..., Any]]] = []
 _ROUTE_ARGUMENTS: Final = tuple(inspect.signature(APIRoute).parameters)
 
 
-def controls_access(dependency: F) -> F:
+def controls_access[F: Callable[..., Any]](dependency: F) -> F:
     """Mark a dependency that decides access to its routes in place of the API key check."""
     _ACCESS_CONTROLS.append(dependency)
     return dependency

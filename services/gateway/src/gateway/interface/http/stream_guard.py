@@ -82,7 +82,7 @@ async def _until_changed(caller: Caller, reauthenticate: Reauthenticate) -> None
         try:
             if await reauthenticate(CHECK_INTERVAL) != caller:
                 return
-        except (Unauthorized, Forbidden):
+        except Unauthorized, Forbidden:
             return
         except Unavailable:  # streams survive a restart of the database
             continue

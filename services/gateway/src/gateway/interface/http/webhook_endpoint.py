@@ -90,7 +90,7 @@ class WebhookTarget(NamedTuple):
     body: Message
 
     @classmethod
-    def of(cls, tenant_id: str, source: str, endpoint_id: str | None) -> "WebhookTarget":
+    def of(cls, tenant_id: str, source: str, endpoint_id: str | None) -> WebhookTarget:
         body = orjson.dumps({"status": "queued", "tenant_id": str(UUID(tenant_id))})
         headers = [(b"content-type", b"application/json"), (b"content-length", b"%d" % len(body))]
         return cls(

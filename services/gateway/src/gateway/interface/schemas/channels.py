@@ -68,7 +68,7 @@ class ChannelCreate(CloudFields, AiModeFields):
     )
 
     @model_validator(mode="after")
-    def _require_fields_of_kind(self) -> "ChannelCreate":
+    def _require_fields_of_kind(self) -> ChannelCreate:
         is_cloud = self.kind == "whatsapp_cloud"
         wrong = [
             name for name in CloudFields.model_fields if (getattr(self, name) is None) is is_cloud

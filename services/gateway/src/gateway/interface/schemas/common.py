@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Callable, Container
-from typing import Annotated, Any, ClassVar, Generic, Literal, Self, TypeVar, cast
+from typing import Annotated, Any, ClassVar, Literal, Self, cast
 
 from fastapi import Depends, Header, Query, Response
 from pydantic import (
@@ -21,9 +21,6 @@ from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from shared.kernel import limits
 from shared.kernel.money import Money
-
-T = TypeVar("T")
-M = TypeVar("M", bound=BaseModel)
 
 _ETAG = re.compile(r'"(\d{1,9})"\Z', re.ASCII)
 _UNSTORABLE_CHARACTERS = re.compile("[\0\ud800-\udfff]")
@@ -75,7 +72,7 @@ class RequestBody(StrictInput):
         """Return the fields that the client sent, including those set to null."""
         return {name: getattr(self, name) for name in self.model_fields_set}
 
-    def build(self, target: type[T], /, *, but: Container[str] = (), **given: object) -> T:
+    def build[T](self, target: type[T], /, *, but: Container[str] = (), **given: object) -> T:
         """Build ``target`` from ``given`` and this body's other fields, except ``but``."""
         return target(**read_fields(self, type(self), but=but) | given)
 
@@ -93,7 +90,7 @@ def read_fields(
     return {name: getattr(source, name) for name in schema.model_fields if name not in but}
 
 
-def from_attributes(schema: type[M], source: object, /, **given: object) -> M:
+def from_attributes[M: BaseModel](schema: type[M], source: object, /, **given: object) -> M:
     """Build ``schema`` from ``given`` and, for every other field, the attribute of its name."""
     return schema(**read_fields(source, schema, but=given), **given)
 
@@ -125,7 +122,7 @@ class Cost(ResponseBody):
     currency: Literal["USD"] = "USD"
 
     @classmethod
-    def of(cls, nanos: int) -> "Cost":
+    def of(cls, nanos: int) -> Cost:
         """Build a cost from billionths of a US dollar."""
         return cls.model_validate(cls.fields_of(nanos))
 
@@ -135,14 +132,14 @@ class Cost(ResponseBody):
         return {"amount": f"{dollars}.{rest:09}".rstrip("0").rstrip("."), "currency": "USD"}
 
 
-class PageOf(BaseModel, Generic[T]):
+class PageOf[T](BaseModel):
     """One page of a list. `next_cursor` is null on the last page."""
 
     data: list[T]
     next_cursor: str | None = None
 
 
-def page_of(page: Page[Any], schema: Callable[[Any], T]) -> PageOf[T]:
+def page_of[T](page: Page[Any], schema: Callable[[Any], T]) -> PageOf[T]:
     """Convert a page of rows to a page of response bodies."""
     return PageOf(data=[schema(row) for row in page.data], next_cursor=page.next_cursor)
 

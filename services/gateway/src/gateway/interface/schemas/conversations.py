@@ -174,7 +174,7 @@ class StaffMessage(RequestBody):
     )
 
     @model_validator(mode="after")
-    def _require_content(self) -> "StaffMessage":
+    def _require_content(self) -> StaffMessage:
         if not self.text and self.file is None:
             raise ValueError("a message needs a text, a file, or both")
         return self

@@ -49,7 +49,7 @@ class DebtorsResponse(PageOf[DebtorResponse]):
     balance: MoneyAmount = Field(description="The sum of the debtors' `balance`.")
 
     @classmethod
-    def of(cls, page: Page[Debtor], sums: DebtSums, net: DebtSums) -> "DebtorsResponse":
+    def of(cls, page: Page[Debtor], sums: DebtSums, net: DebtSums) -> DebtorsResponse:
         return cls(
             data=[DebtorResponse.model_validate(debtor) for debtor in page.data],
             next_cursor=page.next_cursor,

@@ -48,7 +48,7 @@ class PlacesBody(RequestBody):
         )
 
     @classmethod
-    def of(cls, area: Area) -> "PlacesBody":
+    def of(cls, area: Area) -> PlacesBody:
         return cls(
             cities=list(area.cities),
             districts=list(area.districts),
@@ -73,7 +73,7 @@ class ZoneBody(RequestBody):
         return Zone(area=self.area.area(), **self.model_dump(exclude={"area"}))
 
     @classmethod
-    def of(cls, zone: Zone) -> "ZoneBody":
+    def of(cls, zone: Zone) -> ZoneBody:
         return from_attributes(cls, zone, area=PlacesBody.of(zone.area))
 
 
@@ -106,7 +106,7 @@ class DeliveryRulesBody(RequestBody):
         )
 
     @classmethod
-    def of(cls, rules: DeliveryRules) -> "DeliveryRulesBody":
+    def of(cls, rules: DeliveryRules) -> DeliveryRulesBody:
         return from_attributes(
             cls,
             rules,
@@ -181,7 +181,7 @@ class RatesResponse(ResponseBody):
     rates: list[RateResponse] = Field(description="The cheapest first.")
 
     @classmethod
-    def of(cls, offer: ShippingOffer) -> "RatesResponse":
+    def of(cls, offer: ShippingOffer) -> RatesResponse:
         rates = [
             RateResponse(
                 code=each.code,

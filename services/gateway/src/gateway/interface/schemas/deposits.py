@@ -77,7 +77,7 @@ class DepositSettingsBody(RequestBody):
     )
 
     @classmethod
-    def of(cls, settings: DepositSettings) -> "DepositSettingsBody":
+    def of(cls, settings: DepositSettings) -> DepositSettingsBody:
         return cls(
             rule=DepositRuleBody.model_validate(settings.rule) if settings.rule else None,
             min_total=settings.min_total,
@@ -179,7 +179,7 @@ class ReceivablesResponse(PageOf[ReceivableResponse]):
     couriers: list[CourierDebtResponse] = Field(description="Empty if the list is filtered.")
 
     @classmethod
-    def of(cls, found: Receivables) -> "ReceivablesResponse":
+    def of(cls, found: Receivables) -> ReceivablesResponse:
         return cls(
             data=[ReceivableResponse.model_validate(each) for each in found.page.data],
             next_cursor=found.page.next_cursor,

@@ -102,7 +102,7 @@ class FollowUpRuleResponse(ResponseBody):
     template: str
 
     @classmethod
-    def of(cls, kind: FollowUpKind, rule: FollowUpRule) -> "FollowUpRuleResponse":
+    def of(cls, kind: FollowUpKind, rule: FollowUpRule) -> FollowUpRuleResponse:
         return cls(
             kind=kind,
             enabled=rule.enabled,

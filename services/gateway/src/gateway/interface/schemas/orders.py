@@ -111,7 +111,7 @@ class ShippingBody(RequestBody):
         )
 
     @classmethod
-    def of(cls, rule: ShippingRule) -> "ShippingBody":
+    def of(cls, rule: ShippingRule) -> ShippingBody:
         return from_attributes(
             cls,
             rule,
@@ -131,7 +131,7 @@ class QuietHoursBody(RequestBody):
         return QuietHours(time.fromisoformat(self.begins), time.fromisoformat(self.ends))
 
     @classmethod
-    def of(cls, hours: QuietHours) -> "QuietHoursBody":
+    def of(cls, hours: QuietHours) -> QuietHoursBody:
         return cls(begins=f"{hours.begins:%H:%M}", ends=f"{hours.ends:%H:%M}")
 
 
@@ -192,7 +192,7 @@ class SellingBody(RequestBody):
         )
 
     @classmethod
-    def of(cls, rules: SellingRules) -> "SellingBody":
+    def of(cls, rules: SellingRules) -> SellingBody:
         return cls(
             order_prefix=rules.order_prefix,
             hold_minutes=rules.hold // timedelta(minutes=1),
@@ -595,7 +595,7 @@ class OrderRecapResponse(ResponseBody):
     )
 
     @classmethod
-    def of(cls, shown: OrderPreview) -> "OrderRecapResponse":
+    def of(cls, shown: OrderPreview) -> OrderRecapResponse:
         return cls(
             order=OrderResponse.model_validate(shown.order),
             recap=shown.recap.digest,

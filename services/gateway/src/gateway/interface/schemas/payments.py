@@ -163,7 +163,7 @@ class PaymentResponse(ResponseBody):
     )
 
     @classmethod
-    def of(cls, payment: Payment) -> "PaymentResponse":
+    def of(cls, payment: Payment) -> PaymentResponse:
         balance = payment.balance
 
         def money(amount: int) -> MoneyAmount:

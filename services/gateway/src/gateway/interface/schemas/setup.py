@@ -57,7 +57,7 @@ class HoursResponse(ResponseBody):
     text: str = Field(description="What the AI tells customers.")
 
     @classmethod
-    def of(cls, tenant: Tenant) -> "HoursResponse":
+    def of(cls, tenant: Tenant) -> HoursResponse:
         rules = ServiceBody.of(tenant.service)
         return cls(week=rules.week, holidays=rules.holidays, text=tenant.hours_text(utc_now()))
 
@@ -106,7 +106,7 @@ class AiBehaviourBody(RequestBody):
         )
 
     @classmethod
-    def of(cls, tenant: Tenant) -> "AiBehaviourBody":
+    def of(cls, tenant: Tenant) -> AiBehaviourBody:
         behaviour = AiBehaviour.of(tenant)
         pause = behaviour.returns_after
         return cls(

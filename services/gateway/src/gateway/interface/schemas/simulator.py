@@ -40,7 +40,7 @@ class ShopResponse(ResponseBody):
     timezone: str = Field(default="UTC", description="The shop's time zone, by its IANA name.")
 
     @classmethod
-    def of(cls, shop: SimulatedShop) -> "ShopResponse":
+    def of(cls, shop: SimulatedShop) -> ShopResponse:
         label = "offline demo model" if shop.offline else shop.model
         return cls(**{name: getattr(shop, name) for name in _SHOP_FIELDS}, label=label)
 
@@ -135,7 +135,7 @@ class MessageBody(RequestBody):
     )
 
     @model_validator(mode="after")
-    def _require_one_content(self) -> "MessageBody":
+    def _require_one_content(self) -> MessageBody:
         given = [
             part
             for part in (self.text, self.location, self.image, self.file, self.cart)
@@ -182,7 +182,7 @@ class SimulatorMessageResponse(ResponseBody):
     created_at: datetime
 
     @classmethod
-    def of(cls, message: PhoneMessage, media: Mapping[str, Any]) -> "SimulatorMessageResponse":
+    def of(cls, message: PhoneMessage, media: Mapping[str, Any]) -> SimulatorMessageResponse:
         status = "sent" if message.from_customer else "unseen"
         if message.seen:
             status = "seen"
@@ -216,7 +216,7 @@ class SimulatorCard(ResponseBody):
     asks: bool = Field(description="Staff must answer or add something before they record it.")
 
     @classmethod
-    def of(cls, review: ProposalReview, language: str) -> "SimulatorCard":
+    def of(cls, review: ProposalReview, language: str) -> SimulatorCard:
         content = review.proposal.content
         lines = content.lines if isinstance(content, ProposedOrder) else ()
         return cls(
@@ -234,7 +234,7 @@ class SimulatorOwnerResponse(ResponseBody):
     cards: list[SimulatorCard]
 
     @classmethod
-    def of(cls, view: OwnersView, language: str) -> "SimulatorOwnerResponse":
+    def of(cls, view: OwnersView, language: str) -> SimulatorOwnerResponse:
         return cls(
             answers=view.answers,
             is_reading=view.is_reading,

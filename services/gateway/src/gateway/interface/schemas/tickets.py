@@ -112,7 +112,7 @@ class TicketMove(RequestBody):
     )
 
     @model_validator(mode="after")
-    def _require_one_target(self) -> "TicketMove":
+    def _require_one_target(self) -> TicketMove:
         if (self.status is None) == (self.column is None):
             raise ValueError("give either status or column")
         if self.status is not None and self.after is not None:
@@ -257,7 +257,7 @@ class TicketTemplateResponse(ResponseBody):
     version: int
 
     @classmethod
-    def of(cls, template: TicketTemplate) -> "TicketTemplateResponse":
+    def of(cls, template: TicketTemplate) -> TicketTemplateResponse:
         own = ("id", "created_at", "version")
         content = read_fields(template.content, cls, but=own)
         return cls(**content, **{name: getattr(template, name) for name in own})

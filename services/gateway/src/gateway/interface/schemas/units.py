@@ -6,7 +6,7 @@ its name has the number itself.
 
 from collections.abc import Iterable, Mapping
 from decimal import Decimal
-from typing import Annotated, Any, Protocol, Self, TypeVar, cast
+from typing import Annotated, Any, Protocol, Self, cast
 from uuid import UUID
 
 from pydantic import (
@@ -26,8 +26,6 @@ from gateway.interface.schemas.money import MoneyInput
 from shared.kernel import limits
 from shared.kernel.exact import Exact, exact, nearest, nearest_count, with_decimals
 from shared.kernel.money import Price
-
-_R = TypeVar("_R", bound=Exact | None)
 
 
 def _rounded(value: object) -> object:
@@ -81,7 +79,7 @@ def exact_of(name: str, *, is_nested: bool = False) -> Any:
     )
 
 
-def exact_or(given: float | None, released: _R) -> Exact | _R:
+def exact_or[R: Exact | None](given: float | None, released: R) -> Exact | R:
     """Return an ``exact_`` field that takes the place of its released one, or else that one."""
     return released if given is None else exact(given)
 

@@ -49,7 +49,7 @@ class DeliveryDetails(DeliveryResponse):
     log: list[DeliveryAttempt] = Field(description="The most recent attempts, newest first.")
 
     @classmethod
-    def of(cls, row: DeliveryRow, attempts: Sequence[DeliveryAttemptRow]) -> "DeliveryDetails":
+    def of(cls, row: DeliveryRow, attempts: Sequence[DeliveryAttemptRow]) -> DeliveryDetails:
         log = [DeliveryAttempt.model_validate(attempt) for attempt in attempts]
         return from_attributes(cls, row, log=log)
 
@@ -65,7 +65,7 @@ class NewWebhookSecret(WebhookSecretResponse):
     secret: str = Field(description="Shown only once.", examples=["whsec_…"])
 
     @classmethod
-    def of(cls, secret: str, status: WebhookSecretStatus) -> "NewWebhookSecret":
+    def of(cls, secret: str, status: WebhookSecretStatus) -> NewWebhookSecret:
         return cls(secret=secret, **read_fields(status, WebhookSecretResponse))
 
 
@@ -114,7 +114,7 @@ class NewEndpointResponse(EndpointResponse):
     secret: str = Field(description="Shown only once.", examples=["whsec_…"])
 
     @classmethod
-    def of(cls, secret: str, endpoint: EndpointRow) -> "NewEndpointResponse":
+    def of(cls, secret: str, endpoint: EndpointRow) -> NewEndpointResponse:
         return cls(secret=secret, **read_fields(endpoint, EndpointResponse))
 
 

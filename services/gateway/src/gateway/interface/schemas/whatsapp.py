@@ -95,7 +95,7 @@ class SendBody(RequestBody):
         return Choices(options, self.list_label) if options else None
 
     @model_validator(mode="after")
-    def _one_recipient(self) -> "SendBody":
+    def _one_recipient(self) -> SendBody:
         if (self.to is None) == (self.conversation_id is None):
             raise ValueError("give either to or conversation_id")
         return self

@@ -15,7 +15,7 @@ class Picker:
     """By their values on the axes."""
 
     @classmethod
-    def of(cls, product: ProductRow) -> "Picker":
+    def of(cls, product: ProductRow) -> Picker:
         """Use the product's axes if they tell all of its variants apart, or else their names."""
         count = len(product.variants)
         grid = {

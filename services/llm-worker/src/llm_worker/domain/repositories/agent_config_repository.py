@@ -1,5 +1,6 @@
 """The repository interface for agent configurations."""
 
+import builtins
 from collections.abc import Sequence
 from typing import Protocol
 
@@ -23,7 +24,7 @@ class AgentConfigRepository(Protocol):
         """Return the published version. Raises `AgentConfigNotFound`."""
         ...
 
-    async def list(self) -> list[AgentConfig]:
+    async def list(self) -> builtins.list[AgentConfig]:
         """Return the published version of every agent, sorted by name and type."""
         ...
 

@@ -1,5 +1,6 @@
 """The repository interface for model configurations."""
 
+import builtins
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
@@ -35,7 +36,7 @@ class LLMConfigRepository(Protocol):
         """Return the latest active version. Raises `LLMConfigNotFound`."""
         ...
 
-    async def list(self, *, inactive: bool = False) -> list[LLMConfig]:
+    async def list(self, *, inactive: bool = False) -> builtins.list[LLMConfig]:
         """Return the latest active version of every model available to the tenant, by name.
 
         ``inactive`` adds the latest version of each model that has no active one. Invalid rows

@@ -1,5 +1,6 @@
 """The repository interface for prompt templates."""
 
+import builtins
 from collections.abc import Sequence
 from typing import Protocol
 
@@ -27,7 +28,7 @@ class PromptTemplateRepository(Protocol):
         """Return one of `versions`. Raises `VersionNotFound`."""
         ...
 
-    async def list(self) -> list[PromptTemplate]:
+    async def list(self) -> builtins.list[PromptTemplate]:
         """Return the published version of every template, sorted by name."""
         ...
 

@@ -29,7 +29,7 @@ class JsonSchema:
     _is_recursive: bool
 
     @staticmethod
-    def of(schema: Mapping[str, Any]) -> "JsonSchema":
+    def of(schema: Mapping[str, Any]) -> JsonSchema:
         """Compile a schema. Raises `ValueError` with a message for the user."""
         try:
             return _compile(orjson.dumps(schema))
@@ -114,7 +114,7 @@ class _Size:
             for step in steps:
                 name = step.replace("~1", "/").replace("~0", "~")
                 node = node[int(name) if isinstance(node, list) else name]
-        except (LookupError, TypeError, ValueError):
+        except LookupError, TypeError, ValueError:
             node = None
         if node is None:
             raise ValueError(f"$ref {reference[:100]} does not point to a part of this schema")

@@ -9,7 +9,7 @@ def json_value_at(key: str, text: str) -> object:
     for start in (at for at, character in enumerate(text) if character == "{"):
         try:
             data, _ = JSONDecoder().raw_decode(text, start)
-        except (JSONDecodeError, RecursionError):
+        except JSONDecodeError, RecursionError:
             continue
         if key in data:
             found.append(data[key])

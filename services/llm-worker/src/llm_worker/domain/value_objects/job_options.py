@@ -37,7 +37,7 @@ class JobOptions:
     """Options that go to the provider's adapter unchanged, such as ``top_p``."""
 
     @classmethod
-    def from_json(cls, text: str | None) -> "JobOptions":
+    def from_json(cls, text: str | None) -> JobOptions:
         return NO_OPTIONS if text is None else cls(**orjson.loads(text))
 
     def to_json(self) -> str | None:

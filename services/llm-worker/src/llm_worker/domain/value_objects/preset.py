@@ -20,11 +20,11 @@ class Preset(StrEnum):
     LLAMA_CPP = "llama_cpp"
 
     @property
-    def service(self) -> "Service":
+    def service(self) -> Service:
         return _SERVICES[self]
 
     @classmethod
-    def find_by_address(cls, address: str) -> "Preset | None":
+    def find_by_address(cls, address: str) -> Preset | None:
         """Recognise a hosted service by its host name."""
         host = f".{urlsplit(address).hostname}"
         return next((preset for preset in cls if host.endswith(preset.service.domains)), None)

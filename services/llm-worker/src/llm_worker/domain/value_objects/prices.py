@@ -32,7 +32,7 @@ class Prices:
     def is_known(self) -> bool:
         return self.input is not None and self.output is not None
 
-    def over(self, listed: "Prices") -> "Prices":
+    def over(self, listed: Prices) -> Prices:
         """Fill the gaps in these prices from a price list.
 
         An own input price is that of the whole prompt: the list's cache prices do not apply to it.

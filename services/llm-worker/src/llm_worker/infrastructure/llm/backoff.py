@@ -7,11 +7,8 @@ from collections import deque
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from datetime import timedelta
-from typing import TypeVar
 
 from llm_worker.infrastructure.llm.errors import ModelNotCalled, ModelUnavailable
-
-T = TypeVar("T")
 
 Sleep = Callable[[float], Awaitable[None]]
 Monotonic = Callable[[], float]
@@ -106,7 +103,7 @@ class RetryBudgets:
         return budget
 
 
-async def retry_with_backoff(
+async def retry_with_backoff[T](
     coro_factory: Callable[[], Awaitable[T]],
     max_retries: int = 3,
     backoff_config: BackoffConfig | None = None,

@@ -9,7 +9,6 @@ from collections.abc import Awaitable, Callable, Coroutine
 from dataclasses import dataclass
 from datetime import timedelta
 from enum import Enum
-from typing import TypeVar
 
 import structlog
 
@@ -22,8 +21,6 @@ from llm_worker.infrastructure.llm.errors import (
 )
 from llm_worker.infrastructure.llm.telemetry import CIRCUIT_STATE
 from shared.kernel.errors import DomainError, Unavailable
-
-T = TypeVar("T")
 
 Monotonic = Callable[[], float]
 
@@ -142,7 +139,7 @@ class CircuitBreaker:
         """Close the circuit and clear its failures. Calls in flight no longer affect it."""
         self._transition(CircuitState.CLOSED)
 
-    async def call(self, coro_factory: Callable[[], Awaitable[T]] | Awaitable[T]) -> T:
+    async def call[T](self, coro_factory: Callable[[], Awaitable[T]] | Awaitable[T]) -> T:
         """Await ``coro_factory()``, or the awaitable itself, if the circuit allows a call.
 
         Raises:

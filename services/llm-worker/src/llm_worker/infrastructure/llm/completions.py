@@ -10,7 +10,7 @@ import json
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, TypeVar, cast
+from typing import TYPE_CHECKING, Any, cast
 
 from langchain_core.messages import AIMessage, AIMessageChunk, message_chunk_to_message
 from langchain_core.messages.ai import UsageMetadata
@@ -22,7 +22,6 @@ from llm_worker.infrastructure.llm.reasoning import split_reasoning
 if TYPE_CHECKING:
     from langchain_core.messages import AIMessage
 
-T = TypeVar("T")
 
 MAX_COMPLETION_CHARACTERS = 100_000
 _MAX_JSON_VALUES = 64
@@ -188,7 +187,7 @@ def read_arguments(value: Any) -> list[dict[str, Any]]:
     raise ValueError("arguments are not a JSON object")
 
 
-def without_copies(items: Iterable[T]) -> list[T]:
+def without_copies[T](items: Iterable[T]) -> list[T]:
     """Return the first of each group of equal items, in order. They need not be hashable."""
     distinct: list[T] = []
     for item in items:
@@ -359,7 +358,7 @@ def _embedded_json(text: str) -> Iterator[tuple[int, int, Any]]:
         for source in (text, straight):
             try:
                 value, end = decoder.raw_decode(source, match.start())
-            except (ValueError, RecursionError):
+            except ValueError, RecursionError:
                 continue
             yield match.start(), end, value
             position = end
@@ -380,7 +379,7 @@ def _json_values(text: str) -> Iterator[Any]:
                 values.append(value)
                 while position < len(source) and source[position] in " \t\r\n,;":
                     position += 1
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             continue
         yield from values
         return
@@ -414,7 +413,7 @@ class StreamedCompletion:
         if self._has_tools and (calls := chunk.message.tool_call_chunks):
             self._calls.append(AIMessageChunk(content="", tool_call_chunks=calls))
 
-    def message(self) -> AIMessage:
+    def message(self) -> "AIMessage":
         """Return the assembled message. Raises `ModelUnavailable` if no chunk arrived."""
         if not self._has_begun:
             raise ModelUnavailable("The model's provider sent no answer")

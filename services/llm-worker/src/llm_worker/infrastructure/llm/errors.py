@@ -30,6 +30,8 @@ _MAX_DEPTH = 8
 _ECHO_FIELDS = frozenset({"failed_generation", "flagged_input", "input", "body"})
 """Fields that repeat the prompt or the model's output, whose words must not decide anything."""
 _MESSAGE_FIELDS = ("message", "msg", "error", "detail")
+SENT_HEADERS = "ai_platform.sent_headers"
+"""The request extension with its headers. The SDKs remove the key from an error's request."""
 _KEY_HEADERS = ("authorization", "x-api-key", "api-key", "x-goog-api-key")
 _QUOTE_WORDS = 4
 """This many words in a row that are also in the request are a quotation from it."""
@@ -58,7 +60,7 @@ class ErrorResponse:
     retry_after: timedelta | None = None
 
     @classmethod
-    def of_exception(cls, exc: BaseException, *, now: datetime) -> "ErrorResponse":
+    def of_exception(cls, exc: BaseException, *, now: datetime) -> ErrorResponse:
         """Read the error of an SDK by the attributes that all of them share."""
         response = getattr(exc, "response", None)
         body = getattr(exc, "body", None)
@@ -74,7 +76,7 @@ class ErrorResponse:
         )
 
     @classmethod
-    def of_body(cls, error: Any, *, now: datetime) -> "ErrorResponse":
+    def of_body(cls, error: Any, *, now: datetime) -> ErrorResponse:
         """Read the ``error`` of a response that came with a 200; any JSON value."""
         code = error.get("code") or error.get("status") if isinstance(error, Mapping) else None
         text = _text_of(error)
@@ -94,13 +96,14 @@ def redacted(message: str) -> str:
 
 def _safe(message: str, request: Any) -> str:
     """Remove the request's key, and cut the message where it starts to quote the request."""
+    headers = getattr(request, "extensions", {}).get(SENT_HEADERS, request.headers)
     for name in _KEY_HEADERS:
-        if key := request.headers.get(name, "").removeprefix("Bearer "):
+        if key := headers.get(name, "").removeprefix("Bearer "):
             message = re.sub(rf"(?<!\w){re.escape(key)}(?!\w)", "[redacted]", message)
     message = redacted(message)
     try:
         sent = json.dumps(json.loads(request.content), ensure_ascii=False)
-    except (ValueError, RuntimeError):  # a body that was streamed cannot be compared
+    except ValueError, RuntimeError:  # a body that was streamed cannot be compared
         return ""
     words = message.split()
     for start in range(len(words) - _QUOTE_WORDS + 1):

@@ -199,7 +199,7 @@ class LLMFactory:
             self._offline_model = OfflineChatModel()
         return self._offline_model
 
-    def _account(self, config: LLMConfig, key: str) -> "_Account":
+    def _account(self, config: LLMConfig, key: str) -> _Account:
         """Return the pooled account for this configuration and key."""
 
         def build(**address: Any) -> _Account:

@@ -9,6 +9,7 @@ from itertools import takewhile
 from typing import Any
 
 from langchain_core.messages import BaseMessage, SystemMessage
+from pydantic import BaseModel
 
 from llm_worker.application.dto.processing_dto import RunRecord
 from llm_worker.application.services.processing_service import Agent, TextStream
@@ -26,7 +27,6 @@ from llm_worker.infrastructure.llm.response_validator import (
     checked_response,
 )
 from llm_worker.infrastructure.llm.structured import (
-    F,
     OutputSchema,
     best_method,
     describe_error,
@@ -122,7 +122,7 @@ class PipelineRun:
                 break
         return text
 
-    async def filled(
+    async def filled[F: BaseModel](
         self, speaker: str, agent: Agent, form: OutputSchema[F], system: str, text: str | list[Any]
     ) -> F | None:
         """Request structured output. Return ``None`` if it is still invalid after one repair."""

@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Sequence
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from langchain_core.messages import AIMessage, BaseMessage, HumanMessage, SystemMessage
 from langchain_core.utils.function_calling import convert_to_openai_tool
@@ -14,12 +14,10 @@ from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.infrastructure.llm.completions import Completion, embedded_objects
 from llm_worker.infrastructure.llm.response_validator import InvalidResponse
 
-F = TypeVar("F", bound=BaseModel)
-
 _WITH_SCHEMAS = (ProviderType.OPENAI, ProviderType.ANTHROPIC, ProviderType.OPENAI_COMPATIBLE)
 
 
-class OutputSchema(Generic[F]):
+class OutputSchema[F: BaseModel]:
     """The schema of a structured completion. ``tools`` holds it as a tool definition."""
 
     def __init__(self, model: type[F]) -> None:

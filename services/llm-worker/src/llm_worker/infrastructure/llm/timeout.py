@@ -3,11 +3,8 @@
 import asyncio
 from collections.abc import Awaitable
 from datetime import timedelta
-from typing import TypeVar
 
 from llm_worker.infrastructure.llm.errors import ModelUnavailable
-
-T = TypeVar("T")
 
 
 class LLMTimeoutError(ModelUnavailable):
@@ -28,7 +25,7 @@ class DeadlineExceeded(LLMTimeoutError):
     blames_provider = False
 
 
-async def with_timeout(
+async def with_timeout[T](
     coro: Awaitable[T], timeout_seconds: float | timedelta, operation: str = "LLM call"
 ) -> T:
     """Await ``coro`` with a timeout on the whole call.

@@ -1,5 +1,6 @@
 """Agent configurations in PostgreSQL."""
 
+import builtins
 from collections.abc import Sequence
 
 from sqlalchemy.ext.asyncio import AsyncConnection
@@ -28,7 +29,7 @@ class SqlAgentConfigRepository:
             raise _not_found(name, kind)
         return _entity(found[0])
 
-    async def list(self) -> list[AgentConfig]:
+    async def list(self) -> builtins.list[AgentConfig]:
         return (await self.inspect()).valid
 
     async def inspect(self) -> Loaded[AgentConfig]:

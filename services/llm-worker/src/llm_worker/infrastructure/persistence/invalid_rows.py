@@ -5,15 +5,12 @@ break a list that every shop reads, so lists leave it out and ``ai-platform doct
 """
 
 from collections.abc import Callable, Iterable
-from typing import Generic, NamedTuple, TypeVar
+from typing import NamedTuple
 
 import structlog
 
 from llm_worker.domain.entities.llm_config import KeyNotAllowed
 from shared.kernel.errors import Invalid
-
-_Row = TypeVar("_Row")
-_Entity = TypeVar("_Entity")
 
 log = structlog.get_logger()
 
@@ -24,16 +21,16 @@ class InvalidRow(NamedTuple):
     reason: str
 
 
-class Loaded(NamedTuple, Generic[_Entity]):
-    valid: list[_Entity]
+class Loaded[Entity](NamedTuple):
+    valid: list[Entity]
     invalid: list[InvalidRow]
 
 
-def load_rows(
-    table: str, named: Iterable[tuple[str, _Row]], entity: Callable[[_Row], _Entity]
-) -> Loaded[_Entity]:
+def load_rows[Entity, Row](
+    table: str, named: Iterable[tuple[str, Row]], entity: Callable[[Row], Entity]
+) -> Loaded[Entity]:
     """Build an entity of each named row, and set the invalid rows aside."""
-    loaded: Loaded[_Entity] = Loaded([], [])
+    loaded: Loaded[Entity] = Loaded([], [])
     for name, row in named:
         try:
             loaded.valid.append(entity(row))

@@ -303,7 +303,7 @@ class SqlJobStore:
             return await self._start_with_checks(tx, claim, job_id)
 
     async def _start_without_limits(
-        self, tenant_id: TenantId, requests: Sequence["_StartRequest"]
+        self, tenant_id: TenantId, requests: Sequence[_StartRequest]
     ) -> Sequence[RunningJob | None]:
         """Start a batch of claimed jobs. ``None`` marks a job that needs the slow path."""
         held = {
@@ -357,12 +357,12 @@ class SqlJobStore:
         return await self._completions.submit(job.tenant_id, completion)
 
     async def _complete(
-        self, tenant_id: TenantId, completions: Sequence["_Completion"]
+        self, tenant_id: TenantId, completions: Sequence[_Completion]
     ) -> Sequence[Mapping[str, Any] | Exception]:
         """Complete jobs in one batch, since they would all contend for the tenant's usage row."""
         try:
             return await self._complete_batch(tenant_id, completions)
-        except (Contended, DatabaseUnavailable):
+        except Contended, DatabaseUnavailable:
             raise  # not caused by any single job
         except Exception:
             if len(completions) == 1:
@@ -370,7 +370,7 @@ class SqlJobStore:
         return [await self._complete_one(tenant_id, each) for each in completions]
 
     async def _complete_batch(
-        self, tenant_id: TenantId, completions: Sequence["_Completion"]
+        self, tenant_id: TenantId, completions: Sequence[_Completion]
     ) -> Sequence[Mapping[str, Any] | Exception]:
         callbacks = [callback_task(job.id) for job, _ in completions if job.has_callback]
         values = {"endings": [each.values for each in completions], "tasks": task_rows(callbacks)}
@@ -384,7 +384,7 @@ class SqlJobStore:
         return [ended.get((job.id, job.run)) or ClaimLost() for job, _ in completions]
 
     async def _complete_one(
-        self, tenant_id: TenantId, completion: "_Completion"
+        self, tenant_id: TenantId, completion: _Completion
     ) -> Mapping[str, Any] | Exception:
         try:
             [outcome] = await self._complete_batch(tenant_id, [completion])

@@ -1,11 +1,12 @@
 """Model configurations in PostgreSQL."""
 
+import builtins
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from datetime import timedelta
 from enum import StrEnum
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 import structlog
 from sqlalchemy import BindParameter, Row, bindparam, func, select, update
@@ -32,9 +33,6 @@ from shared.kernel.ids import TenantId, new_id
 from shared.persistence.mapping import from_row, to_row
 from shared.persistence.tables import tenants
 from shared.security.crypto import KeyRing, TenantCipher
-
-_Choice = TypeVar("_Choice", bound=StrEnum)
-_Entity = TypeVar("_Entity")
 
 _TABLE = "llm_configs"
 _COLUMN = "api_key_ciphertext"
@@ -90,7 +88,7 @@ class SqlLLMConfigRepository:
             raise _not_found(name)
         return self._entity(found[0])
 
-    async def list(self, *, inactive: bool = False) -> list[LLMConfig]:
+    async def list(self, *, inactive: bool = False) -> builtins.list[LLMConfig]:
         return _load(await self._rows(_EVERY if inactive else _NEWEST), self._entity).valid
 
     async def versions(self, name: str) -> Sequence[LLMConfigVersion]:
@@ -214,7 +212,7 @@ async def inspect_own_configs(
     )
 
 
-def _load(rows: Sequence[Row[Any]], entity: Callable[[Row[Any]], _Entity]) -> Loaded[_Entity]:
+def _load[Entity](rows: Sequence[Row[Any]], entity: Callable[[Row[Any]], Entity]) -> Loaded[Entity]:
     return load_rows(_TABLE, ((row.name, row) for row in rows), entity)
 
 
@@ -256,7 +254,7 @@ def _with_key(row: Row[Any], key: ApiKey | None) -> LLMConfig:
     return replace(config, judges_doubts=results.get(config.model_digest))
 
 
-def _parse_enum(kind: type[_Choice], name: str, noun: str) -> _Choice:
+def _parse_enum[Choice: StrEnum](kind: type[Choice], name: str, noun: str) -> Choice:
     """Parse an enum value. Raises `InvalidLLMConfig` if this release does not know it."""
     try:
         return kind(name)

@@ -1,5 +1,6 @@
 """Prompt templates in PostgreSQL."""
 
+import builtins
 from collections.abc import Sequence
 from uuid import UUID
 
@@ -37,7 +38,7 @@ class SqlPromptTemplateRepository:
                 return template
         raise VersionNotFound(version=version)
 
-    async def list(self) -> list[PromptTemplate]:
+    async def list(self) -> builtins.list[PromptTemplate]:
         return (await self.inspect()).valid
 
     async def published_ids(self) -> Sequence[UUID]:

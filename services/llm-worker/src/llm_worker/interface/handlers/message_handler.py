@@ -87,7 +87,7 @@ class RunningJobs:
                 stop.reschedule(0)
 
     @asynccontextmanager
-    async def watched(self) -> AsyncIterator["RunningJobs"]:
+    async def watched(self) -> AsyncIterator[RunningJobs]:
         watching = asyncio.create_task(self.watch(), name="cancelled jobs")
         try:
             yield self
@@ -117,7 +117,7 @@ class MessageHandler:
         record = RunRecord()
         try:
             status, ended = await self._run(claim, job, record)
-        except (ClaimLost, DatabaseUnavailable, Contended):
+        except ClaimLost, DatabaseUnavailable, Contended:
             raise  # another worker has the job, or nothing can be saved
         except BaseException:  # shutdown or a bug
             with suppress(DatabaseUnavailable, Contended):

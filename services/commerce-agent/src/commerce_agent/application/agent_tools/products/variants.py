@@ -35,7 +35,7 @@ class Interest:
     chosen: Collection[VariantId] = ()
 
     @classmethod
-    def of(cls, *texts: str, chosen: Collection[VariantId] = ()) -> "Interest":
+    def of(cls, *texts: str, chosen: Collection[VariantId] = ()) -> Interest:
         return cls([_words(each) for each in texts], chosen)
 
     def in_name(self, name: str) -> list[int]:

@@ -33,7 +33,7 @@ class MessagePart:
 
     body: str = ""
     media: Mapping[str, Any] | None = None
-    fallback: "MessagePart | None" = None
+    fallback: MessagePart | None = None
     """Sent in place of the whole reply if the 24-hour window has closed by then."""
     choices: Choices | None = None
     """Buttons or a list below the text. A channel without buttons gets numbered lines."""

@@ -78,7 +78,7 @@ class ImportRun:
         """The rows that are imported in place of the file, once all of it has been read."""
         return self.reading.found if self.reading and not self.needs_reading else None
 
-    def finished(self, report: ImportReport) -> "ImportRun":
+    def finished(self, report: ImportReport) -> ImportRun:
         """End a pass. The rows of a text become editable, as the model's are."""
         reading = self.reading
         if report.read_list:
@@ -86,7 +86,7 @@ class ImportRun:
         state = ImportState.DONE if report.applied else ImportState.PREVIEWED
         return replace(self, state=state, report=replace(report, read_list=None), reading=reading)
 
-    def failed(self, error: DomainError) -> "ImportRun":
+    def failed(self, error: DomainError) -> ImportRun:
         parts = Detail.of(error.detail).parts()
         failure = ImportFailure(error.code, data=dict(error.data), **parts)
         return replace(self, state=ImportState.FAILED, failure=failure)

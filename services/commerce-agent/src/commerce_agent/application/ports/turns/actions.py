@@ -42,11 +42,11 @@ class CallOutcome(StrEnum):
     """A service that the tool needs did not respond."""
 
     @classmethod
-    def of_error(cls, code: str) -> "CallOutcome":
+    def of_error(cls, code: str) -> CallOutcome:
         return cls.FAILED if code in _OUTAGES else cls.REFUSED
 
     @classmethod
-    def done_if(cls, has_result: object) -> "CallOutcome":
+    def done_if(cls, has_result: object) -> CallOutcome:
         return cls.DONE if has_result else cls.NOTHING
 
 

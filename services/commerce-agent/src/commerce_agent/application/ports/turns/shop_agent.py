@@ -9,7 +9,7 @@ meanwhile is one more `CustomerMessageStep` of the same turn.
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
-from typing import Any, Generic, Literal, Protocol, TypeAlias, TypeVar
+from typing import Any, Literal, Protocol, TypeAlias
 
 from commerce_agent.application.ports.turns.actions import CallOutcome, action_of
 from commerce_agent.application.ports.turns.background import Background, PromptPassage
@@ -40,8 +40,6 @@ from commerce_agent.domain.value_objects.tenants.service_rules import BusinessHo
 from shared.kernel.cart import Cart
 from shared.kernel.errors import Unavailable
 from shared.kernel.ids import ChannelId, ConversationId, TenantId
-
-T = TypeVar("T")
 
 MAX_REPLY_IMAGES = 4
 
@@ -350,7 +348,7 @@ class EffectKey:
 
 
 @dataclass(frozen=True, slots=True)
-class Effect(Generic[T]):
+class Effect[T]:
     """An `EffectKey` with a function, ``tell``, that builds the journal step from the outcome.
 
     The step is committed with the change. Opening a unit of work for an effect that was already
@@ -361,7 +359,7 @@ class Effect(Generic[T]):
     tell: Callable[[T], ToolResultStep]
 
 
-def journal_step_for(effect: Effect[T] | None, outcome: T) -> ToolResultStep | None:
+def journal_step_for[T](effect: Effect[T] | None, outcome: T) -> ToolResultStep | None:
     """Build the journal step to commit with an effect, or ``None`` if there is no effect."""
     return None if effect is None else effect.tell(outcome)
 

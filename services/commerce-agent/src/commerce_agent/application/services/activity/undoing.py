@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
 from itertools import dropwhile
-from typing import Any, TypeVar
+from typing import Any
 from uuid import UUID
 
 from commerce_agent.application.unit_of_work import UnitOfWork
@@ -15,8 +15,6 @@ from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from shared.kernel.errors import Detail
-
-_S = TypeVar("_S", bound=Step)
 
 
 class Remainder(StrEnum):
@@ -34,7 +32,7 @@ class Remainder(StrEnum):
 class Reversal:
     """A row of the undo table."""
 
-    undo: Callable[[UnitOfWork, Any, "Undoing"], Awaitable[None]]
+    undo: Callable[[UnitOfWork, Any, Undoing], Awaitable[None]]
     waits_for: tuple[type[Step], ...] = ()
     """The kinds of a later step on the same record that have to be undone first."""
 
@@ -82,9 +80,9 @@ class Undoing:
             about = [stored for stored in steps if stored.step.subject_ids[0] == subject_id]
             await self.uow.activity.mark_undone(about)
 
-    async def first_of_run(
-        self, step: _S, kind: type[_S], is_next: Callable[[_S, _S], bool] = lambda *_: True
-    ) -> _S:
+    async def first_of_run[S: Step](
+        self, step: S, kind: type[S], is_next: Callable[[S, S], bool] = lambda *_: True
+    ) -> S:
         """Return the step whose old value comes back, of those that overwrite one field.
 
         A price of 100 became 10 and then 20. Undoing the first step left 20, so undoing the second

@@ -46,7 +46,7 @@ class BroadcastCost:
     total: Money | None
 
     @classmethod
-    def of(cls, message: BroadcastMessage, recipients: int) -> "BroadcastCost":
+    def of(cls, message: BroadcastMessage, recipients: int) -> BroadcastCost:
         category = message.template.category.value if message.template else "service"
         rates = message.shop.rates
         rate = rates.rate(category)

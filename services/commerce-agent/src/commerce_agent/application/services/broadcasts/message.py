@@ -25,7 +25,7 @@ class BroadcastMessage:
     photo: str | None
 
     @classmethod
-    async def load(cls, uow: UnitOfWork, draft: BroadcastDraft) -> "BroadcastMessage":
+    async def load(cls, uow: UnitOfWork, draft: BroadcastDraft) -> BroadcastMessage:
         """Load what a draft refers to.
 
         Raises:

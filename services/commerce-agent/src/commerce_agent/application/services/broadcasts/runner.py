@@ -172,7 +172,7 @@ def _template_problem(message: BroadcastMessage) -> PauseReason | None:
     """Check the template at every step, because Meta can pause or change it at any time."""
     try:
         message.part_for(None)
-    except (TemplateNotSendable, TemplateVariablesMissing, FilledTemplateTooLong):
+    except TemplateNotSendable, TemplateVariablesMissing, FilledTemplateTooLong:
         return PauseReason.TEMPLATE
     return None
 

@@ -25,7 +25,7 @@ class ChannelSecrets:
     cipher: TenantCipher
 
     @classmethod
-    def of(cls, tenant: Tenant, keys: KeyRing) -> "ChannelSecrets":
+    def of(cls, tenant: Tenant, keys: KeyRing) -> ChannelSecrets:
         """Create the cipher for a tenant. Raises `DecryptionFailed` if the master key is wrong."""
         return cls(keys.tenant(tenant.id, tenant.wrapped_key))
 

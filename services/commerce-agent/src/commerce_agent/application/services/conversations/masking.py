@@ -4,17 +4,16 @@ import json
 import re
 from contextlib import suppress
 from dataclasses import replace
-from typing import Final, TypeVar
+from typing import Final
 
 from commerce_agent.domain.services.inbound.one_time_codes import mask_codes, mask_codes_in_json
 from shared.channels.events import EditedEvent, MessageEvent
 
-TextEvent = TypeVar("TextEvent", MessageEvent, EditedEvent)
 _JSON_STRING: Final = re.compile(rb'"((?:[^"\\]++|\\.)*+)"?', re.DOTALL)
 _DIGIT: Final = re.compile(rb"\d")
 
 
-def mask_event(event: TextEvent) -> TextEvent:
+def mask_event[TextEvent: (MessageEvent, EditedEvent)](event: TextEvent) -> TextEvent:
     """Mask the codes in an event's text, caption and quote."""
     if isinstance(event, MessageEvent):
         text, content = mask_codes_in_json([event.text, event.content])

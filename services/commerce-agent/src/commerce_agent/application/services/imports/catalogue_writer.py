@@ -135,7 +135,7 @@ class CatalogueWriter:
     _unsaved: dict[str, Product] = field(default_factory=dict, init=False)
     """By SKU, the products of a preview's last batch, whose packs may be in the next."""
 
-    def restart(self) -> "CatalogueWriter":
+    def restart(self) -> CatalogueWriter:
         """Return a writer for a new pass. An import of all or nothing passes twice."""
         self.update = ShopUpdate()
         return replace(self, _seen={}, _speakers={})

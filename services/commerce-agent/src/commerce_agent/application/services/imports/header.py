@@ -76,7 +76,7 @@ class Header:
         # one known word alone may be a label in a letterhead, such as "Telepon"
         return self.is_complete and len(self.fields) > 1
 
-    def with_first_rows(self, records: Sequence[Record]) -> "Header":
+    def with_first_rows(self, records: Sequence[Record]) -> Header:
         below = (record for record in records if record.number > self.last_row)
         return replace(self, first_rows=list(islice(below, _ROWS_SHOWN)))
 

@@ -203,7 +203,7 @@ class ProductNumbers:
         try:
             amount = read_number(self._as_typed(cell), self._currency, self._price_sign(cell))
             rounded = self._rounded(amount)
-        except (BadCell, ArithmeticError):
+        except BadCell, ArithmeticError:
             # other figures, such as a range or another currency, need a person
             is_no_price = re.fullmatch(r"-[\d.,]+|#.*|\D*", str(cell))
             has_prices = self._small_count or self._large_count

@@ -26,7 +26,7 @@ class RowError:
     """With ``message_id``, the parts of the error's `Detail`."""
 
     @classmethod
-    def of(cls, row: int, error: DomainError, column: str = "") -> "RowError":
+    def of(cls, row: int, error: DomainError, column: str = "") -> RowError:
         named = column or str(error.data.get("field", ""))
         return cls(row=row, column=named, code=error.code, **Detail.of(error.detail).parts())
 

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
-from typing import Final, TypeVar
+from typing import Final
 
 from commerce_agent.application.ports.imports.sheets import SheetRow
 from commerce_agent.application.services.imports.columns import Column, choose_columns, is_header_of
@@ -22,8 +22,6 @@ from commerce_agent.domain.services.imports.unit_cells import split_unit
 from commerce_agent.domain.value_objects.text import tidy_line
 from shared.kernel import limits
 from shared.kernel.errors import Detail, DomainError, Invalid
-
-T = TypeVar("T")
 
 _MAX_HINT_ROWS: Final = 6
 _HINT: Final = re.compile(
@@ -91,7 +89,7 @@ class Row:
         """Return the cell in lower case, for comparing with keywords."""
         return str(self.cell(name) or "").lower() if self.cell(name) != 0 else "0"
 
-    def read(self, name: str, reader: Callable[[Cell], T]) -> T | None:
+    def read[T](self, name: str, reader: Callable[[Cell], T]) -> T | None:
         if name not in self.cells:
             return None
         column, cell = self.cells[name][0]
@@ -113,7 +111,7 @@ class Row:
         """Return the cell as one line of text."""
         return tidy_line(self.text(name), longest=limits.RAW_TEXT) if name in self.cells else ""
 
-    def each(self, name: str) -> Iterator[tuple[Column, "Row"]]:
+    def each(self, name: str) -> Iterator[tuple[Column, Row]]:
         """Split a field of several columns into rows of one cell, in the file's order."""
         for pair in sorted(self.cells.get(name, ()), key=lambda pair: pair[0].index):
             yield pair[0], Row(self.number, {name: [pair]}, self.marks_errors, self.faults)

@@ -77,7 +77,7 @@ class _Incoming(NamedTuple):
     def sent_at(self) -> datetime:
         return effective_sent_at(self.event, self.arrival)
 
-    def edited_to(self, text: str) -> "_Incoming":
+    def edited_to(self, text: str) -> _Incoming:
         """Return the message as it reads after an edit that arrived before it."""
         content = {**self.event.content, ORIGINAL_BODY: self.event.text}
         return self._replace(event=replace(self.event, text=text, content=content))

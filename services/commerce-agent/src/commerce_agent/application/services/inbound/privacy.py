@@ -5,7 +5,6 @@ from typing import Final
 
 from commerce_agent.application.ports.inbound import InboxState, ReceivedEvent
 from commerce_agent.application.services.conversations.masking import (
-    TextEvent,
     mask_event,
     mask_webhook,
 )
@@ -42,7 +41,7 @@ async def is_under_mode(uow: UnitOfWork, channel: Channel, addresses: Sequence[s
     return any(has_mode(channel, owner) for owner in await uow.customers.owners_of(addresses))
 
 
-async def mask_under_mode(
+async def mask_under_mode[TextEvent: (MessageEvent, EditedEvent)](
     uow: UnitOfWork, channel: Channel, event: TextEvent, addresses: Sequence[str]
 ) -> TextEvent:
     """Mask an event's one-time codes if its chat has a mode."""

@@ -110,7 +110,7 @@ class KnowledgeService:
         await files.put(path, image)
         try:
             yield path
-        except (Invalid, NotFound, Conflict):
+        except Invalid, NotFound, Conflict:
             await files.remove(path)
             raise
 

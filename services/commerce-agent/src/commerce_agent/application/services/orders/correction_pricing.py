@@ -356,7 +356,7 @@ def _fee_basis(tenant: Tenant, delivery: Delivery, grams: int) -> tuple[object, 
         route = RegionChooser(tenant.delivery, basic).route(delivery)
         if route.by_courier:
             return route, courier_place(places_of(delivery)), -(-grams // 1000)
-    except (PlaceUnclear, OutsideDeliveryArea):
+    except PlaceUnclear, OutsideDeliveryArea:
         return None
     if route.zone is not None:
         return route.zone, route.zone.fee_for(grams)

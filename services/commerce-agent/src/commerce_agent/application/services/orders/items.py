@@ -73,7 +73,7 @@ class OrderItem:
         return self.product_id == CUSTOM_PRODUCT
 
     @classmethod
-    def of(cls, line: OrderLine) -> "OrderItem":
+    def of(cls, line: OrderLine) -> OrderItem:
         """Request the same as an existing line."""
         return cls(
             product_id=line.product_id,
@@ -85,7 +85,7 @@ class OrderItem:
             unit_price=line.unit_price if line.is_custom else None,
         )
 
-    def changed(self, change: ItemChange) -> "OrderItem":
+    def changed(self, change: ItemChange) -> OrderItem:
         """Take the values that a change has. Only the quantity passes to another product."""
         is_same_product = change.product_id in (None, self.product_id)
         given = {name: getattr(change, name) for name in _ITEM_FIELDS}
@@ -384,7 +384,8 @@ def changes_between(order: Order, basket: Order) -> tuple[ItemChange, ...]:
             changes.append(ItemChange(line_id=line.id, quantity=quantity))
     for item in map(OrderItem.of, wanted.values()):
         values = {name: getattr(item, name) for name in _ITEM_FIELDS}
-        changes.append(ItemChange(**values | {"options": tuple(item.options)}))
+        values["options"] = tuple(item.options)
+        changes.append(ItemChange(**values))
     return tuple(changes)
 
 
@@ -483,8 +484,8 @@ async def _add_available(
         return Shortfall.UNAVAILABLE
     try:
         await add_to(uow, order, replace(item, quantity=quantity))
-    except (NotForSale, BadOrder):
+    except NotForSale, BadOrder:
         return Shortfall.UNAVAILABLE
-    except (OptionRequired, UnknownOption, TooManyOptions):
+    except OptionRequired, UnknownOption, TooManyOptions:
         return Shortfall.NEEDS_CHOICE
     return Shortfall.FEWER if quantity < item.quantity else None

@@ -146,7 +146,7 @@ async def _usual_shipping(
     found = [] if is_agreed or warnings is None else warnings
     try:
         terms = await add_shipping_terms(uow, trial, PriceTerms(), at=at, warnings=found)
-    except (Invalid, ShippingQuoteNeeded):
+    except Invalid, ShippingQuoteNeeded:
         if not is_agreed:
             raise
         return order.delivery, PriceTerms()

@@ -73,7 +73,7 @@ class ReservationExpiry:
         """Tell staff that the order's stock stays reserved; the caller commits."""
         try:
             order = await uow.orders.find(OrderId(UUID(claim.key)))
-        except (ValueError, TypeError, KeyError):
+        except ValueError, TypeError, KeyError:
             return  # an unreadable order must still get its dead letter
         if order is not None and order.holds_stock:
             await escalate_failed_expiry(uow, order)

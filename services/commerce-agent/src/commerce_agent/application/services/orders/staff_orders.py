@@ -122,7 +122,7 @@ class NewOrder:
         """True if the order is delivered as it is placed."""
         return self.is_handed_over or self.checkout is Checkout.COUNTER
 
-    def on_tab(self) -> "NewOrder":
+    def on_tab(self) -> NewOrder:
         """Return it as a sale at the counter, which the customer pays later in any way."""
         return replace(
             self,

@@ -71,9 +71,9 @@ class DelayedInstructions:
                 await self.payments.start(claim.tenant_id, order_id)
         except ProviderUnavailable as error:
             raise Postpone(_RETRY_DELAY) from error
-        except (NothingToPay, PaymentTooLate):
+        except NothingToPay, PaymentTooLate:
             is_wanted = False
-        except (ProviderRefused, AccountRefused, NoPaymentAccount):
+        except ProviderRefused, AccountRefused, NoPaymentAccount:
             pass  # `_send` finds no open payment
         async with self.uow(claim.tenant_id) as uow:
             conversation = await uow.conversations.find_by_order(order_id) if is_wanted else None

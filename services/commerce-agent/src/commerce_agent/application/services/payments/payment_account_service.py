@@ -42,7 +42,7 @@ class PaymentAccountSecrets:
     cipher: TenantCipher
 
     @classmethod
-    def of(cls, tenant: Tenant, keys: KeyRing) -> "PaymentAccountSecrets":
+    def of(cls, tenant: Tenant, keys: KeyRing) -> PaymentAccountSecrets:
         """Create the cipher for a tenant. Raises `DecryptionFailed` if the master key is wrong."""
         return cls(keys.tenant(tenant.id, tenant.wrapped_key))
 
@@ -146,7 +146,7 @@ class PaymentAccountService:
         if not existing:
             try:
                 return await self._create_sandbox(tenant_id, SANDBOX_NAME, is_default=None)
-            except (PaymentAccountNameTaken, VersionConflict):  # created concurrently
+            except PaymentAccountNameTaken, VersionConflict:  # created concurrently
                 return await self.default(tenant_id)
         return _default_of(existing)
 

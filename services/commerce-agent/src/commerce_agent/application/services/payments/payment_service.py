@@ -153,7 +153,7 @@ class PaymentService:
             return stored
         try:
             await self.checks.check(tenant_id, stored.payment.id, effect=effect)
-        except (ProviderUnavailable, ProviderRefused, AccountRefused):
+        except ProviderUnavailable, ProviderRefused, AccountRefused:
             return stored
         return replace(await self._load_status(tenant_id, order_id), is_fresh=True)
 

@@ -40,7 +40,7 @@ class ReceiptDetails:
     courier_account_id: MoneyAccountId | None = None
     is_simulated: bool = False
 
-    async def checked(self, uow: UnitOfWork) -> "ReceiptDetails":
+    async def checked(self, uow: UnitOfWork) -> ReceiptDetails:
         """Return the details as they are stored. Raises `BadReceipt`, `BadText`."""
         if self.paid_at is not None:
             check_paid_at(self.paid_at, await uow.now(), BadReceipt)

@@ -182,7 +182,7 @@ class PaymentStatusSync:
         """
         try:
             synced = await self.check(tenant_id, payment_id, effect=effect)
-        except (ProviderUnavailable, ProviderRefused, AccountRefused):
+        except ProviderUnavailable, ProviderRefused, AccountRefused:
             return False
         return synced.payment.unconfirmed is None
 

@@ -69,7 +69,7 @@ class PaymentWebhookHandler:
             )
             if notification.transaction_id and status.state is TransactionState.UNKNOWN:
                 status = await gateway.check_transaction_status(notification.reference)
-        except (ProviderUnavailable, ProviderRefused, AccountRefused):
+        except ProviderUnavailable, ProviderRefused, AccountRefused:
             if notification.reports_settlement:  # the retries may end as a dead letter
                 async with self.uow(claim.tenant_id) as uow:
                     await escalate_unknown_report(uow, account_id, notification)

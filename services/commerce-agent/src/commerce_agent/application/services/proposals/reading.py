@@ -90,7 +90,7 @@ class _ChatVersion:
     open_ids: frozenset[UUID]
 
     @classmethod
-    def of(cls, conversation: Conversation, proposals: Sequence[Proposal]) -> "_ChatVersion":
+    def of(cls, conversation: Conversation, proposals: Sequence[Proposal]) -> _ChatVersion:
         open_ids = frozenset(proposal.id for proposal in proposals if proposal.is_open)
         return cls(conversation.reading_due_at, open_ids)
 

@@ -86,7 +86,7 @@ class ProposalReview:
     corrects_stock: bool = False
     """Too little stock gives ``shortages`` instead of a ``problem``."""
     problem: DomainError | None = None
-    on_terms: Mapping[OtherTerms, "ProposalReview"] = field(default_factory=dict)
+    on_terms: Mapping[OtherTerms, ProposalReview] = field(default_factory=dict)
 
     @property
     def obstacle(self) -> DomainError | None:

@@ -7,13 +7,12 @@ shown in OpenAPI.
 from collections import Counter
 from dataclasses import dataclass
 from decimal import Decimal
-from typing import Final, Generic, Self, TypeAlias, TypeVar
+from typing import Final, Self, TypeAlias
 
 from commerce_agent.domain.services.text.money_format import in_major_units
 from commerce_agent.domain.value_objects.reports.period import Period
 from shared.kernel.money import Money
 
-Row = TypeVar("Row", covariant=True)
 Sums: TypeAlias = Counter[tuple[str, str]]
 """Values by metric and key."""
 
@@ -44,7 +43,7 @@ class Dollars:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Ranking(Generic[Row]):
+class Ranking[Row]:
     """A report that lists the largest entries of a period."""
 
     period: Period
@@ -52,7 +51,7 @@ class Ranking(Generic[Row]):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Series(Ranking[Row]):
+class Series[Row](Ranking[Row]):
     """A report with a row for each day, week or month, and one for the whole period."""
 
     total: Row

@@ -6,7 +6,7 @@ from dataclasses import Field, dataclass, fields, replace
 from datetime import date
 from decimal import Decimal
 from functools import partial
-from typing import Any, Final, TypeVar, get_origin
+from typing import Any, Final, get_origin
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
@@ -61,8 +61,6 @@ from commerce_agent.domain.value_objects.reports.period import Interval, Period
 from shared.kernel.clock import Clock
 from shared.kernel.ids import TenantId
 
-T = TypeVar("T")
-
 REFRESH_SECONDS: Final = 20.0
 """How long a reader waits for a backlog, such as the history after an upgrade."""
 
@@ -83,15 +81,15 @@ class Reports:
     """False while older orders and chats are still being counted."""
 
     @property
-    def previous(self) -> "Reports":
+    def previous(self) -> Reports:
         """The reports of the period before, for comparison."""
         return replace(self, period=self.period.previous, interval=Interval.MONTH)
 
     @property
-    def this_month(self) -> "Reports":
+    def this_month(self) -> Reports:
         return replace(self, period=Period(self.today.replace(day=1), self.today))
 
-    def by(self, interval: Interval) -> "Reports":
+    def by(self, interval: Interval) -> Reports:
         return replace(self, interval=interval)
 
     async def sales(self) -> Series[SalesRow]:
@@ -310,7 +308,7 @@ class Reports:
             for product in products
         }
 
-    async def _series(
+    async def _series[T](
         self, row_of: Callable[[date, Sums], T], *metrics: Metric, more: Sequence[DayTotal] = ()
     ) -> Series[T]:
         period = self.period

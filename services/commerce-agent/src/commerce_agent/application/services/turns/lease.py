@@ -8,7 +8,6 @@ from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass, field
 from datetime import timedelta
-from typing import TypeVar
 
 import structlog
 
@@ -20,7 +19,6 @@ from shared.kernel.ids import TenantId
 
 log = structlog.get_logger()
 
-T = TypeVar("T")
 Sleep = Callable[[float], Awaitable[None]]
 
 
@@ -45,7 +43,7 @@ class HeldLease:
         """Time until the turn's deadline."""
         return timedelta(seconds=max(0.0, self.ends - asyncio.get_running_loop().time()))
 
-    async def run(self, work: Awaitable[T]) -> T:
+    async def run[T](self, work: Awaitable[T]) -> T:
         """Await ``work`` until the turn's deadline passes or the lease is lost.
 
         Raises:

@@ -44,7 +44,7 @@ class EntryStep(Step):
     other_account_id: MoneyAccountId | None = None
 
     @staticmethod
-    def of(first: AccountEntry) -> "EntryStep":
+    def of(first: AccountEntry) -> EntryStep:
         """Describe an income, or a move by its outgoing side."""
         kind = MoveRecorded if first.kind is AccountEntryKind.MOVE else IncomeRecorded
         return kind(

@@ -43,7 +43,7 @@ class Step:
     default. It holds ids and figures only, because erasing a customer does not touch it.
     """
 
-    KINDS: ClassVar[dict[str, type["Step"]]] = {}
+    KINDS: ClassVar[dict[str, type[Step]]] = {}
 
     kind: ClassVar[str]
 

@@ -5,7 +5,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from itertools import pairwise
-from typing import TypeVar
 
 from commerce_agent.domain.entities.catalogue.errors import (
     BadProduct,
@@ -33,9 +32,6 @@ MAX_PRICE = 10**12
 """In minor units. A higher price is assumed to be a typing error."""
 MAX_STOCK = 10**9
 MAX_WEIGHT_GRAMS = 10**6
-
-_P = TypeVar("_P", bound=Price)
-_N = TypeVar("_N", bound=Exact)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -94,7 +90,7 @@ class Variant(Stocked):
     """The counted `stock` of the variant that a pack holds. Its product keeps it current."""
 
     @classmethod
-    def create(cls, draft: VariantDraft, *, currency: str) -> "Variant":
+    def create(cls, draft: VariantDraft, *, currency: str) -> Variant:
         """Raises `BadProduct`, `BadText`, `CurrencyMismatch`."""
         variant = cls(
             id=VariantId(new_id()),
@@ -119,7 +115,7 @@ class Variant(Stocked):
         variant.unit.require_recordable(variant.on_hand)
         return variant.with_sale(draft.sale)
 
-    def with_sale(self, sale: SalePrice | None) -> "Variant":
+    def with_sale(self, sale: SalePrice | None) -> Variant:
         """Return the variant with another sale, or none. Raises as `create` does."""
         if (
             sale
@@ -131,7 +127,7 @@ class Variant(Stocked):
             )
         return replace(self, sale=sale)
 
-    def validated(self) -> "Variant":
+    def validated(self) -> Variant:
         """Check and normalize what `Product.change_variant` may change. Raises as `create` does."""
         if self.cost is not None or self.low_stock_at is not None:
             self.require_own_stock()
@@ -188,7 +184,7 @@ class Variant(Stocked):
     def is_available(self) -> bool:
         return self.active and self.in_stock
 
-    def following(self, base: "Variant") -> "Variant":
+    def following(self, base: Variant) -> Variant:
         """Return this pack with the stock of the variant that it holds."""
         return replace(
             self,
@@ -239,7 +235,7 @@ def _sku(text: str) -> str:
     return sku
 
 
-def validate_price(price: _P, currency: str, unit: Unit = NO_UNIT) -> _P:
+def validate_price[P: Price](price: P, currency: str, unit: Unit = NO_UNIT) -> P:
     """Check the price of one step of ``unit``. Raises `BadProduct`, `CurrencyMismatch`."""
     if read_currency(price.currency) != currency:
         raise CurrencyMismatch(
@@ -256,7 +252,7 @@ def validate_price(price: _P, currency: str, unit: Unit = NO_UNIT) -> _P:
     return price
 
 
-def validate_stock(number: _N) -> _N:
+def validate_stock[N: Exact](number: N) -> N:
     if not 0 <= number <= MAX_STOCK:
         raise BadProduct("stock must be between 0 and one billion")
     return number

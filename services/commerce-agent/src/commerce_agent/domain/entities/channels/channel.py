@@ -72,7 +72,7 @@ class ChannelState(StrEnum):
     STOPPED = "stopped"
 
     @classmethod
-    def _missing_(cls, value: object) -> "ChannelState":
+    def _missing_(cls, value: object) -> ChannelState:
         lowered = str(value).lower()
         return next((state for state in cls if state.value == lowered), cls.UNKNOWN)
 
@@ -170,7 +170,7 @@ class Channel(Aggregate):
         is_test: bool = False,
         business_account_id: str | None = None,
         verify_token_ciphertext: bytes | None = None,
-    ) -> "Channel":
+    ) -> Channel:
         """Create a channel. The caller generates the id because the secrets are encrypted for it.
 
         Raises:

@@ -144,7 +144,7 @@ class WhatsAppTemplate(Aggregate):
         language: str,
         category: TemplateCategory,
         content: TemplateContent,
-    ) -> "WhatsAppTemplate":
+    ) -> WhatsAppTemplate:
         """Create a template from a text with named variables, such as ``Hi {{name}}, …``.
 
         Raises:
@@ -212,7 +212,7 @@ class WhatsAppTemplate(Aggregate):
             raise UnfitForNotification
         self.notification = notification
 
-    def update_from(self, listed: "WhatsAppTemplate", *, at: datetime) -> None:
+    def update_from(self, listed: WhatsAppTemplate, *, at: datetime) -> None:
         """Take over what Meta lists now. Its text may have been edited there."""
         if listed.content.slots != self.content.slots:
             self.fields = {}  # the placeholders may now mean something else
@@ -280,7 +280,7 @@ class WhatsAppTemplate(Aggregate):
         """Approve a simulated channel's new template, which nobody reviews. There is no event."""
         self.status = TemplateStatus.APPROVED
 
-    def take_usage_of(self, submitted: "WhatsAppTemplate") -> None:
+    def take_usage_of(self, submitted: WhatsAppTemplate) -> None:
         """Take the fields and the notification that staff chose when they submitted it."""
         self.fields = submitted.fields
         self.notification = submitted.notification

@@ -259,7 +259,7 @@ class OrderState(Aggregate):
         """True for a sale that names no customer."""
         return self.customer_id == WALK_IN
 
-    def has_same_buyer(self, other: "OrderState") -> bool:
+    def has_same_buyer(self, other: OrderState) -> bool:
         """Check that one person made both orders. Each walk-in sale has its own buyer."""
         return self.id == other.id if self.is_walk_in else self.customer_id == other.customer_id
 
@@ -335,7 +335,7 @@ class OrderState(Aggregate):
         if not self.status.can_transition_to(target):
             raise illegal_transition(self.status.value, target.value)
 
-    def _event_fields(self, at: datetime) -> "_EventFields":
+    def _event_fields(self, at: datetime) -> _EventFields:
         return {
             "tenant_id": self.tenant_id,
             "occurred_at": at,

@@ -86,7 +86,7 @@ class PaymentAccount(Aggregate):
         simulated_only: bool = False,
         has_invoice_fallback: bool = True,
         at: datetime,
-    ) -> "PaymentAccount":
+    ) -> PaymentAccount:
         """Create an account. The caller generates the id because the secrets are encrypted for it.
 
         Raises:

@@ -203,7 +203,7 @@ class PaymentAttempt(Aggregate):
         self.status = target
         self.status_at = at
 
-    def _event_fields(self, at: datetime) -> "_EventFields":
+    def _event_fields(self, at: datetime) -> _EventFields:
         return {
             "tenant_id": self.tenant_id,
             "occurred_at": at,

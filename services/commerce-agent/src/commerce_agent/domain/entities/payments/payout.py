@@ -54,7 +54,7 @@ class Payout:
         return self.reversed_at is None and not self.is_with_provider
 
     @property
-    def sources(self) -> list["RefundedMoney"]:
+    def sources(self) -> list[RefundedMoney]:
         """Where its money came from. A reversed payout has none."""
         if self.reversed_at is not None:
             return []

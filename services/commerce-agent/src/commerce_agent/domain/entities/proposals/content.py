@@ -97,7 +97,7 @@ class ProposedOrder:
     """Set if code copied the basket after a yes. It holds only while the basket is the same."""
     is_sample: bool = False
     """True if it came with the demo's data, so that it says nothing about a model."""
-    claimed: "ProposedOrder | None" = None
+    claimed: ProposedOrder | None = None
     """The same sale with a lower price or credit that only the customer claims. Staff are asked."""
     is_called_off: bool = False
     """True if only the customer has called it off. Staff are asked."""

@@ -207,7 +207,7 @@ class Proposal(Aggregate):
         assert isinstance(self.content, _OfOrder)
         self.content = replace(self.content, order_id=order_id)
 
-    def without_order(self, *, at: datetime) -> "Proposal":
+    def without_order(self, *, at: datetime) -> Proposal:
         """Withdraw this payment, and return its money as a new one for no known order."""
         assert isinstance(self.content, ProposedPayment)
         self.close(ProposalStatus.WITHDRAWN, at=at)
@@ -254,7 +254,7 @@ class Proposal(Aggregate):
         self.recorded_as = None
         self._record(ProposalReopened(**self._event_fields(at)))
 
-    def propose_again(self, *, at: datetime) -> "Proposal":
+    def propose_again(self, *, at: datetime) -> Proposal:
         """Withdraw a recorded order's proposal, and return it as an open one with a new id."""
         self.status = ProposalStatus.WITHDRAWN
         again = replace(self, id=ProposalId(new_id()), version=1)

@@ -266,7 +266,7 @@ class Candidate:
         """Check whether its entries are provably older than the line, which may be other money."""
         return any(entry.precedes(line) for entry in self.entries)
 
-    def is_only_warning(self, offered: Sequence["Candidate"]) -> bool:
+    def is_only_warning(self, offered: Sequence[Candidate]) -> bool:
         """Check for a paid order whose customer owes on another, which her money should pay."""
         own = (other for other in offered if other.payer_id == self.payer_id)
         is_owing = any(order.is_payable for other in own for order in other.orders)

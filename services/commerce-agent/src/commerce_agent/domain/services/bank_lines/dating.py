@@ -34,7 +34,7 @@ class BankCalendar:
     shop_zone: ZoneInfo
 
     @classmethod
-    def of(cls, tenant: Tenant) -> "BankCalendar":
+    def of(cls, tenant: Tenant) -> BankCalendar:
         return cls(bank_zone(tenant.currency, tenant.timezone), ZoneInfo(tenant.timezone))
 
     def day_of(self, moment: datetime) -> date:

@@ -31,7 +31,7 @@ class Allowance:
     """When broadcasts may reach a further customer, if they may not now."""
 
     @classmethod
-    def of(cls, channel: Channel) -> "Allowance | None":
+    def of(cls, channel: Channel) -> Allowance | None:
         """Return the number's whole allowance, or ``None`` if it has no such limit."""
         limit = channel.messaging_limit or STARTING_LIMIT
         return cls(limit=limit) if channel.capabilities.templates and limit < UNLIMITED else None
@@ -74,7 +74,7 @@ class SendingLimits:
     jitter: float
     """The fraction by which a pause may randomly be longer."""
 
-    def pace(self, draft: BroadcastDraft) -> "Pace":
+    def pace(self, draft: BroadcastDraft) -> Pace:
         """Apply the defaults to a broadcast's settings. Raises `BadBroadcastPace`."""
         for field, maximum in (
             ("per_minute", self.max_per_minute),
@@ -152,7 +152,7 @@ class Reach:
     """Their message must be this recent."""
 
     @classmethod
-    def of(cls, capabilities: Capabilities, *, is_template: bool) -> "Reach":
+    def of(cls, capabilities: Capabilities, *, is_template: bool) -> Reach:
         if capabilities.templates and is_template:
             return cls(needs_prior_message=False)
         return cls(needs_prior_message=True, within=capabilities.service_window)

@@ -53,10 +53,10 @@ class Loss(NamedTuple):
     units: Exact = 0
     cost: int = 0
 
-    def plus(self, other: "Loss") -> "Loss":
+    def plus(self, other: Loss) -> Loss:
         return Loss(self.units + other.units, self.cost + other.cost)
 
-    def minus(self, other: "Loss") -> "Loss":
+    def minus(self, other: Loss) -> Loss:
         return Loss(self.units - other.units, self.cost - other.cost)
 
 

@@ -37,7 +37,7 @@ class Quantities:
     _whole_units: dict[tuple[ProductId, str], Decimal] = field(default_factory=dict)
 
     @classmethod
-    def of(cls, lines: Iterable[OrderLine]) -> "Quantities":
+    def of(cls, lines: Iterable[OrderLine]) -> Quantities:
         quantities = cls()
         for line in lines:
             quantities.add(line.product_id, line.unit, line.quantity)
@@ -66,7 +66,7 @@ class LowerPrices:
     """The prices of the sales that were running when these prices were read."""
 
     @classmethod
-    def of(cls, variants: Sequence[Priced], customer: CustomerPrices) -> "LowerPrices":
+    def of(cls, variants: Sequence[Priced], customer: CustomerPrices) -> LowerPrices:
         """Copy today's prices of some variants."""
         steps = {each.id: each.quantity_prices for each in variants if each.quantity_prices}
         public = {each.id: offer(each) for each in variants}

@@ -38,7 +38,7 @@ class PriceSheet:
     """The content that each pack's price is for."""
 
     @classmethod
-    def of(cls, products: Iterable[Product], lower: LowerPrices) -> "PriceSheet":
+    def of(cls, products: Iterable[Product], lower: LowerPrices) -> PriceSheet:
         regular: dict[VariantId, Price] = {}
         surcharges = {}
         packs: dict[VariantId, Pack] = {}
@@ -53,12 +53,12 @@ class PriceSheet:
                 )
         return cls(regular=regular, surcharges=surcharges, lower=lower, packs=packs)
 
-    def with_regular(self, prices: Mapping[VariantId, Price]) -> "PriceSheet":
+    def with_regular(self, prices: Mapping[VariantId, Price]) -> PriceSheet:
         """Replace the regular prices of the variants that this sheet has."""
         regular = {key: prices.get(key, price) for key, price in self.regular.items()}
         return replace(self, regular=regular)
 
-    def at(self, prices: Mapping[VariantId, PricesAt], currency: str) -> "PriceSheet":
+    def at(self, prices: Mapping[VariantId, PricesAt], currency: str) -> PriceSheet:
         """Give these variants their regular and sale prices of another moment."""
         regular = {key: Price.of(each.regular, currency) for key, each in prices.items()}
         on_sale = {key: price for key, price in self.lower.on_sale.items() if key not in prices}

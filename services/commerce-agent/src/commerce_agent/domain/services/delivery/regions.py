@@ -94,10 +94,10 @@ class Region:
             return self.name
         return f"{self.name}, {self.ancestor(Level(self.level - 1)).label}"
 
-    def contains(self, other: "Region") -> bool:
+    def contains(self, other: Region) -> bool:
         return f"{other.code}.".startswith(f"{self.code}.")
 
-    def ancestor(self, level: Level) -> "Region":
+    def ancestor(self, level: Level) -> Region:
         """Return the region of that level that contains this one, or this one if it is larger."""
         if level >= self.level:
             return self

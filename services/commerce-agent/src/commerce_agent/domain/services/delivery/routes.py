@@ -104,7 +104,7 @@ def free_shipping_from(
         return None
     try:
         route = route_to(places_of(delivery), rules, basic)
-    except (PlaceUnclear, OutsideDeliveryArea):
+    except PlaceUnclear, OutsideDeliveryArea:
         return None
     if route == Route() and basic.tiers and delivery.location is None:
         return None

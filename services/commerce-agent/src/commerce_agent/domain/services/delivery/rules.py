@@ -67,7 +67,7 @@ class Area:
             object.__setattr__(self, name, tuple(dict.fromkeys(entries)))
 
     @classmethod
-    def parse(cls, entries: Iterable[str]) -> "Area":
+    def parse(cls, entries: Iterable[str]) -> Area:
         """Sort entries of any kind into an area. Raises as `validate` does."""
         cities = []
         districts = []
@@ -112,14 +112,14 @@ class Area:
                     Detail("%(place)s is not a postal code", place=entry), place=entry
                 )
 
-    def official(self) -> "Area":
+    def official(self) -> Area:
         """Replace each name of a valid area with the official names of its regions."""
         found = [each for entry in (*self.cities, *self.districts) for each in find_regions(entry)]
         cities = tuple(each.label for each in found if each.level <= Level.CITY)
         districts = tuple(each.label for each in found if each.level > Level.CITY)
         return replace(self, cities=cities, districts=districts)
 
-    def by_level(self) -> dict[Level, "Area"]:
+    def by_level(self) -> dict[Level, Area]:
         """Split the area by the size of its entries. A postal code counts as a village."""
         names: dict[Level, list[str]] = {}
         for entry in (*self.cities, *self.districts):

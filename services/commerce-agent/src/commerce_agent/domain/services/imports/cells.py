@@ -153,7 +153,7 @@ def read_json_object(cell: Cell) -> dict[str, Any] | None:
     """Read a JSON object; ``None`` if the cell holds anything else."""
     try:
         parsed = json.loads(read_text(cell))
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return None
     return parsed if isinstance(parsed, dict) else None
 

@@ -59,7 +59,7 @@ class ProductChange:
     after: Snapshot = field(default_factory=dict)
 
     @classmethod
-    def since(cls, earlier: Snapshot, product: Product) -> "ProductChange":
+    def since(cls, earlier: Snapshot, product: Product) -> ProductChange:
         change = cls(product.id, product.name)
         for key, now in snapshot(product).items():
             if key not in earlier:
@@ -75,7 +75,7 @@ class ProductChange:
                 change.after[key] = {name: now[name] for name in names}
         return change
 
-    def extend(self, later: "ProductChange") -> None:
+    def extend(self, later: ProductChange) -> None:
         """Add what a later batch of the same import changed."""
         for key, values in later.after.items():
             if key in later.before and not self.created(key):
@@ -141,7 +141,8 @@ def _option_group(stored: dict[str, Any]) -> OptionGroup:
         OptionChoice(**choice | {"surcharge": Money(**choice["surcharge"])})
         for choice in stored["choices"]
     ]
-    return OptionGroup(**stored | {"choices": tuple(choices)})
+    values: dict[str, Any] = {**stored, "choices": tuple(choices)}
+    return OptionGroup(**values)
 
 
 class Reversal:

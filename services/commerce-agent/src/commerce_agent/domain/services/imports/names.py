@@ -53,7 +53,7 @@ class Name:
         weights = _split(self.unit)[1] or _split(self.text)[1]
         return weights[0] if len(weights) == 1 else None
 
-    def has_other_unit(self, other: "Name") -> bool:
+    def has_other_unit(self, other: Name) -> bool:
         """Check for a price by weight beside one by the piece, which cannot be converted."""
         pairs = ((self, other), (other, self))
         return any(Name(a.unit).grams and b.unit and not b.grams for a, b in pairs)

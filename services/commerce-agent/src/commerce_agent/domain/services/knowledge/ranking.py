@@ -3,11 +3,9 @@
 import math
 from collections.abc import Collection, Hashable, Mapping, Sequence
 from functools import lru_cache
-from typing import Final, TypeVar
+from typing import Final
 
 from commerce_agent.domain.services.knowledge.terms import QueryWord, content_words, index_terms
-
-K = TypeVar("K", bound=Hashable)
 
 SEMANTIC_WEIGHT: Final = 0.2
 _MAX_SEMANTIC_WEIGHT: Final = 0.8
@@ -18,7 +16,9 @@ _MIN_COVERAGE: Final = 0.6
 _MIN_COVERAGE_WITH_TITLE: Final = 0.3
 
 
-def fuse(lexical: Mapping[K, float], semantic: Mapping[K, float], weight: float) -> dict[K, float]:
+def fuse[K: Hashable](
+    lexical: Mapping[K, float], semantic: Mapping[K, float], weight: float
+) -> dict[K, float]:
     """Combine two sets of scores into one between 0 and 1, best first.
 
     Scores are scaled and added. Unlike rank fusion, this lets a clear lexical match stay on top.
@@ -42,7 +42,7 @@ def semantic_weight(known: float) -> float:
     return SEMANTIC_WEIGHT + (_MAX_SEMANTIC_WEIGHT - SEMANTIC_WEIGHT) * (1 - known)
 
 
-def clearly_nearest(similarities: Mapping[K, float]) -> K | None:
+def clearly_nearest[K: Hashable](similarities: Mapping[K, float]) -> K | None:
     """Return the passage whose meaning is far closer than any other's, if there is one.
 
     Similarity alone cannot tell an answer from a passage on a similar topic.

@@ -16,7 +16,7 @@ class Tender:
     tendered: Money
 
     @classmethod
-    def of(cls, total: Money, tendered: int | None) -> "Tender | None":
+    def of(cls, total: Money, tendered: int | None) -> Tender | None:
         """Return ``None`` if no amount was entered, which means exact cash."""
         return None if tendered is None else cls(total, Money(tendered, total.currency))
 

@@ -7,19 +7,17 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import accumulate, chain, combinations, product
-from typing import Final, Generic, TypeVar
+from typing import Final
 
 from commerce_agent.domain.services.payments.near_amounts import NearRange, near_sum
 from shared.kernel import limits
-
-T = TypeVar("T")
 
 _NEIGHBOURS: Final = 6
 """Any of this many consecutive items can form a sum. A wider sum leaves no item out."""
 
 
 @dataclass(frozen=True, slots=True, eq=False)
-class Fit(Generic[T]):
+class Fit[T]:
     """An amount, and the items that it pays."""
 
     amount: int
@@ -31,7 +29,9 @@ class Fit(Generic[T]):
         return self.amount == sum(self.parts.values())
 
 
-def find_fits(amounts: Sequence[int], asked: Mapping[T, Sequence[NearRange]]) -> Iterator[Fit[T]]:
+def find_fits[T](
+    amounts: Sequence[int], asked: Mapping[T, Sequence[NearRange]]
+) -> Iterator[Fit[T]]:
     """Yield the ways in which each of the sorted ``amounts`` pays items of one payer.
 
     ``asked`` has each item's alternatives, such as a deposit and a total. Fewer items come first,

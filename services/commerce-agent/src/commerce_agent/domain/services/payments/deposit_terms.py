@@ -21,7 +21,7 @@ class DepositTerms:
     by_staff_only: bool = False
     """True if the rules do not apply, as for cash, COD and a replacement."""
 
-    def including(self, products: Iterable[Product]) -> "DepositTerms":
+    def including(self, products: Iterable[Product]) -> DepositTerms:
         """Add the present rules of the products that it does not have yet."""
         new = [each for each in products if each.id not in self.product_rules]
         return replace(

@@ -32,7 +32,7 @@ class NearRange:
     """Customers round up to a multiple of this."""
 
     @classmethod
-    def only(cls, amount: int) -> "NearRange":
+    def only(cls, amount: int) -> NearRange:
         return cls(amount, amount, amount)
 
     def __contains__(self, amount: int) -> bool:

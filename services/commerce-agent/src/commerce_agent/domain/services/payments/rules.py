@@ -50,7 +50,7 @@ class PaymentChoices:
         *,
         has_provider: bool,
         needs_deposit: bool = False,
-    ) -> "PaymentChoices":
+    ) -> PaymentChoices:
         """Assess the methods for an order whose ``total`` has no payment fee or unique amount."""
         obstacles = {each: _obstacle(each, settings, delivery, total) for each in settings.methods}
         has_other = any(not (each.needs_provider or found) for each, found in obstacles.items())

@@ -35,7 +35,7 @@ class Payable(NamedTuple):
     currency: str
 
     @classmethod
-    def of(cls, bill: Bill, carried: int) -> "Payable":
+    def of(cls, bill: Bill, carried: int) -> Payable:
         """``carried`` was paid for the order that this one replaces."""
         return cls(bill.total.amount - carried, max(bill.deposit - carried, 0), bill.total.currency)
 

@@ -5,7 +5,6 @@ from bisect import bisect_right
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from itertools import filterfalse
-from typing import TypeVar
 
 from commerce_agent.domain.services.reply_check.clauses import Clause, split_clauses
 from commerce_agent.domain.services.reply_check.mentions import Mention, ProductIndex, Products
@@ -18,8 +17,6 @@ from commerce_agent.domain.services.reply_check.vocabulary import (
 )
 from commerce_agent.domain.services.text.measures import Count
 from commerce_agent.domain.value_objects.catalogue.units import Units
-
-S = TypeVar("S", bound=Span)
 
 _WORDS_BEFORE = 9
 _WORDS_AFTER = 5
@@ -190,7 +187,7 @@ class Range:
     end: int
 
 
-def within(spans: Iterable[S], outer: Span) -> list[S]:
+def within[S: Span](spans: Iterable[S], outer: Span) -> list[S]:
     """Return the spans that start inside another."""
     return [each for each in spans if outer.start <= each.start < outer.end]
 
@@ -199,7 +196,7 @@ def products_of(mentions: Iterable[Mention]) -> Products:
     return frozenset(product for each in mentions for product in each.products)
 
 
-def _outermost(spans: Iterable[S]) -> Iterator[S]:
+def _outermost[S: Span](spans: Iterable[S]) -> Iterator[S]:
     """Sort spans and drop those inside another: "Rp 50" is also found in "Rp 50 000"."""
     end = 0
     for span in sorted(spans, key=lambda each: (each.start, -each.end)):

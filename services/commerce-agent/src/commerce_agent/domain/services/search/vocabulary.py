@@ -56,7 +56,7 @@ class Term:
     def phrases(self) -> tuple[Phrase, ...]:
         return (self.said, *self.means, *self.guesses)
 
-    def as_said(self) -> "Term":
+    def as_said(self) -> Term:
         """Return the term without typo corrections."""
         return replace(self, guesses=())
 

@@ -76,7 +76,7 @@ class ChosenOption:
     """True if the line pays it once, whatever its weight or length."""
 
     @classmethod
-    def listed(cls, group: OptionGroup, choice: OptionChoice) -> "ChosenOption":
+    def listed(cls, group: OptionGroup, choice: OptionChoice) -> ChosenOption:
         """Return a choice as its product lists it: once, and priced for a whole unit."""
         return cls(
             group=group.name,
@@ -89,13 +89,13 @@ class ChosenOption:
     def label(self) -> str:
         return counted_name(self.choice, self.count)
 
-    def for_line(self, count: int, unit: Unit) -> "ChosenOption":
+    def for_line(self, count: int, unit: Unit) -> ChosenOption:
         """Convert a listed choice for a line of this unit."""
         by_count = self.by_count and unit.is_measured and bool(self.surcharge.amount)
         price = self.surcharge if by_count else unit.step_price(self.surcharge)
         return replace(self, surcharge=price * count, count=count, by_count=by_count)
 
-    def as_listed(self, unit: Unit) -> "ChosenOption":
+    def as_listed(self, unit: Unit) -> ChosenOption:
         """Reverse `for_line`."""
         amount = divide_half_up(self.whole_surcharge(unit).amount, self.count)
         return replace(self, surcharge=Money(amount, self.surcharge.currency), count=1)

@@ -20,7 +20,7 @@ class StockMode(StrEnum):
     MADE_TO_ORDER = "made_to_order"
 
     @classmethod
-    def of(cls, *, track_stock: bool, not_counted: bool) -> "StockMode":
+    def of(cls, *, track_stock: bool, not_counted: bool) -> StockMode:
         if track_stock:
             return cls.COUNTED
         return cls.NOT_COUNTED if not_counted else cls.MADE_TO_ORDER

@@ -60,7 +60,7 @@ class Unit:
     order_steps: int | None = None
     """The smallest quantities that a customer can order in one whole unit, if not `steps`."""
 
-    def validated(self) -> "Unit":
+    def validated(self) -> Unit:
         """Check and normalize the unit. Raises `BadUnit`, `BadText`."""
         name = optional_line(self.name, field="unit", longest=limits.UNIT_NAME)
         if any(steps < 1 or MAX_STEPS % steps for steps in (self.steps, self.orderable_steps)):
@@ -113,7 +113,7 @@ class Unit:
         """The weight of a whole unit that is named by its metric symbol; otherwise 0."""
         return {"kg": 1000, "g": 1}.get(self.key, 0)
 
-    def can_replace(self, other: "Unit") -> bool:
+    def can_replace(self, other: Unit) -> bool:
         """Check that a number of steps means the same quantity in both units."""
         return self.steps == other.steps and (self.key == other.key or not self.is_divisible)
 

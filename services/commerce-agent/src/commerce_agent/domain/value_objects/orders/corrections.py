@@ -32,7 +32,7 @@ class ItemChange:
     def is_custom(self) -> bool:
         return self.product_id == CUSTOM_PRODUCT
 
-    def merged_with(self, later: "ItemChange") -> "ItemChange":
+    def merged_with(self, later: ItemChange) -> ItemChange:
         """Add a later wish about the same line. Another product starts without the old details."""
         is_other_product = later.product_id not in (None, self.product_id) and self.product_id
         if is_other_product or self.quantity == 0:
@@ -74,7 +74,7 @@ class CorrectionRequest:
         """True if it has values that a correction can take as they are."""
         return not self.cancels and replace(self, words="") != CorrectionRequest()
 
-    def merged_with(self, later: "CorrectionRequest") -> "CorrectionRequest":
+    def merged_with(self, later: CorrectionRequest) -> CorrectionRequest:
         """Add a later request. It wins where both name the same value.
 
         A later change withdraws a request to cancel.

@@ -74,13 +74,13 @@ class DealTerms:
     def splits_payment(self) -> bool:
         return self.deposit is not None or self.rest_at_hand_over
 
-    def without_discount(self) -> "DealTerms":
+    def without_discount(self) -> DealTerms:
         return replace(self, discount=None, percent=None, goods_total=None)
 
-    def only_shipping(self) -> "DealTerms":
+    def only_shipping(self) -> DealTerms:
         return DealTerms(shipping_fee=self.shipping_fee)
 
-    def only_goods(self) -> "DealTerms":
+    def only_goods(self) -> DealTerms:
         return replace(self, shipping_fee=None)
 
 

@@ -14,7 +14,7 @@ class ReadyDay:
     """When the shop opens on that day."""
 
     @classmethod
-    def first_from(cls, day: date, hours: BusinessHours) -> "ReadyDay":
+    def first_from(cls, day: date, hours: BusinessHours) -> ReadyDay:
         """Return that day, or the next one on which the shop opens."""
         while day in hours.holidays or (hours.week and not hours.week[day.weekday()]):
             day += timedelta(days=1)

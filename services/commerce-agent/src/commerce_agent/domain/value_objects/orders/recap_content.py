@@ -32,7 +32,7 @@ class RecapContent:
     total: int
     deposit: int
 
-    def covers(self, later: "RecapContent") -> bool:
+    def covers(self, later: RecapContent) -> bool:
         """Check that a yes to this recap also holds for a later one."""
         is_same_order = self._goods == later._goods and self.delivery == later.delivery
         keeps_note = later.has_note or not self.has_note

@@ -120,7 +120,7 @@ class Recap:
     """SHA-256 over the canonical text, in hexadecimal."""
 
     @classmethod
-    def of(cls, canonical: str) -> "Recap":
+    def of(cls, canonical: str) -> Recap:
         return cls(hashlib.sha256(canonical.encode()).hexdigest())
 
     @property

@@ -37,7 +37,7 @@ class Period:
     last: date
 
     @classmethod
-    def of(cls, first: date | None, last: date | None, *, today: date) -> "Period":
+    def of(cls, first: date | None, last: date | None, *, today: date) -> Period:
         """Validate a user's choice; the default is the last 30 days. Raises `BadPeriod`."""
         last = last or today
         if last.year not in _YEARS or (first and first.year not in _YEARS):
@@ -58,7 +58,7 @@ class Period:
         return (self.last - self.first).days + 1
 
     @property
-    def previous(self) -> "Period":
+    def previous(self) -> Period:
         """The period of the same length that ends just before this one."""
         length = timedelta(days=self.days)
         return Period(self.first - length, self.last - length)

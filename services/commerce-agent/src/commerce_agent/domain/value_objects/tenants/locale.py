@@ -18,7 +18,7 @@ class Language(StrEnum):
     ENGLISH = "en"
 
     @classmethod
-    def of(cls, text: str) -> "Language":
+    def of(cls, text: str) -> Language:
         """Parse ``id`` or ``en``, ignoring case. Raises `UnknownLanguage`."""
         try:
             return cls(text.strip().lower())

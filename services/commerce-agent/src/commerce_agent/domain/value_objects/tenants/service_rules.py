@@ -32,7 +32,7 @@ class Shift:
             raise BadBusinessHours("a shift must start before it ends, within one day")
 
     @classmethod
-    def read(cls, opens: str, closes: str) -> "Shift":
+    def read(cls, opens: str, closes: str) -> Shift:
         """Parse times such as ``09:00``; a day ends at ``24:00``. Raises `BadBusinessHours`."""
         return cls(_minutes(opens), _minutes(closes))
 

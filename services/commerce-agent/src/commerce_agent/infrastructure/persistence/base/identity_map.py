@@ -1,7 +1,7 @@
 """Identity map and change tracking, so that repositories write only what changed."""
 
 from collections.abc import Callable, Iterator
-from typing import Any, Generic, Protocol, TypeAlias, TypeVar
+from typing import Any, Protocol, TypeAlias
 from uuid import UUID
 
 from sqlalchemy import Table, update
@@ -31,10 +31,7 @@ class Versioned(Protocol):
     def pull_events(self) -> list[DomainEvent]: ...
 
 
-A = TypeVar("A", bound=Versioned)
-
-
-class IdentityMap(Generic[A]):
+class IdentityMap[A: Versioned]:
     """Tracks the aggregates of one unit of work, each with the row it was loaded from.
 
     Loading the same row twice returns the same object.

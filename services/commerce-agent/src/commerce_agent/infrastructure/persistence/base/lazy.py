@@ -2,15 +2,13 @@
 
 from collections.abc import Callable
 from functools import cache
-from typing import Any, Generic, Protocol, TypeVar
+from typing import Any, Protocol
 
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from shared.kernel.ids import TenantId
 from shared.persistence.unit_of_work import Transaction
-
-S = TypeVar("S")
 
 
 class Unit(Protocol):
@@ -20,7 +18,7 @@ class Unit(Protocol):
     """The stores created so far in this transaction, by attribute name."""
 
 
-class LazyStore(Generic[S]):
+class LazyStore[S]:
     """A descriptor that creates a unit of work's store on first access."""
 
     def __init__(self, make: Callable[[Unit], S]) -> None:
@@ -46,11 +44,13 @@ def store_names(unit: type) -> tuple[str, ...]:
     return tuple(name for name, each in members.items() if isinstance(each, LazyStore))
 
 
-def tenant_store(kind: Callable[[AsyncConnection, TenantId], S]) -> LazyStore[S]:
+def tenant_store[S](kind: Callable[[AsyncConnection, TenantId], S]) -> LazyStore[S]:
     """Declare a lazy store over all of the tenant's rows."""
     return LazyStore(lambda unit: kind(unit.tx.connection, unit.tx.tenant_id))
 
 
-def viewer_store(kind: Callable[[AsyncConnection, TenantId, VisibilityFilter], S]) -> LazyStore[S]:
+def viewer_store[S](
+    kind: Callable[[AsyncConnection, TenantId, VisibilityFilter], S],
+) -> LazyStore[S]:
     """Declare a lazy store that applies the unit of work's visibility filter."""
     return LazyStore(lambda unit: kind(unit.tx.connection, unit.tx.tenant_id, unit.seen))

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from typing import Any, Generic, TypeVar
+from typing import Any
 from uuid import UUID
 
 from sqlalchemy import RowMapping, Table, delete, insert, select
@@ -21,11 +21,9 @@ from shared.kernel.errors import Conflict, NotFound
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
 
-A = TypeVar("A", bound=Versioned)
-
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class AggregateMapping(Generic[A]):
+class AggregateMapping[A: Versioned]:
     """Maps one aggregate type to and from its table."""
 
     table: Table
@@ -49,7 +47,7 @@ class TenantStore:
         )
 
 
-class OneRowRepository(TenantStore, Generic[A]):
+class OneRowRepository[A: Versioned](TenantStore):
     """Base repository for one tenant's single-row aggregates, inside a transaction."""
 
     def __init__(

@@ -60,7 +60,7 @@ class VisibilityFilter:
         )
 
     @classmethod
-    def by(cls, viewer: Viewer | None) -> "VisibilityFilter":
+    def by(cls, viewer: Viewer | None) -> VisibilityFilter:
         """Build the filter for a viewer. ``None`` sees everything."""
         if viewer is not None and viewer.preset in PRESETS_WITHOUT_CHATS:
             return cls(false(), {"viewer_tenant": viewer.tenant_id})

@@ -60,7 +60,7 @@ async def record_stock_adjustments(
     """
     costs = {variant_id: cost.amount for variant_id, cost in cause.costs.items()}
     kind = MovementKind.COUNTED if cause.kind is MovementKind.SOLD_ELSEWHERE else cause.kind
-    rows = [
+    rows: list[dict[str, Any]] = [
         movement_row(tenant_id, variant_id, kind, number)
         | {"note": cause.note, "receipt_id": cause.receipt_id}
         | {"is_stocktake": cause.reason is CountReason.STOCKTAKE}

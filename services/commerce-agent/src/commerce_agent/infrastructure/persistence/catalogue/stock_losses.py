@@ -97,7 +97,12 @@ async def correct_loss(
 ) -> None:
     """Add to a count's loss with an entry of today."""
     if change != Loss():
-        row = {"tenant_id": tenant, "id": new_id(), "variant_id": variant_id, "count_id": count_id}
+        row: dict[str, object] = {
+            "tenant_id": tenant,
+            "id": new_id(),
+            "variant_id": variant_id,
+            "count_id": count_id,
+        }
         row |= stored(units=change.units) | {"cost": change.cost, "counted_at": counted_at}
         await connection.execute(insert(stock_losses), row)
 

@@ -37,7 +37,7 @@ async def derive_again(connection: AsyncConnection, tenant_id: TenantId, order_i
         for order in await read_orders(connection, tenant_id, query):
             await refresh_due_date(connection, order, changed_at=changed_at)
             found.append(derived_values(order) | due_date_row(order.due_date))
-    except (Invalid, ValueError, TypeError, KeyError):  # the audit reports it from now on
+    except Invalid, ValueError, TypeError, KeyError:  # the audit reports it from now on
         log.error("order_unreadable", tenant_id=str(tenant_id), order_id=str(order_id))
         found = [{"derived_paid": orders.c.paid}]
     for values in found:

@@ -66,14 +66,14 @@ async def store_won_back(connection: AsyncConnection, tenant_id: TenantId) -> No
         await connection.execute(decide.where(unchecked, _lost.id.in_(listed)))
 
 
-def totals_by_reason(shop: TenantRow, period: Period) -> Select[Any]:
+def totals_by_reason(shop: TenantRow, period: Period) -> Select[*tuple[Any, ...]]:
     """Select each reason with its chats and their baskets' value, the most frequent first."""
     query = select(_lost.reason, func.count(), cast(func.sum(_lost.basket), BigInteger))
     query = query.where(_is_lost(shop, period)).group_by(_lost.reason)
     return query.order_by(func.count().desc(), func.max(_lost.at).desc())
 
 
-def items_by_reason(shop: TenantRow, period: Period, limit: int) -> Select[Any]:
+def items_by_reason(shop: TenantRow, period: Period, limit: int) -> Select[*tuple[Any, ...]]:
     """Select the ``limit`` most frequent items of each reason, with their chats."""
     ranking = (func.count().desc(), func.max(_lost.at).desc())
     place = func.row_number().over(partition_by=_lost.reason, order_by=ranking).label("place")
@@ -87,7 +87,9 @@ def items_by_reason(shop: TenantRow, period: Period, limit: int) -> Select[Any]:
     )
 
 
-def latest_of_reason(shop: TenantRow, period: Period, reason: str, limit: int) -> Select[Any]:
+def latest_of_reason(
+    shop: TenantRow, period: Period, reason: str, limit: int
+) -> Select[*tuple[Any, ...]]:
     day = _day(shop).label("day")
     by_ai = was_ai_only(shop.id, _lost.conversation_id, _day(shop)).label("was_ai_only")
     query = select(_lost.conversation_id, day, _lost.item, _lost.basket, by_ai)
@@ -95,7 +97,7 @@ def latest_of_reason(shop: TenantRow, period: Period, reason: str, limit: int) -
     return query.order_by(_lost.at.desc()).limit(limit)
 
 
-def ai_only_chats(shop: TenantRow, period: Period) -> Select[Any]:
+def ai_only_chats(shop: TenantRow, period: Period) -> Select[*tuple[Any, ...]]:
     """Select the day and chat of each lost sale that only the AI answered."""
     by_ai = was_ai_only(shop.id, _lost.conversation_id, _day(shop))
     return select(_day(shop), _lost.conversation_id).where(_is_lost(shop, period), by_ai)

@@ -29,7 +29,7 @@ class SqlTenantQueries:
     async def named(self, slug_or_id: str) -> TenantRow:
         try:
             return await self._one(tenants.c.id == UUID(slug_or_id))
-        except (ValueError, TenantNotFound):
+        except ValueError, TenantNotFound:
             # a slug may look like an id
             return await self._one(tenants.c.slug == slug_or_id.replace("\0", ""))
 

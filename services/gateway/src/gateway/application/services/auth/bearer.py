@@ -69,7 +69,7 @@ class Authentication:
         key = self._keys.peek(api_keys.split(plaintext) or "")
         try:
             return None if key is None else self._verify_key(key, plaintext)
-        except (Unauthorized, TenantSuspended):
+        except Unauthorized, TenantSuspended:
             return None
 
     def clear_cache(self) -> None:

@@ -137,7 +137,7 @@ class StaffLogin:
             return await self._verify(given, client)
         except staff.WrongLogin:
             raise staff.WrongPassword from None
-        except (CodeRequired, WrongLoginCode):
+        except CodeRequired, WrongLoginCode:
             raise WrongCode from None
 
     async def confirm(

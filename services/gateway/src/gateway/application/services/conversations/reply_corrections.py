@@ -217,7 +217,7 @@ class ReplyCorrections:
             output = await self.assistant.jobs.run(shop, chat, _TASK, data)
             braced = output[output.find("{") : output.rfind("}") + 1]
             return _Judgement.model_validate_json(braced)
-        except (DomainError, ValidationError):
+        except DomainError, ValidationError:
             return None
 
 

@@ -208,7 +208,7 @@ async def _find_own(
     """Return the tenant's own active model of this name. An invalid row may be replaced."""
     try:
         current = await work.models.get(name)
-    except (LLMConfigNotFound, Invalid, KeyNotAllowed):
+    except LLMConfigNotFound, Invalid, KeyNotAllowed:
         return None
     return current if current.tenant_id == tenant_id else None
 

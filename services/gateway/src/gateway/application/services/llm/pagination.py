@@ -1,14 +1,11 @@
 """In-memory cursor pagination for short lists: models, templates and agents."""
 
 from collections.abc import Callable, Iterable
-from typing import TypeVar
 
 from commerce_agent.application.queries.page import Page, Paging
 
-T = TypeVar("T")
 
-
-def paginate_by_key(
+def paginate_by_key[T](
     things: Iterable[T], place: Callable[[T], str], *, limit: int, cursor: str | None
 ) -> Page[T]:
     """Return a page ordered by ``place``, a unique sort key. Raises `BadLimit`, `BadCursor`."""

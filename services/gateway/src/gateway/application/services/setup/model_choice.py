@@ -137,7 +137,7 @@ class ModelChoice:
         name = (await self.tenants.get(tenant_id)).llm_config_name
         try:
             return await self.configs.get(tenant_id, name)
-        except (LLMConfigNotFound, Invalid, KeyNotAllowed):
+        except LLMConfigNotFound, Invalid, KeyNotAllowed:
             return None
 
     async def connect(

@@ -133,7 +133,7 @@ def basket_lines(basket: Mapping[Pick, Exact], products: Sequence[ProductRow]) -
             product, variant = variants[pick.product_id, pick.variant_id]
             options = options_of(product, pick.option_counts, variant.unit)
             variant.unit.require_recordable(steps)
-        except (KeyError, Invalid):
+        except KeyError, Invalid:
             continue
         found.append((pick, product, variant, options, _plain_line(product, variant, steps)))
 

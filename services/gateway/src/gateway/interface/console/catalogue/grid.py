@@ -57,7 +57,7 @@ class GridForm:
     currency: str
 
     @classmethod
-    def read(cls, fields: FormData, currency: str, product: Product | None = None) -> "GridForm":
+    def read(cls, fields: FormData, currency: str, product: Product | None = None) -> GridForm:
         axes = validate_axes(list(_typed_axes(fields)), ())
         cells = grid_of(axes, product)
         return cls(fields, tuple(_with_images(axis, product) for axis in axes), cells, currency)

@@ -38,7 +38,7 @@ class VariantEdit:
     @classmethod
     def read(
         cls, fields: FormData, product: Product, variant: Variant, *, for_all: bool
-    ) -> "VariantEdit":
+    ) -> VariantEdit:
         unit = unit_in(fields, variant.unit)
         pack = pack_in(fields, product, variant) if "base" in fields else variant.pack
         if (pack or variant.pack) and (unit.is_divisible or variant.unit.is_divisible):

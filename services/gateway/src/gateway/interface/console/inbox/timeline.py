@@ -4,7 +4,6 @@ from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
-from typing import TypeVar
 from uuid import UUID
 
 from commerce_agent.application.queries.conversation_queries import (
@@ -15,8 +14,6 @@ from commerce_agent.application.queries.conversation_queries import (
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.note import Note
 from shared.kernel.ids import ConversationId, TenantId
-
-_T = TypeVar("_T")
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,12 +53,12 @@ async def load_timeline(
     return Page(tuple(entries), page.next_cursor)
 
 
-async def _between(
-    load: Callable[..., Awaitable[Page[_T]]],
-    time_of: Callable[[_T], datetime],
+async def _between[T](
+    load: Callable[..., Awaitable[Page[T]]],
+    time_of: Callable[[T], datetime],
     start: datetime | None,
     end: datetime | None,
-) -> list[_T]:
+) -> list[T]:
     """Read a newest-first list back to ``start``, leaving out what came at or after ``end``."""
     page = await load()
     items = list(page.data)

@@ -142,7 +142,7 @@ async def accept_candidate(
         explained = await lines.accept(
             view.tenant_id, line.id, candidate, actor=view.caller.name, if_certain=if_certain
         )
-    except (OutOfStock, VoucherRefused):
+    except OutOfStock, VoucherRefused:
         return await orders_dialog(view, line, lines, overviews, [*map(OrderId, candidate)])
 
     if any(link.is_booked for link in explained.links):

@@ -112,7 +112,7 @@ class _Recorder:
             return False
         try:
             await self._accept(line.button)
-        except (Conflict, Forbidden, Invalid, NotFound):  # the card that is left says why
+        except Conflict, Forbidden, Invalid, NotFound:  # the card that is left says why
             return False
         await self._hand_over(OrderId(line.id))
         return True

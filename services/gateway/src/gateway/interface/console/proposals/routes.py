@@ -212,7 +212,7 @@ async def accept_proposal(
             of_payment = replace(acceptance, expected_total=None, terms=None, distinct_from=())
             await proposals.accept(view.tenant_id, form.payment, of_payment)
             return done(_("The order and its payment are recorded."))
-    except (Conflict, Invalid):  # the card or the order's page says why
+    except Conflict, Invalid:  # the card or the order's page says why
         return done(_("The order is recorded. Check its payment."))
     messages = {
         ProposalKind.ORDER: _("The order is recorded."),

@@ -54,7 +54,7 @@ class ToolForm(FormModel):
 
     def body(self) -> CustomToolBody:
         """Convert to the REST body, whose `definition` validates the rest."""
-        parsed = {
+        parsed: dict[str, Any] = {
             "name": "_".join(self.name.lower().split()),
             "parameters": _json_object("parameters", self.parameters),
             "amount_words": _comma_separated(self.amount_words),

@@ -240,7 +240,8 @@ async def connect_model(view: CurrentView, form: Annotated[ModelForm, Form()]) -
     view.require(Scope.MODELS_WRITE)
     if form.provider not in PROVIDERS:
         raise FieldError("provider", _("Choose one of the options."))
-    fields = form.model_dump(exclude={"provider"}) | {"on_trial": await _needs_trial(view)}
+    fields = form.model_dump(exclude={"provider"})
+    fields["on_trial"] = await _needs_trial(view)
     with errors_by_field(), errors_on("base_url", InvalidLLMConfig):
         outcome = await view.setup.models.connect(
             view.tenant_id, PROVIDERS[form.provider], **fields

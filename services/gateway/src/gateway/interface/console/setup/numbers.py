@@ -320,7 +320,7 @@ async def _session(view: View, channel_id: ChannelId) -> SessionState:
         return _state("too_old")
     except AddressRefused:
         return _state("address_refused")
-    except (WahaUnavailable, WahaRefused, TimeoutError):
+    except WahaUnavailable, WahaRefused, TimeoutError:
         return _state("unreachable")
 
 

@@ -119,5 +119,5 @@ async def _read_chats(
             return await sessions.recent_chats(view.tenant_id, channel_id), None
     except WahaRefused:
         return [], "no_store"
-    except (DomainError, TimeoutError):
+    except DomainError, TimeoutError:
         return [], "unreachable"

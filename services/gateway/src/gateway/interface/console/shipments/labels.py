@@ -33,8 +33,7 @@ def code128(text: str) -> Bars:
     """Draw a barcode whose bars are whole dots wide on a 203 dpi printer."""
     symbol = zxingcpp.create_barcode(text, zxingcpp.BarcodeFormat.Code128)
     image = symbol.to_image(add_quiet_zones=False)
-    # The image is a buffer, although its type does not declare that.
-    row = memoryview(image).tobytes()[: image.shape[1]]  # type: ignore[arg-type]
+    row = memoryview(image).tobytes()[: image.shape[1]]
     modules = len(row) + 2 * _QUIET_MODULES
     path = "".join(
         f"M{bar.start() + _QUIET_MODULES} 0v1h{len(bar[0])}V0z" for bar in re.finditer(b"\0+", row)

@@ -74,7 +74,7 @@ async def join(request: Request, token: str) -> Response:
         signed_in = await services.login.sign_in(
             holder.member.email, password, tenant=slug, client=client_address_of(request)
         )
-    except (CodeRequired, TooManyLogins, WrongLogin, NoShop):
+    except CodeRequired, TooManyLogins, WrongLogin, NoShop:
         return RedirectResponse(f"{LOGIN}?shop={quote(slug)}&password_changed=true", 303)
     response = RedirectResponse(start_page(signed_in.session), status_code=303)
     seconds = (signed_in.session.ends_at - utc_now()).total_seconds()

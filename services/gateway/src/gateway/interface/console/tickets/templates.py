@@ -35,7 +35,9 @@ class TemplateForm(FormModel):
     def draft(self) -> TemplateDraft:
         steps = tuple(step for step in self.checklist.splitlines() if step.strip())
         texts = {"subject": with_names(self.subject), "description": with_names(self.description)}
-        return TemplateDraft(**self.model_dump(exclude={"id"}) | texts | {"checklist": steps})
+        values = self.model_dump(exclude={"id"})
+        values.update(texts, checklist=steps)
+        return TemplateDraft(**values)
 
 
 @router.get("")

@@ -197,7 +197,7 @@ class BroadcastResponse(ResponseBody):
     version: int
 
     @classmethod
-    def of(cls, broadcast: Broadcast, progress: BroadcastProgress) -> "BroadcastResponse":
+    def of(cls, broadcast: Broadcast, progress: BroadcastProgress) -> BroadcastResponse:
         settings = {name: getattr(broadcast.draft, name) for name in BroadcastBody.model_fields}
         state = read_fields(broadcast, cls, but={*settings, "progress"})
         return cls.model_validate(settings | state | {"progress": progress})

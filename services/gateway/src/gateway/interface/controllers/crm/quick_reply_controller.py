@@ -81,7 +81,7 @@ class QuickReplyResponse(ResponseBody):
     version: int
 
     @classmethod
-    def of(cls, reply: QuickReply) -> "QuickReplyResponse":
+    def of(cls, reply: QuickReply) -> QuickReplyResponse:
         return from_attributes(cls, reply, **asdict(reply.draft))
 
 

@@ -36,7 +36,7 @@ class StorefrontResponse(BaseModel):
     first_products: list[ProductId] = Field(description="Listed before all others, in this order.")
 
     @classmethod
-    def of(cls, tenant: Tenant, settings: PlatformSettings) -> "StorefrontResponse":
+    def of(cls, tenant: Tenant, settings: PlatformSettings) -> StorefrontResponse:
         url = settings.http.browser_url + storefront_path(tenant.slug)
         return cls(enabled=tenant.storefront_enabled, url=url, **asdict(tenant.storefront))
 

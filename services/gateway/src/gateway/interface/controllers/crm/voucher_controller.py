@@ -126,7 +126,7 @@ class VoucherResponse(ResponseBody):
     version: int
 
     @classmethod
-    def of(cls, overview: VoucherOverview, currency: str) -> "VoucherResponse":
+    def of(cls, overview: VoucherOverview, currency: str) -> VoucherResponse:
         def money(amount: int | None) -> MoneyAmount | None:
             return MoneyAmount(amount=amount, currency=currency) if amount else None
 

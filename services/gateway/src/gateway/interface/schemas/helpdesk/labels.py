@@ -87,7 +87,7 @@ class LabelsAppliedResponse(ResponseBody):
     applied: list[LabelLinkResponse]
 
     @classmethod
-    def of(cls, applied: AppliedLabels) -> "LabelsAppliedResponse":
+    def of(cls, applied: AppliedLabels) -> LabelsAppliedResponse:
         links = [LabelLinkResponse.model_validate(each) for each in applied.standing]
         return cls(batch_id=applied.batch_id, applied=links)
 

@@ -86,7 +86,7 @@ class ServiceBody(RequestBody):
         )
 
     @classmethod
-    def of(cls, rules: ServiceRules) -> "ServiceBody":
+    def of(cls, rules: ServiceRules) -> ServiceBody:
         week = [[shift.written() for shift in day] for day in rules.week]
         return cls(
             week=[[ShiftBody(opens=o, closes=c) for o, c in day] for day in week],

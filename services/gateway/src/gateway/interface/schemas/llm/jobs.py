@@ -280,7 +280,7 @@ class JobResponse(ResponseBody):
     deadline_at: datetime
 
     @classmethod
-    def of(cls, job: JobStatusDTO) -> "JobResponse":
+    def of(cls, job: JobStatusDTO) -> JobResponse:
         return cls.model_validate(cls._fields_of(job))
 
     @classmethod
@@ -321,7 +321,7 @@ class AttemptResponse(ResponseBody):
     )
 
     @classmethod
-    def of(cls, attempt: JobAttempt) -> "AttemptResponse":
+    def of(cls, attempt: JobAttempt) -> AttemptResponse:
         return from_attributes(cls, attempt, cost=Cost.of(attempt.cost_nanos))
 
 

@@ -72,7 +72,7 @@ class MessagePart(StrictInput):
     file: InputFile | None = None
 
     @model_validator(mode="after")
-    def _has_its_field(self) -> "MessagePart":
+    def _has_its_field(self) -> MessagePart:
         for name in _PART_FIELDS:
             if (getattr(self, name) is None) == (name == self.type):
                 refuse(f"a part of type {self.type} has {self.type}, and nothing else", name)
@@ -134,7 +134,7 @@ class JobMessage(StrictInput):
         return calls or None
 
     @model_validator(mode="after")
-    def _fits_its_role(self) -> "JobMessage":
+    def _fits_its_role(self) -> JobMessage:
         if not self.content:
             refuse("Field required", "content")
         if self.role != "user" and any(part.type != "text" for part in self.content):

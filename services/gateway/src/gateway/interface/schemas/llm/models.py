@@ -187,7 +187,7 @@ class EffectivePrices(ResponseBody):
     cache_write: str | None = Field(description="Null: same as `input`.")
 
     @classmethod
-    def of(cls, prices: Prices) -> "EffectivePrices":
+    def of(cls, prices: Prices) -> EffectivePrices:
         return cls(
             known=prices.is_known,
             input=_format_price(prices.input),
@@ -230,7 +230,7 @@ class LLMConfigResponse(ResponseBody):
     active: bool
 
     @classmethod
-    def of(cls, config: LLMConfig) -> "LLMConfigResponse":
+    def of(cls, config: LLMConfig) -> LLMConfigResponse:
         return from_attributes(
             cls,
             config,
@@ -254,7 +254,7 @@ class LLMConfigVersionResponse(LLMConfigResponse):
     created_at: datetime
 
     @classmethod
-    def of_version(cls, saved: LLMConfigVersion) -> "LLMConfigVersionResponse":
+    def of_version(cls, saved: LLMConfigVersion) -> LLMConfigVersionResponse:
         return cls(**vars(LLMConfigResponse.of(saved.config)), created_at=saved.created_at)
 
 
@@ -266,7 +266,7 @@ class PresetResponse(ResponseBody):
     needs_key: bool
 
     @classmethod
-    def of(cls, preset: Preset) -> "PresetResponse":
+    def of(cls, preset: Preset) -> PresetResponse:
         service = preset.service
         return cls(
             name=preset,
@@ -299,7 +299,7 @@ class ProbeResponse(ResponseBody):
     error: ProbeError | None
 
     @classmethod
-    def of(cls, outcome: ProbeOutcome) -> "ProbeResponse":
+    def of(cls, outcome: ProbeOutcome) -> ProbeResponse:
         error = None
         if outcome.code is not None:
             error = ProbeError(code=outcome.code, detail=outcome.detail or "")
@@ -345,7 +345,7 @@ class PromptTemplateResponse(ResponseBody):
     published: bool
 
     @classmethod
-    def of(cls, template: PromptTemplate) -> "PromptTemplateResponse":
+    def of(cls, template: PromptTemplate) -> PromptTemplateResponse:
         return from_attributes(
             cls,
             template,
@@ -395,7 +395,7 @@ class AgentConfigResponse(ResponseBody):
     published: bool
 
     @classmethod
-    def of(cls, agent: AgentConfig) -> "AgentConfigResponse":
+    def of(cls, agent: AgentConfig) -> AgentConfigResponse:
         return from_attributes(
             cls,
             agent,
@@ -462,7 +462,7 @@ class BudgetResponse(ResponseBody):
     today: UsageResponse
 
     @classmethod
-    def of(cls, budget: LLMBudget, used: LLMUsage) -> "BudgetResponse":
+    def of(cls, budget: LLMBudget, used: LLMUsage) -> BudgetResponse:
         nanos = budget.cost_nanos_per_day
         return cls(
             tokens_per_day=budget.tokens_per_day,

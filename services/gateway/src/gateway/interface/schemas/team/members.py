@@ -91,7 +91,7 @@ class AgentRightsResponse(ResponseBody):
     check_proofs: bool = False
 
     @classmethod
-    def of(cls, rights: frozenset[Right]) -> "AgentRightsResponse":
+    def of(cls, rights: frozenset[Right]) -> AgentRightsResponse:
         return cls(**{right.value: right in rights for right in SHOP_RIGHTS})
 
 

@@ -85,5 +85,5 @@ class NewSessionResponse(StaffSessionResponse):
     token: str = Field(description="Send it as `Authorization: Bearer …`.")
 
     @classmethod
-    def of(cls, session: Session, token: str) -> "NewSessionResponse":
+    def of(cls, session: Session, token: str) -> NewSessionResponse:
         return cls(**StaffSessionResponse.model_validate(session).model_dump(), token=token)

@@ -118,7 +118,7 @@ class Messages:
         has_thinking = any(block["type"] in _THINKING for block in blocks)
         return message, {"blocks": blocks} if has_thinking else {}
 
-    async def stream(self, body: Json) -> AsyncGenerator[AIMessageChunk, None]:
+    async def stream(self, body: Json) -> AsyncGenerator[AIMessageChunk]:
         usage: Json = {}
         stop_reason = None
         async with await self._messages.create(**_sdk_arguments(body), stream=True) as events:

@@ -94,7 +94,7 @@ class ChatCompletions:
         of_message = _extra(sent, _STANDARD_IN_MESSAGE)
         return message, present(message=of_message or None, calls=of_calls or None)
 
-    async def stream(self, body: Json) -> AsyncGenerator[AIMessageChunk, None]:
+    async def stream(self, body: Json) -> AsyncGenerator[AIMessageChunk]:
         usage = None
         reason = None
         has_started = is_done = False

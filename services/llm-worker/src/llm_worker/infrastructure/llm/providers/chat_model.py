@@ -14,7 +14,7 @@ from contextlib import aclosing, contextmanager
 from dataclasses import dataclass, field, replace
 from functools import partial
 from hashlib import sha256
-from typing import Any, ClassVar, Protocol, TypeVar
+from typing import Any, ClassVar, Protocol
 
 import structlog
 from langchain_core.callbacks import AsyncCallbackManagerForLLMRun, CallbackManagerForLLMRun
@@ -37,7 +37,6 @@ from llm_worker.infrastructure.llm.provider_data import Replayed, carrying, enco
 from llm_worker.infrastructure.llm.providers.quirks import Quirk, Quirks, quirks_for_error
 from shared.kernel.errors import DomainError
 
-T = TypeVar("T")
 Json = dict[str, Any]
 
 log = structlog.get_logger()
@@ -120,7 +119,7 @@ class Api(Protocol):
         """
         ...
 
-    def stream(self, body: Json) -> AsyncGenerator[AIMessageChunk, None]:
+    def stream(self, body: Json) -> AsyncGenerator[AIMessageChunk]:
         """Yield the answer in chunks; one of them holds the token counts."""
         ...
 
@@ -215,7 +214,7 @@ class ProviderChatModel(BaseChatModel):
             parameters=parameters,
         )
 
-    async def _negotiate(
+    async def _negotiate[T](
         self,
         send: Callable[[Api, Json], Awaitable[T]],
         messages: list[BaseMessage],
@@ -294,7 +293,7 @@ def present(**fields: Any) -> Json:
 
 async def _open_stream(
     api: Api, body: Json
-) -> tuple[AIMessageChunk | None, AsyncGenerator[AIMessageChunk, None]]:
+) -> tuple[AIMessageChunk | None, AsyncGenerator[AIMessageChunk]]:
     """Return the first chunk and the rest: a refusal comes before the first."""
     chunks = api.stream(body)
     return await anext(chunks, None), chunks

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import timedelta
 from hashlib import sha256
-from typing import Any, Generic, TypeVar
+from typing import Any
 from weakref import WeakKeyDictionary
 
 import httpx2
@@ -17,14 +17,12 @@ import httpx2
 from llm_worker.infrastructure.llm.providers.bounded_transport import BoundedTransport
 from shared.security.transport import CheckedTransport
 
-C = TypeVar("C")
-
 Transport = Callable[[], CheckedTransport]
 """A factory of client transports. The transport enforces which addresses may be reached."""
 
 
 @dataclass(slots=True)
-class _LoopClients(Generic[C]):
+class _LoopClients[C]:
     open: OrderedDict[tuple[str, str, bytes], tuple[C, httpx2.AsyncClient]] = field(
         default_factory=OrderedDict
     )
@@ -47,7 +45,7 @@ class ClientPool:
             WeakKeyDictionary()
         )
 
-    def get(self, provider: str, base_url: str, key: str, build: Callable[..., C]) -> C:
+    def get[C](self, provider: str, base_url: str, key: str, build: Callable[..., C]) -> C:
         """Return the client for this provider, address and key, building it if necessary.
 
         ``build`` is called with ``base_url``, ``api_key`` and ``http``. Needs a running loop.

@@ -41,7 +41,7 @@ async def check_context_length(client: Any, config: LLMConfig) -> None:
             for each in running["models"]
             if each["name"].lower() in (name, f"{name}:latest")
         )
-    except (APIError, AttributeError, KeyError, TypeError, ValueError):
+    except APIError, AttributeError, KeyError, TypeError, ValueError:
         return
     if is_too_small:
         raise ContextTooSmall

@@ -71,7 +71,7 @@ class Responses:
         has_reasoning = any(block["type"] == "reasoning" for block in blocks)
         return message, {"blocks": blocks} if has_reasoning else {}
 
-    async def stream(self, body: Json) -> AsyncGenerator[AIMessageChunk, None]:
+    async def stream(self, body: Json) -> AsyncGenerator[AIMessageChunk]:
         metadata: Json = {}
         refusals: list[Json] = []
         usage = None

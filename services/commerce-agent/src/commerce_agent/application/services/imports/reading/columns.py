@@ -25,7 +25,7 @@ class FoundColumns:
     """The fields of the headers that the import knows."""
 
     @classmethod
-    def of(cls, run: ImportRun) -> "FoundColumns":
+    def of(cls, run: ImportRun) -> FoundColumns:
         if run.failure or run.report is None:
             cells = run.failure.data.get("first_cells", {}) if run.failure else {}
             columns = match_columns(list(cells), PRODUCTS, ParseRequest(run.kind, run.options))

@@ -105,10 +105,10 @@ class ReadList:
             raise ListRowNotFound
         return self.groups[position]
 
-    def with_new_row(self, row: ListRow) -> "ReadList":
+    def with_new_row(self, row: ListRow) -> ReadList:
         return replace(self, rows=self.rows | {self.next_id: row}, next_id=self.next_id + 1)
 
-    def with_changed_row(self, row_id: int, changed: ListRow) -> "ReadList":
+    def with_changed_row(self, row_id: int, changed: ListRow) -> ReadList:
         """Replace a row. A changed category, description or options apply to its whole product."""
         old = self.row(row_id)
         of_product = {
@@ -133,10 +133,10 @@ class ReadList:
         """Return the rows of a picture or, for ``None``, those of the text."""
         return {key: row for key, row in self.rows.items() if row.picture == picture}
 
-    def without_row(self, row_id: int) -> "ReadList":
+    def without_row(self, row_id: int) -> ReadList:
         return replace(self, rows={key: row for key, row in self.rows.items() if key != row_id})
 
-    def with_group(self, position: int, group: ListGroup) -> "ReadList":
+    def with_group(self, position: int, group: ListGroup) -> ReadList:
         return replace(self, groups=(*self.groups[:position], group, *self.groups[position + 1 :]))
 
     def uses_group(self, position: int) -> bool:

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 from functools import cached_property
 from itertools import pairwise
-from typing import Final, TypeVar
+from typing import Final
 
 from commerce_agent.application.services.imports.columns import Column, header_words, qualifiers
 from commerce_agent.application.services.imports.table import DateText, FailedFormula, Record
@@ -14,8 +14,6 @@ from commerce_agent.domain.services.imports.cells import Cell, bare_number
 from commerce_agent.domain.services.imports.price_lines import find_amount, looks_like_money
 from commerce_agent.domain.services.imports.unit_cells import split_unit
 from shared.kernel import limits
-
-T = TypeVar("T")
 
 MOST: Final = 0.8
 """The share of cells that decides what a column holds. Real lists have notes and gaps."""
@@ -31,7 +29,7 @@ class Sample:
     currency: str
 
     @classmethod
-    def of(cls, column: Column, records: Sequence[Record], currency: str) -> "Sample":
+    def of(cls, column: Column, records: Sequence[Record], currency: str) -> Sample:
         cells = {}
         for record in records:
             cell = record.cells[column.index] if column.index < len(record.cells) else None
@@ -43,7 +41,7 @@ class Sample:
     def suggest(self, field: str) -> None:
         self.column = replace(self.column, field=field, rank=0, is_axis=False, is_suggested=True)
 
-    def pass_over(self, chosen: "Sample") -> None:
+    def pass_over(self, chosen: Sample) -> None:
         """Record that the column would fit too."""
         reason = f"the header of {chosen.column.name!r} fits the {chosen.column.field} better"
         self.column = replace(self.column, reason=reason, is_suggested=True)
@@ -103,7 +101,7 @@ class Sample:
     def holds_words(self) -> bool:
         return 2 * len(self.words) > len(self.cells)
 
-    def ratios_to(self, other: "Sample") -> list[Decimal]:
+    def ratios_to(self, other: Sample) -> list[Decimal]:
         """Divide its amounts by another column's, in the rows that have both."""
         divisors = other.amounts
         return [amount / divisors[row] for row, amount in self.amounts.items() if row in divisors]
@@ -113,7 +111,7 @@ def with_field(samples: Sequence[Sample], *fields: str) -> list[Sample]:
     return [sample for sample in samples if sample.column.field in fields]
 
 
-def share(items: Collection[T], test: Callable[[T], object]) -> float:
+def share[T](items: Collection[T], test: Callable[[T], object]) -> float:
     """Return the share of the items that pass a test; 0 if there are none."""
     return sum(bool(test(item)) for item in items) / max(len(items), 1)
 

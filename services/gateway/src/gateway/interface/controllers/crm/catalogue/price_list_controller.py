@@ -59,7 +59,7 @@ class PriceListSummary(common.ResponseBody):
     version: int = Field(description="Of the name and the percentage.")
 
     @classmethod
-    def of(cls, overview: PriceListOverview) -> "PriceListSummary":
+    def of(cls, overview: PriceListOverview) -> PriceListSummary:
         price_list = overview.price_list
         return cls(
             id=price_list.id,

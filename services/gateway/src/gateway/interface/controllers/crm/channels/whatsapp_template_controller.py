@@ -112,7 +112,7 @@ class WhatsAppTemplateResponse(ResponseBody):
     notification: NotificationKind | None = Field(description=_NOTIFICATION)
 
     @classmethod
-    def of(cls, template: WhatsAppTemplate) -> "WhatsAppTemplateResponse":
+    def of(cls, template: WhatsAppTemplate) -> WhatsAppTemplateResponse:
         return from_attributes(
             cls,
             template,

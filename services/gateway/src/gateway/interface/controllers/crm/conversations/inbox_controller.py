@@ -42,7 +42,7 @@ class AiStateResponse(ResponseBody):
     paused_by: str | None
 
     @classmethod
-    def of(cls, shop: TenantRow) -> "AiStateResponse":
+    def of(cls, shop: TenantRow) -> AiStateResponse:
         return cls(
             paused=shop.ai_paused_at is not None,
             paused_at=shop.ai_paused_at,

@@ -166,7 +166,7 @@ class CorrectionResponse(ResponseBody):
     )
 
     @classmethod
-    async def of(cls, corrected: CorrectedOrder) -> "CorrectionResponse":
+    async def of(cls, corrected: CorrectedOrder) -> CorrectionResponse:
         response = cls.model_validate(corrected)
         response.order = await order_response(corrected.order)
         return response

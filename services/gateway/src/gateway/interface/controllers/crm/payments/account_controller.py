@@ -105,7 +105,7 @@ class PaymentAccountResponse(ResponseBody):
     fee_percent: FeePercent = 0
 
     @classmethod
-    def of(cls, account: PaymentAccount, webhook_url: str) -> "PaymentAccountResponse":
+    def of(cls, account: PaymentAccount, webhook_url: str) -> PaymentAccountResponse:
         return from_attributes(
             cls,
             account,

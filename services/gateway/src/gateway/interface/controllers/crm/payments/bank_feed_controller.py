@@ -66,7 +66,7 @@ class BankFeedResponse(ResponseBody):
     problem: str | None = Field(description="The health problem, such as `feed_refused`.")
 
     @classmethod
-    def of(cls, feed: BankFeed, webhook_url: str) -> "BankFeedResponse":
+    def of(cls, feed: BankFeed, webhook_url: str) -> BankFeedResponse:
         return from_attributes(
             cls,
             feed,

@@ -51,7 +51,7 @@ class PaymentProofResponse(common.ResponseBody):
     read_paid_at: datetime | None = Field(default=None, description="The time that it read.")
 
     @classmethod
-    def of(cls, overview: ProofOverview) -> "PaymentProofResponse":
+    def of(cls, overview: ProofOverview) -> PaymentProofResponse:
         others = {"also_sent_for": list(overview.also_sent_for)}
         return cls.model_validate(overview.proof).model_copy(update=others)
 
@@ -76,7 +76,7 @@ class UnmatchedProofResponse(common.ResponseBody):
     read_paid_at: datetime | None = Field(description="The time that it read.")
 
     @classmethod
-    def of(cls, overview: UnmatchedOverview) -> "UnmatchedProofResponse":
+    def of(cls, overview: UnmatchedOverview) -> UnmatchedProofResponse:
         others = {"also_sent_for": list(overview.also_sent_for)}
         return cls.model_validate(overview.proof).model_copy(update=others)
 

@@ -130,7 +130,7 @@ class PaymentMethodsResponse(PaymentMethodsBody):
     qris_image_url: str | None
 
     @classmethod
-    def of(cls, settings: PaymentSettings, base_url: str) -> "PaymentMethodsResponse":
+    def of(cls, settings: PaymentSettings, base_url: str) -> PaymentMethodsResponse:
         cod = settings.cod
         image = settings.qris_image
         return cls(

@@ -39,7 +39,7 @@ class TaxBody(RequestBody):
         )
 
     @classmethod
-    def of(cls, rule: TaxRule) -> "TaxBody":
+    def of(cls, rule: TaxRule) -> TaxBody:
         return cls(
             name=rule.name,
             percent=rule.rate.number,

@@ -1,7 +1,7 @@
 """Routes for expenses, and the rules for who may enter and reverse them."""
 
 from datetime import datetime
-from typing import Annotated, Self
+from typing import Annotated, Any, Self
 from uuid import UUID
 
 from fastapi import APIRouter, Depends
@@ -124,7 +124,7 @@ async def record_expense(
     require_may_spend(caller, body.category, method, body.money_account_id)
     if body.money_account_id and (body.method or body.paid_from):
         raise BadExpense("Give either the account or the method.", field="money_account_id")
-    details = body.model_dump(exclude={"amount"}) | {"method": method}
+    details: dict[str, Any] = body.model_dump(exclude={"amount"}) | {"method": method}
     expense = await expenses.record(tenant, body.amount.money(), actor=caller.name, **details)
     return ExpenseResponse.of(expense)
 

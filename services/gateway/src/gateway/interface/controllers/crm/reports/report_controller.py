@@ -3,7 +3,7 @@
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from datetime import date
-from typing import Annotated, Any, Final, Generic, TypeVar
+from typing import Annotated, Any, Final
 
 from fastapi import APIRouter, Depends, Query, Request
 from fastapi.responses import StreamingResponse
@@ -29,10 +29,8 @@ from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.files import sheet_download, sheet_responses
 from shared.kernel.ids import TenantId
 
-Row = TypeVar("Row")
 
-
-class RankingResponse(BaseModel, Generic[Row]):
+class RankingResponse[Row](BaseModel):
     first: date = Field(serialization_alias="from")
     last: date = Field(serialization_alias="to")
     timezone: str
@@ -43,7 +41,7 @@ class RankingResponse(BaseModel, Generic[Row]):
     data: list[Row]
 
 
-class SeriesResponse(RankingResponse[Row], Generic[Row]):
+class SeriesResponse[Row](RankingResponse[Row]):
     interval: Interval
     total: Row
 

@@ -132,7 +132,7 @@ class AiTestRunResponse(ResponseBody):
     results: list[AiTestResultResponse]
 
     @classmethod
-    def of(cls, run: AiTestRun) -> "AiTestRunResponse":
+    def of(cls, run: AiTestRun) -> AiTestRunResponse:
         counts = {name: run.count(name) for name in ("passed", "failed", "no_verdict")}
         return from_attributes(cls, run, **counts)
 

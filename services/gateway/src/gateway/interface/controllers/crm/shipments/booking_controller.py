@@ -80,7 +80,7 @@ class ShipmentResponse(common.ResponseBody):
     created_at: datetime
 
     @classmethod
-    def of(cls, shipment: Shipment) -> "ShipmentResponse":
+    def of(cls, shipment: Shipment) -> ShipmentResponse:
         fields = {name: getattr(shipment, name) for name in cls.model_fields}
         for name in ("cod_amount", "price"):
             if fields[name] is not None:
