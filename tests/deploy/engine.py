@@ -22,7 +22,7 @@ from pathlib import Path
 import pytest
 
 from tests.deploy.stand_ins import build_stand_ins, download_packages
-from tests.images.buildah import bootstrap_debian
+from tests.images.base_image import bootstrap_debian
 from tests.support.servers.compose import ROOT
 from tests.support.waiting import until_sync
 

@@ -2,10 +2,13 @@
 # The context is the folder that stand_ins.py fills.
 
 FROM scratch AS python
-ADD python.tar /
-COPY wheels /wheels
+ARG FOLDER
+ADD $FOLDER/debian.tar /
+COPY $FOLDER/python /usr/local
+COPY $FOLDER/wheels /wheels
 ENV PIP_NO_INDEX=1 PIP_FIND_LINKS=/wheels UV_OFFLINE=1 UV_FIND_LINKS=/wheels
 
+# Without Node.js, which the fake WAHA does not run.
 FROM scratch AS node
 ADD servers.tar /
 

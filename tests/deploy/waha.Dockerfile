@@ -4,7 +4,9 @@ FROM $BASE_IMAGE AS packages
 ARG HTTPX
 RUN python3 -m venv /venv && /venv/bin/pip install --target /packages "$HTTPX"
 
-FROM node:22-bookworm
+FROM node:26-trixie
+# Debian's own Python is too old for tests/support.
+COPY --from=packages /usr/local /usr/local
 COPY --from=packages /packages /app
 COPY support /app/tests/support
 COPY deploy/waha.py /app/

@@ -10,24 +10,11 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from tests.images.base_image import BaseImage
 from tests.support.servers.compose import ROOT
 
-SUITE = "bookworm"
-BASE_PACKAGES = "python3,python3-venv,ca-certificates"
 _PATH = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 _TRUSTED = "/etc/ssl/certs/ca-certificates.crt"
-
-
-def bootstrap_debian(target: Path, suite: str, packages: str, variant: str = "minbase") -> Path:
-    """Install Debian into a folder or a tar file, unless that exists."""
-    if not target.exists():
-        part = target.with_name(f"part-{target.name}")
-        shutil.rmtree(part, ignore_errors=True)
-        part.parent.mkdir(parents=True, exist_ok=True)
-        options = [f"--variant={variant}", f"--include={packages}", "--dpkgopt=force-unsafe-io"]
-        subprocess.run(["mmdebstrap", "--quiet", *options, suite, part], check=True)
-        part.rename(target)
-    return target
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -99,12 +86,14 @@ class Buildah:
 
     def _make_base(self) -> str:
         """A Debian with Python, for machines that reach no registry."""
-        archive = bootstrap_debian(self._folder / "base.tar", SUITE, BASE_PACKAGES)
+        parts = self._folder / "base"
+        BaseImage.from_dockerfile((ROOT / "Dockerfile").read_text()).download(parts)
         container = self.run("from", "scratch")
-        self.run("add", container, str(archive), "/")
+        self.run("add", container, str(parts / "debian.tar"), "/")
+        self.run("copy", container, str(parts / "python"), "/usr/local")
         self.run("config", "--env", _PATH, container)
         self.run("commit", "--rm", container, "localhost/base")
-        archive.unlink()
+        shutil.rmtree(parts)
         return "localhost/base"
 
     def _package_index(self) -> Sequence[str]:
