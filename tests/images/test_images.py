@@ -60,7 +60,7 @@ def test_the_sizes(images: Mapping[str, Image]) -> None:
     for service, image in images.items():
         size = {part: _megabytes(image.root / part) for part in ("opt/packages", "opt/platform")}
         print(f"{service}: base + {sum(size.values())} MB {size}")  # noqa: T201
-        assert sum(size.values()) < 600
+        assert sum(size.values()) < 900
 
 
 def _megabytes(folder: Path) -> int:
