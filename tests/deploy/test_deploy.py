@@ -111,13 +111,13 @@ def test_rollback_and_forward_again(shop: Installation) -> None:
     _assert_sells(shop)
 
 
-def test_rollback_refuses_a_price_that_the_previous_release_would_round(shop: Installation) -> None:
-    shop.query("UPDATE variants SET exact_price = price + 0.25")
+def test_rollback_refuses_orders_that_the_previous_release_miscounts(shop: Installation) -> None:
+    shop.query("UPDATE orders SET undo_count = 1")
     before = shop.starts(), shop.settings
-    assert "charge another price" in shop.make("rollback", fails=True)
+    assert "miscount them in the reports" in shop.make("rollback", fails=True)
     assert (shop.starts(), shop.settings) == before
 
-    shop.query("UPDATE variants SET exact_price = NULL")
+    shop.query("UPDATE orders SET undo_count = 0")
     _assert_sells(shop)
 
 
