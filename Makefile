@@ -1,4 +1,4 @@
-# What people and CI type. Needs Python 3.15 or newer, make, and uv or pip; a server only Docker.
+# What people and CI type. Needs Python 3.15, make, and uv or pip; a server only Docker.
 
 .DEFAULT_GOAL := help
 SHELL := /bin/sh
@@ -175,15 +175,15 @@ $(BIOME): PACKAGES = @biomejs/biome@$(BIOME_VERSION)
 $(OPENAI_JS): PACKAGES = openai@$(OPENAI_JS_VERSION) zod@$(ZOD_VERSION)
 $(BIOME) $(OPENAI_JS):
 	@command -v npm >/dev/null || { \
-		echo "Installing $(PACKAGES) needs Node.js with npm, and npm was not found."; \
-		echo "Install it and try again, on Debian and Ubuntu: apt install npm"; exit 1; }
+		echo "Installing $(PACKAGES) needs npm, which was not found."; \
+		echo "Install Node.js 26 and try again."; exit 1; }
 	rm -rf $(@D) && mkdir -p $(@D)
 	npm install --prefix $(@D) --ignore-scripts --no-audit --no-fund $(PACKAGES)
 	@touch $@
 
 .tools/bin/uv:
 	@test -n "$(PYTHON)" || { \
-		echo "AI Platform needs Python 3.15 or newer, and found none. Install it and try again."; exit 1; }
+		echo "AI Platform needs Python 3.15, and found none. Install it and try again."; exit 1; }
 	@echo "uv is not installed; getting a private copy into .tools"
 	@if $(PYTHON) -m pip --version >/dev/null 2>&1; then \
 		$(PYTHON) -m pip install --quiet --target .tools --upgrade 'uv>=0.14,<0.15'; \

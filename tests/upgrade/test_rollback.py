@@ -74,6 +74,11 @@ class Trading:
         for shop in (self.tea, *self.with_orders):
             shop.owner_url = owner_url
 
+    async def document(self):
+        """Read the OpenAPI document. On today's FastAPI, a release's code wants a key for it."""
+        key = {"Authorization": f"Bearer {self.coffee.facts['key']}"}
+        return (await self.http.get("/openapi.json", headers=key)).json()
+
     async def says(self, chat, text):
         await self.coffee.hears(self.servers.waha, chat, text)
 
@@ -156,7 +161,7 @@ class Trading:
 
     async def read_all_lists(self, shop):
         """Call each GET route that takes only the shop. Some need a query, and answer 422."""
-        paths = (await self.http.get("/openapi.json")).json()["paths"]
+        paths = (await self.document())["paths"]
         urls = [path.replace("{tenant_id}", shop.slug) for path in paths if "get" in paths[path]]
         urls = [url for url in urls if re.fullmatch(r"/v1/[^{]+(?<!events)(?<!stream)", url)]
         key = {"Authorization": f"Bearer {shop.facts['key']}"}
@@ -187,8 +192,8 @@ async def trading(data_dir, servers, postgres, version, code):
         await asyncio.to_thread(up.ready)
         async with httpx2.AsyncClient(base_url=up.base_url, timeout=30, trust_env=False) as http:
             assert (await http.get("/ready")).status_code == 200
-            assert (await http.get("/openapi.json")).json()["info"]["version"] == version
             services = Trading(up, http, servers, postgres.url(OWNER, "ai_platform"))
+            assert (await services.document())["info"]["version"] == version
             await services.coffee.settled()
             yield services
     finally:

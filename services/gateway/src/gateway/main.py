@@ -110,8 +110,7 @@ def create_api(lifespan: Lifespan[FastAPI] | None = None) -> FastAPI:
         title="AI Platform",
         version=VERSION,
         lifespan=lifespan,
-        docs_url=None,
-        redoc_url=None,
+        openapi_url=None,  # `openapi.install` serves it
         redirect_slashes=False,
         # The gateway has its own metrics and logs; probing for telemetry slows each request.
         telemetry={"tracing": False, "metrics": False, "logs": False},
@@ -122,7 +121,7 @@ def create_api(lifespan: Lifespan[FastAPI] | None = None) -> FastAPI:
     openapi.install(api)
     include_routes(api)
     api.mount("/static", VendoredFiles(), name="static")
-    require_key_by_default(api, public_paths=("/openapi.json", "/static"))
+    require_key_by_default(api, public_paths=(openapi.PATH, "/static"))
     register_forms(api.routes)
     return api
 

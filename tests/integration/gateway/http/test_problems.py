@@ -19,6 +19,8 @@ async def test_wrong_method(http: httpx2.AsyncClient) -> None:
     answer = await http.delete("/health")
     is_problem(answer, 405, "method_not_allowed")
     assert answer.headers["allow"] == "GET"
+    for path in ("/health", "/v1/stream", "/console/home"):
+        assert (await http.head(path)).status_code == 405
 
 
 async def test_wrong_fields_are_named_by_json_pointer_and_not_repeated(
@@ -198,6 +200,7 @@ async def test_pages_run_only_what_this_server_has(http: httpx2.AsyncClient) -> 
     is_problem(await http.get("/static/%2e%2e/main.py"), 404, "not_found")
 
 
+@pytest.mark.quick
 async def test_the_openapi_document_speaks_of_problems_and_keys(http: httpx2.AsyncClient) -> None:
     document = (await http.get("/openapi.json")).json()
     create = document["paths"]["/v1/crm/tenants/{tenant_id}/products"]["post"]

@@ -7,6 +7,7 @@ import pytest
 from commerce_agent.domain.services.imports.cells import (
     BadCell,
     Cell,
+    html_to_text,
     read_boolean,
     read_code,
     read_count,
@@ -76,3 +77,7 @@ def test_yes_is_said_in_two_languages() -> None:
     assert [read_boolean(cell) for cell in ("tidak", "No", "0", False)] == [False] * 4
     with pytest.raises(BadCell):
         read_boolean("mungkin")
+
+
+def test_a_description_keeps_the_text_after_a_sign_that_opens_no_tag():
+    assert html_to_text("Kaos<br>Ukuran S<M<L, cuci dingin") == "Kaos\nUkuran S<M<L, cuci dingin"

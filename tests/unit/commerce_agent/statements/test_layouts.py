@@ -7,6 +7,7 @@ from decimal import Decimal
 import pytest
 
 from commerce_agent.application.services.imports.header import MissingColumn
+from commerce_agent.application.services.imports.statements.dates import read_time
 from tests.support.bank import statements as files
 from tests.support.bank.statements import MOVEMENTS, NUMBER, as_csv, cells_of, movement
 from tests.support.commerce.import_files import a_workbook, statement
@@ -217,3 +218,7 @@ def test_a_direction_can_be_in_words(spent, received):
     parsed = statement(f"Tanggal,Deskripsi,Tipe,Nominal\n{rows}")
 
     assert parsed.values("amount") == ["-52500.00", "80000.00"]
+
+
+def test_hour_24_is_not_the_start_of_its_day():
+    assert (read_time("23:59").hour, read_time("24:00")) == (23, None)

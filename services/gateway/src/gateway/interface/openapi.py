@@ -12,8 +12,7 @@ from fastapi.dependencies.models import Dependant
 from fastapi.openapi.utils import get_openapi
 from fastapi.routing import iter_route_contexts
 from starlette.requests import Request
-from starlette.responses import Response
-from starlette.routing import Route, request_response
+from starlette.responses import JSONResponse, Response
 
 from gateway.domain.entities.api_key import Scope
 from gateway.interface import errors
@@ -22,6 +21,7 @@ from gateway.interface.openai_errors import OPENAI_PATHS
 from gateway.interface.openapi_examples import EXAMPLES
 from shared.kernel import limits
 
+PATH = "/openapi.json"
 DESCRIPTION = """\
 **Authentication.** Send an API key (`aip_…`) or a session token from `POST /v1/sessions` as
 `Authorization: Bearer …`. It determines the tenant. A tenant in the path (its id or slug) must be
@@ -155,23 +155,17 @@ def install(app: FastAPI) -> None:
     application's own: concurrent requests queue for it, and then find the document built.
     """
     builder = ThreadPoolExecutor(max_workers=1, thread_name_prefix="openapi")
-    [route] = [
-        each for each in app.routes if isinstance(each, Route) and each.path == app.openapi_url
-    ]
-    respond = route.endpoint
 
     def document() -> dict[str, Any]:
         if app.openapi_schema is None:
             app.openapi_schema = _build(app)
         return app.openapi_schema
 
-    async def respond_when_built(request: Request) -> Response:
-        await asyncio.get_running_loop().run_in_executor(builder, document)
-        response: Response = await respond(request)
-        return response
+    async def respond(request: Request) -> Response:
+        return JSONResponse(await asyncio.get_running_loop().run_in_executor(builder, document))
 
     app.openapi = document  # type: ignore[method-assign] # FastAPI's documented way
-    route.app = request_response(respond_when_built)
+    app.add_route(PATH, respond, include_in_schema=False)
 
 
 def _build(app: FastAPI) -> dict[str, Any]:

@@ -16,7 +16,6 @@ from python_calamine import (
     CalamineError,
     CalamineSheet,
     CalamineWorkbook,
-    MergedCellsNotLoaded,
     MergedCellsNotSupported,
     SheetTypeEnum,
     SheetVisibleEnum,
@@ -51,6 +50,8 @@ _DAMAGED: Final = (
     RuntimeError,
 )  # fmt: skip
 
+type _Range = tuple[tuple[int, int], tuple[int, int]]
+
 
 def read_workbook(data: bytes) -> list[Table]:
     """Open a workbook and return its worksheets, which are loaded lazily.
@@ -71,14 +72,15 @@ def read_workbook(data: bytes) -> list[Table]:
     xlsx = archive if archive and "xl/workbook.xml" in archive.namelist() else None
 
     @lru_cache(maxsize=1)
-    def load(name: str) -> tuple[CalamineSheet, CellDetails]:
+    def load(name: str) -> tuple[CalamineSheet, list[_Range], CellDetails]:
         with _translated_errors():
             try:
                 sheet = book.get_sheet_by_name(name, load_merged_cells=True)
+                merged = sheet.merged_cell_ranges
             except MergedCellsNotSupported:  # OpenDocument
-                sheet = book.get_sheet_by_name(name, load_merged_cells=False)
+                sheet, merged = book.get_sheet_by_name(name, load_merged_cells=False), []
             _check_area(sheet)
-            return sheet, read_cell_details(xlsx, name) if xlsx else CellDetails()
+            return sheet, merged, read_cell_details(xlsx, name) if xlsx else CellDetails()
 
     def records(name: str) -> Iterator[Record]:
         return _records(*load(name))
@@ -120,14 +122,10 @@ def _check_area(sheet: CalamineSheet) -> None:
         )
 
 
-def _records(sheet: CalamineSheet, details: CellDetails) -> Iterator[Record]:
+def _records(sheet: CalamineSheet, merged: list[_Range], details: CellDetails) -> Iterator[Record]:
     if sheet.start is None or sheet.end is None:
         return
     width = sheet.end[1] + 1
-    try:
-        merged = sheet.merged_cell_ranges
-    except MergedCellsNotLoaded, MergedCellsNotSupported:
-        merged = []
     merged_down = {(top, left): bottom for (top, left), (bottom, right) in merged if left == right}
     carried: dict[int, tuple[int, Cell]] = {}
     """By column: the last row of a merged cell, and its value."""

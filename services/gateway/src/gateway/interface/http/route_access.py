@@ -15,6 +15,7 @@ from starlette.routing import BaseRoute, Mount, Route, compile_path
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from gateway.interface.http.api_route import ApiRoute, authenticate
+from gateway.interface.http.route_matching import PrefilteredRoute
 from gateway.interface.http.tenant_check import TENANT_PARAMETER, check_path_tenant
 
 _ACCESS_CONTROLS: Final[list[Callable[..., Any]]] = []
@@ -73,7 +74,7 @@ def _protected(context: RouteContext, public_paths: Collection[str]) -> BaseRout
 
 def _route_class(declared: type[APIRoute], *, needs_key: bool) -> type[APIRoute]:
     if declared in (APIRoute, ApiRoute):
-        return ApiRoute if needs_key else APIRoute
+        return ApiRoute if needs_key else PrefilteredRoute
     if needs_key and not issubclass(declared, ApiRoute):
         return type(declared.__name__, (ApiRoute, declared), {})
     return declared

@@ -1,10 +1,11 @@
-"""The base class of the REST API's and the console's routes."""
+"""The base class of the gateway's routes."""
 
 from functools import cached_property
 
 from fastapi.routing import APIRoute
+from starlette.exceptions import HTTPException
 from starlette.routing import Match
-from starlette.types import Scope
+from starlette.types import Receive, Scope, Send
 
 
 class PrefilteredRoute(APIRoute):
@@ -21,3 +22,9 @@ class PrefilteredRoute(APIRoute):
         if self._last_fixed_segment not in scope["path"]:
             return Match.NONE, {}
         return super().matches(scope)
+
+    async def handle(self, scope: Scope, receive: Receive, send: Send) -> None:
+        """Refuse an undeclared method. FastAPI would run a GET route for HEAD, even a stream."""
+        if self.methods and scope["method"] not in self.methods:
+            raise HTTPException(405, headers={"Allow": ", ".join(self.methods)})
+        await super().handle(scope, receive, send)

@@ -31,7 +31,7 @@ _ECHO_FIELDS = frozenset({"failed_generation", "flagged_input", "input", "body"}
 """Fields that repeat the prompt or the model's output, whose words must not decide anything."""
 _MESSAGE_FIELDS = ("message", "msg", "error", "detail")
 SENT_HEADERS = "ai_platform.sent_headers"
-"""The request extension with its headers. The SDKs remove the key from an error's request."""
+"""The name in ``request.extensions`` of the headers as sent. An SDK's error lacks the API key."""
 _KEY_HEADERS = ("authorization", "x-api-key", "api-key", "x-goog-api-key")
 _QUOTE_WORDS = 4
 """This many words in a row that are also in the request are a quotation from it."""

@@ -245,8 +245,11 @@ _TAG: Final = re.compile(r"</?[a-zA-Z][^<>]*>")
 def html_to_text(html: str) -> str:
     """Drop the markup, keeping one line for each paragraph and list item."""
     parser = _TextParser()
-    # Word pastes marked sections such as <![endif]>, and HTMLParser raises on unknown ones
+    # Word pastes marked sections such as <![endif]>
     html = html.replace("<![", "<!")
+    # the parser drops everything from a "<" that is never closed, as in "S<M<L"
+    head, end, tail = html.rpartition(">")
+    html = head + end + tail.replace("<", "&lt;")
     # line breaks are only white space in HTML, but many descriptions are plain text already
     parser.feed(" ".join(html.split()) if _TAG.search(html) else html.replace("<", "&lt;"))
     parser.close()

@@ -125,6 +125,8 @@ def read_time(cell: Cell | None) -> time | None:
     hour = int(match["hour"])
     if match["half"]:
         hour = hour % 12 + (12 if match["half"] == "pm" else 0)
+    if hour > 23:  # 24:00 would be read as the start of the day
+        return None
     zone = _ZONES.get(match["zone"], match["zone"] or "")
     try:
         return time.fromisoformat(f"{hour:02}:{match['minute']}:{match['second'] or '00'}{zone}")
