@@ -13,6 +13,7 @@ from fastapi.openapi.utils import get_openapi
 from fastapi.routing import iter_route_contexts
 from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
+from starlette.routing import Route
 
 from gateway.domain.entities.api_key import Scope
 from gateway.interface import errors
@@ -165,7 +166,7 @@ def install(app: FastAPI) -> None:
         return JSONResponse(await asyncio.get_running_loop().run_in_executor(builder, document))
 
     app.openapi = document  # type: ignore[method-assign] # FastAPI's documented way
-    app.add_route(PATH, respond, include_in_schema=False)
+    app.router.routes.insert(0, Route(PATH, respond, include_in_schema=False))
 
 
 def _build(app: FastAPI) -> dict[str, Any]:
