@@ -316,7 +316,8 @@ async def test_10_nesting_without_end(platform: AttackedPlatform, depth: int) ->
     depth = min(depth, 160_000)  # of six bytes each, a body of one megabyte
     objects = b'{"a":' * depth + b"1" + b"}" * depth
     arrays = b"[" * depth + b"]" * depth
-    refusal = NOT_VALID if depth < 990 else NOT_PARSED
+    is_parsed = depth < 100_000  # Python parses as deep as its stack allows
+    refusal = NOT_VALID if is_parsed else NOT_PARSED
     before = await platform.belongings()
     async with platform.visit() as visit:
         for deep in (objects, arrays):
@@ -324,7 +325,7 @@ async def test_10_nesting_without_end(platform: AttackedPlatform, depth: int) ->
                 is_refused(await visit.as_owner("POST", endpoint, body=deep), *refusal)
             inside = b'{"name":"x","variants":' + deep + b"}"
             answer = await visit.as_owner("POST", platform.tenant.products, body=inside[:999_000])
-            is_refused(answer, 422 if depth < 990 else answer.status_code, answer.json()["code"])
+            is_refused(answer, 422 if is_parsed else answer.status_code, answer.json()["code"])
     assert await platform.belongings() == before
 
     payload = (
@@ -336,7 +337,7 @@ async def test_10_nesting_without_end(platform: AttackedPlatform, depth: int) ->
             assert (await visit.as_waha(body)).status_code == 200
     await platform.settle()
     assert await platform.fate(objects) == await platform.fate(arrays) == UNREADABLE
-    assert await platform.fate(event) == (("stored", None) if depth < 990 else UNREADABLE)
+    assert await platform.fate(event) == (("stored", None) if is_parsed else UNREADABLE)
 
 
 async def test_11_of_a_key_that_stands_twice_the_last_counts(platform: AttackedPlatform) -> None:
