@@ -6,6 +6,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from datetime import timedelta
 from decimal import Decimal
+from functools import partial
 from typing import Any
 from uuid import uuid4
 
@@ -555,8 +556,15 @@ async def test_calls_in_flight_to_one_model_are_bounded_and_the_rest_follow(
     provider.llm.rule = lambda _: Hang() if len(requests) <= 3 else Say("Ada!")
     caller = make_caller(llm_provider_concurrency=3)
     config = provider.config()
-    calls = [asyncio.create_task(caller.call([config], QUESTION, deadline=TURN)) for _ in range(8)]
-    await until(lambda: len(requests) == 3 and _in_flight(provider) == (3, 5))
+
+    def start(count):
+        ask = partial(caller.call, [config], QUESTION, deadline=TURN)
+        return [asyncio.create_task(ask()) for _ in range(count)]
+
+    calls = start(3)  # apart, because calls that load the SDK together go on in any order
+    await until(lambda: len(requests) == 3)
+    calls += start(5)
+    await until(lambda: _in_flight(provider) == (3, 5))
     another = provider.config(model=ModelName("another"))
     assert (await caller.call([another], QUESTION, deadline=TURN)).text == "Ada!"
     assert len(requests) == 3 + 1
