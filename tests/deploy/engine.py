@@ -27,7 +27,7 @@ from tests.support.servers.compose import ROOT
 from tests.support.waiting import until_sync
 
 CACHE = Path(os.environ.get("DEPLOY_CHECK_CACHE") or ROOT / "build/deploy-check").resolve()
-_MEMORY_LIMIT = int(os.environ.get("DEPLOY_CHECK_MEMORY_MB") or 2000) * 10**6
+_MEMORY_LIMIT = int(os.environ.get("DEPLOY_CHECK_MEMORY_MB") or 3000) * 10**6
 _TOOLS = ("mmdebstrap", "micromamba", "iptables", "ip", "runc", "tini-static")
 _PACKAGES = "docker.io,docker-cli,containerd,docker-compose,docker-buildx"
 _PROGRAMS = ("docker", "dockerd", "docker-proxy", "containerd", "containerd-shim-runc-v2")
