@@ -78,7 +78,8 @@ def read_workbook(data: bytes) -> list[Table]:
                 sheet = book.get_sheet_by_name(name, load_merged_cells=True)
                 merged = sheet.merged_cell_ranges
             except MergedCellsNotSupported:  # OpenDocument
-                sheet, merged = book.get_sheet_by_name(name, load_merged_cells=False), []
+                sheet = book.get_sheet_by_name(name, load_merged_cells=False)
+                merged = []
             _check_area(sheet)
             return sheet, merged, read_cell_details(xlsx, name) if xlsx else CellDetails()
 
