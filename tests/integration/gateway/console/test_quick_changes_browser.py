@@ -76,6 +76,11 @@ def button(page, name):
     return page.get_by_role("button", name=name, exact=True)
 
 
+def tile(page, product):
+    """A product's button, whose name goes on with its price and stock."""
+    return page.get_by_role("button", name=f"Add {product}")
+
+
 async def tap_at_once(control):
     """Press a control in one step, so that no response can move another under the finger."""
     await control.dispatch_event("click")
@@ -130,7 +135,7 @@ async def test_quick_taps_on_the_order_form_are_all_in_the_order(page, orders_ap
     await page.goto(f"/console/orders/new?customer={orders_api.customer}")
     async with held_changes(page):
         for name in (*GOODS, "Risol"):
-            await button(page, f"Add {name}").tap()
+            await tile(page, name).tap()
     await expect(page.locator("#order-lines li")).to_have_count(4)
 
     # The first removal replaces and renumbers the other rows.
@@ -138,7 +143,7 @@ async def test_quick_taps_on_the_order_form_are_all_in_the_order(page, orders_ap
         await button(page, "Remove Bakso").tap()
         await button(page, "Remove Cireng").tap()
         await page.get_by_label("Quantity of Dimsum").fill("7")
-        await button(page, "Add Bakso").tap()
+        await tile(page, "Bakso").tap()
         await button(page, "Place the order").tap()
 
     assert await placed_lines(page, orders_api) == {"Bakso": 1, "Dimsum": 7, "Risol": 2}
@@ -150,7 +155,7 @@ async def test_quick_taps_on_the_correction_form_are_all_saved(page, orders_api,
 
     async with held_changes(page):
         for name in GOODS:
-            await button(page, f"Add {name}").tap()
+            await tile(page, name).tap()
         await button(page, "Save the changes").tap()
 
     assert await placed_lines(page, orders_api) == {"AR-250": 2} | dict.fromkeys(GOODS, 1)
@@ -158,12 +163,12 @@ async def test_quick_taps_on_the_correction_form_are_all_saved(page, orders_api,
 
 async def test_an_order_is_not_placed_without_a_tap_that_was_refused(page, orders_api, goods):
     await page.goto(f"/console/orders/new?customer={orders_api.customer}")
-    await button(page, "Add Bakso").tap()
+    await tile(page, "Bakso").tap()
     refusal = {"content_type": "application/problem+json", "json": {"detail": "It is gone."}}
     await page.route(re.compile("/preview"), lambda route: route.fulfill(status=404, **refusal))
 
     async with held_changes(page):
-        await button(page, "Add Cireng").tap()
+        await tile(page, "Cireng").tap()
         await button(page, "Place the order").tap()
 
     await expect(page.locator("#order-form .form-error")).to_have_text("It is gone.")
@@ -175,7 +180,7 @@ async def test_a_customer_chosen_after_quick_taps_gets_them_all(page, orders_api
 
     async with held_changes(page):
         for name in GOODS:
-            await button(page, f"Add {name}").tap()
+            await tile(page, name).tap()
         await tap_at_once(button(page, "Choose a customer"))
         await tap_at_once(page.get_by_role("button", name="Sari"))
 
@@ -327,7 +332,7 @@ async def tap_an_order(page, random):
             await tap_at_once(button(page, f"Remove {name}"))
             basket[name] = 0
         else:
-            await tap_at_once(button(page, f"Add {name}"))
+            await tap_at_once(tile(page, name))
             basket[name] += 1
     await tap_at_once(button(page, "Place the order"))
     return +basket
