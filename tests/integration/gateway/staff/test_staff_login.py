@@ -105,6 +105,16 @@ async def test_a_wrong_password_and_an_unknown_address_are_told_the_same(
         assert refused.value.detail == WrongLogin().detail
 
 
+@pytest.mark.parametrize("damage", ["left(password_hash, -42)", "'no hash'"])
+async def test_a_damaged_hash_is_a_wrong_password(staff, login, shop, gateway_db, damage):
+    sari = await hire(staff, shop)
+    query = f"UPDATE memberships SET password_hash = {damage} WHERE id = $1"
+    await gateway_db.execute(query, sari.id)
+
+    with pytest.raises(WrongLogin):
+        await login.sign_in(sari.email, PASSWORD)
+
+
 async def test_the_fifth_wrong_password_closes_the_account_for_a_while(
     staff: StaffService, login: StaffLogin, shop: Shop, gateway_db: TestDatabase
 ) -> None:

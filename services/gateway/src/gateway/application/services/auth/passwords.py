@@ -7,6 +7,7 @@ import asyncio
 from functools import cached_property
 
 from pwdlib import PasswordHash
+from pwdlib.exceptions import HashVerificationError, UnknownHashError
 from pwdlib.hashers.argon2 import Argon2Hasher
 
 _MAX_CONCURRENT_HASHES = 2
@@ -31,7 +32,10 @@ class Passwords:
         return fits and stored is not None
 
     def _verify(self, password: str, stored: str | None) -> bool:
-        return self._hasher.verify(password, stored or self._dummy_hash)
+        try:
+            return self._hasher.verify(password, stored or self._dummy_hash)
+        except HashVerificationError, UnknownHashError:  # a damaged hash needs a new password
+            return False
 
     @cached_property
     def _dummy_hash(self) -> str:
