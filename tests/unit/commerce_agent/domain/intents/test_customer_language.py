@@ -63,7 +63,9 @@ def test_forms_addresses_names_and_loan_words_change_no_language(text: str) -> N
     assert choose_language(None, [text, "do you have shirts?"], "id") == "en"
 
 
-@pytest.mark.parametrize("text", ["hi", "Hello!", "hey there", "menu please", "opening hours?"])
+@pytest.mark.parametrize(
+    "text", ["hi", "Hello!", "hey there", "menu please", "opening hours?", "what's popular here?"]
+)
 def test_a_few_english_words_begin_a_chat_in_english_but_change_none(text: str) -> None:
     assert choose_language(None, ["2", text], "id") == "en"
     assert choose_language(None, [text, "ada kopi?"], "id") == "id"

@@ -51,6 +51,7 @@ _HOUSE = re.compile(r"\b(?:no|blok|block)\b\.? *\w+")
 """A house or block number, whose "no" must not count as English."""
 _ENGLISH_GREETING = re.compile(r"good (?:morning|afternoon|evening)\W*", re.IGNORECASE)
 _SHORT_GREETING = re.compile(r"\W*(?:hi+|hey+|hello+|yo)\W*", re.IGNORECASE)
+_ENGLISH_QUESTION = re.compile(r"\W*(?:what|which|how|where|when|who)\b", re.IGNORECASE)
 _FORM_LINE = re.compile(r"^[^\n:=]{1,30}[:=](?![/\d)]).*$", re.MULTILINE)
 _NAME = re.compile(r"(?<=[\w,] )(?!I\b)[A-Z][a-z]*\b")
 """A capitalised word inside a sentence: part of a product's name or an address."""
@@ -84,7 +85,8 @@ def _is_short_english(text: str) -> bool:
     words = {word for word in _WORD.findall(prose) if len(word) > 1}
     is_english = words & (_ENGLISH - _LOAN_WORDS) and words.isdisjoint(_INDONESIAN | _MENU_WORDS)
     is_mostly_known = len(words - _ENGLISH) < max(len(words & _ENGLISH), 2)
-    return bool(_SHORT_GREETING.fullmatch(text) or (is_english and is_mostly_known))
+    is_no_name = is_mostly_known or _ENGLISH_QUESTION.match(text)
+    return bool(_SHORT_GREETING.fullmatch(text) or (is_english and is_no_name))
 
 
 def _clear_language(text: str, shop: str) -> str | None:
