@@ -63,6 +63,13 @@ ENGLISH = {
     "how much do you charge for shipping?": ("free in Bandung", "Rp8.000 in Solo"),
     "is this a real person?": "automatic assistant",
     "any discounts?": "no promotion",
+    "show me what's available": CATEGORY,
+    "what kinds of things do you carry?": CATEGORY,
+    "anything new?": CATEGORY,
+    "how expensive are your things?": PRODUCTS,
+    "what's popular here?": PRODUCTS,
+    "what do people usually order?": PRODUCTS,
+    "what's your bank account?": WAYS_TO_PAY,
 }
 INDONESIAN = {
     "halo kak": NAME,
@@ -84,6 +91,9 @@ INDONESIAN = {
     "best sellernya apa kak?": PRODUCTS,
     "sampai berapa hari ya?": "bergantung pada",
     "ada promo?": "Belum ada info promo",
+    "ada yang baru?": CATEGORY,
+    "norek nya berapa kak?": WAYS_TO_PAY,
+    "estimasi sampai kapan ya?": "bergantung pada",
 }
 OPENINGS = [
     pytest.param(text, language, expected, id=text)

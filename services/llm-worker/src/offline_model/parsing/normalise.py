@@ -22,6 +22,7 @@ _JOINED_PREPOSITION = re.compile(
 _CONTEXT_REWRITES = (
     (re.compile(r"\bku(?=(?:ambil|jemput|pes[ae]n|beli|bayar|tunggu|transfer)\b)"), "saya "),
     (re.compile(r"(?<!\S)\+ ?(?=\d{1,2}\b(?! ?\d))"), "tambah "),
+    (re.compile(r"\bno\.? ?rek(?:ening)?(?: ?nya)?\b(?: berapa| brp)?"), "nomor rekening"),
     (re.compile(r"\btanggal merah\b"), "hari libur"),
     (re.compile(r"\btanah liat\b"), "tanah-liat"),
     (re.compile(r"\bwith (?=(?:an?|one|two|three|some|\d+) )"), "and "),

@@ -42,6 +42,7 @@ PRODUCT_PHRASES: Final[Phrases] = (
             r"best ?-?sellers?|terlaris|paling (?:laku|laris|enak|favorit|populer)|andalan(?:nya)?",
             r"favorit(?:nya)?|favou?rites?|most popular|popular|signature",
             r"enaknya(?: \S+)? apa|apa(?: yang)? enak|yang enak(?: apa)?|what is good",
+            r"what do (?:most )?people(?: usually)? (?:order|buy|get)",
             r"what do you recommend|what (?:should|must) (?:i|we) (?:try|get|order|buy|have)",
             r"(?:(?:yang|ada) )*(?:mirip|serupa|sejenis)(?: (?:apa|itu|ini|ada|saja))*"
             r"|alternatif(?:nya)?(?: apa)?|gantinya apa|(?:selain|pengganti) (?:itu|ini)(?: apa)?"
@@ -70,8 +71,11 @@ PRODUCT_PHRASES: Final[Phrases] = (
             r"what (?:kind|sort|type) of (?:shop|store|place|business)|what is this (?:shop|place)"
             r"|(?:tell me )?about (?:your|the|this) (?:shop|store)|(?:toko|kedai) apa",
             r"what (?:are you|(?:\S+ ){1,3}do you(?: guys)?|do you guys|does (?:the|this|your) \S+)"
-            r" (?:sell|offer)(?:ing)?",
+            r" (?:sell|offer|carry)(?:ing)?",
             r"what is (?:on offer|for sale|new)|what can i (?:buy|order|get)",
+            r"anything new$|^ada yang baru$",
+            r"(?:show me )?what is (?:available|in stok)(?: today| now)?$",
+            r"how (?:expensive|much) (?:is|are) your (?:things|stuff|products|items|goods)",
             r"^(?:\S+ , )?(?:(?:kisaran|range) harga(?:nya)?|harga(?:nya)? mulai(?: dari)?)"
             r"(?: berapa)?|(?:what is )?(?:your |the )?price range|(?:what are )?your prices",
         ),

@@ -17,7 +17,7 @@ from offline_model.policy.payments import OFFERS_CHOICE
 _PAYMENT: Final = re.compile(
     r"\b(?:(?:di|pem)?bayar\w*|pay(?:ments?)?|qris|cod|cash|tunai|transfer|(?:credit|debit) cards?"
     r"|(?:take|accept) cards?|kartu (?:kredit|debit)|e-?wallets?|gopay|ovo|shopeepay|rekening"
-    r"|visa|mastercard|paypal)\b"
+    r"|bank account|visa|mastercard|paypal)\b"
 )
 _RETURNS: Final = re.compile(
     r"\b(?:di-?)?(?:retur|refund|tukar|exchange|kembali[ki]|damaged|send it back)"
@@ -38,7 +38,8 @@ _TOPICS: Final = (
     ),
     re.compile(r"\b(?:abroad|overseas|international|luar negeri)"),
     re.compile(
-        r"^(?=.*\b(?:how (?:long|fast|soon|many days)|when (?:will|would)|berapa (?:lama|hari)))"
+        r"^(?=.*\b(?:how (?:long|fast|soon|many days)|when (?:will|would)"
+        r"|berapa (?:lama|hari)|kapan))"
         r".*(?:deliver|ship|arriv|irim|antar|sampai)|\b(?:di)?(?:kirim|antar) hari ini|same.day"
     ),
 )
