@@ -131,6 +131,11 @@ def test_minor_units_are_those_that_providers_count(code: str, digits: int) -> N
     assert minor_digits(code) == digits
 
 
+@pytest.mark.parametrize(("code", "digits"), [("COP", 2), ("HUF", 2), ("RSD", 0)])
+def test_stored_amounts_keep_their_scale_when_babel_changes_its_own(code, digits):
+    assert minor_digits(code) == digits
+
+
 def test_language_codes_are_normalised_and_checked() -> None:
     assert Language.of(" EN ") is Language.ENGLISH
     for text in ("", "in", "english"):

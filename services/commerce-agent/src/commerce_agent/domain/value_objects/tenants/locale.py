@@ -3,7 +3,7 @@
 from enum import StrEnum
 from functools import lru_cache
 
-from babel.numbers import get_currency_precision, is_currency
+from babel.numbers import is_currency
 
 from shared.kernel.errors import Detail, Invalid
 
@@ -31,8 +31,22 @@ class UnknownCurrency(Invalid):
     message = "Unknown currency. Use an ISO 4217 code such as IDR."
 
 
-_NO_MINOR_UNIT = frozenset({"IDR"})
-"""ISO 4217 gives the rupiah two decimals, but payment providers use whole rupiah."""
+_CURRENCIES_BY_DIGITS = {
+    0: """
+        ADP AFN ALL BIF BYR CLP DJF ESP GNF IDR IQD IRR ISK ITL JPY KMF KPW KRW LAK LBP LUF MGA MGF
+        MMK MRO PYG RSD RWF SLL SOS STD SYP TMM TRL UGX UYI VND VUV XAF XOF XPF YER ZMK ZWD
+    """,
+    3: "BHD JOD KWD LYD OMR TND",
+    4: "CLF UYW",
+}
+"""The currencies without two decimals. Never change one: stored amounts have this scale.
+
+Babel's figures change between its releases. ISO 4217 gives the rupiah two decimals, but payment
+providers use whole rupiah.
+"""
+_DIGITS = {
+    code: digits for digits, codes in _CURRENCIES_BY_DIGITS.items() for code in codes.split()
+}
 
 
 @lru_cache(maxsize=256)
@@ -47,4 +61,4 @@ def currency(code: str) -> str:
 
 def minor_digits(code: str) -> int:
     """Return the currency's number of decimal places."""
-    return 0 if code in _NO_MINOR_UNIT else int(get_currency_precision(code))
+    return _DIGITS.get(code, 2)
