@@ -79,5 +79,7 @@ def test_yes_is_said_in_two_languages() -> None:
         read_boolean("mungkin")
 
 
-def test_a_description_keeps_the_text_after_a_sign_that_opens_no_tag():
-    assert html_to_text("Kaos<br>Ukuran S<M<L, cuci dingin") == "Kaos\nUkuran S<M<L, cuci dingin"
+@pytest.mark.parametrize("html", ["Kaos<br>{}", "<p>Kaos</p><!-- <b>x</b> --><p>{}</p>"])
+@pytest.mark.parametrize("text", ["Ukuran S<M<L, cuci dingin", "Awas <! panas", "a </ b"])
+def test_a_description_keeps_the_text_after_a_sign_that_opens_no_tag(html, text):
+    assert html_to_text(html.format(text)) == f"Kaos\n{text}"

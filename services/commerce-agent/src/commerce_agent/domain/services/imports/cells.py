@@ -240,16 +240,15 @@ def _advice(bare: str, currency: str) -> str:
 _BLOCKS: Final = re.compile(r"p|div|br|hr|h[1-6]|ul|ol|li|tr|table|blockquote|section")
 _INVISIBLE: Final = frozenset({"script", "style", "head", "template"})
 _TAG: Final = re.compile(r"</?[a-zA-Z][^<>]*>")
+_LESS_THAN: Final = re.compile(r"<(?![/!?]?[a-zA-Z][^<>]*>|!--)")
+"""A sign that opens no tag, as in "S<M<L". The parser would drop the text after it."""
 
 
 def html_to_text(html: str) -> str:
     """Drop the markup, keeping one line for each paragraph and list item."""
     parser = _TextParser()
     # Word pastes marked sections such as <![endif]>
-    html = html.replace("<![", "<!")
-    # the parser drops everything from a "<" that is never closed, as in "S<M<L"
-    head, end, tail = html.rpartition(">")
-    html = head + end + tail.replace("<", "&lt;")
+    html = _LESS_THAN.sub("&lt;", html.replace("<![", "<!"))
     # line breaks are only white space in HTML, but many descriptions are plain text already
     parser.feed(" ".join(html.split()) if _TAG.search(html) else html.replace("<", "&lt;"))
     parser.close()
