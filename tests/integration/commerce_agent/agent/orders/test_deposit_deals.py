@@ -401,10 +401,13 @@ async def test_only_a_rest_that_was_agreed_for_the_hand_over_waits_for_it(shop, 
     assert await shop.chat_env.count("tickets") == (not is_agreed)
 
 
-async def test_a_change_that_awaits_approval_becomes_a_request_with_the_deposit(shop):
+@pytest.mark.parametrize("is_postponed", [False, True])
+async def test_a_change_that_awaits_approval_becomes_a_request_with_the_deposit(shop, is_postponed):
     order = await approved(shop, deposit=20_000, pay_on=later_day().isoformat())
     await shop.say("jadi 4", asks(("change_order", MORE)), OK)
     assert "perlu dikonfirmasi" in await shop.say("ya")
+    if is_postponed:
+        await postpone(shop, order)
 
     told = await pay_deposit_of(shop, order)
 
@@ -465,13 +468,19 @@ async def test_a_new_deposit_with_the_same_day_still_lets_her_pay_the_rest_later
 
 
 @pytest.mark.parametrize("deposit", [{}, {"deposit": 20_000}])
-async def test_her_change_keeps_the_day_that_staff_have_recorded_meanwhile(shop, deposit):
+@pytest.mark.parametrize("is_moved_twice", [False, True])
+async def test_her_change_keeps_the_day_that_staff_have_recorded_meanwhile(
+    shop, deposit, is_moved_twice
+):
     order = await approved(shop, **deposit, pay_on=later_day().isoformat())
+    if is_moved_twice:
+        await postpone(shop, order, to=order.due_at + timedelta(days=5))
     await shop.say("jadi 4", asks(("change_order", MORE)), OK)
-    day = await postpone(shop, order)
+    day = await postpone(shop, order, to=order.due_at + timedelta(days=10))
     assert "perlu dikonfirmasi" in await shop.say("ya")
 
     approvals = OrderApprovalService(shop.uow, OrderChanges(shop.uow, None))
     order = await approvals.approve(order.tenant_id, (await shop.order()).id, actor="Ani")
 
     assert (order.total.amount, order.due_at) == (110_000, day)
+    assert date_text(later_day(), "id") not in order_text(order, "id")

@@ -129,8 +129,9 @@ def is_copy(draft: Order, original: Order) -> bool:
 
 def has_own_adjustments(change: Order, original: Order) -> bool:
     """Check whether a change has a voucher, or terms from staff, other than its order's."""
-    own = _as_agreed(_without_outdated_credit(change, original))
-    return own not in map(_as_agreed, (original.adjustments, _carried_adjustments(original)))
+    own = _as_agreed(_with_present_day(change, original))
+    carried = replace(_carried_adjustments(original), credit=original.adjustments.credit)
+    return own not in map(_as_agreed, (original.adjustments, carried))
 
 
 def _as_agreed(adjustments: Adjustments) -> Adjustments:
@@ -141,16 +142,31 @@ def _as_agreed(adjustments: Adjustments) -> Adjustments:
     return replace(adjustments, deposit_deal=deal)
 
 
-def _without_outdated_credit(change: Order, original: Order) -> Adjustments:
-    """Drop a day to pay that a change has copied, if staff have since given its order another."""
+def _with_present_day(change: Order, original: Order) -> Adjustments:
+    """Return a change's adjustments, with its order's day to pay instead of a copy of it.
+
+    Staff may have moved that day since the change began.
+    """
+    adjustments = change.adjustments
+    copied = adjustments.credit
+    if copied is None or _has_own_day(change, original):
+        return adjustments
+    present = original.adjustments.credit
+    if present is None:  # a new day for an order that is collected later drops its credit
+        return replace(adjustments, credit=None) if original.collect_later else adjustments
+    deal = adjustments.deposit_deal
+    if deal and (present_deal := original.adjustments.deposit_deal):
+        deal = replace(deal, rest_due_at=present_deal.rest_due_at)
+    return replace(adjustments, credit=replace(copied, pay_on=present.pay_on), deposit_deal=deal)
+
+
+def _has_own_day(change: Order, original: Order) -> bool:
+    """Check whether a change has its day to pay from a deal that was proposed on it."""
     credit = change.adjustments.credit
-    if credit is None or original.adjustments.credit or not original.collect_later:
-        return change.adjustments
-    if change.deal and change.deal.proposed_at >= change.created_at:  # it has a deal of its own
-        is_copied = original.deal is not None and original.deal.terms.pay_on == credit.pay_on
-        if change.deal.terms.pay_on == credit.pay_on or not is_copied:
-            return change.adjustments
-    return replace(change.adjustments, credit=None)
+    if not (credit and change.deal and change.deal.proposed_at >= change.created_at):
+        return False
+    is_copied = original.deal is not None and original.deal.terms.pay_on == credit.pay_on
+    return change.deal.terms.pay_on == credit.pay_on or not is_copied
 
 
 def adjustments_after(change: Order, original: Order) -> Adjustments:
@@ -158,7 +174,7 @@ def adjustments_after(change: Order, original: Order) -> Adjustments:
 
     Those limits are for the customer's change, and must not bind staff's next correction.
     """
-    adjustments = _without_outdated_credit(change, original)
+    adjustments = _with_present_day(change, original)
     given = original.adjustments.discount
     bounded = _carried_adjustments(original).discount
     if given is None or adjustments.discount != bounded:
