@@ -320,7 +320,7 @@ async def test_29_unusual_request_lines_get_the_right_status(
 async def test_67_nothing_here_speaks_websocket_whatever_the_origin(wire: Wire) -> None:
     """There are no sockets to take over; pages hear of changes by events, which ask the origin."""
     upgrade = [
-        "Connection: Upgrade",
+        "Connection: Upgrade, close",
         "Upgrade: websocket",
         "Sec-WebSocket-Version: 13",
         "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==",
@@ -329,6 +329,7 @@ async def test_67_nothing_here_speaks_websocket_whatever_the_origin(wire: Wire) 
     for origin in ("https://evil.example", "null", f"http://{wire.host.decode()}"):
         for path, status in (("/ws", 404), ("/console/login", 200), ("/health", 200)):
             request = wire.request("GET", path, b"", *upgrade, f"Origin: {origin}", length=False)
+            assert (await wire.say(request)).status == status
             said = await wire.say(request, frame + b"\0" * MEGABYTE)
             assert said.statuses[0] in (status, 400)  # the frame is read as the next request
             assert b" 101 " not in said.bytes
