@@ -33,6 +33,9 @@ def with_schema(schema):
         ({"messages": [user(image_part()) | {"role": "system"}]}, "#/messages/0/content"),
         ({"messages": [user("Baca", file_part(b"PK no pdf"))]}, "messages[0].content[1]"),
         ({"messages": [user(file_part(b"%PDF-1.4 broken"))]}, "messages[0].content[0]"),
+        ({"prompt": "a\0b"}, "#/prompt"),
+        ({"messages": [*HI, {"role": "user", "content": "a\0b"}]}, "#/messages/1/content"),
+        ({"prompt": "Hai", "variables": {"a\0b": 1}}, "#/variables"),
         ({"messages": [*HI, CALLED, *HI]}, "#/messages/2"),
         (
             {"messages": [*HI, {"role": "tool", "tool_call_id": "a", "content": "1"}]},

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Callable, Container
-from typing import Annotated, Any, ClassVar, Literal, Self, cast
+from typing import Annotated, Any, ClassVar, Literal, NoReturn, Self, cast
 
 from fastapi import Depends, Header, Query, Response
 from pydantic import (
@@ -12,10 +12,11 @@ from pydantic import (
     Field,
     GetJsonSchemaHandler,
     ModelWrapValidatorHandler,
+    ValidationError,
     model_validator,
 )
 from pydantic.json_schema import JsonSchemaValue
-from pydantic_core import CoreSchema
+from pydantic_core import CoreSchema, InitErrorDetails, PydanticCustomError
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
@@ -29,6 +30,25 @@ MAX_BODY_VALUES = 10_000
 
 A product with a hundred variants has about a third of this.
 """
+
+
+def refuse(message: str, *place: str | int) -> NoReturn:
+    """Raise a validation error for a field within the value that is being validated."""
+    error = PydanticCustomError("value_error", "{message}", {"message": message})
+    details = InitErrorDetails(type=error, loc=place, input=None)
+    raise ValidationError.from_exception_data("request", [details])
+
+
+def _place_of(text: str, body: object) -> tuple[str | int, ...]:
+    """Return the path to a text in a body. A key has the path of its object."""
+    parts: list[tuple[tuple[str | int, ...], object]] = [((), body)]
+    for place, part in parts:  # grows during the loop
+        if part is text or (isinstance(part, dict) and text in part):
+            return place
+        if isinstance(part, dict | list):
+            children = part.items() if isinstance(part, dict) else enumerate(part)
+            parts += [((*place, name), child) for name, child in children]
+    return ()
 
 
 class StrictInput(BaseModel):
@@ -61,7 +81,8 @@ class RequestBody(StrictInput):
         for part in parts:  # grows during the loop, so deep nesting needs no recursion
             if isinstance(part, str):
                 if _UNSTORABLE_CHARACTERS.search(part):
-                    raise ValueError("text must not contain NUL characters or unpaired surrogates")
+                    message = "text must not contain NUL characters or unpaired surrogates"
+                    refuse(message, *_place_of(part, value))
             elif isinstance(part, dict | list):
                 parts += [*part, *part.values()] if isinstance(part, dict) else part
                 if len(parts) > cls.most_values:

@@ -11,9 +11,9 @@ from pydantic import Field, model_validator
 from gateway.application.dto.job_dto import JobDTO, JobStatusDTO
 from gateway.domain.entities.job import MAX_RETRIES_LIMIT, Pipeline
 from gateway.domain.value_objects.job_id import JobId
-from gateway.interface.schemas.common import ResponseBody, StrictInput
+from gateway.interface.schemas.common import ResponseBody, StrictInput, refuse
 from gateway.interface.schemas.llm.job_options import JobOptionsBody, MaxTokens, shown_prompt
-from gateway.interface.schemas.llm.messages import Messages, MessageToolCall, refuse
+from gateway.interface.schemas.llm.messages import Messages, MessageToolCall
 from llm_worker.domain.value_objects.job_options import NO_TEMPLATE, JobOptions
 from shared.kernel import limits
 

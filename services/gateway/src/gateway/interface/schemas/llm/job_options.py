@@ -7,8 +7,7 @@ import orjson
 from pydantic import AfterValidator, Field, model_validator
 
 from gateway.domain.value_objects.prompt import MAX_PROMPT_LENGTH
-from gateway.interface.schemas.common import RequestBody, StrictInput
-from gateway.interface.schemas.llm.messages import refuse
+from gateway.interface.schemas.common import RequestBody, StrictInput, refuse
 from llm_worker.domain.services.json_schemas import JsonSchema
 from llm_worker.domain.value_objects.job_options import JobOptions, Json, text_of
 from llm_worker.domain.value_objects.model_options import ReasoningEffort

@@ -1,7 +1,7 @@
 """The messages of a job, in the form of OpenAI's chat completions."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Annotated, Any, Literal, NoReturn
+from typing import Annotated, Any, Literal
 
 import orjson
 from pydantic import (
@@ -10,25 +10,16 @@ from pydantic import (
     BeforeValidator,
     ConfigDict,
     Field,
-    ValidationError,
     field_validator,
     model_validator,
 )
-from pydantic_core import InitErrorDetails, PydanticCustomError
 
-from gateway.interface.schemas.common import StrictInput
+from gateway.interface.schemas.common import StrictInput, refuse
 from llm_worker.domain.value_objects.job_options import Json, text_of
 from shared.kernel import limits
 
 _BASE64 = ";base64,"
 _PART_FIELDS = ("text", "image_url", "file")
-
-
-def refuse(message: str, *place: str | int) -> NoReturn:
-    """Raise a validation error for a field within the value that is being validated."""
-    error = PydanticCustomError("value_error", "{message}", {"message": message})
-    details = InitErrorDetails(type=error, loc=place, input=None)
-    raise ValidationError.from_exception_data("job", [details])
 
 
 def _data_url(url: str) -> str:
