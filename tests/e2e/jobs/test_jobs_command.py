@@ -225,13 +225,14 @@ def classify(folder, count, model):
     ]  # fmt: skip
 
 
-async def test_a_table_is_classified_in_one_batch_across_an_interruption(cli, tmp_path):
+@pytest.mark.parametrize("stop", [signal.SIGINT, signal.SIGTERM])
+async def test_a_table_is_classified_in_one_batch_across_an_interruption(cli, tmp_path, stop):
     count = 200
     words = classify(tmp_path, count, "offline")
     results = tmp_path / "out.csv.jsonl"
     running = cli.starts(*words, "--at-once", "4")
     await until(lambda: results.exists() and results.read_bytes().count(b"\n") > 10)
-    running.send_signal(signal.SIGINT)
+    running.send_signal(stop)
     _, stopped = await asyncio.to_thread(running.communicate)
     assert "run the same command to resume" in stopped
     assert {row["status"] for row in rows_of(tmp_path / "out.csv", ";")} == {

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from openpyxl import Workbook
 
 from ai_platform.errors import CommandFailed
 from ai_platform.jobs.batch import BatchFiles, read_lines, run_batch
@@ -33,6 +34,7 @@ class Platform:
         self.steps = 0
         self.refuses = None
         self.hides_jobs = False
+        self.removed = set()
         self.batch_fields = {"cancelled_at": None, "cost": {"amount": "0"}}
 
     def _step(self):
@@ -82,6 +84,8 @@ class Platform:
     async def ended(self, job_id):
         self._step()
         await asyncio.sleep(0)
+        if job_id in self.removed:
+            raise rejection(404, "job_not_found")
         self.unfinished.discard(job_id)
         prompt = self.jobs[job_id]["prompt"]
         status = "FAILED" if prompt == "fail" else "COMPLETED"
@@ -282,6 +286,31 @@ async def test_retry_failed_runs_a_failed_line_once_more(source, tmp_path, remov
     assert (results(out)[-1]["job_id"], results(out)[-1]["result"]) == ("job-4", result)
 
 
+async def test_a_line_whose_job_retention_has_removed_runs_again(source, tmp_path):
+    platform = Platform()
+    out = tmp_path / "out.jsonl"
+    platform.dies_at = 3  # while it waits for the first job
+    with pytest.raises(Killed):
+        await batch(platform, source, out)
+    platform.removed = set(platform.jobs)
+    platform.keys.clear()
+
+    await batch(platform, source, out)
+
+    assert sorted(result["line"] for result in results(out)) == [1, 3, 4, 5]
+    assert len(platform.jobs) == 5
+
+
+async def test_a_job_of_this_run_that_is_gone_stops_the_batch(source, tmp_path):
+    platform = Platform()
+    platform.removed = {"job-0"}
+
+    with pytest.raises(RequestRejected):
+        await batch(platform, source, tmp_path / "out.jsonl")
+
+    assert len(platform.jobs) == 1
+
+
 async def test_a_template_version_is_not_applied_to_another_template(tmp_path):
     platform = Platform()
     source = tmp_path / "in.jsonl"
@@ -397,6 +426,13 @@ def test_a_file_that_cannot_be_read_is_told_by_its_line(
     source.write_text(content)
     with pytest.raises(CommandFailed, match=words):
         read_lines(source)
+
+
+@pytest.mark.parametrize("name", ["in.xlsx", "in.csv"])
+def test_a_workbook_is_refused_with_what_to_do(tmp_path, name):
+    Workbook().save(tmp_path / name)
+    with pytest.raises(CommandFailed, match="is a workbook; save it as CSV UTF-8"):
+        FileRun(tmp_path / name, tmp_path / "out.csv", "Classify {{ review }}", {})
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from ai_platform.commands.arguments import DataDirOption, JsonOption, run
+from ai_platform.commands.arguments import DataDirOption, JsonOption, interruptible, run
 from ai_platform.errors import CommandFailed
 
 if TYPE_CHECKING:
@@ -344,13 +344,16 @@ def batch(
     defaults |= model_options(schema, template_version, temperature, max_tokens)
     file_run = FileRun(file, out, prompt, defaults)
 
-    work = partial(file_run.run, at_once=at_once, retry_failed=retry_failed)
+    stopped = f"Stopped; run the same command to resume. Results are in {out}"
+
+    async def work(client: JobsClient) -> None:
+        running = file_run.run(client, at_once=at_once, retry_failed=retry_failed)
+        await interruptible(running, stopped)
+
     try:
         with_client(work, url, key, data_dir, connections=(at_once or DEFAULT_WAITERS) + 1)
     except KeyboardInterrupt as error:
-        raise CommandFailed(
-            f"Stopped; run the same command to resume. Results are in {out}"
-        ) from error
+        raise CommandFailed(stopped) from error
 
 
 def with_client(

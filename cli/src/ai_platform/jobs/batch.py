@@ -13,7 +13,7 @@ from pathlib import Path
 
 from ai_platform.errors import CommandFailed
 from ai_platform.jobs.batch_sender import BatchSender
-from ai_platform.jobs.client import JobsClient, Json
+from ai_platform.jobs.client import JobsClient, Json, RequestRejected
 from ai_platform.jobs.journal import LINE_METADATA_KEY, BatchFiles, Line
 
 DEFAULT_WAITERS = 32
@@ -177,8 +177,8 @@ class _Run:
     async def collect(self) -> None:
         while True:
             line = await self._submitted.get()
-            if job_id := await self._current_job(line):
-                self._end(line, await self._client.ended(job_id))
+            if job := await self._ended_job(line):
+                self._end(line, job)
                 self._end_times.append(time.monotonic())
             else:
                 self._sender.unsent.append(line)
@@ -210,16 +210,25 @@ class _Run:
         self.counts.count(result)
         self._show(self.counts)
 
-    async def _current_job(self, line: Line) -> str | None:
-        """Return the id of the line's job. With ``retry_failed``, retry an earlier run's failure.
+    async def _ended_job(self, line: Line) -> Json | None:
+        """Wait for the line's job. Returns ``None`` if retention has removed an earlier run's."""
+        is_earlier = line.number in self._earlier_jobs
+        self._earlier_jobs.discard(line.number)
+        if is_earlier and self._ledger.retry_failed:
+            job_id = await self._retry_if_failed(line)
+            return await self._client.ended(job_id) if job_id else None
+        try:
+            return await self._client.ended(self._ledger.jobs[line.number])
+        except RequestRejected as error:
+            if is_earlier and error.code == "job_not_found":
+                return None
+            raise
 
-        A retry keeps the line's marker, so one that was made in another way is found too. Returns
-        ``None`` if retention has removed the line's jobs.
+    async def _retry_if_failed(self, line: Line) -> str | None:
+        """Return the id of the line's newest job, which is a new retry if the last one failed.
+
+        A retry keeps the line's marker, so one that was made in another way is found too.
         """
-        if not (self._ledger.retry_failed and line.number in self._earlier_jobs):
-            return self._ledger.jobs[line.number]
-
-        self._earlier_jobs.remove(line.number)
         job_id = await self._client.find(LINE_METADATA_KEY, self._ledger.key(line))
         if job_id is None:
             return None

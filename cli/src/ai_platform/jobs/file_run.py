@@ -16,6 +16,8 @@ if TYPE_CHECKING:
     from ai_platform.jobs.csv_input import Sheet
 
 _TABLE_SUFFIXES = (".csv", ".tsv", ".xlsx")
+_WORKBOOK_STARTS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
+"""The first bytes of .xlsx and .ods files, and of .xls files."""
 
 
 class FileRun:
@@ -23,6 +25,8 @@ class FileRun:
 
     def __init__(self, source: Path, out: Path, prompt: str | None, defaults: Json) -> None:
         """Read the input. Raises `CommandFailed`."""
+        if source.read_bytes().startswith(_WORKBOOK_STARTS):
+            raise CommandFailed(f"{source} is a workbook; save it as CSV UTF-8")
         self._source = source
         self._out = out
         self._defaults = defaults
