@@ -2,6 +2,7 @@
 
 import json
 from dataclasses import replace
+from urllib.parse import unquote
 
 import pytest
 
@@ -33,6 +34,33 @@ async def test_a_job_is_listed_cancelled_and_run_again(http, gateway_db, shop, o
     assert "Tulis &lt;i&gt;slogan" in page
     assert "Not called lately" in (await http.get("/console/jobs/models", headers=owner)).text
     assert "Nothing has failed" in (await http.get("/console/jobs/failed", headers=owner)).text
+
+
+async def test_a_job_that_waits_for_the_budget_says_so(http, gateway_db, shop, owner):
+    key = await a_key(gateway_db, shop)
+    body = {"prompt": "Hai", "config_name": "offline"}
+    url = f"/console/jobs/{(await http.post('/v1/jobs', json=body, headers=key)).json()['job_id']}"
+    assert "budget is spent" not in (await http.get(url, headers=owner)).text
+
+    budget = {"tokens_per_day": 0, "over_budget": "queue"}
+    assert (await http.put("/v1/llm-budget", json=budget, headers=key)).is_success
+
+    assert "budget is spent" in (await http.get(url, headers=owner)).text
+
+
+async def test_a_late_cancel_says_that_the_job_has_ended(http, gateway_db, shop, owner):
+    body = {"prompt": "Hai", "config_name": "offline"}
+    job = (await http.post("/v1/jobs", json=body, headers=await a_key(gateway_db, shop))).json()
+    await gateway_db.execute(
+        "UPDATE jobs SET status = 'FAILED', error_code = 'x', error = 'x', finished_at = now()"
+        " WHERE id = $1",
+        job["job_id"],
+    )
+
+    late = await http.post(f"/console/jobs/{job['job_id']}/cancel", headers=owner)
+
+    assert late.is_success
+    assert "already ended" in unquote(str(late.headers))
 
 
 async def test_a_breaker_belongs_only_to_the_model_with_that_key():

@@ -616,6 +616,7 @@ async def test_a_job_that_waits_for_its_budget_does_not_outlive_its_deadline(
     await path.later(61)
     job = await path.job(job_id)
     assert (job["status"], job["error_code"]) == ("FAILED", "job_deadline_exceeded")
+    assert job["error"] == "The deadline passed. The day's budget is spent"
     await path.assert_clean()
 
 

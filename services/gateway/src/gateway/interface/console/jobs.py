@@ -7,6 +7,7 @@ from fastapi import Response
 
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from gateway.domain.entities.api_key import Scope
+from gateway.domain.entities.job import IllegalJobTransition
 from gateway.domain.repositories.job_repository import JobFilter
 from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
@@ -60,8 +61,19 @@ async def job_page(view: CurrentView, job_id: UUID) -> Response:
         messages = await work.jobs.get_messages(job.job_id)
         steps = await work.jobs.list_steps(job.job_id, limit=MAX_PAGE_SIZE)
     return await view.page(
-        "console/jobs/job.html", job=job, prompt=prompt, messages=messages, steps=steps.data
+        "console/jobs/job.html",
+        job=job,
+        prompt=prompt,
+        messages=messages,
+        steps=steps.data,
+        waits_for_budget=job.status is JobStatus.QUEUED and await _is_budget_spent(view),
     )
+
+
+async def _is_budget_spent(view: CurrentView) -> bool:
+    async with view.open_models(view.tenant_id) as work:
+        usage = await work.budget.today()
+        return usage.exhausts(await work.budget.get())
 
 
 @router.post("/{job_id}/retry")
@@ -76,7 +88,10 @@ async def retry_job(view: CurrentView, job_id: UUID) -> Response:
 @router.post("/{job_id}/cancel")
 async def cancel_job(view: CurrentView, job_id: UUID) -> Response:
     view.require(Scope.JOBS_WRITE)
-    async with view.open_jobs(view.tenant_id) as work:
-        await work.jobs.cancel_job(JobId.of(job_id))
-        await work.commit()
+    try:
+        async with view.open_jobs(view.tenant_id) as work:
+            await work.jobs.cancel_job(JobId.of(job_id))
+            await work.commit()
+    except IllegalJobTransition:
+        return done(_("The job had already ended."))
     return done(_("The job is cancelled."))

@@ -47,6 +47,7 @@ _AT_LIMIT_DELAY = timedelta(seconds=1)
 _DELAY_PER_JOB_AHEAD = timedelta(seconds=0.1)
 """Extra delay per job queued ahead, so that a large backlog does not starve other tenants."""
 _MAX_JOBS_AHEAD = 600
+_BUDGET_SPENT = "The day's budget is spent"
 _RESERVE = "reserve_seconds"
 """The key of `RunningJob.reserve` in the payload of the job's task."""
 
@@ -331,10 +332,13 @@ class SqlJobStore:
         if row.status == "PROCESSING":  # the previous worker's lease expired
             await tx.connection.execute(INTERRUPTED, params | {"attempt": new_id()})
         if row.is_late:
-            await self._reject(tx, claim, job_id, "job_deadline_exceeded", "The deadline passed")
+            error = (
+                f"The deadline passed. {_BUDGET_SPENT}" if row.is_spent else "The deadline passed"
+            )
+            await self._reject(tx, claim, job_id, "job_deadline_exceeded", error)
             return None
         if row.is_spent and row.over_budget == "refuse":
-            await self._reject(tx, claim, job_id, "llm_budget_spent", "The day's budget is spent")
+            await self._reject(tx, claim, job_id, "llm_budget_spent", _BUDGET_SPENT)
             return None
         if row.status != "QUEUED":
             await tx.connection.execute(_REQUEUE, params)
