@@ -22,14 +22,19 @@ from gateway.domain.repositories.job_repository import JobAttempt
 from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.domain.value_objects.prompt import MAX_PROMPT_LENGTH
-from gateway.interface.schemas.common import Cost, RequestBody, ResponseBody, from_attributes
+from gateway.interface.schemas.common import (
+    Cost,
+    RequestBody,
+    ResponseBody,
+    from_attributes,
+    refuse,
+)
 from gateway.interface.schemas.llm.job_options import JobOptionsBody, shown_prompt
 from gateway.interface.schemas.llm.messages import (
     JobMessage,
     Messages,
     MessageToolCall,
     check_file_count,
-    refuse,
 )
 from llm_worker.domain.entities.agent_config import AgentType
 from llm_worker.domain.services.job_context import history_of
