@@ -114,6 +114,19 @@ async def test_a_street_is_no_open_line(chat):
     assert "Balas *YA*" in recap
 
 
+@pytest.mark.parametrize(
+    ("words", "closes"),
+    [("besi 10 3 batang", True), ("3 lonjor besi 10", True), ("besi 12 polos", False)],
+)
+async def test_a_line_with_its_quantity_closes_when_its_goods_are_added(chat, words, closes):
+    call = basket("p1a", open=[words], delivery="pick_up", reply=QUESTION)
+    await chat.say("semen tiga roda 2 sama tulangan. ambil sendiri", call)  # code finds no steel
+
+    reply = await chat.say("besi ulir", basket("p2a"), *([] if closes else [QUESTION]))
+
+    assert ("Balas *YA*" in reply) == closes
+
+
 async def test_more_of_another_line_closes_none_and_two_wishes_stay_two(chat):
     await chat.say(MESSAGE, basket("p1a", "p2a", open=["besi", "besi ulir"], reply=QUESTION))
     more = {"items": [{"product": "p2a", "quantity": 9}], "reply": "Siap. [[order]]"}

@@ -4,6 +4,7 @@ The model names the lines that it must ask about. Code adds each line of a searc
 model has left out of the basket, so that a slip cannot shorten an order.
 """
 
+import re
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
@@ -23,11 +24,13 @@ from commerce_agent.application.agent_tools.context import (
 from commerce_agent.application.agent_tools.free_text import adds_no_claim, validate_free_text
 from commerce_agent.application.ports.catalogue import CatalogueSearch
 from commerce_agent.application.ports.turns.actions import CallOutcome
+from commerce_agent.application.queries.product_queries import ProductRow
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.customer_texts.open_lines import dropped_text
 from commerce_agent.domain.services.intents.consent import is_quote
 from commerce_agent.domain.services.intents.order_confirmation import is_plain_yes
+from commerce_agent.domain.services.search.query_terms import words_of
 from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.domain.value_objects.orders.open_line import LineOpen, OpenLine
 from commerce_agent.domain.value_objects.replies import Block
@@ -35,6 +38,7 @@ from commerce_agent.domain.value_objects.replies import Block
 _DROPPED: Final = "dropped"
 """The name of the block that names the lines which were dropped without a verdict."""
 _MAX_CANDIDATES: Final = 50
+_NUMBER_AND_WORD: Final = re.compile(r"\b\d+(?:[.,]\d+)? ?([^\W\d]+)\b")
 _ASK: Final = (
     "Saved, but there is no recap while a line is open. Ask only about the open lines. If they"
     " have settled one, or do not want it, call update_basket with `open` without it."
@@ -93,9 +97,18 @@ class OpenLines:
     async def _line(self, context: AgentContext, words: str, known: OpenLine | None) -> OpenLine:
         """Build a line with the model's words, which read better than a search's query."""
         if known is None:
-            found = await self.search.search(context.tenant_id, words, limit=_MAX_CANDIDATES)
+            search = partial(self.search.search, context.tenant_id, limit=_MAX_CANDIDATES)
+            found = await search(words)
+            if found.near and (goods := _without_quantity(words, found.products)):
+                found = await search(goods)
             known = OpenLine(words, () if found.near else tuple(e.id for e in found.products))
         return replace(known, words=validate_free_text(context, words))
+
+
+def _without_quantity(words: str, similar: Sequence[ProductRow]) -> str:
+    """Remove each number with a word that is in no similar product's name, as in "3 batang"."""
+    names = {word for row in similar for word in words_of(row.name)}
+    return _NUMBER_AND_WORD.sub(lambda m: m[0] if m[1].lower() in names else "", words).strip()
 
 
 def _with_open_lines(
