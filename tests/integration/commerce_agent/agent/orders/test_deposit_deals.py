@@ -467,6 +467,30 @@ async def test_a_new_deposit_with_the_same_day_still_lets_her_pay_the_rest_later
     assert (order.paid, order.collect_later) == (10_000, True)
 
 
+async def test_her_note_does_not_make_a_moved_day_the_agreed_one(shop):
+    order = await approved(shop, deposit=20_000, pay_on=later_day().isoformat())
+    await postpone(shop, order, to=order.due_at + timedelta(days=10))
+    await correct(shop, note="antar pagi")
+    await postpone(shop, order, to=order.due_at)  # as an undo does
+
+    assert date_text(later_day(), "id") in await pay_deposit_of(shop, order)
+
+
+async def test_a_higher_deposit_is_asked_for_with_the_way_to_pay_it(shop):
+    order = await approved(shop, deposit=20_000, pay_on=later_day().isoformat())
+    await pay(shop, 20_000)
+    request = CorrectionRequest(items=(ItemChange(line_id=order.lines[0].id, quantity=3),))
+    wanted = Correction(request=request, actor="Ani")
+
+    told = await shop.after(
+        CorrectionService(shop.uow, None).correct(order.tenant_id, order.id, wanted)
+    )
+
+    assert "DP sekarang: Rp25.000" in told
+    assert "Transfer ke" in told
+    assert told.count("Rp25.000") > 1
+
+
 @pytest.mark.parametrize("deposit", [{}, {"deposit": 20_000}])
 @pytest.mark.parametrize("is_moved_twice", [False, True])
 async def test_her_change_keeps_the_day_that_staff_have_recorded_meanwhile(

@@ -316,8 +316,9 @@ def corrected(
     state = ConversationState.PAYMENT if is_unpaid else ConversationState.COMPLETED
     outcome = _outcome(context, data | (_payment_data(shown) if shown else {}), [order], block)
     # The empty blocks remove this turn's recap, and its instructions for the old amount.
-    asks_payment = is_unpaid and is_asked_anew(order, before) and not order.collect_later
-    outdated = [BASKET_BLOCK, f"payment {order.number}"] if asks_payment else [BASKET_BLOCK]
+    is_due_anew = is_unpaid and is_asked_anew(order, before) and not order.collect_later
+    outdated = [BASKET_BLOCK, f"payment {order.number}"] if is_due_anew else [BASKET_BLOCK]
+    asks_payment = is_due_anew and order.proof_at is None  # or she might pay twice
     return replace(
         outcome,
         state=state,

@@ -393,7 +393,8 @@ def _payment_instructions(notification: _Notification) -> PaymentInstructions | 
 
 def _is_asked_later(tenant: Tenant, order: Order, at: datetime) -> bool:
     """Check for the rest after a deposit that gets its own request on a later day."""
-    ask_at = rest_request_time(tenant, order, at) if order.owes_rest and order.deposit else None
+    is_rest = order.owes_rest and order.deposit and not order.lacks_deposit
+    ask_at = rest_request_time(tenant, order, at) if is_rest else None
     return ask_at is not None and ask_at >= start_of_day(at, tenant.timezone, days_later=1)
 
 
