@@ -17,7 +17,7 @@ from commerce_agent.domain.value_objects.pricing import Discount
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.consent import chat as chat
 from tests.support.commerce.grocery import add_goods
-from tests.support.commerce.payments.settings import offer_every_method
+from tests.support.commerce.payments.settings import offer_every_method, send_proof
 from tests.support.fakes.scripted_model import asks
 
 PICK_UP = {"delivery": "pick_up"}
@@ -242,6 +242,38 @@ async def test_a_payment_before_her_yes_makes_the_change_a_request(shop):
     assert "Telur" in reply
     assert (order["status"], order["total"]) == ("paid", 30_000)
     assert order["requested"] is not None
+    assert not await shop.chat_env.count("orders", "status = 'draft'")
+
+
+@pytest.mark.parametrize("asks_again", [False, True])
+async def test_goods_that_she_has_withdrawn_do_not_return_with_a_later_change(shop, asks_again):
+    before = await place(shop)
+    await shop.say("tambah telur 1", asks(basket(item("Telur", 1))))
+    await mark_paid(shop)
+    await (shop.say("telur 1 ya", asks(change(item("Telur", 1)))) if asks_again else shop.say("ya"))
+    await shop.say("ga jadi nambah", asks(change(withdraw=True)))
+    await shop.chat_env.db.execute(  # the payment was a mistake
+        "UPDATE orders SET status = 'confirmed', paid = 0, expires_at = $1, undo_count = 1"
+        " WHERE number IS NOT NULL",
+        before["expires_at"],
+    )
+
+    reply = await shop.say("jangan pedas", asks(change(note="jangan pedas")))
+
+    order = await the_order(shop)
+    assert "*YA*" not in reply
+    assert (order["note"], order["total"]) == ("jangan pedas", 30_000)
+
+
+async def test_a_change_asks_for_no_transfer_while_her_proof_waits(shop):
+    before = await place(shop, "bank_transfer")
+    await send_proof(unit_of_work(shop), shop.chat_env.tenant, before["customer_id"])
+    await shop.say("tambah telur 1", asks(basket(item("Telur", 1))))
+
+    reply = await shop.say("ya")
+
+    assert "Rp58.000" in reply
+    assert "Transfer ke" not in reply
 
 
 @pytest.mark.parametrize(

@@ -154,7 +154,8 @@ class OrderRequestTools:
         """
         assert basket.replaces is not None
         order = await self.customer_orders.orders.get(context.tenant_id, basket.replaces)
-        request = request_from(basket, order, words=_words(context))
+        words = "" if context.agreed else _words(context)  # a plain yes tells staff nothing
+        request = request_from(basket, order, words=words)
         if request is None or not needs_staff(context, order):
             return False
         return await self._request(context, order, request, None) is None
@@ -186,7 +187,11 @@ class OrderRequestTools:
             return _with_question(outcome, question) if question else outcome
 
         await CorrectionRequests(self.uow).request_correction(
-            context.tenant_id, target.id, request, effect=context.change(acknowledge)
+            context.tenant_id,
+            target.id,
+            request,
+            effect=context.change(acknowledge),
+            customer_id=context.customer_id,
         )
         return None
 

@@ -271,9 +271,9 @@ class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook, Undo):
             OrderCorrectionDeclined(**self._event_fields(at), number=self.number or "", actor=actor)
         )
 
-    def reopen_request(self) -> bool:
-        """Undo `decline_request`, unless another request has come. Returns whether it did."""
-        if self.requested is None or self.requested.status is not RequestStatus.DECLINED:
+    def reopen_request(self, decision: RequestStatus) -> bool:
+        """Undo a decision on the request, unless another has come. Returns whether it did."""
+        if self.requested is None or self.requested.status is not decision:
             return False
         self.requested = replace(self.requested, status=RequestStatus.WAITING, reason="")
         return True

@@ -2,11 +2,13 @@
 
 from collections.abc import Collection
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
+from uuid import UUID
 
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.services.activity.cards import reopen_found
 from commerce_agent.application.services.activity.undoing import Undoing
+from commerce_agent.application.services.orders.correction_requests import reopen_request
 from commerce_agent.application.services.orders.corrections import restore_order
 from commerce_agent.application.services.payments.applications import (
     book_applied,
@@ -21,9 +23,10 @@ from commerce_agent.application.services.payments.escalations import (
 )
 from commerce_agent.application.services.tickets.returns import sync_ticket
 from commerce_agent.application.services.vouchers import retake_voucher_use
-from commerce_agent.application.tasks import expiry_task
+from commerce_agent.application.tasks import deal_task, expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.orders import (
+    DealApproved,
     PackingStarted,
     PaydaySet,
     RestWaived,
@@ -48,6 +51,7 @@ from commerce_agent.domain.services.payments.deadlines import hold_for
 from commerce_agent.domain.services.payments.near_amounts import undo_rounding
 from commerce_agent.domain.value_objects.ids import OrderId, ReturnId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.orders.corrections import RequestStatus
 from commerce_agent.domain.value_objects.orders.standing import Standing
 from shared.kernel.errors import Detail
 
@@ -129,11 +133,7 @@ async def owe_again(uow: UnitOfWork, order: Order, undoing: Undoing, *, waived: 
 async def restore_content(uow: UnitOfWork, step: SaleCorrected, undoing: Undoing) -> None:
     """Correct the order to what it was, at the prices that it had."""
     order = await _get_standing(uow, step.order_id, undoing)
-    earlier = await uow.orders.find_version(step.version_id)
-    if earlier is None and order.delivery is not None:
-        raise CannotUndo("The customer has changed this order since.")
-    if earlier is None:
-        raise CannotUndo("This customer's data was erased.")
+    earlier = await _get_version(uow, order, step.version_id)
     if len(order.refunds.done) != len(earlier.refunds.done):
         raise await undoing.later_step(order.id)
     if not order.kind.rules.counts_as_sale:
@@ -146,6 +146,26 @@ async def restore_content(uow: UnitOfWork, step: SaleCorrected, undoing: Undoing
         await uow.stock.undo_correction(order, restored_at=at)
         await _waive_again(uow, order, earlier, undoing)
         await reopen_found(uow, await uow.proposals.recorded_as(order.id), undoing)
+        if earlier.waiting_request and _request_time(earlier) == _request_time(order):
+            await reopen_request(uow, order, RequestStatus.APPROVED, actor=undoing.actor)
+
+
+async def take_back_deal(uow: UnitOfWork, step: DealApproved, undoing: Undoing) -> None:
+    """Give the order its earlier terms of payment, and let the deal wait for staff again."""
+    order = await _get_standing(uow, step.order_id, undoing)
+    earlier = await _get_version(uow, order, step.version_id)
+    has_moved = order.fulfilment_status is not earlier.fulfilment_status
+    if has_moved or order.settled != earlier.settled or order.waiting_deal:
+        raise await undoing.later_step(order.id)
+
+    before = replace(order)
+    at = await uow.now()
+    order.take_back_deal(earlier, hold=await _hold(uow, earlier), actor=undoing.actor, at=at)
+    if order.due_at != before.due_at:
+        await resolve_overdue(uow, before, at=at)
+    await close_outdated_links(uow, order, at=at)
+    await _follow(uow, before, order)
+    await uow.tx.enqueue(deal_task(order.id))
 
 
 async def reinstate(uow: UnitOfWork, step: SaleCancelled, undoing: Undoing) -> None:
@@ -238,6 +258,20 @@ async def _get_standing(uow: UnitOfWork, order_id: OrderId, undoing: Undoing) ->
     if not order.can_reopen or (order.called_off and not order.status.is_paid):
         raise await undoing.later_step(order.id)
     return order
+
+
+async def _get_version(uow: UnitOfWork, order: Order, version_id: UUID) -> Order:
+    """Return the order as it was before a step. Raises `CannotUndo`."""
+    earlier = await uow.orders.find_version(version_id)
+    if earlier is None and order.delivery is not None:
+        raise CannotUndo("The customer has changed this order since.")
+    if earlier is None:
+        raise CannotUndo("This customer's data was erased.")
+    return earlier
+
+
+def _request_time(order: Order) -> datetime | None:
+    return order.requested.at if order.requested else None
 
 
 async def _require_goods_unmoved(

@@ -13,6 +13,7 @@ from commerce_agent.domain.entities.activity.orders import (
     RequestDeclined,
 )
 from commerce_agent.domain.entities.activity.step import CannotUndo
+from commerce_agent.domain.value_objects.orders.corrections import RequestStatus
 
 
 async def reopen_proofs(uow: UnitOfWork, step: ProofsDecided, undoing: Undoing) -> None:
@@ -32,7 +33,7 @@ async def reopen_declined(uow: UnitOfWork, step: RequestDeclined, undoing: Undoi
     order = await uow.orders.get(step.order_id)
     if not order.can_reopen:
         raise CannotUndo("This order has ended since.")
-    await reopen_request(uow, order, actor=undoing.actor)
+    await reopen_request(uow, order, RequestStatus.DECLINED, actor=undoing.actor)
 
 
 async def ask_whether_paid(uow: UnitOfWork, step: AnsweredUnpaid, undoing: Undoing) -> None:

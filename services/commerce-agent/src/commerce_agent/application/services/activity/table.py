@@ -24,6 +24,9 @@ from commerce_agent.domain.entities.activity import returns as return_steps
 from commerce_agent.domain.entities.activity import stock as stock_steps
 from commerce_agent.domain.entities.activity.step import Step
 
+_WITH_VERSION: Final = (order_steps.SaleCorrected, order_steps.DealApproved)
+"""The steps whose undo returns to a copy of the order, and would take back a later one too."""
+
 REVERSALS: Final[Mapping[type[Step], Reversal]] = {
     # Cards
     card_steps.CardRecorded: Reversal(cards.reopen_recorded),
@@ -52,7 +55,10 @@ REVERSALS: Final[Mapping[type[Step], Reversal]] = {
     # Orders
     order_steps.SaleEntered: Reversal(voiding.void_entered),
     order_steps.OldDebtEntered: Reversal(voiding.void_entered),
-    order_steps.SaleCorrected: Reversal(orders.restore_content, (order_steps.SaleCorrected,)),
+    order_steps.SaleCorrected: Reversal(orders.restore_content, _WITH_VERSION),
+    order_steps.DealApproved: Reversal(
+        orders.take_back_deal, (*_WITH_VERSION, order_steps.PaydaySet)
+    ),
     order_steps.SaleCancelled: Reversal(orders.reinstate),
     order_steps.PackingStarted: Reversal(orders.take_back_packing),
     order_steps.GoodsShipped: Reversal(orders.restore_standing),

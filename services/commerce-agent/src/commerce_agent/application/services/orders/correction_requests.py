@@ -5,7 +5,7 @@ from datetime import datetime
 from typing import Final
 
 from commerce_agent.application.ports.turns.shop_agent import Effect, journal_step_for
-from commerce_agent.application.services.orders.changes import CUSTOMER
+from commerce_agent.application.services.orders.changes import CUSTOMER, find_basket
 from commerce_agent.application.services.orders.items import corrected_lines
 from commerce_agent.application.services.tickets.opening import open_ticket
 from commerce_agent.application.tasks import notification_task
@@ -22,8 +22,8 @@ from commerce_agent.domain.services.orders.corrections import (
     require_correctable,
 )
 from commerce_agent.domain.services.orders.guards import require_stoppable
-from commerce_agent.domain.value_objects.ids import OrderId
-from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
+from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, RequestStatus
 from commerce_agent.domain.value_objects.text import line
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
 from commerce_agent.domain.value_objects.ticket_texts import SystemText
@@ -44,11 +44,13 @@ class CorrectionRequests:
         request: CorrectionRequest,
         *,
         effect: Effect[Order] | None = None,
+        customer_id: CustomerId | None = None,
     ) -> Order:
         """Keep the request with the order, and open a ticket. The customer is sent nothing.
 
         It is added to a request that is still waiting. Stock, the time and the fee are checked when
-        staff approve it.
+        staff approve it. With ``customer_id``, it takes the place of her change that became void,
+        which could otherwise hold again when a payment is undone.
 
         Raises:
             OrderNotFound, OrderNotCorrectable: there is no order to correct.
@@ -56,6 +58,8 @@ class CorrectionRequests:
             And as `corrected_delivery` and `corrected_lines` do.
         """
         async with self.uow(tenant_id, effect) as uow:
+            if customer_id is not None:
+                await find_basket(uow, customer_id)  # discards a void change
             order = await uow.orders.get(order_id)
             await file_request(uow, order, request, effect.key.conversation_id if effect else None)
             await uow.commit(journal_step_for(effect, order))
@@ -153,9 +157,12 @@ async def resolve_request_ticket(
         ticket.move(TicketStatus.RESOLVED, actor=actor, sla=tenant.sla, at=at)
 
 
-async def reopen_request(uow: UnitOfWork, order: Order, *, actor: str) -> None:
-    """Let a declined request wait for staff again, with its ticket."""
-    if order.reopen_request() and (ticket := await uow.tickets.find_by_source(_ticket_key(order))):
+async def reopen_request(
+    uow: UnitOfWork, order: Order, decision: RequestStatus, *, actor: str
+) -> None:
+    """Let a request that has this ``decision`` wait for staff again, with its ticket."""
+    is_reopened = order.reopen_request(decision)
+    if is_reopened and (ticket := await uow.tickets.find_by_source(_ticket_key(order))):
         tenant = await uow.tenants.get(order.tenant_id)
         if ticket.status is TicketStatus.RESOLVED:
             ticket.move(TicketStatus.OPEN, actor=actor, sla=tenant.sla, at=await uow.now())

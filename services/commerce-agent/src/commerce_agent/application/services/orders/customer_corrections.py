@@ -22,12 +22,14 @@ from commerce_agent.application.services.orders.corrections import (
     correct_as_customer,
 )
 from commerce_agent.application.services.orders.items import changes_between
+from commerce_agent.application.services.orders.steps import noting
 from commerce_agent.application.services.orders.transitions import grant_credit
 from commerce_agent.application.services.payments.proof_placement import take_waiting_proofs
 from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.services.vouchers import refresh_voucher, take_voucher_use
 from commerce_agent.application.tasks import correction_task
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.orders import PaydaySet
 from commerce_agent.domain.entities.order import NotForSale, Order, OrderIncomplete, RecapOutdated
 from commerce_agent.domain.entities.orders.decisions import Hold
 from commerce_agent.domain.services.orders.approvals import needs_approval
@@ -140,7 +142,8 @@ async def correct(uow: UnitOfWork, basket: Order, order: Order, *, notify: bool)
     order.keep_deal_of(basket)
     basket.cancel(actor=PLATFORM, reason="", at=at)
 
-    await _await_payment(uow, order, corrected.before, at=at)
+    async with noting(uow, order, PaydaySet):
+        await _await_payment(uow, order, corrected.before, at=at)
     await take_waiting_proofs(uow, order, basket_id=basket.id, at=at)
     if notify:
         await uow.tx.enqueue(correction_task(order.id, corrected.surplus, corrected.lapsed))

@@ -6,6 +6,7 @@ from datetime import datetime
 
 from commerce_agent.application.ports.turns.shop_agent import Effect, journal_step_for
 from commerce_agent.application.services.orders.order_service import CUSTOMER
+from commerce_agent.application.services.orders.steps import note_deal
 from commerce_agent.application.services.orders.transitions import grant_credit
 from commerce_agent.application.services.payments.applications import close_outdated_links
 from commerce_agent.application.services.payments.escalations import resolve_overdue
@@ -119,6 +120,7 @@ async def _approve_for_placed(
     """Change how a placed order is paid, and tell its customer. She pays no more for it."""
     terms = order.require_waiting_deal().terms
     order.require_splittable(terms)
+    await note_deal(uow, order)
     before = replace(order)
     adjustments = with_payment_deal(order, terms, actor=actor)
     priced_on = replace(await terms_of(uow, order), agreed=None, kept_total=None)

@@ -5,6 +5,7 @@ from contextlib import asynccontextmanager
 
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.orders import (
+    DealApproved,
     SaleCorrected,
     StandingChanged,
 )
@@ -27,3 +28,10 @@ async def note_correction(uow: UnitOfWork, order: Order, *, total: Money) -> Non
         version_id = await uow.orders.save_version(order.id)
         step = SaleCorrected(order_id=order.id, amount=total, version_id=version_id)
         await uow.activity.note(step)
+
+
+async def note_deal(uow: UnitOfWork, order: Order) -> None:
+    """Keep a placed order as it is stored, before its deal is approved."""
+    if uow.activity.is_noting:
+        version_id = await uow.orders.save_version(order.id)
+        await uow.activity.note(DealApproved(order_id=order.id, version_id=version_id))

@@ -33,6 +33,16 @@ class SaleCorrected(OrderStep):
 
 
 @dataclass(frozen=True, kw_only=True)
+class DealApproved(OrderStep):
+    """Staff approved a deposit or a day to pay for a placed order."""
+
+    kind: ClassVar[str] = "deal_approved"
+
+    version_id: UUID
+    """The stored copy of the order before it."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class SaleCancelled(OrderStep):
     """An order was cancelled, replaced, or came back unpaid."""
 

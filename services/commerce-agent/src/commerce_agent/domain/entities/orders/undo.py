@@ -2,7 +2,7 @@
 
 from dataclasses import fields, replace
 from datetime import datetime, timedelta
-from typing import Final
+from typing import Final, Self
 
 from commerce_agent.domain.entities.orders.settlement import Settlement
 from commerce_agent.domain.entities.orders.write_off import WriteOffKind
@@ -45,6 +45,14 @@ class Undo(Settlement):
         else:
             self._wait_again(hold, at)
         self._record_restored(actor, at)
+
+    def take_back_deal(self, earlier: Self, *, hold: timedelta, actor: str, at: datetime) -> None:
+        """Return to the terms of payment from before a deal's approval, with the deal waiting."""
+        self.deal = earlier.deal
+        self.adjustments = earlier.adjustments
+        self.deposit = earlier.deposit
+        self.corrected_at = at  # a change that has copied the deal's terms becomes void
+        self.go_back(earlier.standing, self.standing, hold=hold, actor=actor, at=at)
 
     def owe_again(self, *, waived: int = 0, hold: timedelta, actor: str, at: datetime) -> None:
         """Wait for payment again, after money was taken off or without this much of a waiver."""

@@ -45,6 +45,7 @@ STEP_NAMES: Final[Mapping[type[Step], str]] = {
     orders.SaleEntered: N_("Sale entered"),
     orders.OldDebtEntered: N_("Old debt entered"),
     orders.SaleCorrected: N_("Order corrected"),
+    orders.DealApproved: N_("Deal approved"),
     orders.SaleCancelled: N_("Order cancelled"),
     orders.PackingStarted: N_("Preparation started"),
     orders.GoodsShipped: N_("Shipped or ready for pick-up"),
