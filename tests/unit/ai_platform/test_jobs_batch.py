@@ -4,6 +4,7 @@ import asyncio
 import csv
 import hashlib
 import json
+import os
 from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
@@ -426,6 +427,18 @@ def test_a_file_that_cannot_be_read_is_told_by_its_line(
     source.write_text(content)
     with pytest.raises(CommandFailed, match=words):
         read_lines(source)
+
+
+async def test_a_pipe_is_read(tmp_path):
+    reading, writing = os.pipe()
+    os.write(writing, b'"hai"\n')
+    os.close(writing)
+    try:
+        await run_file(Platform(), Path(f"/dev/fd/{reading}"), tmp_path / "out.jsonl")
+    finally:
+        os.close(reading)
+
+    assert [result["result"] for result in results(tmp_path / "out.jsonl")] == ["hai"]
 
 
 @pytest.mark.parametrize("name", ["in.xlsx", "in.csv"])

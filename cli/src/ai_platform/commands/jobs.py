@@ -331,9 +331,10 @@ def batch(
 ) -> None:
     """Run every row of a CSV file, or every line of a JSONL file, as one batch.
 
-    If interrupted, the same command resumes without submitting a job twice. A table keeps the
-    input's order. JSONL results are written as jobs finish, each with its input `line`; jobs carry
-    `batch_line` in their metadata. Exits with 0 if every job completed, otherwise with 1.
+    If interrupted, the same command resumes, and repeats no job that the server still has. A table
+    keeps the input's order. JSONL results are written as jobs finish, each with its input `line`;
+    jobs carry `batch_line` in their metadata. Exits with 0 if every job completed, otherwise
+    with 1.
     """
     from ai_platform.jobs.batch import DEFAULT_WAITERS
     from ai_platform.jobs.file_run import FileRun

@@ -25,7 +25,8 @@ class FileRun:
 
     def __init__(self, source: Path, out: Path, prompt: str | None, defaults: Json) -> None:
         """Read the input. Raises `CommandFailed`."""
-        if source.read_bytes().startswith(_WORKBOOK_STARTS):
+        # reading a pipe would empty it
+        if source.is_file() and source.read_bytes().startswith(_WORKBOOK_STARTS):
             raise CommandFailed(f"{source} is a workbook; save it as CSV UTF-8")
         self._source = source
         self._out = out
