@@ -83,3 +83,7 @@ def test_yes_is_said_in_two_languages() -> None:
 @pytest.mark.parametrize("text", ["Ukuran S<M<L, cuci dingin", "Awas <! panas", "a </ b"])
 def test_a_description_keeps_the_text_after_a_sign_that_opens_no_tag(html, text):
     assert html_to_text(html.format(text)) == f"Kaos\n{text}"
+
+
+def test_a_sign_inside_an_attribute_leaves_its_tag_a_tag():
+    assert html_to_text('<p>Kaos <img alt="<3" src="a.png"> katun</p>') == "Kaos katun"

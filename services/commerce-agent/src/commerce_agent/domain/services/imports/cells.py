@@ -240,7 +240,7 @@ def _advice(bare: str, currency: str) -> str:
 _BLOCKS: Final = re.compile(r"p|div|br|hr|h[1-6]|ul|ol|li|tr|table|blockquote|section")
 _INVISIBLE: Final = frozenset({"script", "style", "head", "template"})
 _TAG: Final = re.compile(r"</?[a-zA-Z][^<>]*>")
-_LESS_THAN: Final = re.compile(r"<(?![/!?]?[a-zA-Z][^<>]*>|!--)")
+_LESS_THAN: Final = re.compile(r'<(?![/!?]?[a-zA-Z](?:="[^">]*"|[^<>=]+|=){0,100}+>|!--)')
 """A sign that opens no tag, as in "S<M<L". The parser would drop the text after it."""
 
 
