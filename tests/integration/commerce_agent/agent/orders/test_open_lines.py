@@ -116,7 +116,13 @@ async def test_a_street_is_no_open_line(chat):
 
 @pytest.mark.parametrize(
     ("words", "closes"),
-    [("besi 10 3 batang", True), ("3 lonjor besi 10", True), ("besi 12 polos", False)],
+    [
+        ("besi 10 3 batang", True),
+        ("3 pcs besi 10", True),
+        ("besi 12 polos", False),
+        ("besi 12 mm", False),
+        ("2 kawat besi", False),
+    ],
 )
 async def test_a_line_with_its_quantity_closes_when_its_goods_are_added(chat, words, closes):
     call = basket("p1a", open=[words], delivery="pick_up", reply=QUESTION)

@@ -30,7 +30,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.customer_texts.open_lines import dropped_text
 from commerce_agent.domain.services.intents.consent import is_quote
 from commerce_agent.domain.services.intents.order_confirmation import is_plain_yes
-from commerce_agent.domain.services.search.query_terms import words_of
+from commerce_agent.domain.services.reply_check.vocabulary import UNIT
 from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.domain.value_objects.orders.open_line import LineOpen, OpenLine
 from commerce_agent.domain.value_objects.replies import Block
@@ -38,7 +38,6 @@ from commerce_agent.domain.value_objects.replies import Block
 _DROPPED: Final = "dropped"
 """The name of the block that names the lines which were dropped without a verdict."""
 _MAX_CANDIDATES: Final = 50
-_NUMBER_AND_WORD: Final = re.compile(r"\b\d+(?:[.,]\d+)? ?([^\W\d]+)\b")
 _ASK: Final = (
     "Saved, but there is no recap while a line is open. Ask only about the open lines. If they"
     " have settled one, or do not want it, call update_basket with `open` without it."
@@ -106,9 +105,10 @@ class OpenLines:
 
 
 def _without_quantity(words: str, similar: Sequence[ProductRow]) -> str:
-    """Remove each number with a word that is in no similar product's name, as in "3 batang"."""
-    names = {word for row in similar for word in words_of(row.name)}
-    return _NUMBER_AND_WORD.sub(lambda m: m[0] if m[1].lower() in names else "", words).strip()
+    """Remove a count such as "3 batang", also in a unit of the similar goods. "12 mm" is a size."""
+    units = {re.escape(variant.unit.name) for row in similar for variant in row.variants} - {""}
+    count = rf"\b\d+(?:[.,]\d+)?\s?(?:{'|'.join((UNIT, *units))})\b"
+    return re.sub(count, "", words, flags=re.IGNORECASE | re.VERBOSE).strip()
 
 
 def _with_open_lines(
