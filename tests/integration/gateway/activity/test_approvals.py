@@ -91,22 +91,60 @@ async def test_an_approved_request_waits_again(erring):
     assert lines_of(await erring.page("/console/home")) == waiting
 
 
-async def test_an_approved_change_of_the_customers_is_taken_back(erring):
+async def test_a_day_that_was_set_before_a_deal_is_undone_after_it(erring):
+    order_id = await with_deal(erring, DealTerms(pay_on=DAY))
+    first = await erring.called(f"/orders/{order_id}/collect-later")
+    later = await approve(erring, order_id, "deal")
+
+    assert later.split("/")[2] in (await erring.post(first)).headers["hx-redirect"]
+    assert [await erring.says(later), await erring.says(first)] == ["Undone.", "Undone."]
+    assert not (await stored(erring, order_id)).collect_later
+
+
+async def agreed_change(erring, order_id, deal=None):
+    """Let the customer double her order, and return the id of the basket that waits for staff."""
     work = erring.work
-    order = await stored(erring, UUID((await work.placed(("GAMIS-M", 2)))["id"]))
-    before = await erring.state()
+    order = await stored(erring, order_id)
     basket = await OrderChanges(work.uow, None).start_correction(order)
     async with work.uow(work.shop.id) as uow:
+        await add_to(uow, await uow.orders.get(basket.id), OrderItem.of(order.lines[0]))
+        await uow.commit()
+    if deal:
+        await DealService(work.uow).propose(work.shop.id, basket.id, deal)
+        await DealService(work.uow).approve(work.shop.id, basket.id, actor="Ani")
+    async with work.uow(work.shop.id) as uow:
         basket = await uow.orders.get(basket.id)
-        await add_to(uow, basket, OrderItem.of(order.lines[0]))
         recap = (await preview_order(uow, basket)).recap
         basket.record_recap_reply(new_id(), recap)
         basket.request_approval(recap, at=await uow.now(), note="", scheduled_for=None)
         await uow.commit()
-    undo = await approve(erring, basket.id, "approval")
+    return basket.id
+
+
+@pytest.mark.parametrize(
+    "deal", [None, DealTerms(pay_on=DAY), DealTerms(deposit=DEPOSIT, pay_on=DAY)]
+)
+async def test_an_approved_change_of_the_customers_is_taken_back(erring, deal):
+    order = await stored(erring, UUID((await erring.work.placed(("GAMIS-M", 2)))["id"]))
+    before = await erring.state()
+    undo = await approve(erring, await agreed_change(erring, order.id, deal), "approval")
     assert (await stored(erring, order.id)).subtotal.amount == 400_000
 
     assert await erring.says(undo) == "Undone."
 
-    assert (await stored(erring, order.id)).total == order.total
+    restored = await stored(erring, order.id)
+    assert (restored.total, restored.deal) == (order.total, None)
+    assert terms_of(restored) == terms_of(order)
     assert (await erring.state())["stock"] == before["stock"]
+
+
+async def test_a_deal_is_undone_after_the_change_that_followed_it(erring):
+    order_id = await with_deal(erring, DealTerms(pay_on=DAY))
+    first = await approve(erring, order_id, "deal")
+    basket_id = await agreed_change(erring, order_id)
+    assert await erring.says(first) == "cannot_undo"
+    later = await approve(erring, basket_id, "approval")
+
+    assert [await erring.says(later), await erring.says(first)] == ["Undone.", "Undone."]
+
+    assert (await stored(erring, order_id)).waiting_deal

@@ -476,6 +476,27 @@ async def test_her_note_does_not_make_a_moved_day_the_agreed_one(shop):
     assert date_text(later_day(), "id") in await pay_deposit_of(shop, order)
 
 
+@pytest.mark.parametrize("has_own_day", [False, True])
+async def test_a_discount_on_her_change_leaves_the_day_as_it_is(shop, has_own_day):
+    order = await approved(shop, deposit=20_000, pay_on=later_day().isoformat())
+    await postpone(shop, order, to=order.due_at + timedelta(days=5))
+    await shop.say("jadi 4", asks(("change_order", MORE)), OK)
+    if has_own_day:
+        await agree(shop, pay_on=(later_day() + timedelta(days=2)).isoformat())
+        await shop.decide()
+    await agree(shop, discount=5_000)
+    await shop.decide()
+    await postpone(shop, order, to=order.due_at + timedelta(days=10))
+
+    if "perlu dikonfirmasi" in await shop.say("ya"):
+        approvals = OrderApprovalService(shop.uow, OrderChanges(shop.uow, None))
+        await approvals.approve(order.tenant_id, (await shop.order()).id, actor="Ani")
+
+    changed = await shop.orders.get(order.tenant_id, order.id)
+    assert changed.total.amount == 105_000
+    assert changed.due_at == order.due_at + timedelta(days=2 if has_own_day else 10)
+
+
 async def test_a_higher_deposit_is_asked_for_with_the_way_to_pay_it(shop):
     order = await approved(shop, deposit=20_000, pay_on=later_day().isoformat())
     await pay(shop, 20_000)

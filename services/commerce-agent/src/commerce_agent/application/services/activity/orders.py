@@ -143,6 +143,7 @@ async def restore_content(uow: UnitOfWork, step: SaleCorrected, undoing: Undoing
     else:
         at = await uow.now()
         await restore_order(uow, order, earlier, actor=undoing.actor)
+        order.take_back_kept_deal(earlier)
         await uow.stock.undo_correction(order, restored_at=at)
         await _waive_again(uow, order, earlier, undoing)
         await reopen_found(uow, await uow.proposals.recorded_as(order.id), undoing)
@@ -157,13 +158,16 @@ async def take_back_deal(uow: UnitOfWork, step: DealApproved, undoing: Undoing) 
     has_moved = order.fulfilment_status is not earlier.fulfilment_status
     if has_moved or order.settled != earlier.settled or order.waiting_deal:
         raise await undoing.later_step(order.id)
+    if await uow.orders.has_waiting_correction(order.customer_id):  # it has the deal's terms
+        raise CannotUndo("The customer's change of an order is waiting. Decide on that first.")
 
     before = replace(order)
     at = await uow.now()
     order.take_back_deal(earlier, hold=await _hold(uow, earlier), actor=undoing.actor, at=at)
     if order.due_at != before.due_at:
         await resolve_overdue(uow, before, at=at)
-    await close_outdated_links(uow, order, at=at)
+    if (order.due_now, order.needs_link) != (before.due_now, before.needs_link):
+        await close_outdated_links(uow, order, at=at)
     await _follow(uow, before, order)
     await uow.tx.enqueue(deal_task(order.id))
 

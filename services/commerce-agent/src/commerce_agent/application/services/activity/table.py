@@ -64,7 +64,7 @@ REVERSALS: Final[Mapping[type[Step], Reversal]] = {
     order_steps.GoodsShipped: Reversal(orders.restore_standing),
     order_steps.GoodsHandedOver: Reversal(orders.restore_standing),
     order_steps.GoodsKept: Reversal(orders.restore_standing),
-    order_steps.PaydaySet: Reversal(orders.take_back_payday),
+    order_steps.PaydaySet: Reversal(orders.take_back_payday, (order_steps.DealApproved,)),
     order_steps.RestWaived: Reversal(orders.take_back_waiver),
     # Questions
     order_steps.ProofsDecided: Reversal(questions.reopen_proofs),

@@ -58,8 +58,9 @@ class CorrectionRequests:
             And as `corrected_delivery` and `corrected_lines` do.
         """
         async with self.uow(tenant_id, effect) as uow:
-            if customer_id is not None:
-                await find_basket(uow, customer_id)  # discards a void change
+            draft = await uow.orders.find_draft(customer_id) if customer_id else None
+            if draft and draft.replaces == order_id:
+                await find_basket(uow, draft.customer_id)  # discards it if it is void
             order = await uow.orders.get(order_id)
             await file_request(uow, order, request, effect.key.conversation_id if effect else None)
             await uow.commit(journal_step_for(effect, order))

@@ -256,8 +256,10 @@ async def correct_as_customer(uow: UnitOfWork, order: Order, after: Order) -> Co
         await require_not_sold_out(uow, after, had=order)
         # She knows what her proof was for, and staff still book the amount that came.
         await _require_free(uow, replace(order, proof_at=None), after, changed)
-        await uow.orders.drop_versions(order.id)  # undoing staff's correction would undo hers too
-        await note_correction(uow, order, total=after.total)  # only if staff are approving it
+        if uow.activity.is_noting:  # staff or a program approve it, and can undo that
+            await note_correction(uow, order, total=after.total)
+        else:  # undoing an earlier correction of staff's would undo hers too
+            await uow.orders.drop_versions(order.id)
         await _apply(uow, order, after, changed, Correction(actor=CUSTOMER), at=await uow.now())
     surplus = Money(0, order.currency)
     return CorrectedOrder(order=order, before=before, changed=changed, surplus=surplus)

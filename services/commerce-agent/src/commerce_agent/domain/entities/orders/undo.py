@@ -9,6 +9,7 @@ from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.events.order_events import OrderCancelled, OrderRestored
 from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.orders.deals import DealStatus
 from commerce_agent.domain.value_objects.orders.standing import Standing
 from shared.kernel.exact import Exact
 from shared.kernel.money import Price
@@ -53,6 +54,11 @@ class Undo(Settlement):
         self.deposit = earlier.deposit
         self.corrected_at = at  # a change that has copied the deal's terms becomes void
         self.go_back(earlier.standing, self.standing, hold=hold, actor=actor, at=at)
+
+    def take_back_kept_deal(self, earlier: Self) -> None:
+        """Drop the approved deal that came with a customer's change, which is being undone."""
+        if self.deal and self.deal.status is DealStatus.APPROVED and not earlier.waiting_deal:
+            self.deal = earlier.deal
 
     def owe_again(self, *, waived: int = 0, hold: timedelta, actor: str, at: datetime) -> None:
         """Wait for payment again, after money was taken off or without this much of a waiver."""

@@ -165,6 +165,8 @@ def _has_own_day(change: Order, original: Order) -> bool:
     credit = change.adjustments.credit
     if not (credit and change.deal and change.deal.proposed_at >= change.created_at):
         return False
+    if deposit_deal := change.adjustments.deposit_deal:
+        return deposit_deal.rest_due_at is None  # approving a day clears the copied one
     is_copied = original.deal is not None and original.deal.terms.pay_on == credit.pay_on
     return change.deal.terms.pay_on == credit.pay_on or not is_copied
 
