@@ -265,6 +265,19 @@ async def test_goods_that_she_has_withdrawn_do_not_return_with_a_later_change(sh
     assert (order["note"], order["total"]) == ("jangan pedas", 30_000)
 
 
+async def test_the_model_sees_a_change_that_her_payment_overtook_and_can_drop_it(shop):
+    await place(shop)
+    await shop.say("tambah telur 1", asks(basket(item("Telur", 1))))
+    await mark_paid(shop)
+
+    reply = await shop.say("ga jadi nambah", asks(change(withdraw=True)))
+
+    assert "Telur" in str(shop.model.calls[-1]).partition("change_not_made")[2]
+    assert "tidak kami ubah" in reply
+    assert not await shop.chat_env.count("orders", "status = 'draft'")
+    assert (await the_order(shop))["status"] == "paid"
+
+
 async def test_a_change_asks_for_no_transfer_while_her_proof_waits(shop):
     before = await place(shop, "bank_transfer")
     await send_proof(unit_of_work(shop), shop.chat_env.tenant, before["customer_id"])

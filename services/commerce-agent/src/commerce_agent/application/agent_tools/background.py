@@ -34,6 +34,10 @@ _MAX_ITEMS: Final = 3
 _MAX_LINES: Final = 8
 _MAX_NOTE_LENGTH: Final = 200
 _UNDECIDED: Final = "only requested; staff have not decided"
+_NOT_MADE: Final = (
+    "the order was paid or packed before their yes. If they agree, call confirm_order, or with a"
+    " further wish give change_order all of it. If they decline, call change_order with withdraw"
+)
 _UNMATCHED_PROOF: Final = "waiting for staff; do not ask them to pay again"
 _PAYMENT_QUESTION: Final = "staff may have taken it in person; if they say so, do not ask for it"
 _MISSING_RECORDS: Final = (
@@ -101,6 +105,13 @@ def describe_background(
     return ToolOutcome(
         result=as_result(given) if given else "", known=known, handles=context.handles.take_new()
     )
+
+
+def describe_void_change(context: AgentContext, change: Order) -> ToolOutcome:
+    """Describe a change whose recap is still in the chat, although only staff can make it now."""
+    data = {"order": change.replaces_number, "wanted": _items(context, change), "note": _NOT_MADE}
+    result = as_result({"change_not_made": data})
+    return ToolOutcome(result=result, handles=context.handles.take_new())
 
 
 def _unpaid_together(orders: Sequence[Order]) -> int:

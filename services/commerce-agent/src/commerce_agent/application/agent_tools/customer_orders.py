@@ -69,6 +69,14 @@ class CustomerOrders:
             return await self.find(context, None, OrderStatus.DRAFT)
         return None
 
+    async def void_change(self, context: AgentContext) -> Order | None:
+        """Return the customer's correction that can no longer be made, and has not ended yet."""
+        page = await self.orders.list(
+            context.tenant_id, customer_id=context.customer_id, status=OrderStatus.DRAFT, limit=1
+        )
+        draft = next(iter(page.data), None)
+        return draft if draft and draft.is_correction and await self._is_void(draft) else None
+
     async def placed(self, context: AgentContext) -> list[Order]:
         """List the customer's latest placed orders."""
         page = await self.orders.list(

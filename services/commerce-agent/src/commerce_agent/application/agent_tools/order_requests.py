@@ -32,7 +32,12 @@ from commerce_agent.application.agent_tools.destination import (
     written_phone,
 )
 from commerce_agent.application.agent_tools.free_text import validate_free_text
-from commerce_agent.application.agent_tools.order_results import corrected, one_order, order_fact
+from commerce_agent.application.agent_tools.order_results import (
+    cancelled,
+    corrected,
+    one_order,
+    order_fact,
+)
 from commerce_agent.application.agent_tools.prices import change_prices, difference
 from commerce_agent.application.agent_tools.products.quantities import (
     full_name,
@@ -126,7 +131,8 @@ class OrderRequestTools:
         `CorrectionRequests.request_correction`.
         """
         if withdraw:
-            await self._withdraw_change(context, order)
+            if not await self._drop_void_change(context, order):
+                await self._withdraw_change(context, order)
             return None
         target = await self._order(context, order, partial(needs_staff, context))
         note = None if note is None else validate_free_text(context, note)
@@ -270,6 +276,18 @@ class OrderRequestTools:
                 customer_id=context.customer_id,
                 effect=context.change(acknowledge),
             )
+
+    async def _drop_void_change(self, context: AgentContext, number: str | None) -> bool:
+        """End a change that a payment has overtaken before her yes. Returns whether it did."""
+        change = await self.customer_orders.void_change(context)
+        if change is None or number not in (None, change.replaces_number):
+            return False
+        effect: Effect[Order] = context.change(partial(cancelled, context))
+        async with self.uow(context.tenant_id, effect) as uow:
+            change = await uow.orders.get(change.id)
+            change.cancel(actor=CUSTOMER, reason="", at=await uow.now())
+            await uow.commit(journal_step_for(effect, change))
+        return True
 
     async def _withdraw_change(self, context: AgentContext, number: str | None) -> None:
         order = await self._order(context, number, lambda each: each.waiting_request is not None)

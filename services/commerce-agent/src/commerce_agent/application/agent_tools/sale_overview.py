@@ -7,7 +7,10 @@ from operator import or_
 from typing import Final
 
 from commerce_agent.application.agent_tools import order_results
-from commerce_agent.application.agent_tools.background import describe_background
+from commerce_agent.application.agent_tools.background import (
+    describe_background,
+    describe_void_change,
+)
 from commerce_agent.application.agent_tools.catalogue import (
     by_interest,
     describe_products,
@@ -15,6 +18,7 @@ from commerce_agent.application.agent_tools.catalogue import (
 )
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
+from commerce_agent.application.agent_tools.order_requests import needs_staff
 from commerce_agent.application.agent_tools.products.shopping_list import MAX_LIST_PRODUCTS
 from commerce_agent.application.agent_tools.products.variants import Interest
 from commerce_agent.application.ports.catalogue import CatalogueSearch
@@ -70,6 +74,8 @@ class SaleOverview:
             shown = order_results.basket(context, basket)
             data = {"basket": order_results.order_data(context, basket)}
             parts.append(replace(shown, result=as_result(data)))
+        elif change := await self._overtaken_change(context, orders):
+            parts.append(describe_void_change(context, change))
         return ToolOutcome(
             result="\n".join(each.result for each in parts if each.result),
             facts=tuple(fact for each in parts for fact in each.facts),
@@ -78,6 +84,15 @@ class SaleOverview:
             passages=knowledge.passages,
             details={NAMED_GOODS: await self._named_goods(context, products.known)},
         )
+
+    async def _overtaken_change(
+        self, context: AgentContext, orders: Sequence[Order]
+    ) -> Order | None:
+        for_staff = {each.id for each in orders if needs_staff(context, each)}
+        if not (for_staff and context.background.may_have_basket):
+            return None
+        change = await self.customer_orders.void_change(context)
+        return change if change and change.replaces in for_staff else None
 
     async def _named_goods(self, context: AgentContext, shown: TurnFacts) -> list[str]:
         if self.search is None or context.background.catalogue or context.agreed:
