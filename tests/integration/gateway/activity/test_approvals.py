@@ -101,6 +101,21 @@ async def test_a_day_that_was_set_before_a_deal_is_undone_after_it(erring):
     assert not (await stored(erring, order_id)).collect_later
 
 
+async def test_two_moved_days_that_are_undone_leave_the_day_of_a_deposit_deal(erring):
+    order_id = await with_deal(erring, DealTerms(deposit=DEPOSIT, pay_on=DAY))
+    await approve(erring, order_id, "deal")
+    agreed = (await stored(erring, order_id)).due_at
+    path = f"/orders/{order_id}/collect-later"
+    days = ((agreed + timedelta(days=days)).isoformat() for days in (9, 4))
+    undos = [await erring.called(path, due_at=day) for day in days]
+
+    assert [await erring.says(undo) for undo in undos] == ["Undone.", "Undone."]
+    await erring.receives(order_id, 50_000)
+
+    order = await stored(erring, order_id)
+    assert (order.collect_later, order.due_at) == (True, agreed)
+
+
 async def agreed_change(erring, order_id, deal=None):
     """Let the customer double her order, and return the id of the basket that waits for staff."""
     work = erring.work

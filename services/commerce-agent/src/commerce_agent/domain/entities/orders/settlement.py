@@ -455,7 +455,9 @@ class Settlement(OrderState):
         if self.collect_later and due_at in (None, self.due_at):
             return
         self.close_payment_question(at=at)
-        if self.collect_later:  # the new due date replaces the day of a deal
+        # The new due date replaces the day of a deal, unless that has yet to follow its deposit.
+        deal = self.adjustments.deposit_deal
+        if self.collect_later and (deal is None or deal.has_credit):
             self.adjustments = replace(self.adjustments, credit=None)
         self.collect_later = True
         self.rest_asked_at = None
