@@ -161,6 +161,19 @@ async def test_the_customer_cannot_give_herself_a_deposit(shop, is_placed):
     assert (shop.error["code"], order.deal, order.deposit) == ("no_staff_deal", None, 0)
 
 
+@pytest.mark.parametrize("is_closed", [False, True])
+async def test_a_declined_deal_leaves_her_a_link_that_works(chat, is_closed):
+    await place(chat)
+    await agree(chat, deposit=20_000)
+    if is_closed:  # as by an approval that was undone
+        await chat.chat_env.db.execute("UPDATE payments SET status = 'cancelled'")
+
+    told = await chat.decide("decline")
+
+    assert ("http" in told) == is_closed
+    assert await chat.chat_env.count("payments", "status = 'open'") == 1
+
+
 async def test_a_declined_deposit_leaves_the_order_and_she_is_told_once(shop):
     await place(shop)
     await agree(shop, **HALF_NOW)
@@ -495,6 +508,18 @@ async def test_a_discount_on_her_change_leaves_the_day_as_it_is(shop, has_own_da
     changed = await shop.orders.get(order.tenant_id, order.id)
     assert changed.total.amount == 105_000
     assert changed.due_at == order.due_at + timedelta(days=2 if has_own_day else 10)
+
+
+@pytest.mark.parametrize("has_day", [False, True])
+async def test_the_receipt_of_a_short_deposit_asks_for_what_it_lacks(shop, has_day):
+    rest = {"pay_on": later_day().isoformat()} if has_day else {"rest_on_delivery": True}
+    await approved(shop, deposit=20_000, **rest)
+
+    short = await pay(shop, 15_000)
+    whole = await pay(shop, 5_000)
+
+    assert "DP masih kurang *Rp5.000*" in short
+    assert ("Transfer ke" in short, "Transfer ke" in whole) == (True, False)
 
 
 async def test_a_higher_deposit_is_asked_for_with_the_way_to_pay_it(shop):

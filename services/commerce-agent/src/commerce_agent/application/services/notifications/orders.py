@@ -310,7 +310,17 @@ async def _write(
             values["held_until"] = None  # drops the request to pay
 
     template = custom.text if custom else DEFAULT_TEMPLATES[occasion][language]
+    if _is_short_deposit(notification):  # the goods wait for it, whenever the rest is due
+        template += "\n" + balance_note("deposit", order.missing_deposit, language)
+        template += "" if "how_to_pay" in template else "\n\n{{ how_to_pay? }}"
     return await _render(uow, conversation, notification, template, values)
+
+
+def _is_short_deposit(notification: _Notification) -> bool:
+    """Check for the receipt of a part of the deposit, while no proof may be for the other part."""
+    order = notification.order
+    is_short = order.lacks_deposit and order.is_deposit_due and order.proof_at is None
+    return notification.occasion is NotificationKind.PART_PAID and is_short
 
 
 def _placeholder_values(
@@ -376,7 +386,8 @@ async def _renews_link(uow: UnitOfWork, notification: _Notification) -> bool:
             return not notification.may_be_paid
         had_outage = order.lost_time_added_at is not None
         return had_outage or await has_staff_written(uow, order, since=order.confirmed_at)
-    return notification.occasion in _ASKS_TO_PAY and not notification.may_be_paid
+    asks_to_pay = notification.occasion in _ASKS_TO_PAY or _is_short_deposit(notification)
+    return asks_to_pay and not notification.may_be_paid
 
 
 def _payment_instructions(notification: _Notification) -> PaymentInstructions | None:

@@ -131,6 +131,9 @@ async def _tell_of_refusal(uow: UnitOfWork, conversation: Conversation, order_id
         language = await language_for(uow, conversation)
         text = f"{decision_line(order, language)}\n\n{order_text(order, language)}"
         await send_notice(uow, conversation, text, [])
+        has_link = any(each.status.is_open for each in await uow.payments.of_order(order.id))
+        if order.renews_link and order.can_expire and not has_link:
+            await uow.tx.enqueue(instructions_task(order.id))
     order.drop_owed_recap()
 
 

@@ -243,6 +243,7 @@ _MONEY_NOTES: Final = {
         "owed": "Dana *{owed}* yang sudah kami terima akan kami kembalikan.",
         "surplus": "Kelebihan bayar *{surplus}* akan kami kembalikan.",
         "rest": "Sisa yang perlu dibayar: *{rest}*.",
+        "deposit": "DP masih kurang *{deposit}*. Mohon dibayar dulu ya.",
         "lapsed": "Potongan *{lapsed}* tidak berlaku lagi, karena syaratnya tidak terpenuhi.",
         "refunded": "Dana *{refunded}* sudah kami kembalikan. Barang yang tersisa:",
         "parts": "Jumlah ini sudah termasuk pembayaran sebelumnya.",
@@ -254,6 +255,7 @@ _MONEY_NOTES: Final = {
         "owed": "We will refund the *{owed}* that we have received.",
         "surplus": "We will refund the *{surplus}* that you paid above the new total.",
         "rest": "Still to pay: *{rest}*.",
+        "deposit": "The deposit is still *{deposit}* short. Please pay that first.",
         "lapsed": "The discount of *{lapsed}* has lapsed, as its conditions are no longer met.",
         "refunded": "We have refunded *{refunded}*. These items remain:",
         "parts": "This includes what you paid earlier.",
@@ -291,7 +293,7 @@ def money_note(kept: Money, owed: Money, language: str, *, is_prepaid: bool) -> 
 
 
 def balance_note(
-    kind: Literal["surplus", "rest", "parts", "ended", "lapsed", "refunded"],
+    kind: Literal["surplus", "rest", "deposit", "parts", "ended", "lapsed", "refunded"],
     amount: Money,
     language: str,
 ) -> str:
