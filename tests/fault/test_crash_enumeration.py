@@ -193,8 +193,8 @@ async def test_planted_mistakes_are_found(simplest: Enumeration) -> None:
         found("acknowledge_first", "inbox.waha #1", Operation.COMMIT, _SOON),
         found("send_again_blindly", "send #1", Operation.RECEIVE),
     )
-    assert "never done: ['an event in the inbox']" in lost
-    assert "assert run.texts() == there" in doubled
+    assert "never done: ['an event in the inbox']" in lost, lost
+    assert "assert run.texts() == there" in doubled, doubled
 
 
 @pytest.mark.whole

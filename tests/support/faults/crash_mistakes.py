@@ -10,7 +10,9 @@ from messenger.infrastructure.waha_channel import WahaChannel
 from shared.messaging.port import Claim, Handle, Route
 from tests.support.servers.postgres import plain
 
+# Without the lock, one of two handlers that replace the function at once fails before its work.
 _FINISH_ANYTHING = """
+    SELECT pg_advisory_xact_lock(0);
     CREATE OR REPLACE FUNCTION finish_task(p_id uuid, p_generation bigint, p_lease uuid)
     RETURNS text LANGUAGE sql AS $$ SELECT 'deleted' $$
 """
