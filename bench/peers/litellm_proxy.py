@@ -5,7 +5,6 @@ import os
 import secrets
 import shutil
 import subprocess
-import sys
 from contextlib import AsyncExitStack
 from dataclasses import dataclass
 from pathlib import Path
@@ -16,6 +15,8 @@ from tests.support.servers.ports import free_port
 
 VERSION = "1.108.36"
 _HOME = ROOT / f".tools/litellm-{VERSION}"
+_PYTHON = "3.14"
+"""Its dependency fastuuid has no wheel for 3.15."""
 # the extra lacks httptools, the faster HTTP parser that the gateway's uvicorn has too
 _PACKAGES = (f"litellm[proxy]=={VERSION}", "httptools")
 _ENVIRONMENT = {
@@ -46,7 +47,7 @@ def ensure_installed() -> None:
     uv = shutil.which("uv", path=path)
     if uv is None:
         raise SystemExit("Installing LiteLLM needs uv. Run: make setup")
-    create = ["venv", "--no-project", "--allow-existing", "--python", sys.executable, str(_HOME)]
+    create = ["venv", "--no-project", "--allow-existing", "--python", _PYTHON, str(_HOME)]
     install = ["pip", "install", "--python", str(_HOME / "bin/python"), *_PACKAGES]
     for arguments in (create, install):
         subprocess.run([uv, "--quiet", *arguments], check=True)
