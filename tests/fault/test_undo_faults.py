@@ -70,5 +70,6 @@ async def test_a_killed_undo_changes_nothing_and_works_when_tapped_again(
         twins = KilledTwins(stack, *shops, seed)
 
         await twins.play(200, every=2, until=lambda: not twins.tables)
+        await stack.auditor.fault_ended()  # no worker runs, so queued work has only aged
 
     assert twins.tables == []
