@@ -36,6 +36,7 @@ def with_schema(schema):
         ({"prompt": "a\0b"}, "#/prompt"),
         ({"messages": [*HI, {"role": "user", "content": "a\0b"}]}, "#/messages/1/content"),
         ({"prompt": "Hai", "variables": {"a\0b": 1}}, "#/variables"),
+        ({"prompt": "Hai", "context": {"a": [[[[[[[[[[["\0"]]]]]]]]]]]}}, "#/context/a" + "/0" * 8),
         ({"messages": [*HI, CALLED, *HI]}, "#/messages/2"),
         (
             {"messages": [*HI, {"role": "tool", "tool_call_id": "a", "content": "1"}]},

@@ -25,6 +25,8 @@ from shared.kernel.money import Money
 
 _ETAG = re.compile(r'"(\d{1,9})"\Z', re.ASCII)
 _UNSTORABLE_CHARACTERS = re.compile("[\0\ud800-\udfff]")
+_MAX_PLACE_DEPTH = 10
+"""Each value gets a copy of its path, so deep nesting would take quadratic memory."""
 MAX_BODY_VALUES = 10_000
 """Limit on the values in one body, since each invalid value produces its own validation error.
 
@@ -47,7 +49,7 @@ def _place_of(text: str, body: object) -> tuple[str | int, ...]:
             return place
         if isinstance(part, dict | list):
             children = part.items() if isinstance(part, dict) else enumerate(part)
-            parts += [((*place, name), child) for name, child in children]
+            parts += [((*place, name)[:_MAX_PLACE_DEPTH], child) for name, child in children]
     return ()
 
 
