@@ -36,7 +36,7 @@ _MAX_NOTE_LENGTH: Final = 200
 _UNDECIDED: Final = "only requested; staff have not decided"
 _NOT_MADE: Final = (
     "the order was paid or packed before their yes. If they agree, call confirm_order, or with a"
-    " further wish give change_order all of it. If they decline, call change_order with withdraw"
+    " further request give change_order all of it. If they decline, call change_order with withdraw"
 )
 _UNMATCHED_PROOF: Final = "waiting for staff; do not ask them to pay again"
 _PAYMENT_QUESTION: Final = "staff may have taken it in person; if they say so, do not ask for it"
