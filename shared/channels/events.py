@@ -8,6 +8,7 @@ from typing import Any, Final
 from uuid import UUID
 
 from shared.channels.addresses import ChatAddress
+from shared.channels.lockouts import Lockout
 
 BROADCAST_LIST: Final = "broadcast_list"
 """Content key that marks a message sent through a broadcast list. Its value is WhatsApp's id."""
@@ -211,7 +212,7 @@ class TemplatesChangedEvent(ChannelEvent):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class SessionStatusEvent(ChannelEvent):
-    """A session's status changed, and with it the state of its channel."""
+    """A session's status changed. WAHA may deliver an old status after a newer one."""
 
     status: str
     """Lower case: ``working``, ``scan_qr_code``, ``starting``, ``stopped``, ``failed``…"""
@@ -230,6 +231,14 @@ class SessionStatusEvent(ChannelEvent):
     is_restricted: bool | None = None
     """True if WhatsApp limits a working session's messages to new contacts, or warns of that,
     up to ``until``. ``None`` if the event does not say."""
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class LockoutEvent(ChannelEvent):
+    """WhatsApp refused to connect the session."""
+
+    lockout: Lockout
+    until: datetime | None = None
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -183,7 +183,7 @@ class LlmSettings(Group):
 
 class WahaSettings(Group):
     waha_server_url: ServerAddress = None
-    """Seeds the WAHA channel of DEFAULT_TENANT, and hosts the numbers of shops made by set-up link.
+    """Seeds the WAHA channel of DEFAULT_TENANT, and hosts the numbers of all shops.
 
     Its host and port are allowed even if they are private or use plain HTTP.
     """

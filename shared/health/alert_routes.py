@@ -31,7 +31,7 @@ HAS_ALERT_ROUTE_SQL: Final = """
 A device whose last push failed counts only if that was a temporary failure of its push service.
 """
 _WITHOUT_ROUTE: Final = text(
-    f"SELECT t.id, t.slug FROM tenants t WHERE t.id = ANY(:shops) AND NOT {HAS_ALERT_ROUTE_SQL}"  # noqa: S608
+    f"SELECT t.id FROM tenants t WHERE t.id = ANY(:shops) AND NOT {HAS_ALERT_ROUTE_SQL}"  # noqa: S608
 )
 
 
@@ -39,7 +39,4 @@ async def read_route_problems(
     connection: AsyncConnection, shops: Sequence[TenantId], *, sends_email: bool
 ) -> list[tuple[TenantId, Problem]]:
     rows = await connection.execute(_WITHOUT_ROUTE, {"shops": shops, "sends_email": sends_email})
-    return [
-        (shop.id, Problem(ProblemKind.NO_ALERT_ROUTE, detail=f"in the shop {shop.slug}"))
-        for shop in rows
-    ]
+    return [(shop.id, Problem(ProblemKind.NO_ALERT_ROUTE)) for shop in rows]

@@ -10,7 +10,7 @@ from shared.kernel.ids import TenantId
 from shared.persistence.tables import bank_feeds, tenants
 
 _FAILING: Final = (
-    select(tenants.c.id, tenants.c.slug, bank_feeds.c.problem)
+    select(tenants.c.id, bank_feeds.c.problem)
     .join(bank_feeds, bank_feeds.c.tenant_id == tenants.c.id)
     .where(bank_feeds.c.problem.is_not(None), tenants.c.status == "active")
 )
@@ -18,6 +18,5 @@ _FAILING: Final = (
 
 async def read_feed_problems(connection: AsyncConnection) -> dict[TenantId, Problem]:
     return {
-        shop.id: Problem(ProblemKind(shop.problem), detail=f"in the shop {shop.slug}")
-        for shop in await connection.execute(_FAILING)
+        shop.id: Problem(ProblemKind(shop.problem)) for shop in await connection.execute(_FAILING)
     }

@@ -7,7 +7,7 @@ from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Se
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
-from itertools import filterfalse
+from itertools import chain, filterfalse
 from pathlib import Path
 from typing import Any, Final, TypeAlias
 
@@ -16,6 +16,7 @@ from sqlalchemy import select
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from shared.channels.capabilities import capabilities_of
+from shared.channels.lockouts import Lockout
 from shared.config.settings import PlatformSettings
 from shared.health.alert_routes import read_route_problems
 from shared.health.backups import read_backup_problems
@@ -26,13 +27,15 @@ from shared.health.presence import presence_problems
 from shared.health.problems import Problem, ProblemKind, Severity
 from shared.health.restores import read_restore_problems
 from shared.health.service_failures import read_service_problems
+from shared.health.sessions import LockedOut, read_shutdown_problems, read_unlink_problems
 from shared.health.standby import standby_problems
 from shared.health.waha_age import WahaAge
 from shared.health.waiting import prefer_named_causes, read_waiting_problems
+from shared.health.webhook_endpoints import read_endpoint_problems
 from shared.kernel.ids import TenantId
 from shared.messaging.heartbeats import WORKERS, read_beat_ages, stalled_among
 from shared.messaging.port import Queue
-from shared.messaging.status import QueueStatus, read_queue_status
+from shared.messaging.status import BULK_STALLED_AFTER, QueueStatus, read_queue_status
 from shared.persistence.database import Database, SystemRole, database_now, system_transaction
 from shared.persistence.tables import channels, tenants
 from shared.security.outbound import open_client
@@ -47,12 +50,12 @@ _SHOP_READERS: Final[Sequence[_ShopReader]] = (
     read_waiting_problems,
     read_service_problems,
     read_invoice_fees,
+    read_shutdown_problems,
+    read_endpoint_problems,
 )
-"""Each finds its problems in all active shops, with one query under the sweeper role."""
+"""Each finds its problems in all shops, with one query under the sweeper role."""
 _REPLY_TASKS: Final = ("inbox.", "conversation.turn", "send")
 _MAX_REPLY_WAIT: Final = timedelta(minutes=3)
-_MAX_TASK_WAIT: Final = timedelta(minutes=30)
-"""For other tasks, which can come in bulk."""
 _MIN_FREE_BYTES: Final = 5 * 10**9
 _MIN_FREE_SHARE: Final = 0.2
 """Applies instead on a disk so small that it is the lower amount."""
@@ -61,7 +64,7 @@ _PING_TIMEOUT: Final = timedelta(seconds=4)
 _NUMBERS: Final = (
     select(*channels.c["tenant_id", "kind", "name", "phone", "state", "problem", "active"])
     .add_columns(*channels.c["base_url", "problem_detail", "unable_to_send_since", "ai_mode"])
-    .add_columns(*channels.c["online_since", "presence_tried_since"])
+    .add_columns(*channels.c["online_since", "presence_tried_since", "lockout"])
     .join(tenants, tenants.c.id == channels.c.tenant_id)
     .where(channels.c.active, tenants.c.status == "active")
 )
@@ -89,30 +92,46 @@ class Health:
         """
         is_live = any(map(is_linked, numbers))
         lowest = Severity.ADVICE if is_live else Severity.WARNING
-        found = prefer_named_causes([*self._of(numbers), *self._own(tenant_id)])
+        shared = self._of_server(numbers)
+        found = prefer_named_causes([*shared, *self._of_numbers(numbers), *self._own(tenant_id)])
         if _are_all_assisted(numbers):
             found = [replace(problem, is_assisted=True) for problem in found]
-        problems = (p for p in found if p.is_for_shops and p.kind.severity >= lowest)
-        return sorted(problems, key=lambda each: list(ProblemKind).index(each.kind))
+        return _worst_first(p for p in found if p.is_for_shops and p.kind.severity >= lowest)
 
     def of_all_shops(self) -> list[Problem]:
         """Return every problem, for the operator."""
-        numbers = [each for own in self.numbers.values() for each in own]
-        shops = dict.fromkeys([*self.restores, *self.models, *self.feeds, *self.others])
-        return [*self._of(numbers), *(problem for shop in shops for problem in self._own(shop))]
+        return [*self.of_server(), *chain.from_iterable(self.by_shop().values())]
+
+    def of_server(self) -> list[Problem]:
+        """Return the problems that are no one shop's."""
+        return self._of_server(list(chain.from_iterable(self.numbers.values())))
+
+    def by_shop(self) -> dict[TenantId, list[Problem]]:
+        """Return each shop's own problems, worst first, for the operator."""
+        shops = [*self.numbers, *self.restores, *self.models, *self.feeds, *self.others]
+        return {
+            shop: _worst_first([*self._of_numbers(self.numbers.get(shop, ())), *self._own(shop)])
+            for shop in dict.fromkeys(shops)
+        }
 
     def _own(self, tenant_id: TenantId) -> list[Problem]:
         found = [own[tenant_id] for own in (self.restores, self.feeds) if tenant_id in own]
         return [*found, *self.models.get(tenant_id, ()), *self.others.get(tenant_id, ())]
 
-    def _of(self, numbers: Sequence[Any]) -> list[Problem]:
+    def _of_numbers(self, numbers: Sequence[Any]) -> Iterator[Problem]:
         # The numbers of a dead server are one problem, not one each.
-        others = [number for number in numbers if not uses_server([number], self.dead_waha)]
-        problems = [*self.server_problems, *_number_problems(others)]
+        return _number_problems([n for n in numbers if not uses_server([n], self.dead_waha)])
+
+    def _of_server(self, numbers: Sequence[Any]) -> list[Problem]:
+        problems = list(self.server_problems)
         kind = ProblemKind.REPLIES_STALLED
         if uses_server(numbers, self.dead_waha) and all(each.kind is not kind for each in problems):
             problems.append(Problem(kind, detail="WAHA_SERVER_URL does not answer"))
         return problems
+
+
+def _worst_first(problems: Iterable[Problem]) -> list[Problem]:
+    return sorted(problems, key=lambda each: list(ProblemKind).index(each.kind))
 
 
 async def read_health(
@@ -130,6 +149,7 @@ async def read_health(
     async with system_transaction(database, SystemRole.SWEEPER) as connection:
         now = await database_now(connection)
         backup_problems = await read_backup_problems(connection, now)
+        unlink_problems = await read_unlink_problems(connection)
         restores = await read_restore_problems(connection)
         feeds = await read_feed_problems(connection)
         models = await read_model_problems(connection, now.date())
@@ -150,6 +170,7 @@ async def read_health(
         *worker_problems(stalled_among(beat_ages), queues),
         *await asyncio.to_thread(_disk_problems, folder),
         *backup_problems,
+        *unlink_problems,
     ]
     waha = await _find_dead_waha(settings, numbers.values()) if settings else None
     if now.date() - RELEASE_DATE > _MAX_RELEASE_AGE:
@@ -234,7 +255,11 @@ def _number_problems(numbers: Sequence[Any]) -> Iterator[Problem]:
             kind = ProblemKind.NUMBER_UNPAID if is_unpaid else ProblemKind.NUMBER_RESTRICTED
         cause = number.problem or number.problem_detail or number.state
         detail = f"unable to send since {number.unable_to_send_since:%Y-%m-%d %H:%M %Z}: {cause}"
-        yield Problem(kind, number.phone or number.name, detail)
+        name = number.phone or number.name
+        if number.lockout:
+            yield LockedOut(kind, name, detail, lockout=Lockout(number.lockout))
+        else:
+            yield Problem(kind, name, detail)
 
 
 def worker_problems(stalled: Sequence[str], queues: Sequence[QueueStatus]) -> Iterator[Problem]:
@@ -243,7 +268,8 @@ def worker_problems(stalled: Sequence[str], queues: Sequence[QueueStatus]) -> It
     others = set(stalled)
     for each in queues:
         is_reply = each.kind.startswith(_REPLY_TASKS)
-        if each.oldest_due and each.oldest_due > (_MAX_REPLY_WAIT if is_reply else _MAX_TASK_WAIT):
+        max_wait = _MAX_REPLY_WAIT if is_reply else BULK_STALLED_AFTER
+        if each.oldest_due and each.oldest_due > max_wait:
             (replies if is_reply else others).add(WORKERS[Queue(each.queue)])
     late = {ProblemKind.REPLIES_STALLED: replies, ProblemKind.TASKS_STALLED: others - replies}
     for kind, services in late.items():

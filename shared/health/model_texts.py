@@ -36,6 +36,7 @@ _ENGLISH: Final = ModelTexts(
         ModelFault.KEY_REJECTED: "The key of the AI model {name} is rejected",
         ModelFault.GONE: "The AI model {name} is not available",
         ModelFault.BUDGET_SPENT: "The AI's budget for today is spent",
+        ModelFault.CAP_REACHED: "This month's limit for the server's AI model is reached",
         ModelFault.UNREACHABLE: "The provider of the AI model {name} does not answer",
     },
     remedies={
@@ -45,6 +46,8 @@ _ENGLISH: Final = ModelTexts(
         " AI assistant page.",
         ModelFault.BUDGET_SPENT: "Raise the daily budget on the AI assistant page, or wait"
         " until midnight.",
+        ModelFault.CAP_REACHED: "Ask whoever runs the server to raise it, enter a key of your own"
+        " on the AI assistant page, or wait until next month.",
         ModelFault.UNREACHABLE: "The AI uses it again as soon as it is back. If this stays,"
         " choose another provider on the AI assistant page.",
     },
@@ -67,6 +70,7 @@ _INDONESIAN: Final = ModelTexts(
         ModelFault.KEY_REJECTED: "Kunci model AI {name} ditolak",
         ModelFault.GONE: "Model AI {name} tidak tersedia",
         ModelFault.BUDGET_SPENT: "Anggaran AI hari ini habis",
+        ModelFault.CAP_REACHED: "Batas bulan ini untuk model AI dari server sudah tercapai",
         ModelFault.UNREACHABLE: "Penyedia model AI {name} tidak menjawab",
     },
     remedies={
@@ -76,6 +80,8 @@ _INDONESIAN: Final = ModelTexts(
         " halaman Asisten AI.",
         ModelFault.BUDGET_SPENT: "Naikkan anggaran harian di halaman Asisten AI, atau tunggu"
         " sampai tengah malam.",
+        ModelFault.CAP_REACHED: "Minta pengelola server menaikkannya, masukkan kunci Anda sendiri"
+        " di halaman Asisten AI, atau tunggu bulan depan.",
         ModelFault.UNREACHABLE: "AI memakainya lagi begitu pulih. Kalau tetap begini, pilih"
         " penyedia lain di halaman Asisten AI.",
     },

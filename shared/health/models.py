@@ -20,7 +20,7 @@ _RETIREMENT_WARNING: Final = timedelta(days=14)
 _KEY_FAULTS: Final = (ModelFault.NO_CREDIT, ModelFault.KEY_REJECTED)
 _MAY_HAVE_FAULT: Final = model_health.c.fault.is_not(None) | model_health.c.is_unreachable
 _NOTABLE: Final = (
-    select(model_health, tenants.c.slug)
+    select(model_health)
     .join(tenants, tenants.c.id == model_health.c.tenant_id)
     .where(tenants.c.status == "active")
     .where(_MAY_HAVE_FAULT | model_health.c.retires_on.is_not(None))
@@ -106,7 +106,7 @@ def _failure_kind(fault: ModelFault, *, is_outage: bool) -> ProblemKind:
 
 def _problems_of(row: Row[Any], today: date) -> Iterator[Problem]:
     owner = "the platform's" if row.is_platform_model else "its own"
-    subject = f"the shop {row.slug}, on {owner} configuration"
+    subject = f"on {owner} configuration"
     if fault := stored_fault(row):
         yield ModelFailure(
             _failure_kind(fault, is_outage=row.is_outage),

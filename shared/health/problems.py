@@ -32,6 +32,9 @@ class ProblemKind(StrEnum):
     SERVICE_FAILING = auto()
     PHONE_SILENCED = auto()
     PHONE_LINK_EXPIRING = auto()
+    SESSION_NOT_STOPPED = auto()
+    SESSION_NOT_UNLINKED = auto()
+    WEBHOOK_FAILING = auto()
     MODEL_RETIRING = auto()
     DISK_LOW = auto()
     RESTORE_UNREVIEWED = auto()
@@ -134,6 +137,8 @@ class ModelFault(StrEnum):
     KEY_REJECTED = auto()
     GONE = auto()
     BUDGET_SPENT = auto()
+    CAP_REACHED = auto()
+    """The shop has spent all that the operator allows on his models in this month."""
     UNREACHABLE = auto()
     """Its provider refuses connections, hangs, errs or is too busy."""
 
@@ -212,6 +217,16 @@ _ENGLISH: Final = {
     ProblemKind.PHONE_LINK_EXPIRING: Wording(
         "WhatsApp may soon unlink {name}", "New chats would no longer arrive here.",
         "Ask a technician to restart or update WAHA, the WhatsApp connector."),
+    ProblemKind.SESSION_NOT_STOPPED: Wording(
+        "The unused number {name} has not been stopped",
+        "The WhatsApp server may still store its chats.",
+        "It is tried again every minute, and works once the WhatsApp server answers."),
+    ProblemKind.SESSION_NOT_UNLINKED: Wording(
+        "A phone of the deleted shop {name} is still linked", "WAHA may still store its chats.",
+        "It is being retried. Check that WAHA runs and accepts WAHA_API_KEY."),
+    ProblemKind.WEBHOOK_FAILING: Wording(
+        "A webhook of the shop fails", "Its program gets no events.",
+        "Open the endpoint in the shop's console to see the error."),
     ProblemKind.DISK_LOW: Wording(
         "The server's disk is nearly full", "When it is full, the shop stops.",
         "Enlarge the disk on your hosting provider's site, or ask a technician to free space."),
@@ -301,6 +316,16 @@ _INDONESIAN: Final = {
     ProblemKind.PHONE_LINK_EXPIRING: Wording(
         "WhatsApp bisa segera memutus tautan {name}", "Kalau putus, chat baru tidak masuk ke sini.",
         "Minta teknisi me-restart atau memperbarui WAHA, penghubung WhatsApp."),
+    ProblemKind.SESSION_NOT_STOPPED: Wording(
+        "Nomor {name} tidak dipakai, tetapi belum dihentikan",
+        "Server WhatsApp mungkin masih menyimpan chat-nya.",
+        "Ini dicoba lagi setiap menit, dan berhasil setelah server WhatsApp menjawab."),
+    ProblemKind.SESSION_NOT_UNLINKED: Wording(
+        "HP dari toko {name} yang dihapus masih tertaut", "WAHA mungkin masih menyimpan chat-nya.",
+        "Ini sedang dicoba lagi. Pastikan WAHA berjalan dan menerima WAHA_API_KEY."),
+    ProblemKind.WEBHOOK_FAILING: Wording(
+        "Sebuah webhook toko gagal", "Programnya tidak menerima event.",
+        "Buka endpoint-nya di konsol toko untuk melihat kesalahannya."),
     ProblemKind.DISK_LOW: Wording(
         "Disk server hampir penuh", "Kalau penuh, toko berhenti.",
         "Perbesar disk lewat situs penyedia hosting Anda, atau minta teknisi melonggarkannya."),

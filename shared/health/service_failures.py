@@ -64,7 +64,7 @@ _IS_DISCONNECTED_NUMBER: Final = exists(channels.c.id).where(
 )
 """Such a number is a problem already."""
 _FAILING: Final = (
-    select(service_failures, tenants.c.slug)
+    select(service_failures)
     .join(tenants, tenants.c.id == service_failures.c.tenant_id)
     .where(tenants.c.status == "active", ~_IS_DISCONNECTED_NUMBER)
     .ext(distinct_on(*service_failures.c["tenant_id", "service", "name"]))
@@ -137,7 +137,7 @@ async def read_service_problems(
         problem = ServiceFailure(
             ProblemKind.SERVICE_OUTAGE if stops_replies else ProblemKind.SERVICE_FAILING,
             row.name or service.value,
-            f"in the shop {row.slug}, since {row.failing_since:%Y-%m-%d %H:%M} UTC",
+            f"since {row.failing_since:%Y-%m-%d %H:%M} UTC",
             service=service,
             cause=Cause(row.cause),
         )

@@ -6,9 +6,9 @@ from typing import Final
 
 from shared.config.settings import PlatformSettings
 from shared.health.problems import Problem, ProblemKind
-from shared.security.outbound import open_client
 from shared.waha.client import ServerVersion, WahaClient
 from shared.waha.errors import WahaUnavailable
+from shared.waha.platform_server import open_platform_server
 
 _MAX_MONTHS: Final = 4
 _TIMEOUT: Final = timedelta(seconds=2)
@@ -35,16 +35,11 @@ class WahaAge:
 
 
 async def _ask_version(settings: PlatformSettings) -> ServerVersion:
-    url = settings.waha.waha_server_url
-    if url is None:
+    if settings.waha.waha_server_url is None:
         return ServerVersion()
 
-    key = settings.waha.waha_api_key
-    headers = {"X-Api-Key": key.get_secret_value() if key else ""}
     try:
-        async with open_client(
-            settings.outbound_hosts, timeout=_TIMEOUT, base_url=url, headers=headers
-        ) as client:
+        async with open_platform_server(settings, _TIMEOUT) as client:
             return await WahaClient(client, "", longest_call=_TIMEOUT).version()
     except WahaUnavailable:
         return ServerVersion()

@@ -58,14 +58,14 @@ _WAITING: Final = text(
         SELECT tenant_id, id, since FROM ({_FAILED_CHATS}) failed
         WHERE chats >= {_MIN_FAILED_CHATS} AND since <= :before
     )
-    SELECT t.id, t.slug, count(DISTINCT w.id) AS chats, min(w.since) AS since,
+    SELECT t.id, count(DISTINCT w.id) AS chats, min(w.since) AS since,
            bool_or(n.unable_to_send_since IS NULL) AS is_on_working_number
     FROM waits w
     JOIN conversations c ON c.tenant_id = w.tenant_id AND c.id = w.id
     JOIN channels n ON n.tenant_id = c.tenant_id AND n.id = c.channel_id
     JOIN tenants t ON t.id = c.tenant_id
     WHERE n.active AND NOT n.is_test AND t.status = 'active' AND t.ai_paused_at IS NULL
-    GROUP BY t.id, t.slug
+    GROUP BY t.id
     """  # noqa: S608
 )
 """A customer waits until the AI's reply is written, and then until it has left."""
@@ -109,7 +109,7 @@ def prefer_named_causes(problems: Sequence[Problem]) -> list[Problem]:
 def _problem_of(shop: Row[Any], now: datetime) -> Problem:
     return CustomersWaiting(
         ProblemKind.CUSTOMERS_WAITING,
-        detail=f"{shop.chats} in the shop {shop.slug}, since {shop.since:%Y-%m-%d %H:%M %Z}",
+        detail=f"chats: {shop.chats}, since {shop.since:%Y-%m-%d %H:%M %Z}",
         is_confirmed=now - shop.since < _BACKLOG_AGE,
         is_on_working_number=shop.is_on_working_number,
     )

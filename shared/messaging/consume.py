@@ -15,11 +15,13 @@ from prometheus_client import Gauge
 from shared.config.settings import QueueSettings
 from shared.kernel.errors import DomainError, TooMany, Unavailable
 from shared.kernel.waiting import sleep_until
+from shared.messaging.background import BackgroundSlots
 from shared.messaging.backoff import delay_after_error, delay_while_unavailable
 from shared.messaging.cancellation import cancel_and_wait
 from shared.messaging.heartbeats import BEAT_INTERVAL
 from shared.messaging.port import (
     ATTEMPTS_SPENT,
+    BackgroundQueue,
     Claim,
     ClaimLost,
     Postpone,
@@ -44,8 +46,8 @@ _SLOTS_PER_OVERFLOW_SLOT = 4
 They are for tenants with no running task while other tenants' slow tasks fill the worker.
 """
 
-BACKGROUND_SLOTS = 16
-BACKGROUND_SLOTS_PER_TENANT = 3
+_BACKGROUND_REST_SECONDS = 0.1
+"""The wait after a background claim that found nothing. Every task of the queue wakes its loop."""
 
 _last_attempts: set[UUID] = set()
 """Tasks on their last attempt in this process, at most one at a time.
@@ -73,7 +75,9 @@ async def consume(
 
     At most ``worker_concurrency`` tasks per queue run at once. While none of them ends, one more
     starts every ``queue_poll_seconds``, up to a quarter more, each for a tenant with no running
-    task. So no tenant waits for another's slow tasks. Background tasks take none of these slots.
+    task. So no tenant waits for another's slow tasks. Background tasks have their own
+    `BackgroundSlots`.
+
     Returns within ``worker_drain_seconds`` of the stop, with no row left leased.
     """
     async with asyncio.TaskGroup() as group:
@@ -101,9 +105,8 @@ class _Worker:
         self._settings = settings
         self._rng = rng
         self._running: dict[asyncio.Task[None], Claim] = {}
-        self._background: list[Claim] = []
-        """The running claims that have a background slot or wait for one."""
-        self._background_slots = asyncio.Semaphore(BACKGROUND_SLOTS)
+        self._slots = BackgroundSlots(routes)
+        self._background = queue.split_off(name, self._slots.kinds) if self._slots.kinds else None
         self._freed = asyncio.Event()
         self._poll = min(settings.queue_poll_seconds, BEAT_INTERVAL)
         self._is_working = asyncio.Event()
@@ -111,7 +114,7 @@ class _Worker:
 
     @property
     def _used_slots(self) -> int:
-        return len(self._running) - len(self._background)
+        return len(self._running) - len(self._slots)
 
     async def run(self) -> None:
         stopped = asyncio.create_task(self._stop.wait())
@@ -119,18 +122,54 @@ class _Worker:
         renewing = asyncio.create_task(self._renew_leases())
         beating = asyncio.create_task(self._beat(), name=f"heartbeat-{self._name.value}")
         try:
-            while not stopped.done():
-                free = self._settings.worker_concurrency - self._used_slots
-                if free <= 0 and await self._wait_for_slot(stopped):
-                    continue
-                claims = await self._claim(free, stopped)
-                if stopped.done():
-                    await self._release_all(claims)
-                else:
-                    self._start(await self._limit_last_attempts(claims))
+            async with asyncio.TaskGroup() as loops:
+                if background := self._background:
+                    stopped.add_done_callback(lambda _: background.woken.set())
+                    loops.create_task(self._run_background(background, stopped))
+                await self._run_foreground(stopped)
         finally:
             await self._drain()
             await cancel_and_wait((stopped, renewing, beating))
+
+    async def _run_foreground(self, stopped: asyncio.Task[bool]) -> None:
+        while not stopped.done():
+            free = self._settings.worker_concurrency - self._used_slots
+            if free <= 0 and await self._wait_for_slot(stopped):
+                continue
+            await self._begin(self._claim(free), stopped)
+
+    async def _run_background(self, queue: BackgroundQueue, stopped: asyncio.Task[bool]) -> None:
+        """Claim one task at a time, because each changes which others have a slot."""
+        poll = self._poll.total_seconds()
+        while not stopped.done():
+            queue.woken.clear()
+            if kinds := self._slots.open_kinds():
+                full = self._slots.full_tenants()
+                claiming = queue.claim(kinds, besides=full, attempts_below=_attempt_limit())
+                if await self._begin(claiming, stopped):
+                    continue
+                await asyncio.wait({stopped}, timeout=min(poll, _BACKGROUND_REST_SECONDS))
+            await sleep_until(queue.woken, poll)
+
+    async def _begin(
+        self, claiming: Awaitable[Sequence[Claim]], stopped: asyncio.Task[bool]
+    ) -> bool:
+        """Claim tasks and start them. Return whether there were any.
+
+        Never cancel this: a committed claim would be stuck until its lease ends.
+        """
+        try:
+            claims = await claiming
+        except Exception as error:  # the worker must survive any queue failure
+            log.exception("queue_unreachable", queue=self._name.value, error=type(error).__name__)
+            pause = self._rng.uniform(0.5, 1.5) * self._poll.total_seconds()
+            await asyncio.wait({stopped}, timeout=pause)
+            return False
+        if stopped.done():
+            await self._release_all(claims)
+        else:
+            self._start(await self._limit_last_attempts(claims))
+        return bool(claims)
 
     async def _wait_for_slot(self, stopped: asyncio.Task[bool]) -> bool:
         """Wait one poll for a task to end. Return false if an overflow slot should be used."""
@@ -148,27 +187,21 @@ class _Worker:
                     break
         return ended or is_full
 
-    async def _claim(self, free: int, stopped: asyncio.Task[bool]) -> Sequence[Claim]:
-        """Claim tasks. Never cancel this: a committed claim would be stuck until its lease ends."""
-        poll = self._poll
-        try:
-            below = MAX_ATTEMPTS - 1 if _last_attempts else None
-            if free > 0:
-                claims = await self._queue.claim(self._name, free, wait=poll, attempts_below=below)
-            else:
-                busy_tenants = {
-                    claim.tenant_id
-                    for claim in self._running.values()
-                    if claim not in self._background
-                }
-                claims = await self._queue.claim_excluding(
-                    self._name, busy_tenants, attempts_below=below
-                )
-        except Exception as error:  # the worker must survive any queue failure
-            log.exception("queue_unreachable", queue=self._name.value, error=type(error).__name__)
-            pause = self._rng.uniform(0.5, 1.5) * poll.total_seconds()
-            await asyncio.wait({stopped}, timeout=pause)
-            return ()
+    async def _claim(self, free: int) -> Sequence[Claim]:
+        below = _attempt_limit()
+        if free > 0:
+            claims = await self._queue.claim(
+                self._name, free, wait=self._poll, attempts_below=below
+            )
+        else:
+            busy_tenants = {
+                claim.tenant_id
+                for claim in self._running.values()
+                if claim.kind not in self._slots.kinds
+            }
+            claims = await self._queue.claim_excluding(
+                self._name, busy_tenants, attempts_below=below
+            )
         self._is_working.set()
         waited = max((claim.waited for claim in claims), default=timedelta(0))
         LAG.labels(self._name.value).set(waited.total_seconds())
@@ -178,6 +211,8 @@ class _Worker:
         for claim in claims:
             task = asyncio.create_task(self._work(claim), name=f"{claim.kind} {claim.id}")
             self._running[task] = claim
+            if claim.kind in self._slots.kinds:
+                self._slots.take(claim)
             task.add_done_callback(self._ended)
             if _is_last_attempt(claim):
                 _last_attempts.add(claim.id)
@@ -195,7 +230,11 @@ class _Worker:
 
     def _ended(self, task: asyncio.Task[None]) -> None:
         claim = self._running.pop(task)
-        self._freed.set()
+        if self._background and claim.kind in self._slots.kinds:
+            self._slots.free(claim)
+            self._background.woken.set()
+        else:
+            self._freed.set()
         _last_attempts.discard(claim.id)
         if not task.cancelled() and (error := task.exception()) is not None:
             # the lease expires and the task is retried
@@ -253,26 +292,7 @@ class _Worker:
             return await self._give_up(claim, None, "unknown_version")
         if claim.attempts >= MAX_ATTEMPTS:
             return await self._give_up(claim, route, ATTEMPTS_SPENT)
-        if route.is_background:
-            return await self._handle_in_background(claim, route)
         return await self._handle(claim, route)
-
-    async def _handle_in_background(self, claim: Claim, route: Route) -> str:
-        """Give the task's slot back and wait for a background slot, first come, first served."""
-        # long tasks of one kind must not hold up another
-        held = [each.tenant_id for each in self._background if each.kind == claim.kind]
-        own = held.count(claim.tenant_id)
-        if own >= BACKGROUND_SLOTS_PER_TENANT or len(held) == route.max_at_once:
-            delay = timedelta(seconds=0.5) + delay_while_unavailable(claim.age / 2, None, self._rng)
-            await self._settle(lambda: self._queue.set_aside(claim, delay=delay))
-            return "postponed"
-        self._background.append(claim)
-        self._freed.set()
-        try:
-            async with self._background_slots:
-                return await self._handle(claim, route)
-        finally:
-            self._background.remove(claim)
 
     async def _handle(self, claim: Claim, route: Route) -> str:
         try:
@@ -350,6 +370,10 @@ class _Worker:
 @cache  # the label lookup costs more than the increment
 def _meters(queue: Queue, kind: str, outcome: str) -> tuple[Counter, Histogram]:
     return TASKS.labels(queue.value, kind, outcome), SECONDS.labels(queue.value, kind)
+
+
+def _attempt_limit() -> int | None:
+    return MAX_ATTEMPTS - 1 if _last_attempts else None
 
 
 def _is_last_attempt(claim: Claim) -> bool:

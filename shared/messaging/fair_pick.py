@@ -23,6 +23,9 @@ UNTOUCHED = "(q.lease_until IS NULL OR q.lease_until <= (SELECT now FROM clock))
 UNHELD = "(q.lease_id IS NULL OR q.lease_until <= (SELECT now FROM clock))"
 """The row is not leased by a worker."""
 
+FOREGROUND = "q.kind <> ALL(CAST(:background AS text[]))"
+"""The row is of no kind that waits for a background slot."""
+
 NEXT_DUE = """
     (SELECT min(f.available_at) - (SELECT now FROM clock) FROM queue_messages f
      WHERE f.queue = :queue AND f.available_at > (SELECT now FROM clock))

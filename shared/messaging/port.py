@@ -4,6 +4,7 @@ A task is a row in ``queue_messages``. A broker message (a "hint") only wakes a 
 deleted by the transaction that completes the task (``Transaction.finish``).
 """
 
+import asyncio
 from collections.abc import Awaitable, Callable, Collection, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
@@ -17,6 +18,7 @@ if TYPE_CHECKING:
 
 __all__ = [
     "ATTEMPTS_SPENT",
+    "BackgroundQueue",
     "Claim",
     "ClaimLost",
     "Finish",
@@ -64,9 +66,35 @@ class Route:
     deadline: timedelta = timedelta(minutes=5)
     """Handler timeout. A handler that exceeds it is cancelled, which counts as an error."""
     is_background: bool = False
-    """Run in slots of its own, of which a tenant gets only a few. For slow work in bulk."""
+    """Run in slots of its own, of which a tenant gets only a few. For slow work in bulk.
+
+    Tasks with a negative priority wait for all others, also for those of other tenants.
+    """
     max_at_once: int | None = None
-    """A limit on the background slots of this kind in one process. Further tasks are postponed."""
+    """A limit on the background slots of this kind in one process."""
+
+
+class BackgroundQueue(Protocol):
+    """The background tasks of one queue."""
+
+    @property
+    def woken(self) -> asyncio.Event:
+        """Set whenever tasks may have been added."""
+        ...
+
+    async def claim(
+        self,
+        kinds: Collection[str],
+        *,
+        besides: Collection[tuple[TenantId, str]],
+        attempts_below: int | None = None,
+    ) -> Sequence[Claim]:
+        """Lease the next due row of these kinds in fair order, without waiting.
+
+        ``besides`` holds tenants, each with a kind that is skipped for it. A row with a negative
+        priority is leased only if there is no other.
+        """
+        ...
 
 
 class TaskQueue(Protocol):
@@ -86,6 +114,10 @@ class TaskQueue(Protocol):
         self, queue: Queue, tenants: Collection[TenantId], *, attempts_below: int | None = None
     ) -> Sequence[Claim]:
         """Lease the next due row of a tenant that is not in ``tenants``, without waiting."""
+        ...
+
+    def split_off(self, queue: Queue, kinds: Collection[str]) -> BackgroundQueue:
+        """Leave these kinds to the returned queue. Call it before the first claim."""
         ...
 
     async def beat(self, queue: Queue) -> None:

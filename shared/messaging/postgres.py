@@ -3,16 +3,36 @@
 import asyncio
 import random
 from collections.abc import Collection, Sequence
+from dataclasses import dataclass
 from datetime import timedelta
 
 from shared.kernel.ids import TenantId
 from shared.kernel.waiting import sleep_until
-from shared.messaging.port import Claim, GiveUp, Queue
+from shared.messaging.port import BackgroundQueue, Claim, GiveUp, Queue
 from shared.messaging.rows import ClaimResult, QueueRows
 from shared.messaging.waker import PostgresWaker
 
 MAX_CONTENTION_WAIT = timedelta(milliseconds=20)
 """Maximum wait before retrying rows that another transaction has locked."""
+
+
+@dataclass(frozen=True, slots=True)
+class _PostgresBackgroundQueue:
+    rows: QueueRows
+    queue: Queue
+    woken: asyncio.Event
+
+    async def claim(
+        self,
+        kinds: Collection[str],
+        *,
+        besides: Collection[tuple[TenantId, str]],
+        attempts_below: int | None = None,
+    ) -> Sequence[Claim]:
+        picked = await self.rows.claim_background(self.queue, kinds, besides, attempts_below)
+        if picked.contended:
+            self.woken.set()
+        return picked.claims
 
 
 class PostgresTaskQueue:
@@ -66,6 +86,10 @@ class PostgresTaskQueue:
         self, queue: Queue, tenants: Collection[TenantId], *, attempts_below: int | None = None
     ) -> Sequence[Claim]:
         return (await self._rows.claim_due(queue, 1, attempts_below, tenants)).claims
+
+    def split_off(self, queue: Queue, kinds: Collection[str]) -> BackgroundQueue:
+        self._rows.background_kinds[queue] = list(kinds)
+        return _PostgresBackgroundQueue(self._rows, queue, self._waker.subscribe(queue))
 
     async def beat(self, queue: Queue) -> None:
         await self._rows.beat(queue)

@@ -45,6 +45,8 @@ class RabbitTaskQueue(PostgresTaskQueue):
     - 0: every due task is announced at once, and workers claim only the rows that messages name.
       Tasks wait while the broker is down.
 
+    Background tasks are never announced: they wait for a slot, and would fill the window.
+
     A queue's relay and consumer start with the first claim on it, so a process receives no messages
     for queues that it does not work on.
     """
@@ -149,6 +151,7 @@ class RabbitTaskQueue(PostgresTaskQueue):
             window=self._window,
             after=self._settings.queue_hint_after_seconds or timedelta(0),
             rng=self._rng,
+            background=self._rows.background_kinds.get(queue, ()),
         )
         running = [consumer.run(), relay.run()]
         if self._is_broker_first:

@@ -25,7 +25,7 @@ from shared.kernel.waiting import sleep_until
 from shared.messaging.broker import connect, maintain_session
 from shared.messaging.cancellation import cancel_and_wait
 from shared.messaging.delays import DELAY_TIERS, delay_tier
-from shared.messaging.fair_pick import CLOCK, NEXT_DUE, UNTOUCHED, fair_pick
+from shared.messaging.fair_pick import CLOCK, FOREGROUND, NEXT_DUE, UNTOUCHED, fair_pick
 from shared.messaging.port import Queue
 from shared.messaging.topology import (
     BROKER_TIMEOUT_SECONDS,
@@ -61,10 +61,11 @@ _FULL_WINDOW_SECONDS = 0.1
 HINTS = Counter("queue_hints", "Hints given to the broker", ["queue", "outcome"])
 log = structlog.get_logger()
 
-_UNPUBLISHED = """
+_UNPUBLISHED = f"""
+    {FOREGROUND} AND
     (q.published_at IS NULL OR q.published_at < q.available_at OR q.lease_until IS NOT NULL)
     AND q.available_at <= (SELECT now FROM clock) - CAST(:after AS interval)
-"""
+"""  # noqa: S608 - constants
 _PUBLISHED = """
     FROM queue_messages
     WHERE queue = :queue AND published_at IS NOT NULL AND published_at >= available_at
@@ -110,16 +111,16 @@ _WITHDRAW = text(
     f"UPDATE queue_messages SET lease_until = NULL, published_at = NULL WHERE {_RESERVED}"  # noqa: S608
 )
 _MARK_DELAYED = text(
-    """
-    UPDATE queue_messages q SET published_at = platform_now()
-    WHERE q.id IN (
-        SELECT f.id FROM queue_messages f, unnest(CAST(:rungs AS interval[])) AS step
-        WHERE f.queue = :queue AND f.published_at IS NULL AND f.lease_until IS NULL
-          AND f.available_at > platform_now() + step - interval '0.5 seconds'
-          AND f.available_at <= platform_now() + step
-        LIMIT :limit FOR UPDATE OF f SKIP LOCKED)
-    RETURNING q.id, q.tenant_id, q.kind, q.available_at - q.published_at AS delay
-    """
+    f"""
+    UPDATE queue_messages SET published_at = platform_now()
+    WHERE id IN (
+        SELECT q.id FROM queue_messages q, unnest(CAST(:rungs AS interval[])) AS step
+        WHERE q.queue = :queue AND q.published_at IS NULL AND q.lease_until IS NULL
+          AND q.available_at > platform_now() + step - interval '0.5 seconds'
+          AND q.available_at <= platform_now() + step AND {FOREGROUND}
+        LIMIT :limit FOR UPDATE OF q SKIP LOCKED)
+    RETURNING id, tenant_id, kind, available_at - published_at AS delay
+    """  # noqa: S608 - constants
 )
 """Marks rows whose remaining delay has just reached a tier.
 
@@ -139,7 +140,8 @@ class _Reserved:
 class Relay:
     """Relay for one queue.
 
-    It announces the tasks that are still unclaimed ``after`` their due time.
+    It announces the tasks that are still unclaimed ``after`` their due time, except the
+    ``background`` kinds.
     """
 
     def __init__(
@@ -155,6 +157,7 @@ class Relay:
         window: int,
         rng: random.Random,
         after: timedelta = timedelta(0),
+        background: Sequence[str] = (),
     ) -> None:
         self._database = database
         self._waker = waker
@@ -165,6 +168,7 @@ class Relay:
         self._sweep = sweep
         self._window = window
         self._after = after
+        self._background = list(background)
         self._rng = rng
         self._served = UUID(int=0)
         self._has_delayed = True
@@ -245,6 +249,7 @@ class Relay:
             "served": self._served,
             "reservation": _RESERVATION,
             "after": self._after,
+            "background": self._background,
         }
         async with system_transaction(self._database, SystemRole.RELAY, lock) as connection:
             rows = (await connection.execute(_RESERVE_DUE, parameters)).all()
@@ -323,7 +328,12 @@ class Relay:
         Each message expires at its task's due time, and the dead-letter exchange routes it to the
         work queue. Losing one is harmless.
         """
-        parameters = {"queue": self._queue.value, "rungs": list(DELAY_TIERS), "limit": _BATCH_SIZE}
+        parameters = {
+            "queue": self._queue.value,
+            "rungs": list(DELAY_TIERS),
+            "limit": _BATCH_SIZE,
+            "background": self._background,
+        }
         async with system_transaction(self._database, SystemRole.RELAY) as connection:
             rows = (await connection.execute(_MARK_DELAYED, parameters)).all()
         sends = [

@@ -18,7 +18,7 @@ from sqlalchemy import text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from shared.kernel.ids import TenantId, new_id
-from shared.messaging.fair_pick import CLOCK, DUE, NEXT_DUE, UNHELD, fair_pick
+from shared.messaging.fair_pick import CLOCK, DUE, FOREGROUND, NEXT_DUE, UNHELD, fair_pick
 from shared.messaging.heartbeats import BEAT, WORKERS
 from shared.messaging.port import Claim, ClaimLost, GiveUp, Queue
 from shared.messaging.queue_connection import QueueConnection
@@ -53,14 +53,33 @@ _BELOW_ATTEMPT_LIMIT = """
 
 _OTHER_TENANTS = "r.tenant_id <> ALL(CAST(:besides AS uuid[]))"
 
+_WANTED = f"{FOREGROUND} AND {_BELOW_ATTEMPT_LIMIT}"
+
 CLAIM_DUE = Prepared(
-    f"{fair_pick(free=UNHELD, which=_BELOW_ATTEMPT_LIMIT, whose=_OTHER_TENANTS)},"
+    f"{fair_pick(free=UNHELD, which=_WANTED, whose=_OTHER_TENANTS)},"
     f" claimed AS ({_LEASE}) {_SELECT_RESULT}"
+)
+
+_HAS_SLOT = f"""
+    q.kind = ANY(CAST(:kinds AS text[])) AND {_BELOW_ATTEMPT_LIMIT}
+    AND (q.tenant_id, q.kind) NOT IN (
+        SELECT * FROM unnest(CAST(:full_tenants AS uuid[]), CAST(:full_kinds AS text[])))
+"""  # noqa: S608 - constants
+_IS_NEXT = f"{_HAS_SLOT} AND q.priority >= (SELECT least(priority, 0) FROM highest)"  # noqa: S608
+# Without a due row there is no room, so an idle worker does not walk over the tenants.
+_CLAIM_BACKGROUND = Prepared(
+    f"""
+    {fair_pick(free=UNHELD, which=_IS_NEXT, room="(SELECT count(priority) FROM highest)")},
+    highest AS MATERIALIZED (
+        SELECT max(q.priority) AS priority FROM queue_messages q
+        WHERE q.queue = :queue AND {DUE} AND {UNHELD} AND {_HAS_SLOT}
+    ), claimed AS ({_LEASE}) {_SELECT_RESULT}
+    """  # noqa: S608 - constants
 )
 
 _CLAIMABLE = f"""
     q.queue = :queue AND q.available_at <= (SELECT now FROM clock)
-    AND {UNHELD} AND {_BELOW_ATTEMPT_LIMIT}
+    AND {UNHELD} AND {_WANTED}
 """  # noqa: S608 - constants
 
 
@@ -181,6 +200,9 @@ class QueueRows:
         self._connection = QueueConnection(database)
         self._lease = lease
         self._last_tenant: dict[Queue, UUID] = {}
+        self._last_background_tenant: dict[Queue, UUID] = {}
+        self.background_kinds: dict[Queue, list[str]] = {}
+        """The kinds of each queue that only `claim_background` leases."""
         self._backlogged: set[Queue] = set()
         """Queues with a backlog: more rows were due than the limit, and they are not drained yet.
         """
@@ -236,7 +258,34 @@ class QueueRows:
         """
         return await self._claim(CLAIM_NAMED, queue, ids=list(ids), below=attempts_below)
 
+    async def claim_background(
+        self,
+        queue: Queue,
+        kinds: Collection[str],
+        besides: Collection[tuple[TenantId, str]],
+        attempts_below: int | None,
+    ) -> ClaimResult:
+        """Lease one row, as `BackgroundQueue.claim` describes."""
+        return await self._lease_rows(
+            _CLAIM_BACKGROUND,
+            queue,
+            self._last_background_tenant,
+            served=self._last_background_tenant.get(queue, UUID(int=0)),
+            kinds=list(kinds),
+            full_tenants=[tenant_id for tenant_id, _ in besides],
+            full_kinds=[kind for _, kind in besides],
+            below=attempts_below,
+        )
+
     async def _claim(self, statement: Prepared, queue: Queue, **parameters: Any) -> ClaimResult:
+        background = self.background_kinds.get(queue, [])
+        return await self._lease_rows(
+            statement, queue, self._last_tenant, background=background, **parameters
+        )
+
+    async def _lease_rows(
+        self, statement: Prepared, queue: Queue, last_tenant: dict[Queue, UUID], **parameters: Any
+    ) -> ClaimResult:
         lease = {"queue": queue.value, "lease_id": new_id(), "lease": self._lease}
         rows = await self._connection.fetch(statement, **lease, **parameters)
         leased = [row for row in rows if row["id"] is not None]
@@ -244,7 +293,7 @@ class QueueRows:
             if not row["tenant_known"]:
                 await self._dead_letter_orphan(row)
         if leased:
-            self._last_tenant[queue] = leased[-1]["tenant_id"]
+            last_tenant[queue] = leased[-1]["tenant_id"]
         claims = [_claim(queue, row) for row in leased if row["tenant_known"]]
         return ClaimResult(claims, rows[0]["seen"], rows[0]["next_due"])
 

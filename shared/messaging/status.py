@@ -11,6 +11,7 @@ from shared.messaging.fair_pick import CLOCK, DUE
 from shared.persistence.database import Database, SystemRole, system_transaction
 
 STALLED_AFTER = timedelta(minutes=1)
+BULK_STALLED_AFTER = timedelta(minutes=30)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -31,17 +32,20 @@ class QueueStatus:
     """Time that the oldest waiting task has been due, unless it waits for an earlier one."""
     dead: int
     """Dead letters that have not been redriven."""
+    is_bulk: bool = False
+    """True if every waiting task has a negative priority, and so may wait for a long time."""
 
     @property
     def is_stalled(self) -> bool:
         """True if a task has been due for so long that workers are missing or too few."""
-        return self.oldest_due is not None and self.oldest_due > STALLED_AFTER
+        limit = BULK_STALLED_AFTER if self.is_bulk else STALLED_AFTER
+        return self.oldest_due is not None and self.oldest_due > limit
 
 
 _STATUS = text(
     f"""
     WITH {CLOCK}, rows AS (
-        SELECT q.queue, q.kind, q.attempts,
+        SELECT q.queue, q.kind, q.attempts, q.priority,
                coalesce(q.lease_until > clock.now, false) AS leased,
                q.available_at <= clock.now AS due,
                CASE WHEN {DUE} THEN clock.now - q.available_at END AS waited
@@ -51,7 +55,8 @@ _STATUS = text(
                count(*) FILTER (WHERE NOT due AND NOT leased) AS planned,
                count(*) FILTER (WHERE leased) AS leased,
                count(*) FILTER (WHERE attempts > 0) AS failing,
-               max(waited) FILTER (WHERE due AND NOT leased) AS oldest_due
+               max(waited) FILTER (WHERE due AND NOT leased) AS oldest_due,
+               max(priority) FILTER (WHERE due AND NOT leased) < 0 AS is_bulk
         FROM rows GROUP BY queue, kind
     ), dead AS (
         SELECT queue, kind, count(*) AS dead FROM dead_letters
@@ -59,7 +64,7 @@ _STATUS = text(
     )
     SELECT queue, kind, coalesce(waiting, 0) AS waiting, coalesce(planned, 0) AS planned,
            coalesce(leased, 0) AS leased, coalesce(failing, 0) AS failing, oldest_due,
-           coalesce(dead, 0) AS dead
+           coalesce(dead, 0) AS dead, coalesce(is_bulk, false) AS is_bulk
     FROM alive FULL JOIN dead USING (queue, kind) ORDER BY queue, kind
     """  # noqa: S608 - constants
 )

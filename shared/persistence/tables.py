@@ -139,9 +139,21 @@ channels = Table(
     timestamp_column("presence_due_at"),
     timestamp_column("presence_tried_since"),
     timestamp_column("online_since"),
+    Column("lockout", Text),
+    timestamp_column("lockout_until"),
+    timestamp_column("deleted_at"),
+    Column("keeps_session", Boolean, nullable=False, server_default=text("false")),
+    timestamp_column("shut_down_at"),
+    timestamp_column("shutdown_failing_since"),
     PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tenants"),
-    UniqueConstraint("tenant_id", "name"),
+    Index(
+        "uq_channels_tenant_id_name",
+        "tenant_id",
+        "name",
+        unique=True,
+        postgresql_where=text("deleted_at IS NULL"),
+    ),
     CheckConstraint("kind in ('waha', 'simulator', 'whatsapp_cloud')", name="kind"),
     CheckConstraint(
         "kind <> 'whatsapp_cloud'"
@@ -156,6 +168,16 @@ channels = Table(
 For a Cloud API number, ``session`` is the phone number id, the API key is the access token and the
 webhook secret is the app secret.
 """
+
+sessions_to_unlink = Table(
+    "sessions_to_unlink",
+    metadata,
+    Column("session", Text, primary_key=True),
+    Column("shop_id", UUID, nullable=False),
+    Column("shop_slug", Text, nullable=False),
+    timestamp_column("created_at", now=True),
+)
+"""The sessions that deleted shops still have on WAHA_SERVER_URL."""
 
 inbox_events = Table(
     "inbox_events",

@@ -188,6 +188,10 @@ class WahaClient:
         """Unlink the phone. The configuration stays, and a running session starts unpaired."""
         await self._json("POST", f"/api/sessions/{self._session}/logout")
 
+    async def delete(self) -> None:
+        """Delete the session with its login and its stored chats. See `shared.waha.unlink`."""
+        await self._json("DELETE", f"/api/sessions/{self._session}")
+
     async def set_presence(self, *, is_online: bool) -> None:
         """Go online or offline. Online lasts until it is ended, and silences the phone."""
         body = {"presence": "online" if is_online else "offline"}

@@ -6,7 +6,7 @@ raised is `Unreadable`.
 
 from collections.abc import Callable, Iterator
 from dataclasses import replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 
 from shared.channels import events
@@ -21,6 +21,7 @@ from shared.channels.json_fields import (
     read_timestamp,
     text,
 )
+from shared.channels.lockouts import Lockout
 from shared.waha.broadcast_lists import list_chats
 from shared.waha.contents import has_download, read_content
 from shared.waha.identity import (
@@ -40,6 +41,8 @@ from shared.waha.session_config import ENGINE_EVENT
 _HISTORY = "history"
 _ENGINE_EVENT_BYTES = ENGINE_EVENT.encode()
 _NO_ADDRESSES = OwnAddresses()
+_LOCKOUTS = {"events.TemporaryBan": Lockout.BANNED, "events.ClientOutdated": Lockout.OUTDATED}
+_MAX_BAN_SECONDS = 366 * 86400
 
 
 def parse_event(body: bytes) -> events.ChannelEvent:
@@ -174,8 +177,11 @@ def _list_copies(context: _Context, payload: dict[str, Any]) -> Iterator[events.
 
 
 def _engine_event(context: _Context, payload: dict[str, Any]) -> events.ChannelEvent:
-    """Read the two events of GOWS that tell what ``message.any`` does not."""
+    """Read the events of GOWS that tell what WAHA's own events do not."""
     data = as_dict(payload.get("data"))
+    if lockout := _LOCKOUTS.get(name(payload.get("event")) or ""):
+        until = _end_of_ban(context, data)
+        return events.LockoutEvent(session=context.session, lockout=lockout, until=until)
     info = as_dict(data.get("Info"))
     if native_of(info.get("ID")) is None:
         return context.ignored("not_used")
@@ -204,6 +210,14 @@ def _engine_event(context: _Context, payload: dict[str, Any]) -> events.ChannelE
         case "events.UndecryptableMessage" if data.get("DecryptFailMode") != "hide":
             return context.ignored("not_used") if found.from_me else found
     return context.ignored("not_used")
+
+
+def _end_of_ban(context: _Context, data: dict[str, Any]) -> datetime | None:
+    seconds = (number(data.get("Expire")) or 0) / 1e9  # Go writes a duration in nanoseconds
+    began_at = read_timestamp(context.timestamp)
+    if began_at is None or not 0 < seconds <= _MAX_BAN_SECONDS:
+        return None
+    return began_at + timedelta(seconds=seconds)
 
 
 def _unix_time(value: Any) -> float | None:

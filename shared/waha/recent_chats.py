@@ -38,8 +38,7 @@ async def read_recent_chats(waha: WahaClient) -> list[RecentChat]:
     """List each other person once, latest first. Raises `WahaRefused` if WAHA keeps no chats."""
     session = await waha.status()
     titles = await waha.chat_titles()
-    # GOWS' titles are the contacts' names already.
-    contacts = {} if session.engine == "GOWS" else await _or_empty(waha.contact_names())
+    contacts = await _or_empty(waha.contact_names())
     phones = await _or_empty(waha.phones_by_lid())
     lids = {phone: lid for lid, phone in phones.items()}
     own = {of_phone(session.phone or ""), session.lid}

@@ -21,7 +21,7 @@ EVENTS: Final = (
 """The subscribed events. ``message`` is left out because ``message.any`` includes it."""
 
 ENGINE_EVENT: Final = "engine.event"
-"""The engine's raw events. GOWS reports view-once and undecrypted messages only there.
+"""The engine's raw events. Only there does GOWS report bans, and messages that it cannot read.
 
 Other engines are not asked for them, because theirs include whole chat histories.
 """
@@ -29,11 +29,11 @@ Other engines are not asked for them, because theirs include whole chat historie
 _EVERYTHING: Final = "*"
 """It does not include `ENGINE_EVENT`."""
 
-_RETRIES: Final = MappingProxyType({"policy": "constant", "delaySeconds": 5, "attempts": 360})
-"""Retries for half an hour.
+_RETRIES: Final = MappingProxyType({"policy": "exponential", "delaySeconds": 2, "attempts": 5})
+"""Retries after 4, 8, 16, 32 and 64 seconds.
 
-The delay is constant so that pending events arrive within seconds after an outage; exponential
-backoff could double the outage. Longer gaps are repaired from the chat history.
+WAHA holds about 17 KB for each failed attempt until its webhook ends, so more would fill its
+memory. They outlast a downtime that the platform does not notice; the history repairs any other.
 """
 
 _DEFAULTS: Final = MappingProxyType(
@@ -82,23 +82,33 @@ def config_with_webhook(present: Mapping[str, Any], target: WebhookTarget) -> di
     }
 
 
-def config_with_engine_events(
+def config_with_needed_events(
     present: Mapping[str, Any], *, engine: str | None, tenant_id: TenantId
 ) -> dict[str, Any] | None:
-    """Subscribe the shop's webhooks to `ENGINE_EVENT`. Return ``None`` if none needs it."""
+    """Give the shop's webhooks the events that it needs and no others, and few retries.
 
-    def subscribe(webhook: Any) -> Any:
-        events = _list(dig(webhook, "events"))
-        is_ours = f"/webhook/whatsapp/{tenant_id}" in str(dig(webhook, "url"))
-        if not is_ours or ENGINE_EVENT in events:
+    Returns ``None`` if they have them. A session that is stopped names no ``engine``.
+    """
+
+    def corrected(webhook: Any) -> Any:
+        if not _is_of_shop(webhook, tenant_id):
             return webhook
-        return {**webhook, "events": [*events, ENGINE_EVENT]}
+        events = [str(each) for each in _list(webhook.get("events"))]
+        needs_engine_event = engine == "GOWS" if engine else ENGINE_EVENT in events
+        wanted = [*EVENTS, ENGINE_EVENT] if needs_engine_event else [*EVENTS]
+        retries = {name: dig(webhook, "retries", name) for name in _RETRIES}
+        if set(events) == set(wanted) and retries == _RETRIES:
+            return webhook
+        return {**webhook, "events": wanted, "retries": dict(_RETRIES)}
 
-    webhooks = _list(present.get("webhooks"))
-    subscribed = [subscribe(webhook) for webhook in webhooks]
-    if engine != "GOWS" or subscribed == list(webhooks):
-        return None
-    return {**present, "webhooks": subscribed}
+    webhooks = list(_list(present.get("webhooks")))
+    wanted = [corrected(webhook) for webhook in webhooks]
+    return None if wanted == webhooks else {**present, "webhooks": wanted}
+
+
+def serves_others(config: Mapping[str, Any], tenant_id: TenantId) -> bool:
+    """Check whether a session also sends its events to another program or shop."""
+    return not all(_is_of_shop(each, tenant_id) for each in _list(config.get("webhooks")))
 
 
 def config_staying_offline(
@@ -118,6 +128,10 @@ def config_for_mode(present: Mapping[str, Any], *, engine: str | None) -> dict[s
     if not ignore.get("broadcast"):
         return offline
     return {**(offline or present), "ignore": {**ignore, "broadcast": False}}
+
+
+def _is_of_shop(webhook: Any, tenant_id: TenantId) -> bool:
+    return f"/webhook/whatsapp/{tenant_id}" in str(dig(webhook, "url"))
 
 
 def _is_ours(webhook: Any, target: WebhookTarget) -> bool:

@@ -196,8 +196,8 @@ async def test_deliveries_that_come_twice_while_the_history_is_read_change_nothi
         await _pass(path, 1)
     path.waha.fault("/messages", *[Delay(0.1)] * 5)
     await path.agent.sweeper.look_after_channels()
-    [claim] = await path.work.queue.claim(Queue.CRM_TASKS, 1, wait=timedelta(0))
-    assert claim.kind == REPAIR
+    background = path.work.queue.split_off(Queue.CRM_TASKS, [REPAIR])
+    [claim] = await background.claim([REPAIR], besides=[])
     repairing = asyncio.create_task(path.agent.routes[REPAIR].handle(claim))
     for _ in range(2):
         for webhook in missed:

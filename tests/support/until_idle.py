@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import Sequence
 from datetime import timedelta
+from types import SimpleNamespace
 from typing import Any
 
 from shared.messaging.port import Claim, Queue, TaskQueue
@@ -19,6 +20,8 @@ class UntilIdle:
         self._stop = stop
         self.claimed = 0
         """How many; a claim that is done may be forgotten."""
+        self._background_is_idle = asyncio.Event()
+        self._background_is_idle.set()
 
     async def claim(
         self, queue: Queue, limit: int, *, wait: timedelta, attempts_below: int | None = None
@@ -28,8 +31,27 @@ class UntilIdle:
         )
         self.claimed += len(claims)
         if not claims:
+            await self._background_is_idle.wait()
             self._stop.set()
         return claims
+
+    def split_off(self, queue: Queue, kinds: Sequence[str]) -> Any:
+        inner = self._inner.split_off(queue, kinds)
+        self._background_is_idle.clear()
+
+        async def claim(*arguments: Any, **options: Any) -> Sequence[Claim]:
+            self._background_is_idle.clear()
+            try:
+                claims = await inner.claim(*arguments, **options)
+            except BaseException:
+                self._background_is_idle.set()
+                raise
+            self.claimed += len(claims)
+            if not claims:
+                self._background_is_idle.set()
+            return claims
+
+        return SimpleNamespace(woken=inner.woken, claim=claim)
 
     def __getattr__(self, name: str) -> Any:
         return getattr(self._inner, name)

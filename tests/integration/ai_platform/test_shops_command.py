@@ -39,7 +39,7 @@ async def test_a_shop_is_created_with_its_owner_and_key(shops, database, test_da
         "owner"
     ]
     listed = (await shops("list")).stdout
-    assert listed.split() == ["kopi-senja", "active", "default-fast", "Kopi", "Senja"]
+    assert listed.split()[:5] == ["kopi-senja", "active", "default-fast", "Kopi", "Senja"]
 
 
 async def test_a_chosen_password_is_not_printed_and_a_slug_is_used_once(shops):
@@ -63,3 +63,13 @@ async def test_bad_input_is_named_and_creates_nothing(shops, test_database):
         assert result.returncode == 1
         assert cause in result.stderr
     assert await test_database.fetch("SELECT FROM tenants") == []
+
+
+async def test_a_wrong_cap_or_month_is_named(shops):
+    for arguments, cause in [
+        (("cap", "7", "--shop", ""), "--shop is empty"),
+        (("cap", "-1"), "must be US dollars"),
+        (("list", "--month", "9999-12"), "2000 to 2999"),
+    ]:
+        result = await shops(*arguments)
+        assert (result.returncode, cause in result.stderr) == (1, True), result.stderr

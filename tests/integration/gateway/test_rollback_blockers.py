@@ -613,3 +613,21 @@ async def test_free_delivery_by_zone_or_distance_blocks_until_it_is_removed(stor
     blocked = {"Zones or distances with their own free delivery"}
     assert [await save(free, {}), await save({}, free)] == [blocked, blocked]
     assert await save({}, {}) == set()
+
+
+async def test_a_cap_blocks_until_it_is_lifted(store, blockers, gateway_db):
+    shop = store.shop.id
+    await gateway_db.execute("INSERT INTO llm_caps VALUES ($1, $1, 5)", shop)
+    await gateway_db.execute(
+        "INSERT INTO model_health (tenant_id, role, model, fault, failing_since)"
+        " VALUES ($1, 'chat', 'default-fast', 'cap_reached', now())",
+        shop,
+    )
+    assert await blockers("0194") == {
+        "Shops with a cap on the platform's models",
+        "Models that have reached a cap",
+    }
+
+    await gateway_db.execute("UPDATE llm_caps SET cost_nanos_per_month = NULL")
+    await gateway_db.execute("DELETE FROM model_health WHERE tenant_id = $1", shop)
+    assert await blockers("0194") == set()

@@ -15,6 +15,7 @@ from llm_worker.infrastructure.llm.errors import ContextTooLong, ModelNotFound, 
 from llm_worker.infrastructure.llm.model_call import ModelCaller
 from llm_worker.infrastructure.llm.probe import ModelProbe, NoToolCall, round_trip
 from llm_worker.infrastructure.llm.structured import OutputSchema
+from llm_worker.infrastructure.persistence.model_usage import ModelUsage
 from tests.support.fakes import fake_llm_services as services
 from tests.support.fakes.fake_llm import CallTools, FakeLlm, Fault, Say
 from tests.support.fakes.model_services import SERVICES, config_for, serving
@@ -75,6 +76,7 @@ async def test_the_model_test_reads_ollamas_context(caller, factory, monkeypatch
         llm.service.running = running
         config = config_for("ollama", llm, model="qwen3")
         monkeypatch.setattr(ModelProbe, "_config", AsyncMock(return_value=config))
+        monkeypatch.setattr(ModelUsage, "add", AsyncMock())
 
         outcome = await ModelProbe(None, None, caller, factory=factory)(config.tenant_id, "ollama")
 
@@ -96,6 +98,7 @@ async def test_the_model_test_tries_an_image_and_passes_without(caller, monkeypa
         llm.rule = lambda request: (request.images and failure) or names_the_colours(request)
         config = config_for(name, llm, sees_images=False)
         monkeypatch.setattr(ModelProbe, "_config", AsyncMock(return_value=config))
+        monkeypatch.setattr(ModelUsage, "add", AsyncMock())
 
         outcome = await ModelProbe(None, None, caller)(config.tenant_id, name)
 
@@ -124,6 +127,7 @@ async def test_only_three_correct_verdicts_pass_the_planted_doubts(
         llm.planted_verdict = response
         config = config_for("claude", llm)
         monkeypatch.setattr(ModelProbe, "_config", AsyncMock(return_value=config))
+        monkeypatch.setattr(ModelUsage, "add", AsyncMock())
 
         outcome = await ModelProbe(None, None, caller)(config.tenant_id, "claude")
 

@@ -57,9 +57,10 @@ class FakeServer:
     lids: dict[str, str] = field(default_factory=dict)
     asked: list[str] = field(default_factory=list)
     error: DomainError | None = None
+    status: str = "working"
 
     async def state(self) -> SessionState:
-        return SessionState(status="working")
+        return SessionState(status=self.status)
 
     async def address_of_lid(self, lid: str) -> str | None:
         self.asked.append(lid)

@@ -23,6 +23,7 @@ from urllib.parse import parse_qs, unquote, urlsplit
 import httpx2
 
 from tests.support.fakes import gows_store
+from tests.support.fakes.waha_sender import WebhookSender
 from tests.support.fakes.waha_webhooks import (
     SECRET,
     SHOP,
@@ -168,6 +169,8 @@ class FakeSession:
     contacts: dict[str, Json] = field(default_factory=dict)
     """``name``, which is the saved one, and ``pushname`` by address."""
     arriving: list[tuple[float, Json]] = field(default_factory=list)
+    undelivered: list[Webhook] = field(default_factory=list)
+    """What WhatsApp keeps for it while it is stopped."""
 
     def link(self, *batches: list[Json], every: float = 1.0) -> None:
         """Link the phone. Its old messages follow in batches, with no event and no end signal."""
@@ -230,6 +233,11 @@ class FakeWaha:
         """WhatsApp's error code by chat: 463 is a time lock, 475 a cap. GOWS reports a 500."""
         self.echoes: list[tuple[Webhook, int]] = []
         """What the echo mode delivered, with the receiver's status."""
+        self.sender = WebhookSender()
+        self.stores_edits = True
+        """False for GOWS 1.0.42, whose history keeps a message's first text."""
+        self.unlinked: list[str] = []
+        """The deleted sessions whose phones were told. A stopped one tells nobody."""
         self._faults: defaultdict[str, deque[Fault]] = defaultdict(deque)
         self._open: set[asyncio.Task[None]] = set()
         self._echo: _Echo | None = None
@@ -260,9 +268,11 @@ class FakeWaha:
         self.version = VERSION
         self.history_status = 200
         self.history_pending = False
+        self.stores_edits = True
         for kept in (
             self.calls, self.answers, self.sent, self.sessions, self.unknown_sessions, self.lids,
-            self.files, self.history, self.echoes, self.refusals, self._faults,
+            self.files, self.history, self.echoes, self.refusals, self._faults, self.unlinked,
+            self.sender.waiting,
         ):  # fmt: skip
             kept.clear()  # type: ignore[attr-defined]
         self._echo = None
@@ -324,6 +334,38 @@ class FakeWaha:
     def remember(self, chat: str, *payloads: Json) -> None:
         """Put messages into a chat's history on every session, as if nobody had listened."""
         self.history[chat].extend(payloads)
+
+    def happens(self, *events: Webhook) -> None:
+        """Let WhatsApp report something to a session, which stores it and gives it to `sender`."""
+        for event in events:
+            name, payload = event.json["session"], event.json["payload"]
+            session = self.sessions[name]
+            if session.status == "STOPPED":
+                session.undelivered.append(event)
+                continue
+            if event.json["event"] == "message.any":
+                session.history[payload["id"].split("_")[1]].append(payload)
+            elif event.json["event"] == "message.edited" and self.stores_edits:
+                for stored in chain(*session.history.values()):
+                    if stored["id"].endswith(f"_{payload['editedMessageId']}"):
+                        stored["body"] = payload["body"]
+            self.sender.add(session.config, event)
+
+    def set_status(self, name: str, *statuses: str) -> None:
+        """Take a session through these statuses, with a webhook for each."""
+        session = self.sessions[name]
+        for status in statuses:
+            session.status = status
+            self.sender.add(session.config, self._hooks(name).session_status(status))
+        undelivered, session.undelivered = session.undelivered, []
+        self.happens(*undelivered)
+
+    def restart(self) -> None:
+        """Restart the server, which forgets its retries and starts the sessions that ran."""
+        self.sender.waiting.clear()
+        for name, session in self.sessions.items():
+            if session.status != "STOPPED":
+                self.set_status(name, "STARTING", session.status)
 
     # -- the wire -------------------------------------------------------------------------------
 
@@ -567,18 +609,24 @@ class FakeWaha:
         match action:
             case [] if call.method == "PUT":
                 self.sessions[name].config = call.json["config"]
+            case [] if call.method == "DELETE":
+                if self.sessions.pop(name, FakeSession()).status == "WORKING":
+                    self.unlinked.append(name)
+                self.unknown_sessions.add(name)
+                return _Answer(200, b"")
             case ["start"] if self.sessions[name].status != "STOPPED":
                 pass  # also a session that has failed counts as running
             case ["start" | "restart"]:
                 session = self.sessions[name]
                 session.connected = True
-                session.status = session.after_restart if session.linked else "SCAN_QR_CODE"
+                status = session.after_restart if session.linked else "SCAN_QR_CODE"
+                self.set_status(name, "STARTING", status)
             case ["logout"]:
                 self.sessions[name].linked = False
                 if self.sessions[name].status != "STOPPED":
                     self.sessions[name].status = "SCAN_QR_CODE"
             case ["stop"]:
-                self.sessions[name].status = "STOPPED"
+                self.set_status(name, "STOPPED")
         return _json(201 if call.method == "POST" else 200, self._session_info(name))
 
     def _create(self, wanted: Json) -> _Answer:

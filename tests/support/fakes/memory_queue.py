@@ -1,7 +1,7 @@
 """An in-memory task queue. It passes the same contract tests as the real ones."""
 
 import asyncio
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 from operator import attrgetter
@@ -99,6 +99,28 @@ class MemoryTransaction:
             self._store.enqueue(self.tenant_id, task)
 
 
+class MemoryBackgroundQueue:
+    def __init__(self, tasks: MemoryTaskQueue, queue: Queue) -> None:
+        self._tasks = tasks
+        self._queue = queue
+        self.woken = asyncio.Event()
+
+    async def claim(
+        self,
+        kinds: Collection[str],
+        *,
+        besides: Collection[tuple[TenantId, str]],
+        attempts_below: int | None = None,
+    ) -> Sequence[Claim]:
+        due = self._tasks._fair(
+            self._queue,
+            lambda row: row.task.kind in kinds and (row.tenant_id, row.task.kind) not in besides,
+        )
+        due = [row for row in due if _has_below(row, attempts_below)]
+        due.sort(key=lambda row: row.task.priority < 0)
+        return [self._tasks._take(row) for row in due[:1]]
+
+
 class MemoryTaskQueue:
     """One worker's view of a store."""
 
@@ -106,6 +128,7 @@ class MemoryTaskQueue:
         self.store = store
         self._lease = lease
         self._served = UUID(int=0)
+        self._background = set[str]()
         self.beats = 0
 
     async def claim(
@@ -128,12 +151,20 @@ class MemoryTaskQueue:
         due = [row for row in self._fair(queue) if _has_below(row, attempts_below)]
         return [self._take(row) for row in due if row.tenant_id not in tenants][:1]
 
+    def split_off(self, queue: Queue, kinds: Collection[str]) -> MemoryBackgroundQueue:
+        self._background = set(kinds)
+        return MemoryBackgroundQueue(MemoryTaskQueue(self.store, lease=self._lease), queue)
+
     async def beat(self, queue: Queue) -> None:
         self.beats += 1
 
-    def _fair(self, queue: Queue) -> list[MemoryRow]:
+    def _fair(
+        self, queue: Queue, is_wanted: Callable[[MemoryRow], bool] | None = None
+    ) -> list[MemoryRow]:
+        is_wanted = is_wanted or (lambda row: row.task.kind not in self._background)
         now = self.store.now()
         due = [row for row in self.store.rows.values() if self._claimable(row, queue, now)]
+        due = list(filter(is_wanted, due))
         due.sort(key=lambda row: (-row.task.priority, row.available_at, row.id))
         ring = sorted(
             {row.tenant_id for row in due}, key=lambda tenant: (tenant <= self._served, tenant)

@@ -88,11 +88,12 @@ _EVERYTHING = (
     "message_anomalies", "messages", "sends", "turn_steps", "turns", "ticket_events",
     "ticket_comments", "ticket_templates", "tickets", "ticket_numbers", "ticket_boards",
     "notes", "conversation_labels", "labels", "quick_replies", "conversations",
-    "login_sessions", "memberships",
+    "login_sessions", "memberships", "api_keys",
     "ledger_entries", "payment_events", "payments", "reconciliations", "payment_accounts",
     "sale_entries", "expenses", "message_charges",
     "customer_aliases", "stock_movements", "order_lines", "orders", "order_numbers", "customers",
-    "variants", "products", "channels", "llm_usage", "llm_configs", "tenants",
+    "variants", "products", "channels", "llm_usage", "llm_caps", "llm_configs", "tenants",
+    "sessions_to_unlink",
 )  # fmt: skip
 
 
@@ -392,7 +393,7 @@ async def open_path(
                 conversations,
                 agent,
                 MemoryGateways({}),
-                WahaChannelServers(keys, allowed, look_up_time),
+                WahaChannelServers(keys, allowed, look_up_time, settings.waha.waha_server_url),
                 models=models,
             ),
             sending=make_routes(settings, work.database, cache, transport, random=random.Random(7)),

@@ -68,6 +68,13 @@ async def open_source(named_dir: Path | None) -> AsyncIterator[Source]:
         )
 
 
+def media_dir_of(named_dir: Path | None) -> Path | None:
+    """Return the media folder of the installation that `find_target` finds."""
+    if os.environ.get("DATABASE_URL"):
+        return external_media(external_data_dir(named_dir))
+    return data_dir_at(named_dir).media
+
+
 @asynccontextmanager
 async def temporary_server(data_dir: DataDir) -> AsyncIterator[EmbeddedPostgres]:
     """Run the embedded PostgreSQL alone, on a data directory that the caller has claimed."""

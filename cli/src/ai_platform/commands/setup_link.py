@@ -19,11 +19,17 @@ def setup_link(
     first: Annotated[
         bool, typer.Option("--first", help="If there is a shop, print the console's address.")
     ] = False,
+    revoke: Annotated[
+        bool, typer.Option("--revoke", help="Print no link, and end every unused one.")
+    ] = False,
 ) -> None:
     """Print a one-time link that creates a shop and its owner in the browser.
 
-    It is valid for seven days and replaces any unused link.
+    It is valid for seven days. Run this once for each shop.
     """
+    if revoke:
+        typer.echo(f"Revoked set-up links: {run(_revoke(data_dir))}")
+        return
     purpose, link = run(_issue(data_dir, first=first))
     if qr:
         typer.echo(f"{_draw(link)}\n{purpose}", color=True)
@@ -44,6 +50,14 @@ async def _issue(data_dir: Path | None, *, first: bool) -> tuple[str, str]:
     if link is None:
         return "Sign in to the console:", f"{address.rstrip('/')}/console"
     return "Scan the code or open this link to create your shop. It works once:", link
+
+
+async def _revoke(data_dir: Path | None) -> int:
+    from ai_platform.targets import find_target
+    from gateway.infrastructure.persistence.setup import SqlSetup
+
+    async with find_target(data_dir).open() as database:
+        return await SqlSetup(database).revoke_links()
 
 
 def _draw(link: str) -> str:

@@ -1,10 +1,11 @@
-"""``ai-platform shops``: create, list, suspend, export and delete shops."""
+"""``ai-platform shops``: create, list, cap, suspend, export and delete shops."""
 
 import json
 import secrets
 import sys
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, nullcontext
+from datetime import datetime
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -22,7 +23,9 @@ if TYPE_CHECKING:
 ShopArgument = Annotated[str, typer.Argument(help="The shop's slug or id.")]
 _STDOUT = Path("-")
 
-_shops = typer.Typer(no_args_is_help=True, help="Create, list, suspend, export and delete shops.")
+_shops = typer.Typer(
+    no_args_is_help=True, help="Create, list, cap, suspend, export and delete shops."
+)
 
 
 def register(cli: typer.Typer) -> None:
@@ -87,18 +90,64 @@ def create(
 
 
 @_shops.command("list")
-def show(data_dir: DataDirOption = None) -> None:
-    """List all shops: slug, status, model and name."""
-    from ai_platform.shops import list_shops
+def show(
+    data_dir: DataDirOption = None,
+    month: Annotated[
+        datetime | None,
+        typer.Option(formats=["%Y-%m"], metavar="YYYY-MM", help="The month of the model cost."),
+    ] = None,
+    problems: Annotated[
+        bool, typer.Option("--problems", help="List only the shops that need action.")
+    ] = False,
+    as_json: Annotated[bool, typer.Option("--json", help="Print the result as JSON.")] = False,
+) -> None:
+    """List all shops: slug, status, model, name, storage, this month's model cost and problems."""
+    from ai_platform.backup.installation import media_dir_of
+    from ai_platform.shop_data import listing
+    from ai_platform.shop_data.overview import read_overview
+    from ai_platform.targets import find_target
+    from shared.health.problems import Severity
+
+    if month and not 2000 <= month.year < 3000:
+        raise CommandFailed("--month must be in the years 2000 to 2999, such as 2027-01")
+    target = find_target(data_dir)
+    overview = run(read_overview(target, media_dir_of(data_dir), month and month.date()))
+    shops = [each for each in overview.shops if not problems or listing.needing_action(each)]
+    if as_json:
+        typer.echo(json.dumps(list(map(listing.as_json, shops)), indent=2))
+    else:
+        for shop in shops:
+            typer.echo(listing.as_line(shop))
+
+    if problems and not shops:
+        typer.echo("No shop has a problem of its own.", err=True)
+    for problem in overview.server_problems:
+        if problem.kind.severity > Severity.ADVICE:
+            title = problem.wording("en").title
+            typer.echo(f"On the whole server: {title}. See: ai-platform doctor", err=True)
+
+
+# a negative amount is then refused as an amount, not as an unknown option
+@_shops.command("cap", context_settings={"ignore_unknown_options": True})
+def cap(
+    amount: Annotated[
+        str, typer.Argument(help="US dollars a month; none; or default, for one shop.")
+    ],
+    shop: Annotated[
+        str | None, typer.Option(help="A slug or id. Without it, the default of all shops is set.")
+    ] = None,
+    data_dir: DataDirOption = None,
+) -> None:
+    """Limit what each shop spends on the platform's models. Its own keys are not limited."""
+    from ai_platform.shop_data.caps import set_cap
     from ai_platform.targets import find_target
 
-    for shop in run(list_shops(find_target(data_dir))):
-        typer.echo(f"{shop.slug:24} {shop.status:10} {shop.llm_config_name:16} {shop.name}")
+    typer.echo(run(set_cap(find_target(data_dir), amount, shop)))
 
 
 @_shops.command("suspend")
 def suspend(shop: ShopArgument, data_dir: DataDirOption = None) -> None:
-    """Stop a shop's sign-ins, API keys and outgoing messages. Nothing is deleted."""
+    """Stop a shop's sign-ins, API keys, messages and WAHA sessions. Nothing is deleted."""
     from ai_platform.shops import set_suspended
     from ai_platform.targets import find_target
 
@@ -108,7 +157,7 @@ def suspend(shop: ShopArgument, data_dir: DataDirOption = None) -> None:
 
 @_shops.command("resume")
 def resume(shop: ShopArgument, data_dir: DataDirOption = None) -> None:
-    """Resume a suspended shop. The AI then answers the messages that arrived meanwhile."""
+    """Resume a suspended shop. Its numbers reconnect, and fetch the messages that they missed."""
     from ai_platform.shops import set_suspended
     from ai_platform.targets import find_target
 
@@ -164,8 +213,13 @@ def delete(
     if confirm != found.slug:
         raise CommandFailed(f"The confirmation is not {found.slug}, so nothing was deleted")
     typer.echo(f"Deleting {found.slug}")
-    run(_delete(found, data_dir))
+    is_unlinked = run(_delete(found, data_dir))
     typer.echo(f"Deleted {found.slug}. Earlier backups still contain it.")
+    if not is_unlinked:
+        typer.echo(
+            "WAHA has not unlinked its phones yet. The platform tries every minute, and"
+            " ai-platform doctor names the shop until then."
+        )
 
 
 async def _export(name: str, out: Path, data_dir: Path | None) -> str:
@@ -195,13 +249,15 @@ async def _get_suspended(name: str, data_dir: Path | None) -> "Shop":
     return shop
 
 
-async def _delete(shop: "Shop", data_dir: Path | None) -> None:
-    from ai_platform.shop_data.deletion import delete_shop
+async def _delete(shop: "Shop", data_dir: Path | None) -> bool:
+    """Delete the shop, and return whether its phones are unlinked."""
+    from ai_platform.shop_data.deletion import delete_shop, unlink_phones
     from ai_platform.standby.guard import refuse_on_standby
 
     await refuse_on_standby(data_dir)
     async with _open_as_owner(data_dir) as (connection, media):
         await delete_shop(connection, shop, media)
+        return await unlink_phones(connection, shop)
 
 
 @asynccontextmanager

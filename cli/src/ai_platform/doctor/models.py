@@ -1,5 +1,6 @@
 """Checks of the model configurations: invalid rows, retired models and unknown prices."""
 
+from collections import defaultdict
 from collections.abc import AsyncIterator, Iterator
 from datetime import date
 from importlib.util import find_spec
@@ -9,7 +10,7 @@ from sqlalchemy import select
 from sqlalchemy.exc import SQLAlchemyError
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from ai_platform.doctor.report import Finding, note, ok
+from ai_platform.doctor.report import Finding, name_some, note, ok
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.services.known_models import service_of, successor_of
 from llm_worker.infrastructure.persistence.agent_config_repository import SqlAgentConfigRepository
@@ -43,6 +44,10 @@ async def check_models(url: str) -> AsyncIterator[Finding]:
         return
     today = utc_now().date()
     configs = [(owner, config) for owner, rows in owners for config in rows.valid]
+    alike: dict[tuple[str, str, str], list[str]] = defaultdict(list)
+    for owner, config in configs:
+        for problem in problems_of(config, today):
+            alike[config.name, str(config.model), problem].append(owner)
     findings = [
         note(
             _SUBJECT,
@@ -52,9 +57,8 @@ async def check_models(url: str) -> AsyncIterator[Finding]:
         for owner, rows in owners
         for row in rows.invalid
     ] + [
-        note(_SUBJECT, f"{config.name} of {owner} uses {config.model}, {problem}")
-        for owner, config in configs
-        for problem in problems_of(config, today)
+        note(_SUBJECT, f"{name} of {name_some(users)} uses {model}, {problem}")
+        for (name, model, problem), users in alike.items()
     ]
     for finding in findings or [ok(_SUBJECT, f"{len(configs)} active, all current and priced")]:
         yield finding

@@ -1,7 +1,11 @@
 """The result types of ``doctor`` checks."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from enum import StrEnum
+from typing import Final
+
+_MAX_NAMES: Final = 10
 
 
 class State(StrEnum):
@@ -30,3 +34,9 @@ def note(subject: str, told: str) -> Finding:
 
 def failed(subject: str, told: str) -> Finding:
     return Finding(subject, State.FAILED, told)
+
+
+def name_some(names: Sequence[str]) -> str:
+    """Join the names of shops. A long list ends with the number of the others."""
+    others = len(names) - _MAX_NAMES
+    return ", ".join(names[:_MAX_NAMES]) + (f" and {others} more shops" if others > 0 else "")

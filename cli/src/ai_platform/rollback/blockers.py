@@ -54,6 +54,7 @@ from commerce_agent.infrastructure.persistence.tables import (
 )
 from commerce_agent.infrastructure.persistence.tenants.members import memberships
 from commerce_agent.infrastructure.persistence.tickets.tables import tickets
+from llm_worker.infrastructure.persistence.tables import llm_caps
 from shared.channels.notices import NOTICE_CHECK_TASK
 from shared.health.restores import HAS_OPEN_REVIEW_SQL
 from shared.persistence.tables import (
@@ -61,6 +62,7 @@ from shared.persistence.tables import (
     channels,
     installation,
     jobs,
+    model_health,
     queue_messages,
     tenants,
 )
@@ -74,9 +76,17 @@ SAFE_REVISIONS: Final = frozenset(
     0155 0156 0157 0159 0160 0161 0164 0168 0169 0171
     0173 0174 0176 0177 0178 0179 0181 0182 0183 0184
     0185 0186 0187 0188 0189 0191 0192 0193 0194 0195 0197 0198 0201 0204
-    0206""".split()  # noqa: SIM905
+    0206 0207 0209""".split()  # noqa: SIM905
 )
 """An older release ignores and keeps what these add."""
+_IS_CAPPED: Final = (
+    exists()
+    .where(
+        llm_caps.c.cost_nanos_per_month.is_not(None),
+        func.coalesce(llm_caps.c.tenant_id, tenants.c.id) == tenants.c.id,
+    )
+    .correlate(tenants)
+)
 
 
 @dataclass(frozen=True)
@@ -289,4 +299,9 @@ BLOCKERS: Final = (
     Blocker("0205", "Unpaid orders with the deposit of a deal", "forget when the rest is paid",
             _has(orders.c.adjustments, "$.deposit_deal")
             & orders.c.status.in_(("draft", "confirmed")), "Complete or cancel them."),
+    Blocker("0208", "Shops with a cap on the platform's models", "let them spend without limit",
+            _IS_CAPPED, "Remove the caps with ai-platform shops cap."),
+    Blocker("0208", "Models that have reached a cap", "fail to read their state",
+            model_health.c.fault == "cap_reached",
+            "Remove the caps, and let the workers run for a minute."),
 )  # fmt: skip

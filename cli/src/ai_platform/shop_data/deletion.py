@@ -12,8 +12,13 @@ import asyncpg
 
 from ai_platform.errors import CommandFailed
 from ai_platform.shop_data.schema import Shop, shop_tables
+from commerce_agent.domain.entities.channels.channel import hosted_session_prefix
+from gateway.application.services.defaults import SESSION as DEFAULT_SESSION
+from shared.config.settings import PlatformSettings
+from shared.kernel.ids import TenantId
 from shared.media.folder import ListedMediaStore
 from shared.persistence.connect import quote_name
+from shared.waha.deleted_shops import try_unlink
 
 _BATCH_SIZE: Final = 1000
 _MAX_PASSES: Final = 20
@@ -26,6 +31,16 @@ _MARK: Final = """
     SET deleting_since = coalesce(deleting_since, platform_now()), version = version + 1
     WHERE id = $1 AND status = 'suspended' RETURNING id
     """
+# The operator's key will be used, so a session must be one that the platform gave this shop.
+_NOTE_SESSIONS: Final = """
+    INSERT INTO sessions_to_unlink (session, shop_id, shop_slug)
+    SELECT session, tenant_id, $2 FROM channels WHERE tenant_id = $1 AND kind = 'waha'
+      AND (starts_with(session, $3)
+           OR session = $4 AND base_url = $5 AND (deleted_at IS NULL OR shut_down_at IS NULL))
+    ON CONFLICT DO NOTHING
+    """
+_SESSIONS: Final = "SELECT session FROM sessions_to_unlink WHERE shop_id = $1"
+_FORGET_SESSION: Final = "DELETE FROM sessions_to_unlink WHERE session = $1"
 _CLOSE_CHANNELS: Final = "UPDATE channels SET active = false WHERE tenant_id = $1 AND active"
 _DELETE_USERS: Final = """
     DELETE FROM users u WHERE id IN (SELECT id FROM memberships WHERE tenant_id = $1)
@@ -60,11 +75,14 @@ async def delete_shop(
 ) -> None:
     """Delete the shop's rows, queued work and media, and the logins of no other shop.
 
+    Its sessions on the platform's WAHA server are noted for `unlink_phones`.
+
     Raises:
         CommandFailed: the shop is not suspended, or rows keep arriving.
     """
     if await connection.fetchval(_MARK, shop.id) is None:
         raise CommandFailed(f"{shop.slug} is not suspended, so nothing was deleted")
+    await _note_sessions(connection, shop)
     await connection.execute(_CLOSE_CHANNELS, shop.id)
     await connection.execute(_DELETE_USERS, shop.id)
     # the queue first, so that workers stop; an order's lines go with it
@@ -77,6 +95,27 @@ async def delete_shop(
             await media.remove(path)
     await _empty_tables(connection, shop, tables)
     await connection.execute("DELETE FROM tenants WHERE id = $1", shop.id)
+
+
+async def unlink_phones(connection: asyncpg.Connection, shop: Shop) -> bool:
+    """Try once to unlink a deleted shop's phones. The commerce agent retries what is left."""
+    settings = PlatformSettings.from_environment()
+    is_done = True
+    for row in await connection.fetch(_SESSIONS, shop.id):
+        if await try_unlink(settings, row["session"], TenantId(shop.id)):
+            await connection.execute(_FORGET_SESSION, row["session"])
+        else:
+            is_done = False
+    return is_done
+
+
+async def _note_sessions(connection: asyncpg.Connection, shop: Shop) -> None:
+    settings = PlatformSettings.from_environment()
+    prefix = hosted_session_prefix(TenantId(shop.id))
+    default = DEFAULT_SESSION if shop.slug == settings.security.default_tenant else None
+    await connection.execute(
+        _NOTE_SESSIONS, shop.id, shop.slug, prefix, default, settings.waha.waha_server_url
+    )
 
 
 async def _empty_tables(connection: asyncpg.Connection, shop: Shop, tables: list[str]) -> None:

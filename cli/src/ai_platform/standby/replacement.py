@@ -22,10 +22,10 @@ from shared.kernel.errors import DomainError
 from shared.kernel.ids import new_id
 from shared.persistence.connect import create_engine
 from shared.persistence.tables import backup_requests, channels, installation, off_server_backup
-from shared.security.outbound import open_client
 from shared.standby.gate import InstallationState
 from shared.waha.client import WahaClient
 from shared.waha.errors import WahaRefused
+from shared.waha.platform_server import open_platform_server
 
 _INTERVAL: Final = timedelta(minutes=1)
 _RETRY_INTERVAL: Final = timedelta(seconds=10)
@@ -148,14 +148,10 @@ async def _for_own_sessions(
     """
     settings = PlatformSettings.from_environment()
     url = settings.waha.waha_server_url
-    key = settings.waha.waha_api_key
     if url is None or BackupSettings().waha_sessions_dir is None:
         return
-    sessions = select(channels.c.session).where(channels.c.active, channels.c.base_url == url)
-    headers = {"X-Api-Key": key.get_secret_value()} if key else None
-    async with open_client(
-        settings.outbound_hosts, timeout=_WAHA_TIMEOUT, base_url=url, headers=headers
-    ) as client:
+    sessions = select(channels.c.session).filter_by(active=True, base_url=url, shut_down_at=None)
+    async with open_platform_server(settings, _WAHA_TIMEOUT) as client:
         for session in await connection.scalars(sessions):
             with suppress(WahaRefused):  # WAHA has no such session
                 await act(WahaClient(client, session))

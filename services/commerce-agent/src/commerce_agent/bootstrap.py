@@ -135,7 +135,7 @@ from commerce_agent.infrastructure.persistence.webhooks.endpoints import SqlEven
 from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles
 from commerce_agent.infrastructure.shop_transcription import ShopTranscriber
 from commerce_agent.infrastructure.smtp import SmtpMailer
-from commerce_agent.infrastructure.transcription import open_transcriber
+from commerce_agent.infrastructure.transcription import HttpTranscriber, open_transcriber
 from commerce_agent.infrastructure.waha import StoredChannelFiles, WahaChannelServers
 from commerce_agent.infrastructure.webhooks import HttpCallbackSender
 from commerce_agent.infrastructure.whatsapp_cloud import (
@@ -285,7 +285,9 @@ def assemble(
     rng = random.Random()
 
     allow_hosts = settings.security.outbound_allow_hosts
-    waha = WahaChannelServers(keys, settings.outbound_hosts, _WAHA_LOOKUP_TIMEOUT)
+    waha = WahaChannelServers(
+        keys, settings.outbound_hosts, _WAHA_LOOKUP_TIMEOUT, settings.waha.waha_server_url
+    )
     servers = servers or waha
     watch = service_watch(database)
     media = open_media(settings.http.media_dir, settings.bucket, watch)
@@ -306,12 +308,13 @@ def assemble(
         ads=HttpAdImages(allow_hosts),
         receipts=receipts,
     )
+    billed = transcriber if isinstance(transcriber, HttpTranscriber) else None
     voice = VoiceNoteTranscription(
         uow=uow,
-        transcriber=transcriber,
+        transcriber=None if billed else transcriber,
         store=media,
         announcements=announcements,
-        of_shop=partial(ShopTranscriber, database, keys, settings),
+        of_shop=partial(ShopTranscriber, database, keys, settings, of_operator=billed),
         hints=partial(load_speech_hints, database),
         watch=watch,
     )
@@ -339,13 +342,14 @@ def assemble(
     routes |= list_reading_routes(lists, join)
     routes |= bank_line_routes(bank_lines)
     routes |= shipment_routes(shipments, join)
-    routes[INDEX_IMAGES_TASK] = Route(handle=matcher.handle, is_background=True)
+    routes[INDEX_IMAGES_TASK] = Route(handle=matcher.handle, is_background=True, max_at_once=8)
     routes[MODEL_CHECK_TASK] = Route(handle=model_check.handle, is_background=True)
     routes |= _bank_feed_routes(settings, database, uow, keys, bank_lines)
     routes |= spare_routes(LostSaleReview(database, reasons), ai_tests, join)
     forgetting = QuietChatEraser(database, announcements)
     routes[FORGET_TASK] = Route(handle=forgetting.handle, is_background=True, max_at_once=1)
-    routes[EARLIER_TASK] = Route(handle=EarlierMessageLoader(uow, servers, announcements).handle)
+    earlier = EarlierMessageLoader(uow, servers, announcements)
+    routes[EARLIER_TASK] = Route(handle=earlier.handle, is_background=True)
     routes |= _channel_routes(settings, uow, keys, servers)
     routes |= task_routes(
         messages=messages,
@@ -444,7 +448,7 @@ def _channel_routes(
     return {
         TEMPLATE_SYNC_TASK: Route(handle=templates.handle),
         NUMBER_CHECK_TASK: Route(handle=numbers.handle),
-        SESSION_CHECK_TASK: Route(handle=sessions.handle),
+        SESSION_CHECK_TASK: Route(handle=sessions.handle, is_background=True),
     }
 
 

@@ -32,6 +32,7 @@ from shared.messaging.port import Queue
 from shared.observability.heartbeat import heartbeat
 from shared.observability.process import run_service
 from shared.standby.watch import run_while_live
+from shared.waha.deleted_shops import unlink_deleted_shops
 
 if TYPE_CHECKING:
     from llm_worker.infrastructure.llm.guards import ResilienceState
@@ -106,6 +107,7 @@ async def run(container: Container, settings: PlatformSettings, stop: asyncio.Ev
         async def remove_expired() -> int:
             return await retention.remove_expired(is_stopping=stop.is_set)
 
+        unlink_phones = partial(unlink_deleted_shops, container.work.database, settings)
         for sweep, interval, routine in (
             (downtime.hold_numbers_back, WEBHOOK_BEAT_INTERVAL, False),
             (sweeper.restore_lost_work, every, False),
@@ -124,6 +126,7 @@ async def run(container: Container, settings: PlatformSettings, stop: asyncio.Ev
             (remove_expired, RETENTION_SWEEP_INTERVAL, False),
             (sweeper.dispatch_alerts, EVENT_SWEEP_INTERVAL, True),
             (sweeper.check_sessions, SESSION_SWEEP_INTERVAL, True),
+            (unlink_phones, SESSION_SWEEP_INTERVAL, True),
             (sweeper.look_after_channels, CHANNEL_SWEEP_INTERVAL, False),
             (sweeper.check_numbers, CHANNEL_SWEEP_INTERVAL, True),
             (sweeper.reconcile_payments, RECONCILIATION_SWEEP_INTERVAL, False),

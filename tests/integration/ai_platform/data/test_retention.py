@@ -194,9 +194,6 @@ async def test_the_qris_code_of_an_open_payment_stays(database, story):
 async def test_two_processes_leave_recomputed_reports_unchanged(database, test_database, tmp_path):
     slug = (await a_demo_shop(database, tmp_path)).tenant_slug
     tenant = await test_database.fetchval("SELECT id FROM tenants WHERE slug = $1", slug)
-    await test_database.execute(
-        "UPDATE turn_steps SET body = body || '{\"cost_nanos\": 7}' WHERE kind = 'model'"
-    )
 
     async def recomputed_reports():
         await test_database.execute(
@@ -208,7 +205,6 @@ async def test_two_processes_leave_recomputed_reports_unchanged(database, test_d
 
     reports = await recomputed_reports()
     found = await violations(test_database)
-    assert "ai_cost" in str(reports)
     assert "missed_searches" in str(reports)
     retention = SqlRetention(database, EVERYTHING, batch_size=20)
     assert sum(await asyncio.gather(retention.remove_expired(), retention.remove_expired())) > 1

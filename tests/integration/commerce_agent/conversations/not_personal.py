@@ -73,7 +73,7 @@ COLUMNS = {
     "broadcasts": "name text poster template_values audience status pause_reason wait_reason"
     " created_by",
     "bank_feeds": "provider token_ciphertext webhook_secret_ciphertext accounts problem",
-    "channels": "ai_mode"
+    "channels": "ai_mode lockout"
     " problem_detail name session base_url api_key_ciphertext webhook_secret_ciphertext"
     " previous_webhook_secret_ciphertext state phone gap_repair business_account_id"
     " verify_token_ciphertext problem greeting_text away_text",
@@ -112,6 +112,7 @@ COLUMNS = {
     "search_synonyms": "word means",
     "second_factors": "secret_ciphertext recovery_digests",
     "saved_recovery_keys": "digest",
+    "sessions_to_unlink": "session shop_slug",
     "setup_links": "digest",
     "tenants": "slug name currency timezone language profile llm_config_name wrapped_key selling"
     " tax payment_settings service agent_rights follow_up_rules ai_paused_by restore_reviewed_by"

@@ -92,18 +92,27 @@ async def test_some_numbers_load_nothing(env, change):
     assert await env.count("queue_messages", f"kind = '{TASK}'") == 0
 
 
-async def test_history_that_is_still_arriving_is_read_again(env, waha):
+async def test_history_that_is_still_arriving_is_read_once_more_when_it_is_complete(env, waha):
     await env.db.execute("UPDATE channels SET first_linked_at = NULL, state = 'scan_qr_code'")
     await env.hears("jadi ya")
     assert await run(env) == "postponed"
     await env.deliver(env.hooks.session_status("WORKING"))
     await run(env, "inbox.waha")
-    for batch in ([], [old(env, "kedua")], [old(env, "pertama", 2)], []):
-        assert not (await env.conversation())["earlier_loaded"]
-        waha.sessions["default"].link(batch, every=0)
-        assert await run(env) == "postponed"
+    await run(env, "session.check")
+    waha.sessions["default"].link([old(env, "kedua")], every=0)
+
+    await run(env)
+
     assert (await env.conversation())["earlier_loaded"]
+    is_last = f"kind = '{TASK}' AND priority < 0 AND available_at > now() + interval '9 minutes'"
+    assert await env.count("queue_messages", is_last) == 1
+
+    waha.sessions["default"].link([old(env, "pertama", 2)], every=0)
+    await env.db.execute("UPDATE channels SET first_linked_at = now() - interval '10 minutes'")
+    await run(env)
+
     assert await earlier(env) == ["pertama", "kedua"]
+    assert await env.count("queue_messages", f"kind = '{TASK}'") == 0
 
 
 async def test_linking_again_does_not_move_the_week(env):

@@ -59,11 +59,17 @@ async def set_quiet_hours(env, begins, ends):
         await uow.commit()
 
 
-@pytest.mark.parametrize(("quiet", "expected"), [((21, 8), [21, 45]), ((0, 0), [27, 51])])
+@pytest.mark.parametrize(("quiet", "expected"), [((21, 8), [21.5, 45.5]), ((0, 0), [27.5, 51.5])])
 async def test_it_goes_online_once_each_night(number, quiet, expected):
     await set_quiet_hours(number.env, *quiet)
-    sent = {hour: await number.check(hour) for hour in (12, 21, 22, 27, 27.9, 33, 45, 51)}
+    hours = (12, 21.5, 22, 27.5, 27.9, 33, 45.5, 51.5)
+    sent = {hour: await number.check(hour) for hour in hours}
     assert {hour: calls for hour, calls in sent.items() if calls} == dict.fromkeys(expected, ONCE)
+
+
+async def test_it_waits_for_its_shops_offset(number, monkeypatch):
+    monkeypatch.setattr(presence, "shop_offset", lambda tenant, span: span / 2)
+    assert [await number.check(hour) for hour in (21.2, 21.3)] == [[], ONCE]
 
 
 async def test_a_number_without_a_mode_is_left_alone(number):

@@ -342,25 +342,27 @@ async def test_the_channel_is_the_one_of_the_session_among_those_with_the_same_s
     ]
 
 
-async def test_session_status_moves_the_channel_and_asks_for_gap_repair(chat_env: ChatEnv) -> None:
-    await chat_env.deliver(chat_env.hooks.session_status("SCAN_QR_CODE"))
+@pytest.mark.parametrize(
+    "status", ["SCAN_QR_CODE", "PASSKEY_REQUIRED", "PASSKEY_CONFIRMATION_REQUIRED"]
+)
+async def test_a_status_webhook_has_the_server_asked(chat_env: ChatEnv, status: str) -> None:
+    chat_env.server.status = status.lower()
+    await chat_env.deliver(chat_env.hooks.session_status("FAILED"))
     await chat_env.do(await chat_env.claim("inbox.waha"))
-    assert await chat_env.db.fetchval("SELECT state FROM channels") == "scan_qr_code"
-    assert await chat_env.count("queue_messages") == 0
+    assert await chat_env.db.fetchval("SELECT state FROM channels") == "working"
 
-    await chat_env.deliver(chat_env.hooks.session_status("WORKING"))
-    await chat_env.do(await chat_env.claim("inbox.waha"))
-    channel = (await chat_env.db.fetch("SELECT state, phone FROM channels"))[0]
-    assert (channel["state"], channel["phone"]) == ("working", "+628111000111")
-    assert await chat_env.count("queue_messages", "kind = 'channel.repair'") == 1
-
-
-@pytest.mark.parametrize("status", ["PASSKEY_REQUIRED", "PASSKEY_CONFIRMATION_REQUIRED"])
-async def test_a_channel_shows_that_it_waits_for_a_passkey(chat_env: ChatEnv, status: str) -> None:
-    await chat_env.deliver(chat_env.hooks.session_status(status))
     await chat_env.drain()
-
     assert await chat_env.db.fetchval("SELECT state FROM channels") == status.lower()
+
+
+async def test_a_session_that_works_again_asks_for_gap_repair(chat_env: ChatEnv) -> None:
+    await chat_env.db.execute("UPDATE channels SET state = 'scan_qr_code'")
+    await chat_env.deliver(chat_env.hooks.session_status("WORKING"))
+    for kind in ("inbox.waha", "session.check"):
+        await chat_env.do(await chat_env.claim(kind))
+
+    assert await chat_env.db.fetchval("SELECT state FROM channels") == "working"
+    assert await chat_env.count("queue_messages", "kind = 'channel.repair'") == 1
 
 
 async def test_two_first_messages_of_one_person_at_once_make_one_conversation(

@@ -6,9 +6,9 @@ from unittest.mock import patch
 import pytest
 
 from commerce_agent.domain.entities.proposals.proposal import ProposalStatus
-from commerce_agent.infrastructure.persistence.model_usage import ModelUsage
 from commerce_agent.infrastructure.persistence.work.kinds import KINDS
 from commerce_agent.infrastructure.persistence.work.queries import count_items, waits_of_chats
+from llm_worker.infrastructure.persistence.model_usage import ModelUsage
 from tests.support.commerce.agent import gateways as gateways
 from tests.support.commerce.agent import open_shop as open_shop
 from tests.support.commerce.agent import provider as provider

@@ -14,6 +14,7 @@ from commerce_agent.domain.entities.proposals.proposal import ProposalStatus
 from commerce_agent.infrastructure.llm.draft_check import DraftCheck
 from commerce_agent.infrastructure.llm.proposals.reader import ModelChatReader
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from llm_worker.infrastructure.llm.concurrency_limit import ModelAtCapacity
 from shared.health.checks import read_health
 from tests.support.commerce.agent import ask
 from tests.support.commerce.agent import gateways as gateways
@@ -376,6 +377,19 @@ async def test_a_payment_follows_an_order_that_is_withdrawn_and_proposed_anew(ch
 
     order, payment = await chat.proposals()
     assert (order.content.lines[0].quantity, payment.content.order_id) == (3, order.id)
+
+
+async def test_a_model_that_is_busy_with_other_readings_is_not_suspected(chat, monkeypatch):
+    async def busy(*_):
+        raise AgentUnavailable(cause=ModelAtCapacity.code)
+
+    monkeypatch.setattr(ModelChatReader, "read", busy)
+    await chat.says(*SALE)
+
+    assert await chat.read() != "done"
+    soon = "kind = 'conversation.reading' AND available_at < platform_now() + interval '30 seconds'"
+    assert await chat.env.count("queue_messages", soon) == 1
+    assert await chat.env.count("model_health", "fault IS NOT NULL") == 0
 
 
 async def test_an_outage_of_the_reply_check_drops_only_the_reply(chat, monkeypatch):

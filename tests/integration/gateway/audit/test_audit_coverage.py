@@ -47,7 +47,7 @@ NOT_AUDITED = {
     "audit_log", "alert_senders", "dead_letters", "early_events", "embeddings",
     "idempotency_keys", "inbox_events", "llm_usage", "queue_messages", "removed_job_usage",
     "report_changes", "report_facts", "report_totals", "webhook_attempts", "webhook_deliveries",
-    "cash_changes", "cash_totals",
+    "cash_changes", "cash_totals", "llm_caps",
     "image_features", "llm_doubt_tests", "model_health", "service_failures",
 }  # fmt: skip
 

@@ -27,10 +27,12 @@ async def deliver(books, count, when, *, billable=True, category="service"):
     )
 
 
-async def call(books, chat, model, nanos):
-    body = {"model": model, "tokens_in": 900, "cost_nanos": nanos}
-    await books.says(chat, at("03-05 10:00"))
-    await books.step(chat, at("03-05 10:00:03"), kind="model", body=body)
+async def use_models(books, nanos, unpriced_calls=0):
+    await books.db.execute(
+        "INSERT INTO llm_usage (tenant_id, day, tokens, calls, cost_nanos, unpriced_calls)"
+        " VALUES ($1, $2, 900, 2, $3, $4)",
+        *(books.shop.id, at("03-05 10:00").date(), nanos, unpriced_calls),
+    )
 
 
 async def test_the_periods_cost_is_divided_by_its_real_paid_orders(books, http, owner):
@@ -38,8 +40,7 @@ async def test_the_periods_cost_is_divided_by_its_real_paid_orders(books, http, 
     tea = await books.product("Teh")
     for is_test in (False, False, True):
         await books.order(chat, tea, 1, at("03-05 10:04"), is_test=is_test)
-    for model, nanos in (("gpt", 100_000_000), ("unlisted", 0), ("offline-demo", 0)):
-        await call(books, chat, model, nanos)
+    await use_models(books, 100_000_000, unpriced_calls=1)
     await deliver(books, 10, at("03-01 00:00"))
     await deliver(books, 5, at("03-31 23:59"), billable=False)
     await deliver(books, 7, at("04-01 00:00"))
@@ -66,7 +67,7 @@ async def test_a_sign_in_code_does_not_blank_the_total(books):
 
 async def test_a_currency_without_estimates_shows_counts_until_it_has_rates(books, http, owner):
     await books.db.execute("UPDATE tenants SET currency = 'EUR' WHERE id = $1", books.shop.id)
-    await call(books, await books.chat(), "gpt", 2_000_000)
+    await use_models(books, 2_000_000)
     await deliver(books, 3, at("03-05 10:00"))
 
     total = (await books.report("costs"))["total"]

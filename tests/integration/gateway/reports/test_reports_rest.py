@@ -92,7 +92,11 @@ async def test_chats_are_counted_once_a_day_by_how_far_they_got_and_who_answered
     await books.answers(angry, at("03-05 10:00:02"), kind="notice")
     await books.order(buyer, tea, 1, at("03-05 10:04"))
     await books.order(browser, tea, 1, at("03-05 10:04"), status="draft")
-    await books.step(buyer, at("03-05 10:00:03"), kind="model", body={"cost_nanos": 1_500_000})
+    await books.db.execute(
+        "INSERT INTO llm_usage (tenant_id, day, tokens, calls, cost_nanos, job_cost_nanos)"
+        " VALUES ($1, $2, 10, 2, 2000000, 500000)",
+        *(books.shop.id, at("03-05 10:00").date()),
+    )
     assert (await books.report("response-times"))["total"]["responses"] == 2
 
     await books.answers(angry, at("03-06 08:00:00"), kind="staff")
@@ -108,6 +112,8 @@ async def test_chats_are_counted_once_a_day_by_how_far_they_got_and_who_answered
     assert reasons == [{"reason": "komplain rasa", "hand_overs": 1}]
     cost = (await books.report("ai-cost"))["total"]
     assert cost["cost_per_paid_order"] == {"amount": "0.0015", "currency": "USD"}
+    cost = (await books.report("ai-cost", with_jobs=True))["total"]
+    assert cost["cost_per_paid_order"] == {"amount": "0.002", "currency": "USD"}
 
 
 async def test_test_chats_and_other_shops_stay_out(books, http):

@@ -4,7 +4,7 @@ import asyncio
 from dataclasses import replace
 from datetime import timedelta
 from types import SimpleNamespace
-from unittest.mock import AsyncMock
+from unittest.mock import ANY, AsyncMock
 
 import pytest
 import pytest_asyncio
@@ -33,6 +33,7 @@ from shared.messaging.port import Queue
 from shared.persistence.unit_of_work import Transaction
 from shared.standby.gate import Gate, InstallationState, OnStandby, require_live
 from shared.version import VERSION
+from shared.waha.session_config import EVENTS
 from tests.support import rows
 from tests.support.fakes.fake_waha import OLD_VERSION, Hang, Reset, Status
 from tests.support.fakes.receiver import Reply
@@ -163,7 +164,7 @@ async def test_a_model_without_credit_is_an_outage_of_its_shop_alone(platform, s
     assert "gpt-6-luna" not in await page(platform, other, "health")
     assert neighbour.titles == []
     [told] = [told for state, told in await doctor(platform) if "gpt-6-luna" in told]
-    assert f"the shop {shop.slug}" in told
+    assert f"[{shop.slug}]" in told
     metrics = (await platform.http.get("/metrics")).text
     assert 'problem="model_outage",process="gateway",severity="outage"} 1.0' in metrics
 
@@ -203,7 +204,7 @@ async def test_customers_who_wait_five_minutes_are_one_alert_and_fail_no_check(p
     assert "/console/inbox?view=all" in await page(platform, shop, "health")
     [(state, told)] = await doctor(platform)
     assert state is State.NOTE
-    assert f"3 in the shop {shop.slug}" in told
+    assert f"[{shop.slug}]: chats: 3" in told
     await stop_worker(platform, "none")
     assert await _find_problem(platform.health.database, platform.health.settings) is None
 
@@ -392,7 +393,7 @@ async def test_a_refused_device_is_no_route(platform, shop, without_smtp, status
 
     await platform.check_health()
 
-    assert await found(platform) == ["number_disconnected", *more, "service_failing"]
+    assert await found(platform) == ["number_disconnected", "service_failing", *more]
 
 
 async def test_an_outage_is_mailed_once_to_an_owner_who_set_up_nothing(platform, shop):
@@ -665,8 +666,9 @@ async def test_an_existing_session_gets_the_engines_events(platform, shop, sessi
 
     await watch(platform, shop, 4)
 
-    assert session.config == {"debug": True, "webhooks": [theirs, ours | {"events": ["*", *added]}]}
-    assert [call.method for call in platform.waha.calls].count("PUT") == len(added)
+    needed = {"events": [*EVENTS, *added], "retries": ANY}
+    assert session.config == {"debug": True, "webhooks": [theirs, ours | needed]}
+    assert [call.method for call in platform.waha.calls].count("PUT") == 1
 
 
 async def test_an_old_server_is_named_and_its_number_keeps_working(platform, shop, session):
@@ -858,7 +860,7 @@ def test_each_problem_has_its_wording_in_both_languages(kind):
     assert all(
         one and other and one != other for one, other in zip(english, indonesian, strict=True)
     )
-    has_name = kind.is_about_number or kind.startswith("phone_")
+    has_name = kind.is_about_number or kind.startswith(("phone_", "session_"))
     assert ("No. 1" in english.title) == ("No. 1" in indonesian.title) == has_name
 
 

@@ -72,6 +72,43 @@ async def test_only_an_admin_makes_them_private_which_erases_them(paused, shop):
     assert "private" in await paused.stored("customers", "ai_mode")
 
 
+@pytest.mark.parametrize(
+    "scopes", [["conversations:read"], ["conversations:read", "channels:write"]]
+)
+async def test_a_key_reads_it_only_if_it_may_decide(paused, shop, scopes):
+    key = await a_key(paused.work.db, shop, *scopes)
+    chats = f"/v1/crm/tenants/{shop.id}/conversations"
+
+    listed = await paused.http.get(chats, headers=key)
+    messages = await paused.http.get(f"{chats}/{paused.chat.id}/messages", headers=key)
+
+    may_decide = "channels:write" in scopes
+    assert (str(paused.chat.id) in listed.text, messages.is_success) == (may_decide, may_decide)
+
+
+async def test_a_key_cannot_reveal_it_by_changing_the_contacts_mode(paused, shop):
+    key = await a_key(paused.work.db, shop, "customers:write")
+    url = f"/v1/crm/tenants/{shop.id}/customers/{paused.chat.customer_id}"
+
+    answer = await paused.http.patch(url, json={"ai_mode": "answer"}, headers=key)
+
+    assert answer.status_code == 404
+    assert None not in await paused.stored("conversations", "personal_since")
+
+
+async def test_an_agent_sees_it_only_once_it_may_be_read(paused, shop):
+    _, agent = await console_member(paused.work.db, shop, "agent")
+
+    async def status():
+        return (
+            await paused.http.get(f"/console/inbox/{paused.chat.id}", headers=agent)
+        ).status_code
+
+    assert await status() == 404
+    await decide(paused, "read")
+    assert await status() == 200
+
+
 async def test_an_order_ends_the_pause_and_a_stale_tap_erases_nothing(paused):
     await paused.by_hand()
     assert await decide(paused, "private") == "done"

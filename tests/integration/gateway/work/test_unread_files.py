@@ -66,3 +66,12 @@ async def test_an_old_file_or_one_of_a_personal_chat_is_not_listed(sale, change)
     await sale.work.db.execute(f"UPDATE {change} WHERE tenant_id = $1", sale.work.shop.id)
 
     assert NAMED not in await sale.page()
+
+
+async def test_a_time_before_the_year_one_is_refused(sale):
+    chat_id = await read_without(sale, new_id())
+    form = {"until": "0001-01-01T00:00:00+14:00"}
+
+    answer = await sale.http.post(f"{PAGE}/unread/{chat_id}", data=form, headers=sale.owner)
+
+    assert answer.status_code == 422

@@ -571,6 +571,26 @@ async def test_over_budget_a_job_is_refused(path: JobPath, limit: str) -> None:
     await path.assert_clean()
 
 
+async def test_at_the_operators_cap_a_job_fails_without_a_call(path: JobPath) -> None:
+    await path.db.execute("INSERT INTO llm_caps VALUES ($1, $1, $2)", path.tenant, COST)
+    await path.db.execute(
+        "UPDATE llm_configs SET tenant_id = NULL, api_key_ciphertext = NULL,"
+        " price_in_per_million = 2, price_out_per_million = 10 WHERE name = $1",
+        path.model,
+    )
+    jobs = []
+    for _ in range(2):
+        jobs.append(await path.submit())
+        await path.settle()
+        path.waits.now += 10  # the worker keeps a shop's settings for a few seconds
+
+    assert [(await path.job(each))["error_code"] for each in jobs] == [None, "llm_cap_reached"]
+    assert len(path.llm.requests) == 1
+    used = await path.db.fetch("SELECT job_cost_nanos, platform_cost_nanos FROM llm_usage")
+    assert list(map(tuple, used)) == [(COST, COST)]
+    await path.assert_clean()
+
+
 async def test_within_its_budget_a_job_is_done_and_counts(path: JobPath) -> None:
     await path.budget(tokens_per_day=TOKENS)
     first = await path.submit()

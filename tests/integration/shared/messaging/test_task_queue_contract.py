@@ -145,6 +145,40 @@ async def test_claim_besides_skips_the_named_tenants(bench: Bench) -> None:
     assert await bench.finish(claim) is Finish.DELETED
 
 
+@EVERY_MODE
+async def test_background_tasks_are_claimed_only_by_their_own_queue(bench: Bench) -> None:
+    background = bench.queue.split_off(Queue.CRM_TASKS, ["read"])
+    await bench.put(a_task("chat", kind="read", available_at=AGES_AGO), a_task("reply"))
+
+    assert (await bench.claim_one()).key == "reply"
+    assert not await bench.queue.claim_excluding(Queue.CRM_TASKS, set())
+    assert keys(await background.claim(["read"], besides=())) == ["chat"]
+    assert not await background.claim(["read"], besides=())
+
+
+async def test_background_tasks_go_round_the_tenants_and_bulk_goes_last(bench: Bench) -> None:
+    background = bench.queue.split_off(Queue.CRM_TASKS, ["read"])
+    for tenant, name in enumerate("ab"):
+        bulk = [a_task(name, kind="read", priority=-1), a_task(name * 2, kind="read", priority=-1)]
+        await bench.put(*bulk, tenant=tenant)
+    await bench.put(a_task("now", kind="read"), a_task("now too", kind="read"), tenant=1)
+
+    order = [(await background.claim(["read"], besides=()))[0].key[0] for _ in range(6)]
+
+    assert order == ["n", "n", "a", "b", "a", "b"]
+
+
+async def test_a_background_task_without_a_slot_is_left_and_holds_up_nothing(bench: Bench) -> None:
+    background = bench.queue.split_off(Queue.CRM_TASKS, ["read", "index"])
+    await bench.put(a_task("urgent", kind="read"), a_task("photos", kind="index", priority=-1))
+    full = [(bench.tenants[0], "read")]
+
+    assert not await background.claim(["read"], besides=full)
+    assert keys(await background.claim(["read", "index"], besides=full)) == ["photos"]
+    assert not await background.claim(["index"], besides=())
+    assert keys(await background.claim(["read"], besides=())) == ["urgent"]
+
+
 async def test_within_a_tenant_priority_goes_before_age(steady_bench: Bench) -> None:
     later = AGES_AGO + timedelta(minutes=1)
     await steady_bench.put(

@@ -34,6 +34,7 @@ WITHOUT_TENANT = {
     "missing_media",
     "off_server_backup",
     "saved_recovery_keys",
+    "sessions_to_unlink",
     "setup_links",
 }
 """Tables that hold nothing of anybody's."""
@@ -48,6 +49,7 @@ OWN_IDENTITY = {
     # no foreign keys, or found before the tenant is known: their own id is the key
     *("inbox_events", "queue_messages", "dead_letters", "domain_events", "api_keys"),
     *PLATFORM_ROWS,
+    "llm_caps",
 }
 
 

@@ -30,7 +30,6 @@ async def test_chats_have_names_with_any_number_of_contacts(waha, client, engine
     waha.sessions["default"].contacts = others | {CUSTOMER: {"name": "Ibu"}}
 
     assert await read_recent_chats(client) == [RecentChat((CUSTOMER,), "Ibu")]
-    assert bool(waha.paths("all")) is (engine != "GOWS")
     assert len(await client.contact_names()) == count
 
 

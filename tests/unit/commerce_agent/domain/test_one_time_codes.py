@@ -27,6 +27,7 @@ TEXTS = [
     "PIN ATM mama {771204}",
     "pin m-banking: {190288}, rekening 1234567890",
     "my PIN is {4821}",
+    "Token internet banking Anda: {50817364}. Berlaku 3 menit.",
     "Telegram code {48291}",
     "ini pin atm bca punya ibu {445566}",
     "PIN: {123400}",

@@ -7,6 +7,7 @@ import pytest
 
 from llm_worker.infrastructure.llm.backoff import RetryBudget, retry_with_backoff
 from llm_worker.infrastructure.llm.concurrency_limit import (
+    BulkCapacity,
     ConcurrencyLimiter,
     ModelAtCapacity,
     SpareCapacity,
@@ -166,3 +167,14 @@ async def test_background_work_takes_no_slot_and_waits_for_the_live_calls():
             await spare.slot("one", within=NO_TIME).__aenter__()
         async with spare.slot("another", within=NO_TIME):
             assert list(live._slots) == ["one"]
+
+
+async def test_bulk_calls_leave_half_of_the_places_to_live_ones():
+    limiter = ConcurrencyLimiter(4)
+    bulk, live = Calls(BulkCapacity(limiter)), Calls(limiter)
+    tasks = [await calls.begin(name) for calls in (bulk, live) for name in "abc"]
+
+    assert (bulk.running, live.running) == (["a", "b"], ["a", "b"])
+    for task in tasks:
+        task.cancel()
+    await asyncio.wait(tasks)

@@ -12,12 +12,8 @@ from prometheus_client import REGISTRY
 from shared.config.settings import QueueSettings
 from shared.kernel.errors import Conflict, TooMany, Unavailable
 from shared.kernel.ids import TenantId, new_id
-from shared.messaging.consume import (
-    BACKGROUND_SLOTS,
-    BACKGROUND_SLOTS_PER_TENANT,
-    MAX_ATTEMPTS,
-    consume,
-)
+from shared.messaging.background import BACKGROUND_SLOTS, BACKGROUND_SLOTS_PER_TENANT
+from shared.messaging.consume import MAX_ATTEMPTS, consume
 from shared.messaging.port import (
     Claim,
     ClaimLost,
@@ -492,7 +488,7 @@ async def test_background_work_leaves_the_slots_to_other_work(
         shop.store.finish(claim)
 
     for tenant in [TENANT, *(TenantId(new_id()) for _ in range(tenants - 1))]:
-        for number in range(5):
+        for number in range(8):
             shop.put(f"{tenant} {number}", tenant=tenant, kind="read")
     route = Route(handle=read, is_background=True, max_at_once=most)
     routes = {"read": route, **brew(shop.handler())}
@@ -502,11 +498,37 @@ async def test_background_work_leaves_the_slots_to_other_work(
         shop.put("reply")
         await until(lambda: bool(shop.seen))
         assert len(started) == running
+        assert sum(row.lease_id is not None for row in shop.store.rows.values()) == running
 
         may_end.set()
-        await until(shop.is_empty_a_second_later)
+        await until(lambda: not shop.store.rows)
 
-    assert (len(set(started)), shop.letters) == (5 * tenants, [])
+    assert (len(started), len(set(started)), shop.letters) == (8 * tenants, 8 * tenants, [])
+
+
+async def test_shops_with_a_hanging_provider_keep_only_their_own_background_slots(
+    shop: Shop, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("shared.messaging.background.SLOW_AFTER_SECONDS", 0.05)
+    hanging = list[str]()
+
+    async def read(claim: Claim) -> None:
+        if claim.tenant_id == TENANT:
+            await shop.handler()(claim)
+        else:
+            hanging.append(claim.key)
+            await asyncio.Event().wait()
+
+    for tenant in [TenantId(new_id()) for _ in range(15)]:
+        for number in range(8):
+            shop.put(f"{tenant} {number}", tenant=tenant, kind="read")
+
+    async with shop.open({"read": Route(handle=read, is_background=True)}):
+        await until(lambda: len(hanging) == 15 * BACKGROUND_SLOTS_PER_TENANT)
+        shop.put("healthy", kind="read")
+        await until(lambda: bool(shop.seen))
+
+    assert len(hanging) == 15 * BACKGROUND_SLOTS_PER_TENANT > BACKGROUND_SLOTS
 
 
 async def test_a_worker_beats_while_all_its_slots_are_busy(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -32,7 +32,7 @@ def test_a_new_session_tells_us_everything_of_single_chats_and_keeps_a_history()
                     "session.status",
                 ],
                 "hmac": {"key": "rahasia"},
-                "retries": {"policy": "constant", "delaySeconds": 5, "attempts": 360},
+                "retries": {"policy": "exponential", "delaySeconds": 2, "attempts": 5},
             }
         ],
         "ignore": {"status": True, "groups": True, "channels": True, "broadcast": True},

@@ -12,6 +12,7 @@ from typing import Any, Final
 from commerce_agent.application import tasks
 from commerce_agent.application.services import expenses
 from commerce_agent.application.services.bank_lines.links.open_credits import plan_search
+from commerce_agent.application.services.channels.shutdown import check_shop_sessions
 from commerce_agent.application.services.conversations.ai_modes import follow_shop_settings
 from commerce_agent.application.services.conversations.order_follow_up import update_chat_states
 from commerce_agent.application.services.conversations.participants import release_assignments
@@ -60,7 +61,12 @@ from commerce_agent.domain.events.payment_events import (
     PaymentReversed,
 )
 from commerce_agent.domain.events.proposal_events import ProposalClosed, ProposalCreated
-from commerce_agent.domain.events.tenant_events import MemberChanged, TenantUpdated
+from commerce_agent.domain.events.tenant_events import (
+    MemberChanged,
+    TenantResumed,
+    TenantSuspended,
+    TenantUpdated,
+)
 from shared.kernel.events import DomainEvent
 from shared.messaging.port import Task
 
@@ -151,6 +157,9 @@ EVENT_HANDLERS: Final[Mapping[str, ForEach | Batch | Enqueue]] = {
     }),
     "AI modes": ForEach({
         TenantUpdated: follow_shop_settings,
+    }),
+    "sessions": ForEach({
+        TenantSuspended | TenantResumed: check_shop_sessions,
     }),
     "conversation states": Batch({
         OrderConfirmed | OrderPaid | OrderShipped | OrderDelivered | OrderCancelled | OrderExpired

@@ -93,10 +93,13 @@ def reading_task(
     must_reply: bool = False,
     drafts_reply: bool = True,
     model_works: bool = False,
+    is_requested: bool = False,
 ) -> Task:
     """Build the task in which the agent reads a chat for proposals, now or at ``at``.
 
     ``model_works`` marks the retry of a failed reading after the model has answered elsewhere.
+    A reading that somebody waits for goes before those that are merely due, in every shop. One
+    that ``is_requested`` also passes them in the line for the model.
     """
     return Task(
         queue=Queue.CRM_TASKS,
@@ -106,9 +109,10 @@ def reading_task(
             "must_reply": must_reply,
             "drafts_reply": drafts_reply,
             "model_works": model_works,
+            "is_requested": is_requested,
         },
         available_at=at,
-        priority=0 if must_reply else -1,
+        priority=1 if must_reply else 0 if is_requested or drafts_reply else -1,
     )
 
 
@@ -158,16 +162,22 @@ def repair_task(channel_id: ChannelId, *, delay: timedelta = timedelta(0)) -> Ta
 EARLIER_TASK: Final = "conversation.earlier"
 
 
-def earlier_task(conversation_id: ConversationId) -> Task:
-    """Build the task that loads a chat's earlier messages. Its first turn waits for it."""
-    return Task(queue=Queue.CRM_TASKS, kind=EARLIER_TASK, key=str(conversation_id), priority=5)
+def earlier_task(conversation_id: ConversationId, at: datetime | None = None) -> Task:
+    """Build the task that loads a chat's earlier messages: now for its first turn, or ``at``."""
+    return Task(
+        queue=Queue.CRM_TASKS,
+        kind=EARLIER_TASK,
+        key=str(conversation_id),
+        available_at=at,
+        priority=-1 if at else 0,
+    )
 
 
 SESSION_CHECK_TASK: Final = "session.check"
 
 
-def session_check_task(channel_id: ChannelId) -> Task:
-    return Task(queue=Queue.CRM_TASKS, kind=SESSION_CHECK_TASK, key=str(channel_id))
+def session_check_task(channel_id: ChannelId, *, delay: timedelta = timedelta(0)) -> Task:
+    return Task(queue=Queue.CRM_TASKS, kind=SESSION_CHECK_TASK, key=str(channel_id), delay=delay)
 
 
 EXPIRE_TASK: Final = "order.expire"

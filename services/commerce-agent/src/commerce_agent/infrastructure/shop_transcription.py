@@ -1,5 +1,6 @@
-"""Transcription with the provider and the key of a shop's own model, within its budget."""
+"""Transcription that is added to a shop's usage, within its budget and the operator's cap."""
 
+import asyncio
 import json
 from base64 import b64encode
 from dataclasses import dataclass, replace
@@ -16,7 +17,6 @@ from commerce_agent.application.ports.inbound import (
     SpeechHints,
     TranscriptionRefused,
 )
-from commerce_agent.infrastructure.persistence.model_usage import ModelUsage
 from commerce_agent.infrastructure.transcription import HttpTranscriber, post_audio
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.services.known_models import transcription_model
@@ -24,6 +24,7 @@ from llm_worker.domain.value_objects.preset import Preset, service_hosts
 from llm_worker.domain.value_objects.prices import TokenUsage
 from llm_worker.infrastructure.llm.llm_factory import resolve_key
 from llm_worker.infrastructure.persistence.llm_config_repository import load_llm_config
+from llm_worker.infrastructure.persistence.model_usage import ModelUsage
 from llm_worker.infrastructure.price_list import audio_cost_nanos, load_price_list, prices_of
 from shared.config.settings import PlatformSettings
 from shared.kernel.errors import Forbidden, Invalid, NotFound
@@ -65,11 +66,17 @@ class ShopTranscriber:
     settings: PlatformSettings
     tenant_id: TenantId
     hints: SpeechHints = NO_HINTS
+    of_operator: HttpTranscriber | None = None
+    """Used until the shop reaches its cap. Otherwise its model's provider and key are."""
 
     def with_hints(self, hints: SpeechHints) -> Self:
         return replace(self, hints=hints)
 
     async def transcribe(self, audio: bytes, *, filename: str, mimetype: str) -> str:
+        if self.of_operator and not await self._usage.is_capped():
+            transcriber = self.of_operator.with_hints(self.hints)
+            return await self._send(transcriber, (filename, audio, mimetype), is_platform_key=True)
+
         try:
             config = await self._config()
             key = resolve_key(config, self.settings.llm)
@@ -89,9 +96,17 @@ class ShopTranscriber:
             client.headers["authorization"] = f"Bearer {key}"
             language = self.settings.transcription.transcription_language
             transcriber = HttpTranscriber(client, model, language, self.hints)
-            result = await transcriber.send(filename, audio, mimetype)
-        seconds = result.seconds or len(audio) / _BYTES_PER_SECOND
-        await self._usage.add(round(seconds * _TOKENS_PER_SECOND), audio_cost_nanos(model, seconds))
+            file = (filename, audio, mimetype)
+            return await self._send(transcriber, file, is_platform_key=config.tenant_id is None)
+
+    async def _send(
+        self, transcriber: HttpTranscriber, file: tuple[str, bytes, str], *, is_platform_key: bool
+    ) -> str:
+        result = await transcriber.send(*file)
+        seconds = result.seconds or len(file[1]) / _BYTES_PER_SECOND
+        # in a thread, because the first call loads the price list
+        cost = await asyncio.to_thread(audio_cost_nanos, transcriber.model, seconds)
+        await self._count(round(seconds * _TOKENS_PER_SECOND), cost, is_platform_key)
         return result.text
 
     async def _ask_gemini(
@@ -104,10 +119,19 @@ class ShopTranscriber:
         body = {"contents": [{"parts": [{"text": self._instruction()}, {"inline_data": data}]}]}
         result = await post_audio(client, url, _GeminiResponse, json=body)
         usage = TokenUsage(max(result.read, 0), max(result.total - max(result.read, 0), 0))
-        await self._usage.add(usage.input + usage.output, prices_of(config).cost_nanos(usage))
+        cost = prices_of(config).cost_nanos(usage)
+        await self._count(usage.input + usage.output, cost, config.tenant_id is None)
         if result.reason != "STOP":  # a part of the words could mean the opposite of all of them
             raise TranscriptionRefused("the provider blocked or cut off the transcript")
         return result.text
+
+    async def _count(self, tokens: int, cost_nanos: int, is_platform_key: bool) -> None:
+        await self._usage.add(
+            tokens,
+            cost_nanos,
+            platform_cost_nanos=cost_nanos if is_platform_key else 0,
+            unpriced_calls=int(tokens > 0 and not cost_nanos),
+        )
 
     def _instruction(self) -> str:
         if self.hints == NO_HINTS:

@@ -37,7 +37,8 @@ from shared.waha.contents import media_path
 from shared.waha.errors import WahaRefused, WahaTooOld, WahaUnauthorized, WahaUnavailable
 from shared.waha.identity import native_of
 from shared.waha.parsing import parse_message
-from shared.waha.session_config import config_for_mode, config_with_engine_events
+from shared.waha.session_config import config_for_mode, config_with_needed_events, serves_others
+from shared.waha.unlink import unlink_and_delete
 
 _API_KEY_HEADER: Final = "X-Api-Key"
 
@@ -46,17 +47,26 @@ class WahaChannelServer:
     """Implements `ChannelServer`."""
 
     def __init__(
-        self, client: WahaClient, tenant_id: TenantId | None = None, *, has_mode: bool = False
+        self,
+        client: WahaClient,
+        tenant_id: TenantId | None = None,
+        *,
+        has_mode: bool = False,
+        is_platform_server: bool = False,
     ) -> None:
         self._has_mode = has_mode
         self._client = client
         self._tenant_id = tenant_id
+        self.is_platform_server = is_platform_server
 
     async def state(self) -> SessionState:
         state = await self._client.status()
-        lacks_events = self._completed_config(state) is not None
         return SessionState(
-            status=state.status, phone=state.phone, lacks_events=lacks_events, lid=state.lid
+            status=state.status,
+            phone=state.phone,
+            needs_configuration=self._completed_config(state) is not None,
+            serves_others=bool(self._tenant_id and serves_others(state.config, self._tenant_id)),
+            lid=state.lid,
         )
 
     async def is_too_old(self) -> bool:
@@ -70,14 +80,28 @@ class WahaChannelServer:
         else:
             await self._client.restart()
 
+    async def configure(self) -> None:
+        if config := self._completed_config(await self._client.status()):
+            await self._client.replace_config(config)
+
+    async def start(self) -> None:
+        await self._client.start()
+
+    async def stop(self) -> None:
+        await self._client.stop()
+
+    async def unlink(self) -> None:
+        assert self._tenant_id is not None
+        await unlink_and_delete(self._client, self._tenant_id)
+
     def _completed_config(self, state: WahaSessionState) -> dict[str, Any] | None:
         if self._tenant_id is None:
             return None
-        if self._has_mode and (config := config_for_mode(state.config, engine=state.engine)):
-            return config
-        return config_with_engine_events(
-            state.config, engine=state.engine, tenant_id=self._tenant_id
+        for_mode = config_for_mode(state.config, engine=state.engine) if self._has_mode else None
+        with_events = config_with_needed_events(
+            for_mode or state.config, engine=state.engine, tenant_id=self._tenant_id
         )
+        return with_events or for_mode
 
     async def set_presence(self, *, is_online: bool) -> None:
         await self._client.set_presence(is_online=is_online)
@@ -132,6 +156,7 @@ class WahaChannelServers:
     allow_hosts: Sequence[str]
     timeout: timedelta
     """The timeout per read. A whole call may take three times as long."""
+    platform_server: str | None = None
 
     @asynccontextmanager
     async def open(self, tenant: Tenant, channel: Channel) -> AsyncIterator[ChannelServer | None]:
@@ -139,7 +164,12 @@ class WahaChannelServers:
             yield None
             return
         async with self.client(tenant, channel) as client:
-            yield WahaChannelServer(client, tenant.id, has_mode=channel.ai_mode is not None)
+            yield WahaChannelServer(
+                client,
+                tenant.id,
+                has_mode=channel.ai_mode is not None,
+                is_platform_server=channel.base_url == self.platform_server,
+            )
 
     @asynccontextmanager
     async def client(self, tenant: Tenant, channel: Channel) -> AsyncIterator[WahaClient]:

@@ -5,6 +5,7 @@ import re
 from datetime import timedelta
 from functools import partial
 from types import SimpleNamespace
+from uuid import UUID
 
 import pytest
 import pytest_asyncio
@@ -15,6 +16,7 @@ from gateway.application.services.setup.public_address import AddressState, Publ
 from gateway.infrastructure.persistence.setup import SqlSetup
 from shared.config.settings import PaymentSettings, WahaSettings
 from shared.kernel.clock import utc_now
+from shared.kernel.demo import COFFEE_SHOP
 from shared.persistence.database import open_database
 from shared.security.crypto import read_secret_key
 from tests.support.fakes.fake_midtrans import FakeMidtrans
@@ -92,9 +94,7 @@ async def test_a_shop_that_is_made_here_rounds_its_deposits(rina):
 
 
 async def test_a_link_makes_one_shop_however_many_use_it_at_once(http, links, gateway_db):
-    old = await new_token(links)
     token = await new_token(links)
-    assert (await http.get(f"/console/setup?token={old}")).status_code == 404
     assert (await http.get(f"/console/setup?token={token}")).status_code == 200
     form = FORM | {"token": token}
     for field, value in (
@@ -121,6 +121,27 @@ async def test_a_link_makes_one_shop_however_many_use_it_at_once(http, links, ga
     )
     assert [tuple(row) for row in rows] == [("kue-bu-rina", "owner", True)]
     assert await links.issue_first() is None
+
+
+async def test_links_coexist_until_they_are_revoked(http, links):
+    tokens = [await new_token(links) for _ in range(2)]
+
+    async def statuses():
+        return [(await http.get(f"/console/setup?token={each}")).status_code for each in tokens]
+
+    assert await statuses() == [200, 200]
+    assert await links.store.revoke_links() >= 2
+    assert await statuses() == [404, 404]
+
+
+async def test_a_first_link_is_replaced_only_by_another(test_database, database):
+    links = SetupLinks(SqlSetup(database), PUBLIC)
+    counts = []
+    for issue in (links.issue_first, links.issue, links.issue_first):
+        await issue()
+        counts.append(await test_database.fetchval("SELECT count(*) FROM setup_links"))
+
+    assert counts == [1, 2, 2]
 
 
 async def test_an_expired_link_is_refused(http, links, gateway_db):
@@ -441,13 +462,59 @@ async def test_a_numbers_page_shows_when_whatsapps_limit_ends(rina, gateway_db):
         assert ("Broadcasts wait until" in (await rina.get(url)).text) == is_shown
 
 
-async def test_other_shops_do_not_get_the_operators_waha(http, gateway_db, shop):
+async def test_a_deleted_number_is_gone_until_the_next_one_takes_its_chats(rina, gateway_db):
+    url = (await rina.post("/console/settings/numbers")).headers["hx-redirect"]
+    channel_id = url.rpartition("/")[2]
+    assert "Delete this number" not in (await rina.get(url)).text
+    await rina.post(f"{url}/delete")
+    assert (await rina.rest(f"/channels/{channel_id}"))["active"]
+    await rina.post(f"{url}/switch-off")
+    assert "Delete this number" in (await rina.get(url)).text
+
+    assert (await rina.post(f"{url}/delete")).is_success
+
+    assert channel_id not in (await rina.get("/console/settings/numbers")).text
+    assert channel_id not in str(await rina.rest("/channels"))
+    assert (await rina.rest(f"/channels/{channel_id}"))["code"] == "channel_not_found"
+    assert (await rina.post(f"{url}/reconnect")).status_code == 404
+
+    chat = await a_conversation(gateway_db, UUID((await rina.rest())["id"]), UUID(channel_id))
+    reply = partial(rina.rest, f"/conversations/{chat.id}/messages", "POST", json={"text": "Halo"})
+    assert (await reply())["code"] == "number_deleted"
+    assert (await rina.post("/console/settings/numbers")).headers["hx-redirect"] == url
+    assert "code" not in await reply()
+
+
+@pytest.mark.parametrize(
+    ("lockout", "advice"), [("banned", "Do not unlink"), ("outdated", "this version of WAHA")]
+)
+async def test_a_number_that_is_locked_out_is_not_offered_to_unlink(
+    rina, servers, gateway_db, lockout, advice
+):
+    url = (await rina.post("/console/settings/numbers")).headers["hx-redirect"]
+    session = await gateway_db.fetchval(
+        "UPDATE channels SET lockout = $2 WHERE id = $1 RETURNING session",
+        *(url.rpartition("/")[2], lockout),
+    )
+    servers.waha.sessions[session].status = "FAILED"
+
+    page = (await rina.get(url)).text
+
+    assert advice in page
+    assert "Unlink the phone" not in page
+
+
+@pytest.mark.parametrize("is_demo", [False, True])
+async def test_every_shop_but_a_demo_gets_the_operators_waha(http, gateway_db, shop, is_demo):
+    if is_demo:
+        await gateway_db.execute("UPDATE tenants SET slug = $2 WHERE id = $1", shop.id, COFFEE_SHOP)
     _, headers = await console_member(gateway_db, shop)
     headers["cookie"] = f"__Host-{headers['cookie']}"
 
     answer = await http.post("/console/settings/numbers", headers=headers)
 
-    assert answer.json()["code"] == "no_waha_server"
+    await gateway_db.execute("UPDATE tenants SET slug = $2 WHERE id = $1", shop.id, shop.slug)
+    assert ("no_waha_server" in answer.text, answer.is_success) == (is_demo, not is_demo)
 
 
 @pytest.mark.parametrize(

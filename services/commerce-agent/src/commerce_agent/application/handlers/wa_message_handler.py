@@ -34,7 +34,9 @@ from commerce_agent.application.services.inbound.message_changes import MessageC
 from commerce_agent.application.services.inbound.number_state import (
     apply_account_event,
     clear_problem_if_sent,
+    follow_lockout,
     follow_messaging_limit,
+    follow_session_status,
 )
 from commerce_agent.application.services.inbound.outgoing_echoes import OutgoingMessageIngestor
 from commerce_agent.application.services.inbound.privacy import (
@@ -59,12 +61,11 @@ from commerce_agent.application.services.inbound.send_statuses import apply_stat
 from commerce_agent.application.services.inbound.stop_requests import apply_marketing_preference
 from commerce_agent.application.tasks import repair_task, template_sync_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from commerce_agent.domain.entities.channels.channel import Channel, ChannelState
+from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.inbound.alias_rules import (
     addresses_of,
     needs_look_up,
-    read_phone,
 )
 from commerce_agent.domain.services.turn_rules import MAX_STORE_WAIT
 from shared.channels.events import (
@@ -75,6 +76,7 @@ from shared.channels.events import (
     DownloadStartedEvent,
     EditedEvent,
     IgnoredEvent,
+    LockoutEvent,
     MarketingPreferenceEvent,
     MessageEvent,
     MessagingLimitEvent,
@@ -357,7 +359,9 @@ class WAMessageHandler:
             case SessionStatusEvent() if channel.business_account_id:
                 return await apply_account_event(uow, channel, event)
             case SessionStatusEvent():
-                return await _session_status(uow, channel, event)
+                return await follow_session_status(uow, channel, event)
+            case LockoutEvent():
+                return await follow_lockout(uow, channel, event)
             case MessagingLimitEvent():
                 return await follow_messaging_limit(uow, event)
             case AddressChangedEvent():
@@ -403,21 +407,6 @@ async def _await_download(
     if is_missing and await uow.now() - arrival.received_at < MAX_STORE_WAIT:
         raise Postpone(_DOWNLOAD_RECHECK_DELAY)
     return ignored("download_started")
-
-
-async def _session_status(
-    uow: UnitOfWork, channel: Channel, event: SessionStatusEvent
-) -> IngestResult:
-    """Update the channel's state, and backfill a session that is working again."""
-    state = ChannelState(event.status)
-    current = await uow.channels.get(channel.id)
-    now = await uow.now()
-    current.report_state(state, at=now, phone=read_phone(event.phone), problem=event.problem)
-    if event.is_restricted is not None:
-        current.report_restriction(is_active=event.is_restricted, until=event.until, at=now)
-    if state is ChannelState.WORKING and current.capabilities.history:
-        await uow.tx.enqueue(repair_task(channel.id))
-    return stored_result()
 
 
 def _accepted_secrets(secrets: ChannelSecrets, channel: Channel) -> set[str]:

@@ -31,8 +31,10 @@ class SessionState:
 
     status: str
     phone: str | None = None
-    lacks_events: bool = False
-    """True if the session lacks an event or a setting that the platform needs."""
+    needs_configuration: bool = False
+    """True if its events, its retries or another setting are not as the platform needs them."""
+    serves_others: bool = False
+    """True if it also sends its events to another program or shop."""
     lid: str | None = None
     """The number's own hidden address."""
 
@@ -40,12 +42,31 @@ class SessionState:
 class ChannelServer(Protocol):
     """One channel's session. Every method may raise ``Unavailable``."""
 
+    @property
+    def is_platform_server(self) -> bool:
+        """True if this is WAHA_SERVER_URL."""
+        ...
+
     async def state(self) -> SessionState: ...
 
     async def is_too_old(self) -> bool: ...
 
     async def restart(self) -> None:
-        """Restart the session, with any events that it lacks. It stays logged in."""
+        """Restart the session, with the configuration that it needs. It stays logged in."""
+        ...
+
+    async def configure(self) -> None:
+        """Give the session the configuration that it needs. If it is running, it restarts."""
+        ...
+
+    async def start(self) -> None: ...
+
+    async def stop(self) -> None:
+        """Disconnect the session, also for the server's next start. It stays logged in."""
+        ...
+
+    async def unlink(self) -> None:
+        """Unlink the phone, and delete the session."""
         ...
 
     async def set_presence(self, *, is_online: bool) -> None:

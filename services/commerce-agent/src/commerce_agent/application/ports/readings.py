@@ -71,6 +71,8 @@ class ChatToRead:
     must_reply: bool = False
     drafts_reply: bool = True
     """False if staff would not see a draft in time. Its check costs a model call."""
+    is_requested: bool = False
+    """True if staff or a program have asked for this reading."""
     allows_demo_model: bool = False
     """True for a simulated chat whose contact has the mode ``assist``."""
     ending: Ending | None = None

@@ -88,7 +88,9 @@ class Metric(StrEnum):
     MISSED_SEARCHES = "missed_searches"
     """By query."""
     AI_COST = "ai_cost"
-    """Billionths of a US dollar."""
+    """Billionths of a US dollar. This and the next two come from `ReportTotals.usage_by_day`."""
+    PLATFORM_AI_COST = "platform_ai_cost"
+    """The part on the operator's models, always with LLM jobs."""
     UNPRICED_CALLS = "unpriced_calls"
     """Calls of a real model that used tokens and had no cost."""
     CHARGED_MESSAGES = "charged_messages"
@@ -191,6 +193,12 @@ class ReportTotals(Protocol):
     async def by_day(
         self, tenant_id: TenantId, metrics: Sequence[Metric], period: Period
     ) -> Sequence[DayTotal]: ...
+
+    async def usage_by_day(
+        self, tenant_id: TenantId, period: Period, *, with_jobs: bool = True
+    ) -> Sequence[DayTotal]:
+        """Return what the shop's model calls cost, whatever they were for."""
+        ...
 
     async def messages_by_day(
         self, tenant_id: TenantId, period: Period, zone: str

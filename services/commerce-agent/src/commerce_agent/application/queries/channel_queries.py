@@ -42,6 +42,9 @@ class ChannelRow:
     allows_demo_model: bool = False
     awaits_private_contacts: bool = False
     mode_offer_dismissed: bool = False
+    lockout: str | None = None
+    lockout_until: datetime | None = None
+    deleted_at: datetime | None = None
 
     @property
     def capabilities(self) -> Capabilities:

@@ -16,6 +16,7 @@ FAULTS_BY_CODE: Final = {
     "invalid_llm_config": ModelFault.GONE,
     "address_refused": ModelFault.GONE,
     "llm_budget_spent": ModelFault.BUDGET_SPENT,
+    "llm_cap_reached": ModelFault.CAP_REACHED,
 }
 """The errors that every chat of a shop would meet. Others may be caused by one chat's content."""
 

@@ -2,6 +2,7 @@
 
 from datetime import datetime, time, timedelta
 from typing import Final
+from zlib import crc32
 from zoneinfo import ZoneInfo
 
 from commerce_agent.domain.entities.tenant import Tenant
@@ -40,6 +41,11 @@ def end_of_night(tenant: Tenant, at: datetime) -> datetime | None:
     hours = tenant.selling.quiet_hours
     night = _NIGHT if hours.begins == hours.ends else hours
     return night.end_after(_local(tenant, at))
+
+
+def shop_offset(tenant: Tenant, span: timedelta) -> timedelta:
+    """Return the shop's fixed part of ``span``, so that shops do daily work at different times."""
+    return timedelta(seconds=crc32(tenant.id.bytes) % int(span.total_seconds()))
 
 
 def _local(tenant: Tenant, at: datetime) -> datetime:

@@ -5,7 +5,7 @@ from typing import Final
 
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.proposals.transcript import Lines
-from commerce_agent.domain.services.quiet_hours import evening_of
+from commerce_agent.domain.services.quiet_hours import evening_of, shop_offset
 from commerce_agent.domain.value_objects.tenants.service_rules import DEFAULT_SLA_TARGETS
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 
@@ -15,13 +15,14 @@ ENDED_AFTER: Final = timedelta(minutes=15)
 """A chat that the AI answered has ended once it is quiet for this long."""
 _LEAD_TIME: Final = timedelta(minutes=10)
 """Lets the readings end before the alert that depends on them."""
+_EVENING_SPREAD: Final = timedelta(minutes=10)
 
 
 def before_evening_alert(tenant: Tenant, at: datetime) -> datetime:
     evening = evening_of(tenant, at)
     if evening <= at:
         evening = evening_of(tenant, at + timedelta(days=1))
-    return evening - _LEAD_TIME
+    return evening - _LEAD_TIME - shop_offset(tenant, _EVENING_SPREAD)
 
 
 def before_overdue(tenant: Tenant, waiting_since: datetime) -> datetime:

@@ -23,13 +23,13 @@ from commerce_agent.domain.value_objects.text import tidy_line
 from commerce_agent.infrastructure.ai_tests.chat import ScratchChat, scratch_chat
 from commerce_agent.infrastructure.llm.budgeted_model import MeteredCaller
 from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
-from commerce_agent.infrastructure.persistence.model_usage import ModelUsage
 from commerce_agent.infrastructure.persistence.tables import turn_steps
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from llm_worker.application.ports.llm_settings import LLMSettingsSource
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.services.json_values import json_value_at
 from llm_worker.infrastructure.llm.model_call import ModelCaller
+from llm_worker.infrastructure.persistence.model_usage import ModelUsage
 from shared.kernel import limits
 from shared.kernel.errors import DomainError
 from shared.kernel.exact import exact

@@ -11,7 +11,6 @@ from langchain_core.messages import BaseMessage
 from commerce_agent.domain.entities.tenant import Tenant, TenantStatus
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.infrastructure.llm.model_results import agent_error
-from commerce_agent.infrastructure.persistence.model_usage import ModelUsage
 from llm_worker.application.dto.processing_dto import RunRecord
 from llm_worker.application.ports.llm_settings import LLMSettingsSource
 from llm_worker.domain.entities.llm_budget import LLMBudgetSpent
@@ -22,6 +21,7 @@ from llm_worker.infrastructure.llm.concurrency_limit import SpareCapacity
 from llm_worker.infrastructure.llm.errors import ContextTooLong, ModelRefused
 from llm_worker.infrastructure.llm.model_call import ModelCaller, ModelReply
 from llm_worker.infrastructure.llm.response_validator import InvalidResponse
+from llm_worker.infrastructure.persistence.model_usage import ModelUsage
 from shared.kernel import limits
 from shared.kernel.errors import DomainError
 from shared.persistence.database import Database
@@ -80,9 +80,9 @@ class MeteredCaller(ModelCaller):
                 self.outage = agent_error(error).data["cause"]
             raise
         finally:
-            if (used := RunRecord(attempts=attempts[earlier:])).attempts:
-                self.cost_nanos += used.cost_nanos
-                await self._usage.add(used.tokens_in + used.tokens_out, used.cost_nanos)
+            used = RunRecord(attempts=attempts[earlier:])
+            self.cost_nanos += used.cost_nanos
+            await self._usage.add_attempts(used)
         if "tools" in options:
             self.authors.add(reply.record.config_name)
         return reply

@@ -19,10 +19,10 @@ from commerce_agent.application.ports.imports.list_reader import (
 from commerce_agent.application.services.imports.reading.models import ReadingModels
 from commerce_agent.infrastructure.llm.budgeted_model import MeteredCaller
 from commerce_agent.infrastructure.llm.input_images import data_url
-from commerce_agent.infrastructure.persistence.model_usage import ModelUsage
-from llm_worker.domain.entities.llm_budget import LLMBudgetSpent
+from llm_worker.domain.entities.llm_budget import LLMBudgetSpent, LLMCapReached
 from llm_worker.infrastructure.llm.model_call import ModelCaller
 from llm_worker.infrastructure.llm.response_validator import ResponseQuality, validate_response
+from llm_worker.infrastructure.persistence.model_usage import ModelUsage
 from shared.kernel import limits
 from shared.kernel.errors import Detail, DomainError
 from shared.media.conversion import BadImage
@@ -164,6 +164,10 @@ class ModelListReader:
         except LLMBudgetSpent as error:
             raise ListNotRead(
                 "Too little of today's AI budget is left. Raise the budget, or try again tomorrow."
+            ) from error
+        except LLMCapReached as error:
+            raise ListNotRead(
+                "This month's limit for the server's AI models is reached."
             ) from error
         except DomainError as error:
             detail = Detail(

@@ -44,6 +44,8 @@ def with_usage(attempts: Sequence[Attempt], step: ModelResponseStep) -> ModelRes
         tokens_in=used.tokens_in,
         tokens_out=used.tokens_out,
         cost_nanos=used.cost_nanos,
+        platform_cost_nanos=used.platform_cost_nanos,
+        unpriced_calls=used.unpriced_calls,
         failures=tuple(
             f"{attempt.config_name}: {attempt.outcome}"
             for attempt in attempts

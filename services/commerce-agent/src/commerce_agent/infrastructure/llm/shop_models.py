@@ -9,7 +9,6 @@ from langchain_core.messages import HumanMessage
 from commerce_agent.application.ports.model_health import ProbeResult
 from commerce_agent.domain.entities.model_health import FAULTS_BY_CODE, ModelDescription
 from commerce_agent.infrastructure.llm.budgeted_model import MeteredCaller
-from commerce_agent.infrastructure.persistence.model_usage import ModelUsage
 from llm_worker.application.ports.llm_settings import LLMSettingsSource
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.services.known_models import service_of, successor_of
@@ -17,6 +16,7 @@ from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
 from llm_worker.infrastructure.llm.concurrency_limit import ConcurrencyLimiter
 from llm_worker.infrastructure.llm.model_call import ModelCaller
 from llm_worker.infrastructure.llm.providers.retirement import fetch_retirement_date
+from llm_worker.infrastructure.persistence.model_usage import ModelUsage
 from llm_worker.infrastructure.price_list import load_price_list, retires_on
 from shared.kernel.errors import DomainError, Unavailable
 from shared.kernel.ids import TenantId

@@ -297,10 +297,14 @@ _SHOPS_WITH_OLD_IMPORTS = text(
 _CHANNELS = text(
     "SELECT c.tenant_id, c.id FROM channels c JOIN tenants t ON t.id = c.tenant_id"
     " WHERE c.kind = ANY(:kinds)"
-    " AND (c.active AND t.status = 'active' OR c.online_since IS NOT NULL)"
+    " AND (c.active AND t.status = 'active' OR c.online_since IS NOT NULL"
+    "      OR :with_shutdowns AND c.shut_down_at IS NULL)"
     " ORDER BY c.tenant_id, c.id"
-).bindparams(kinds=kinds_with(lambda channel: channel.history))
-_CHANNELS_WITH_TEMPLATES = _CHANNELS.bindparams(kinds=kinds_with(lambda each: each.templates))
+)
+_SESSIONS = _CHANNELS.bindparams(kinds=kinds_with(lambda each: each.history), with_shutdowns=True)
+_CHANNELS_WITH_TEMPLATES = _CHANNELS.bindparams(
+    kinds=kinds_with(lambda each: each.templates), with_shutdowns=False
+)
 _CHANNELS_TO_REPAIR = text(
     "SELECT c.tenant_id, c.id FROM channels c JOIN tenants t ON t.id = c.tenant_id"
     " WHERE (c.kind = ANY(:kinds) OR c.heard_until IS NOT NULL) AND c.active"
@@ -379,8 +383,8 @@ class SqlSweeper:
         return await self._enqueue_found(_CHANNELS_TO_REPAIR, lambda row: repair_task(row.id))
 
     async def check_sessions(self) -> int:
-        """Enqueue a check of every WAHA session."""
-        return await self._enqueue_found(_CHANNELS, lambda row: session_check_task(row.id))
+        """Enqueue a check of every WAHA session that is in use, or is yet to be shut down."""
+        return await self._enqueue_found(_SESSIONS, lambda row: session_check_task(row.id))
 
     async def sync_templates(self) -> int:
         """Enqueue a template sync for every Cloud API number, in case a webhook was lost."""

@@ -110,7 +110,7 @@ def task_routes(
         tasks.MEDIA_TASK: _route(files, join, deadline=_FILE_DEADLINE),
         tasks.REMOVAL_TASK: Route(handle=files.remove),
         tasks.TURN_TASK: _route(turns, join, deadline=turn_deadline + _TURN_MARGIN),
-        tasks.REPAIR_TASK: Route(handle=repair.handle),
+        tasks.REPAIR_TASK: Route(handle=repair.handle, is_background=True),
         tasks.EXPIRE_TASK: _route(holds, join),
         tasks.CHECK_TASK: _route(payments, join),
         tasks.RECONCILE_TASK: Route(handle=reconciliation.handle),
@@ -129,12 +129,12 @@ def task_routes(
         routes[tasks.INSTRUCTIONS_TASK] = _route(instructions, join)
     if documents:
         routes[tasks.READ_TASK] = _route(
-            documents, join, deadline=_READ_DEADLINE, is_background=True
+            documents, join, deadline=_READ_DEADLINE, is_background=True, max_at_once=16
         )
     if embeddings:
         routes[tasks.EMBED_TASK] = Route(handle=embeddings.handle)
     if matching:
-        routes[tasks.MATCH_TASK] = _route(matching, join, is_background=True)
+        routes[tasks.MATCH_TASK] = _route(matching, join, is_background=True, max_at_once=16)
     if voice:
         routes[tasks.TRANSCRIPTION_TASK] = _route(voice, join, deadline=_FILE_DEADLINE)
     return routes
@@ -162,7 +162,7 @@ def shipment_routes(sync: ShipmentSync, join: Join) -> dict[str, Route]:
 def reading_routes(readings: ReadingService, join: Join) -> dict[str, Route]:
     """Build the route of the task that reads a chat for proposals."""
     deadline = readings.deadline + _TURN_MARGIN
-    route = _route(readings, join, deadline=deadline, is_background=True, max_at_once=8)
+    route = _route(readings, join, deadline=deadline, is_background=True, max_at_once=256)
     return {tasks.READING_TASK: route}
 
 

@@ -16,10 +16,14 @@ customers in."""
 
 
 class SetupStore(Protocol):
-    """The installation's one valid set-up link, known by its digest."""
+    """The installation's unused set-up links, each known by its digest."""
+
+    async def add_link(self, digest: bytes, lifetime: timedelta) -> None:
+        """Store a link that stays valid beside later ones."""
+        ...
 
     async def replace_link(self, digest: bytes, lifetime: timedelta) -> None:
-        """Store a link and invalidate the earlier one."""
+        """Store a link in place of the last one that was stored in this way."""
         ...
 
     async def has_link(self, digest: bytes) -> bool: ...

@@ -38,7 +38,7 @@ from gateway.application.services.jobs import JobSubmissions, JobWatcher
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.domain.entities.job import IllegalJobTransition
 from gateway.domain.value_objects.job_id import JobId
-from llm_worker.domain.entities.llm_budget import LLMBudgetSpent
+from llm_worker.domain.entities.llm_budget import LLMBudgetSpent, LLMCapReached
 from shared.jobs import STAFF_ASSISTANT_TEMPLATE
 from shared.kernel.errors import Conflict, Invalid, Unavailable
 from shared.kernel.ids import ConversationId, TenantId
@@ -188,6 +188,10 @@ def _failure(job: JobStatusDTO) -> AssistantFailed:
             )
         case "model_quota_spent":
             return AssistantFailed("The account at the AI provider is out of credit.", cause=cause)
+        case LLMCapReached.code:
+            return AssistantFailed(
+                "This month's limit for the server's AI models is reached.", cause=cause
+            )
         case "model_refused":
             return AssistantFailed("The AI provider refuses to work on this text.", cause=cause)
     return AssistantFailed(cause=cause)

@@ -50,13 +50,13 @@ class DefaultChannel:
         if not existing:
             await self._create(tenant_id)
         for channel in existing:
-            if channel.session == SESSION:
+            if channel.session == SESSION and channel.deleted_at is None:
                 await self._renew_key(channel)
 
     async def _on_this_server(self, tenant_id: TenantId) -> list[Channel]:
         return [
             channel
-            for channel in await self.channels.list(tenant_id)
+            for channel in await self.channels.list(tenant_id, deleted=True)
             if channel.kind is ChannelKind.WAHA and channel.base_url == self.server
         ]
 

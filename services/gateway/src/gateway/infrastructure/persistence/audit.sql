@@ -264,18 +264,20 @@ EXECUTE FUNCTION audit_row('product_options', 'name', 'option_groups', '*');
 CREATE TRIGGER audit_channel
 AFTER INSERT OR DELETE OR UPDATE OF name, kind, session, base_url, phone, active, is_test,
     business_account_id, api_key_ciphertext, webhook_secret_ciphertext, verify_token_ciphertext,
-    ai_mode, allows_demo_model
+    ai_mode, allows_demo_model, deleted_at
 ON channels
 FOR EACH ROW EXECUTE FUNCTION audit_row(
     'channel', 'name',
-    'name kind session base_url phone active is_test business_account_id ai_mode allows_demo_model',
+    'name kind session base_url phone active is_test business_account_id ai_mode allows_demo_model'
+    ' deleted_at',
     'tenant_id id version created_at state next_send_at history_watermark gap_repair'
     ' restored_at webhook_verified_at problem previous_webhook_secret_ciphertext problem_detail'
     ' problem_until only_templates_fail state_as_of messaging_limit'
     ' unable_to_send_since needs_pairing restarts restarted_at awaits_private_contacts'
     ' first_linked_at mode_offer_dismissed greeting_text away_text'
     ' heard_until reconnected_at history_grew_at'
-    ' presence_due_at presence_tried_since online_since');
+    ' presence_due_at presence_tried_since online_since'
+    ' lockout lockout_until keeps_session shut_down_at shutdown_failing_since');
 
 -- Record an event of a member's account. Arguments: the action, and the column with the member's
 -- id.

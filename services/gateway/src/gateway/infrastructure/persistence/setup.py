@@ -28,9 +28,18 @@ from shared.persistence.metadata import sql_list
 from shared.persistence.tables import off_server_backup
 from shared.persistence.unit_of_work import Transaction
 
-_REPLACE = text(
-    "WITH earlier AS (DELETE FROM setup_links) INSERT INTO setup_links (digest, expires_at)"
-    " VALUES (:digest, platform_now() + CAST(:lifetime AS interval))"
+_ADD = text(
+    """
+    WITH earlier AS (
+        DELETE FROM setup_links
+        WHERE is_replaceable AND :is_replaceable OR expires_at <= platform_now())
+    INSERT INTO setup_links (digest, expires_at, is_replaceable)
+    VALUES (:digest, platform_now() + CAST(:lifetime AS interval), :is_replaceable)
+    """
+)
+_REVOKE = text(
+    "WITH gone AS (DELETE FROM setup_links RETURNING expires_at)"
+    " SELECT count(*) FROM gone WHERE expires_at > platform_now()"
 )
 _VALID = "FROM setup_links WHERE digest = :digest AND expires_at > platform_now()"
 _HAS_LINK = text(f"SELECT EXISTS (SELECT {_VALID})")
@@ -97,9 +106,20 @@ class SqlSetup:
         self._database = database
         self._sends_email = sends_email
 
+    async def add_link(self, digest: bytes, lifetime: timedelta) -> None:
+        await self._add(digest=digest, lifetime=lifetime, is_replaceable=False)
+
     async def replace_link(self, digest: bytes, lifetime: timedelta) -> None:
+        await self._add(digest=digest, lifetime=lifetime, is_replaceable=True)
+
+    async def _add(self, **values: object) -> None:
         async with system_transaction(self._database, SystemRole.OPERATOR) as connection:
-            await connection.execute(_REPLACE, {"digest": digest, "lifetime": lifetime})
+            await connection.execute(_ADD, values)
+
+    async def revoke_links(self) -> int:
+        """End every unused link, and return their number."""
+        async with system_transaction(self._database, SystemRole.OPERATOR) as connection:
+            return int(await connection.scalar(_REVOKE))
 
     async def has_link(self, digest: bytes) -> bool:
         async with system_transaction(self._database, SystemRole.OPERATOR) as connection:

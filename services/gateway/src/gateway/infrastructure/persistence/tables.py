@@ -12,6 +12,7 @@ from sqlalchemy import (
     PrimaryKeyConstraint,
     Table,
     Text,
+    text,
 )
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB, UUID
 
@@ -111,8 +112,9 @@ setup_links = Table(
     metadata,
     Column("digest", LargeBinary, primary_key=True),
     timestamp_column("expires_at", required=True),
+    Column("is_replaceable", Boolean, nullable=False, server_default=text("true")),
 )
-"""The unused set-up link. ``digest``: SHA-256 of its token."""
+"""The unused set-up links. ``digest``: SHA-256 of the token. At most one is replaceable."""
 
 saved_recovery_keys = Table(
     "saved_recovery_keys", metadata, Column("digest", LargeBinary, primary_key=True)

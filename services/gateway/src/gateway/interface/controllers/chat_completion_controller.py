@@ -53,6 +53,7 @@ _STATUS_OF_FAILURE: Final = {
     "model_refused": 400,
     "model_request_invalid": 400,
     "llm_budget_spent": 429,
+    "llm_cap_reached": 429,
     "job_deadline_exceeded": 504,
 }
 """Any other failure is the provider's or the model's, and a 502."""

@@ -3,12 +3,12 @@
 import base64
 from typing import Annotated, Any
 
-from fastapi import APIRouter, Depends, Header, Response
+from fastapi import APIRouter, Depends, Header, Request, Response
 
 from commerce_agent.application.queries.channel_queries import ChannelQueries
 from gateway.application.services.whatsapp.sending import WhatsAppSender
 from gateway.application.services.whatsapp.sessions import WhatsAppSessions, next_step
-from gateway.crm.dependencies import CallerTenant, CurrentCaller, Service
+from gateway.crm.dependencies import CallerTenant, CurrentCaller, Service, get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -33,9 +33,17 @@ Writer = Annotated[TenantId, Depends(CallerTenant(Scope.CHANNELS_WRITE))]
 Sender = Annotated[TenantId, Depends(CallerTenant(Scope.CONVERSATIONS_WRITE))]
 
 
+async def _sender(request: Request, caller: CurrentCaller) -> WhatsAppSender:
+    """A program may write to anybody, since sending shows it nothing of a personal chat."""
+    return get_container(request).desk_for(caller.viewer if caller.member_id else None).sending
+
+
 @router.post("/send", status_code=202, responses=errors(409))
 async def send_whatsapp_message(
-    body: SendBody, tenant: Sender, caller: CurrentCaller, sending: Service[WhatsAppSender]
+    body: SendBody,
+    tenant: Sender,
+    caller: CurrentCaller,
+    sending: Annotated[WhatsAppSender, Depends(_sender)],
 ) -> SentMessageResponse:
     """Send a WhatsApp message to a phone number or conversation.
 
@@ -76,7 +84,7 @@ async def list_whatsapp_sessions(
             session=row.session,
             status=row.state,
             phone=row.phone,
-            next_step=next_step(row.state),
+            next_step=next_step(row.state, row.lockout),
         ),
     )
 
@@ -254,5 +262,5 @@ async def _to_response(
         status=state.status,
         phone=state.phone,
         engine=state.engine,
-        next_step=next_step(state.status),
+        next_step=next_step(state.status, channel.lockout),
     )

@@ -39,6 +39,7 @@ _PLATFORM_REASONS: Final = {
         "a backup was restored, so this customer's orders may be missing or out of date"
     ),
     "llm_budget_spent": N_("the AI's budget for today is spent"),
+    "llm_cap_reached": N_("this month's limit for the server's AI model is reached"),
     "invalid_draft": N_("no draft passed the check"),
     "unchecked": N_("the checking model gave no verdict"),
     "caps": N_("the AI reached its limit for one reply"),

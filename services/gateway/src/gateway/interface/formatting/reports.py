@@ -87,7 +87,10 @@ def interval_name(start: date, interval: Interval) -> str:
 
 def hand_over_reason(reason: str) -> str:
     """Put a reason into words. It is a code of the platform, or the model's own text."""
-    if reason.startswith(("llm_", "model_")) and reason != "llm_budget_spent":
+    if reason.startswith(("llm_", "model_")) and reason not in (
+        "llm_budget_spent",
+        "llm_cap_reached",
+    ):
         return _("The AI could not answer")
     text = hand_over_lines({"reason": reason, "summary": ""})[0]
     return text[:1].upper() + text[1:]

@@ -7,6 +7,7 @@ from pydantic import Field, model_validator
 
 from commerce_agent.domain.value_objects.ai_mode import AiMode
 from gateway.interface.schemas.common import RequestBody, ResponseBody
+from shared.channels.lockouts import Lockout
 from shared.kernel import limits
 from shared.kernel.ids import ChannelId
 
@@ -87,6 +88,10 @@ class ChannelUpdate(CloudFields, AiModeFields):
     base_url: str | None = Field(default=None, max_length=limits.BASE_URL)
     api_key: str | None = Field(default=None, max_length=limits.SECRET)
     active: bool | None = None
+    stop_session: bool = Field(
+        default=False,
+        description="With `active: false`, also stop a session on your own WAHA server.",
+    )
 
 
 class CapabilitiesResponse(ResponseBody):
@@ -131,6 +136,10 @@ class ChannelResponse(ResponseBody):
         default=None,
         description="Messages sent after this may be missing. Null once the number has caught up.",
     )
+    lockout: Lockout | None = Field(
+        default=None, description="Why WhatsApp refuses to connect the session, if it says."
+    )
+    lockout_until: datetime | None = Field(default=None, description="When a ban ends.")
     ai_mode: AiMode | None = Field(default=None, description="Null until one is chosen.")
     allows_demo_model: bool = False
     awaits_private_contacts: bool = Field(

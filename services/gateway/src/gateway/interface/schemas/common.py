@@ -2,10 +2,13 @@
 
 import re
 from collections.abc import Callable, Container
+from datetime import UTC, datetime
 from typing import Annotated, Any, ClassVar, Literal, NoReturn, Self, cast
 
 from fastapi import Depends, Header, Query, Response
 from pydantic import (
+    AfterValidator,
+    AwareDatetime,
     BaseModel,
     BeforeValidator,
     ConfigDict,
@@ -39,6 +42,18 @@ def refuse(message: str, *place: str | int) -> NoReturn:
     error = PydanticCustomError("value_error", "{message}", {"message": message})
     details = InitErrorDetails(type=error, loc=place, input=None)
     raise ValidationError.from_exception_data("request", [details])
+
+
+def _require_convertible(moment: datetime) -> datetime:
+    try:
+        moment.astimezone(UTC)
+    except OverflowError:
+        raise ValueError("this time is out of range") from None
+    return moment
+
+
+Moment = Annotated[AwareDatetime, AfterValidator(_require_convertible)]
+"""A time with its zone, in a request."""
 
 
 def _place_of(text: str, body: object) -> tuple[str | int, ...]:

@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Annotated, Any
 from uuid import UUID
 
-from pydantic import AwareDatetime, Field, model_validator
+from pydantic import Field, model_validator
 
 from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.services.conversations.inbox_service import InboxChanges
@@ -14,7 +14,7 @@ from commerce_agent.application.services.inbound.attachments import BadFile
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
 from commerce_agent.domain.value_objects.ids import CustomerId, LabelId, NoteId, UserId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
-from gateway.interface.schemas.common import RequestBody, ResponseBody, read_fields
+from gateway.interface.schemas.common import Moment, RequestBody, ResponseBody, read_fields
 from gateway.interface.schemas.knowledge import SourceResponse
 from shared.channels.attention import Attention
 from shared.kernel import limits
@@ -96,7 +96,7 @@ class ConversationUpdate(RequestBody):
     """
 
     status: ConversationStatus | None = None
-    snoozed_until: AwareDatetime | None = Field(
+    snoozed_until: Moment | None = Field(
         default=None,
         description=(
             "Used with status `snoozed`. If omitted, the snooze lasts until the customer writes."

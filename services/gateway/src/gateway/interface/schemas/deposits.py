@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Annotated
 
-from pydantic import AliasChoices, AwareDatetime, ConfigDict, Field
+from pydantic import AliasChoices, ConfigDict, Field
 
 from commerce_agent.application.queries.receivables import Receivables
 from commerce_agent.domain.value_objects.deposits import (
@@ -17,7 +17,7 @@ from commerce_agent.domain.value_objects.deposits import (
 from commerce_agent.domain.value_objects.ids import CustomerId, MoneyAccountId, OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from gateway.interface.nested_fields import is_left_out_unless_set
-from gateway.interface.schemas.common import MoneyAmount, PageOf, RequestBody, ResponseBody
+from gateway.interface.schemas.common import Moment, MoneyAmount, PageOf, RequestBody, ResponseBody
 from gateway.interface.schemas.money import AmountInput, MinorUnitsInput, MoneyInput
 from shared.kernel import limits
 
@@ -111,7 +111,7 @@ class RestRequest(RequestBody):
 
 
 class CollectLater(RequestBody):
-    due_at: AwareDatetime | None = Field(
+    due_at: Moment | None = Field(
         default=None, description="By default the order's own, or else after the shop's `due_days`."
     )
 
@@ -119,7 +119,7 @@ class CollectLater(RequestBody):
 class OpeningBalanceCreate(RequestBody):
     amount: AmountInput
     note: str = Field(default="", max_length=limits.ORDER_NOTE)
-    due_at: AwareDatetime | None = Field(
+    due_at: Moment | None = Field(
         default=None, description="By default after the shop's `due_days`."
     )
 

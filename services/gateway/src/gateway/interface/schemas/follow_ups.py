@@ -4,7 +4,7 @@ from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import Annotated, Final
 
-from pydantic import AwareDatetime, Field
+from pydantic import Field
 
 from commerce_agent.application.queries.follow_up_queries import FollowUpStatus
 from commerce_agent.domain.services.customer_texts.follow_ups import PLACEHOLDERS, text_in_effect
@@ -15,7 +15,7 @@ from commerce_agent.domain.value_objects.follow_up_rules import (
 )
 from commerce_agent.domain.value_objects.ids import FollowUpId, OrderId, ProductId, VariantId
 from commerce_agent.domain.value_objects.tenants.locale import Language
-from gateway.interface.schemas.common import RequestBody, ResponseBody
+from gateway.interface.schemas.common import Moment, RequestBody, ResponseBody
 from gateway.interface.schemas.conversations import ExpandAnywhere
 from shared.kernel import limits
 from shared.kernel.ids import ConversationId
@@ -43,7 +43,7 @@ class AutomaticKind(StrEnum):
 class ScheduledMessageCreate(RequestBody):
     text: str = Field(min_length=1, max_length=limits.MESSAGE)
     expand_anywhere: ExpandAnywhere = False
-    send_at: AwareDatetime
+    send_at: Moment
     is_unconditional: bool = Field(
         default=False,
         description="Send it even if the customer writes or buys, or a colleague takes over.",

@@ -8,7 +8,6 @@ from fastapi import Depends, Query
 from pydantic import (
     AliasChoices,
     AliasPath,
-    AwareDatetime,
     Field,
     ModelWrapValidatorHandler,
     ValidationInfo,
@@ -40,7 +39,13 @@ from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, O
 from commerce_agent.domain.value_objects.orders.selling import Recap, SellingRules
 from commerce_agent.domain.value_objects.orders.stages import Action, Stage
 from commerce_agent.domain.value_objects.payments import PaymentMethod
-from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody, from_attributes
+from gateway.interface.schemas.common import (
+    Moment,
+    MoneyAmount,
+    RequestBody,
+    ResponseBody,
+    from_attributes,
+)
 from gateway.interface.schemas.deposits import DepositRuleBody
 from gateway.interface.schemas.money import AmountInput, MoneyInput
 from gateway.interface.schemas.options import ChosenOptionResponse, Options
@@ -265,7 +270,7 @@ class DeliveryBody(RequestBody):
         description="A dropshipper, named on the parcel as its sender.",
     )
     sender_phone: str = Field(default="", max_length=limits.PHONE)
-    scheduled_for: AwareDatetime | None = Field(
+    scheduled_for: Moment | None = Field(
         default=None, description="Checked against opening hours and lead time by `show`."
     )
 

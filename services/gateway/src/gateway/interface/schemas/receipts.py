@@ -2,12 +2,12 @@
 
 from typing import Self
 
-from pydantic import AwareDatetime, Field, model_validator
+from pydantic import Field, model_validator
 
 from commerce_agent.application.services.payments.booking import ReceiptOptions
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.payments import ManualMethod
-from gateway.interface.schemas.common import RequestBody
+from gateway.interface.schemas.common import Moment, RequestBody
 from gateway.interface.schemas.money import AmountInput
 from shared.kernel import limits
 from shared.kernel.money import Money
@@ -40,7 +40,7 @@ class _Receipt(RequestBody):
         default=None, description="What a courier or a bank kept. It counts as paid."
     )
     fee_includes_shipping: bool = Field(default=False, description=_SHIPPING)
-    paid_at: AwareDatetime | None = Field(default=None, description=_PAID_AT)
+    paid_at: Moment | None = Field(default=None, description=_PAID_AT)
     paid_into: str | None = Field(
         default=None,
         max_length=limits.PAID_INTO,
@@ -91,7 +91,7 @@ class ProofApproval(RequestBody):
     allow_overpayment: bool = Field(default=False, description=_OVERPAYMENT)
     as_unapplied: bool = Field(default=False, description=_UNAPPLIED)
     accept_near: bool = Field(default=False, description=_NEAR)
-    paid_at: AwareDatetime | None = Field(default=None, description=_PAID_AT)
+    paid_at: Moment | None = Field(default=None, description=_PAID_AT)
     paid_into: str | None = Field(default=None, max_length=limits.PAID_INTO, description=_PAID_INTO)
     honour_voucher: bool = Field(default=False, description=_HONOUR)
 
@@ -139,7 +139,7 @@ class PaymentCorrection(RequestBody):
     )
     method: ManualMethod | None = None
     paid_into: str | None = Field(default=None, max_length=limits.PAID_INTO, description=_PAID_INTO)
-    paid_at: AwareDatetime | None = Field(default=None, description=_PAID_AT)
+    paid_at: Moment | None = Field(default=None, description=_PAID_AT)
     reason: str = Field(default="", max_length=limits.REASON)
 
 

@@ -5,14 +5,20 @@ from datetime import datetime
 from typing import Annotated, Literal
 from uuid import UUID
 
-from pydantic import AwareDatetime, Field
+from pydantic import Field
 
 from commerce_agent.application.ports.webhooks import EndpointRow, WebhookSecretStatus
 from commerce_agent.application.queries.webhook_delivery_queries import (
     DeliveryAttemptRow,
     DeliveryRow,
 )
-from gateway.interface.schemas.common import RequestBody, ResponseBody, from_attributes, read_fields
+from gateway.interface.schemas.common import (
+    Moment,
+    RequestBody,
+    ResponseBody,
+    from_attributes,
+    read_fields,
+)
 from shared.kernel import limits
 
 DeliveryState = Literal["pending", "delivered", "failed"]
@@ -119,7 +125,7 @@ class NewEndpointResponse(EndpointResponse):
 
 
 class ReplaySince(RequestBody):
-    since: AwareDatetime
+    since: Moment
 
 
 class ReplayResponse(ResponseBody):

@@ -37,6 +37,10 @@ class Attempt:
     """The block that was removed from the output."""
     verdict: str | None = None
     """The decision of moderation or of the router."""
+    is_platform_model: bool = False
+    """True if the operator pays for it."""
+    is_unpriced: bool = False
+    """True if a real model used tokens and had no cost."""
 
     def rejected(self, error: DomainError) -> Self:
         """Return the attempt with the error that was found in its output, unless it had one."""
@@ -73,6 +77,14 @@ class RunRecord:
     @property
     def cost_nanos(self) -> int:
         return sum(map(attrgetter("cost_nanos"), self.attempts))
+
+    @property
+    def platform_cost_nanos(self) -> int:
+        return sum(each.cost_nanos for each in self.attempts if each.is_platform_model)
+
+    @property
+    def unpriced_calls(self) -> int:
+        return sum(map(attrgetter("is_unpriced"), self.attempts))
 
 
 @record

@@ -1,10 +1,10 @@
-"""A tenant's daily LLM budget and usage."""
+"""A tenant's LLM usage, its own daily budget, and the operator's monthly cap."""
 
 from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
 
-from shared.kernel.errors import Detail, Invalid, TooMany
+from shared.kernel.errors import Detail, Forbidden, Invalid, TooMany
 
 _MAX_BIGINT = 2**63 - 1
 _MAX_CONCURRENCY = 10_000
@@ -18,6 +18,11 @@ class InvalidLLMBudget(Invalid, ValueError):
 class LLMBudgetSpent(TooMany):
     code = "llm_budget_spent"
     message = "The daily LLM budget is spent."
+
+
+class LLMCapReached(Forbidden):
+    code = "llm_cap_reached"
+    message = "This month's limit for the server's AI models is reached."
 
 
 class OverBudget(StrEnum):
@@ -62,6 +67,14 @@ class LLMUsage:
     def exhausts(self, budget: LLMBudget, percent: int = 100) -> bool:
         pairs = ((self.tokens, budget.tokens_per_day), (self.cost_nanos, budget.cost_nanos_per_day))
         return any(limit is not None and used * 100 >= limit * percent for used, limit in pairs)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LLMCap:
+    """What a tenant may spend, and has spent, on the platform's models in this month."""
+
+    limit_nanos: int | None
+    spent_nanos: int
 
 
 def _check(field: str, value: int | None, minimum: int, maximum: int) -> None:

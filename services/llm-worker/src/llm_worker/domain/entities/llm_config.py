@@ -87,6 +87,8 @@ class LLMConfig:
     """True if customers' images are included in its prompts."""
     judges_doubts: bool | None = field(default=None, compare=False)
     """Whether it passed the planted doubts of the tenant's model test; ``None`` if untested."""
+    is_capped: bool = field(default=False, compare=False)
+    """True for a platform model on which the tenant has spent all that the operator allows."""
     version: int = field(default=1, compare=False)
     """Incremented each time a configuration is saved under this name."""
 

@@ -3,7 +3,7 @@
 from datetime import timedelta
 from typing import Protocol
 
-from llm_worker.domain.entities.llm_budget import LLMBudget, LLMUsage
+from llm_worker.domain.entities.llm_budget import LLMBudget, LLMCap, LLMUsage
 
 
 class LLMBudgetRepository(Protocol):
@@ -21,6 +21,8 @@ class LLMBudgetRepository(Protocol):
         ...
 
     async def today(self) -> LLMUsage: ...
+
+    async def cap(self) -> LLMCap: ...
 
     async def check(self) -> timedelta:
         """Check that a new job may be accepted, and return how long it may wait for budget.

@@ -84,6 +84,26 @@ class SpareCapacity(ConcurrencyLimiter):
         yield
 
 
+class BulkCapacity(ConcurrencyLimiter):
+    """Lets calls that come in bulk take at most half of ``live``'s slots."""
+
+    def __init__(self, live: ConcurrencyLimiter) -> None:
+        super().__init__(max(1, live.limit // 2))
+        self._live = live
+
+    @asynccontextmanager
+    async def slot(
+        self, name: str, *, within: timedelta, waiting: Gauge | None = None
+    ) -> AsyncIterator[None]:
+        # In a long line, a call that waited for all of its time would start too late to finish.
+        wait = within / 3
+        async with (
+            super().slot(name, within=wait, waiting=waiting),
+            self._live.slot(name, within=wait, waiting=waiting),
+        ):
+            yield
+
+
 @dataclass(slots=True)
 class _Slot:
     limiter: ConcurrencyLimiter

@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, cast
 
 import httpx2
 
+from llm_worker.domain.entities.llm_budget import LLMCapReached
 from llm_worker.domain.entities.llm_config import InvalidLLMConfig, LLMConfig
 from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.infrastructure.llm.errors import ModelKeyInvalid
@@ -213,7 +214,13 @@ class LLMFactory:
 def resolve_key(
     config: LLMConfig, settings: LlmSettings, environment: Mapping[str, str] = os.environ
 ) -> str:
-    """Look the key up now, so that a rotated one works with the next call."""
+    """Look the key up now, so that a rotated one works with the next call.
+
+    Raises:
+        KeyNotAllowed, ModelKeyInvalid, LLMCapReached: the key may not or cannot be used.
+    """
+    if config.is_capped:
+        raise LLMCapReached
     if config.api_key is not None:
         return config.api_key.get_secret_value()
     if (name := config.api_key_env) is None:

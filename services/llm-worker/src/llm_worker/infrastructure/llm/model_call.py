@@ -408,6 +408,8 @@ class _Run:
                     error=detail,
                     output=output,
                     reasoning=answer.reasoning or None,
+                    is_platform_model=config.tenant_id is None,
+                    is_unpriced=not cost and usage.input > 0 and not config.provider.is_offline,
                 )
             )
         self._tokens_in += usage.input

@@ -18,6 +18,7 @@ from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.model_call import ModelCaller, ModelReply
 from llm_worker.infrastructure.llm.providers.ollama import check_context_length
 from llm_worker.infrastructure.persistence.llm_config_repository import load_llm_config
+from llm_worker.infrastructure.persistence.model_usage import ModelUsage
 from shared.kernel.errors import DomainError, Invalid
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, DatabaseUnavailable
@@ -67,11 +68,18 @@ class ModelProbe:
     factory: LLMFactory | None = None
 
     async def __call__(self, tenant_id: TenantId, config_name: str) -> ProbeOutcome:
+        used = RunRecord()
+        try:
+            return await self._test(tenant_id, config_name, used)
+        finally:
+            await ModelUsage(self.database, tenant_id).add_attempts(used)
+
+    async def _test(self, tenant_id: TenantId, config_name: str, used: RunRecord) -> ProbeOutcome:
         try:
             config = await self._config(tenant_id, config_name)
             self._close_own_breakers(config)
             end = time.monotonic() + _TIMEOUT_SECONDS
-            used = RunRecord(attempts=await round_trip(self.caller, config))
+            await round_trip(self.caller, config, used.attempts)
             if config.preset is Preset.OLLAMA and self.factory is not None:
                 await check_context_length(self.factory.client(config), config)
         except DatabaseUnavailable:
@@ -154,14 +162,16 @@ async def ask_planted_doubts(
     return reply.answer.text
 
 
-async def round_trip(caller: ModelCaller, config: LLMConfig) -> list[Attempt]:
-    """Have the model call a tool and accept the result; return the calls that were made.
+async def round_trip(
+    caller: ModelCaller, config: LLMConfig, attempts: list[Attempt] | None = None
+) -> list[Attempt]:
+    """Have the model call a tool and accept the result; return ``attempts`` with these calls.
 
     Raises:
         NoToolCall: it called no tool, even when it had to.
         DomainError: a call failed.
     """
-    attempts: list[Attempt] = []
+    attempts = [] if attempts is None else attempts
     end = time.monotonic() + _TIMEOUT_SECONDS
     padding = [SystemMessage(_PADDING)] if config.preset is Preset.GROQ else []
 

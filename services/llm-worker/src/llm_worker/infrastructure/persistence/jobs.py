@@ -142,9 +142,14 @@ _ADD_USAGE = """
 
 
 _USAGE_BY_TENANT = """
-    SELECT tenant_id, sum(runs_tokens) AS tokens, sum(runs_cost) AS cost_nanos, sum(calls) AS calls
+    SELECT tenant_id, sum(runs_tokens) AS tokens, sum(runs_cost) AS cost_nanos, sum(calls) AS calls,
+           sum(runs_cost) AS job_cost_nanos, sum(platform_cost_nanos) AS platform_cost_nanos,
+           sum(unpriced_calls) AS unpriced_calls
     FROM ended WHERE calls > 0 GROUP BY tenant_id
 """
+_ADD_DAILY_USAGE = add_usage_sql(
+    _USAGE_BY_TENANT, "job_cost_nanos", "platform_cost_nanos", "unpriced_calls"
+)
 
 
 _ENDED = sorted(ENDED)
@@ -158,7 +163,8 @@ _ENDINGS = """
             error_code text, error text, delay double precision, counted integer,
             attempts jsonb, tokens_in bigint, tokens_out bigint, cost_nanos bigint,
             calls bigint, moderation jsonb, template_name text, template_version integer,
-            tool_calls jsonb, reasoning text, claim uuid, generation bigint, lease uuid)
+            tool_calls jsonb, reasoning text, claim uuid, generation bigint, lease uuid,
+            platform_cost_nanos bigint, unpriced_calls bigint)
     )
 """
 _ID_IN_BATCH = "j.id = ANY(ARRAY(SELECT job FROM given))"
@@ -176,7 +182,8 @@ def _transition_ctes(change: str, where: str, endings: str = "given") -> str:
             WHERE {_ID_IN_BATCH} AND j.id = g.job AND ({where}) IS TRUE
             RETURNING j.tenant_id, j.id, j.callback_url, j.next_retry_at, {_ENDED_COLUMNS},
                       g.run, g.attempts, g.calls, g.event_id, g.event, g.error_code,
-                      g.tokens_in + g.tokens_out AS runs_tokens, g.cost_nanos AS runs_cost
+                      g.tokens_in + g.tokens_out AS runs_tokens, g.cost_nanos AS runs_cost,
+                      g.platform_cost_nanos, g.unpriced_calls
         ), kept AS (
             INSERT INTO job_attempts (tenant_id, id, job_id, run, number, agent, config_name,
                                       model, started_at, milliseconds, tokens_in, tokens_out,
@@ -192,7 +199,7 @@ def _transition_ctes(change: str, where: str, endings: str = "given") -> str:
                 tokens_out bigint, cost_nanos bigint, outcome text, error text, output text,
                 verdict text, route_reason text)
         ), counted AS (
-            {add_usage_sql(_USAGE_BY_TENANT)}
+            {_ADD_DAILY_USAGE}
         ), told AS (
             INSERT INTO domain_events (id, tenant_id, name, version, body, occurred_at)
             SELECT e.event_id, e.tenant_id, e.event, 1,
@@ -574,6 +581,8 @@ def _run_values(job: RunningJob, record: RunRecord) -> dict[str, Any]:
         "tokens_in": record.tokens_in,
         "tokens_out": record.tokens_out,
         "cost_nanos": record.cost_nanos,
+        "platform_cost_nanos": record.platform_cost_nanos,
+        "unpriced_calls": record.unpriced_calls,
         "calls": len(record.attempts),
         "moderation": None if record.moderation is None else dict(record.moderation),
         "template_name": record.template_name,

@@ -6,8 +6,19 @@ from sqlalchemy import delete, select, text
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from llm_worker.domain.entities.llm_budget import LLMBudget, LLMBudgetSpent, LLMUsage, OverBudget
-from llm_worker.infrastructure.persistence.llm_usage import BUDGET_SPENT_SQL, TENANT_DAY_SQL
+from llm_worker.domain.entities.llm_budget import (
+    LLMBudget,
+    LLMBudgetSpent,
+    LLMCap,
+    LLMUsage,
+    OverBudget,
+)
+from llm_worker.infrastructure.persistence.llm_usage import (
+    BUDGET_SPENT_SQL,
+    PLATFORM_CAP_SQL,
+    PLATFORM_SPENDING_SQL,
+    TENANT_DAY_SQL,
+)
 from llm_worker.infrastructure.persistence.tables import llm_budgets
 from shared.kernel.ids import TenantId
 from shared.persistence.driver.prepared import Prepared
@@ -26,6 +37,7 @@ BLOCKING_BUDGET_SQL = f"""
 """  # noqa: S608 - constants
 """Selects the budget of ``:tenant`` if it rejects a new job or extends its deadline."""
 _BLOCKING_BUDGET = Prepared(BLOCKING_BUDGET_SQL)
+_CAP = text(f"SELECT {PLATFORM_CAP_SQL} AS limit_nanos, {PLATFORM_SPENDING_SQL} AS spent_nanos")
 _WAKE_POSTPONED_JOBS = text(
     """
     UPDATE queue_messages q
@@ -79,6 +91,10 @@ class SqlLLMBudgetRepository:
     async def today(self) -> LLMUsage:
         row = (await self._connection.execute(_TODAY, {"tenant": self._tenant_id})).one()
         return LLMUsage(**row._mapping)
+
+    async def cap(self) -> LLMCap:
+        row = (await self._connection.execute(_CAP, {"tenant": self._tenant_id})).one()
+        return LLMCap(**row._mapping)
 
     async def check(self) -> timedelta:
         found = await _BLOCKING_BUDGET.fetch(self._connection, {"tenant": self._tenant_id})

@@ -9,7 +9,7 @@ from functools import partial
 from typing import Any
 
 import structlog
-from sqlalchemy import BindParameter, Row, bindparam, func, select, update
+from sqlalchemy import BindParameter, Row, bindparam, column, func, select, text, update
 from sqlalchemy.dialects.postgresql import JSONB, distinct_on, insert
 from sqlalchemy.exc import IntegrityError
 from sqlalchemy.ext.asyncio import AsyncConnection
@@ -27,6 +27,7 @@ from llm_worker.domain.value_objects.preset import Preset
 from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.domain.value_objects.temperature import Temperature
 from llm_worker.infrastructure.persistence.invalid_rows import Loaded, load_rows
+from llm_worker.infrastructure.persistence.llm_usage import IS_CAPPED_SQL
 from llm_worker.infrastructure.persistence.tables import llm_configs, llm_doubt_tests
 from shared.kernel.errors import Detail, DomainError
 from shared.kernel.ids import TenantId, new_id
@@ -62,8 +63,10 @@ _VERSIONS = (
     .order_by(_OWN_FIRST, llm_configs.c.version.desc())
 )
 _WRAPPED_KEY = select(tenants.c.wrapped_key).where(tenants.c.id == _TENANT).scalar_subquery()
-_NAMED_WITH_KEY = _NAMED.add_columns(_WRAPPED_KEY.label("wrapped_key"), _DOUBT_TESTS)
-_EVERY_WITH_KEY = _EVERY.add_columns(_WRAPPED_KEY.label("wrapped_key"), _DOUBT_TESTS)
+_IS_CAPPED = text(f"SELECT {IS_CAPPED_SQL}").columns(column("is_capped")).scalar_subquery()
+_FOR_CALLS = (_WRAPPED_KEY.label("wrapped_key"), _IS_CAPPED.label("is_capped"), _DOUBT_TESTS)
+_NAMED_WITH_KEY = _NAMED.add_columns(*_FOR_CALLS)
+_EVERY_WITH_KEY = _EVERY.add_columns(*_FOR_CALLS)
 
 log = structlog.get_logger()
 
@@ -249,6 +252,7 @@ def _with_key(row: Row[Any], key: ApiKey | None) -> LLMConfig:
         fallbacks=tuple(row.fallbacks),
         structured_output=_parse_enum(StructuredOutput, row.structured_output, "structured output"),
         judges_doubts=None,
+        is_capped=row.tenant_id is None and row._mapping.get("is_capped", False),
     )
     results = row._mapping.get("doubt_tests") or {}
     return replace(config, judges_doubts=results.get(config.model_digest))

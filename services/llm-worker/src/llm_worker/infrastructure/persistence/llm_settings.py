@@ -12,6 +12,7 @@ from llm_worker.application.ports.llm_settings import LLMSettingNames, TenantLLM
 from llm_worker.infrastructure.persistence.agent_config_repository import SqlAgentConfigRepository
 from llm_worker.infrastructure.persistence.doubt_tests import SqlDoubtTests
 from llm_worker.infrastructure.persistence.llm_config_repository import load_llm_configs
+from llm_worker.infrastructure.persistence.llm_usage import IS_CAPPED_SQL
 from llm_worker.infrastructure.persistence.prompt_template_repository import (
     SqlPromptTemplateRepository,
 )
@@ -41,8 +42,10 @@ _NAMES = text(
 
 _STAMP = SingleStatement(
     "",
-    """
-    SELECT md5(string_agg(id || ' ' || xmin, ' ' ORDER BY id, CAST(xmin AS text))) FROM (
+    f"""
+    SELECT md5(string_agg(id || ' ' || xmin, ' ' ORDER BY id, CAST(xmin AS text)))
+           || CAST({IS_CAPPED_SQL} AS text)
+    FROM (
         SELECT id, xmin FROM llm_configs WHERE tenant_id = :tenant OR tenant_id IS NULL
         UNION ALL
         SELECT id, xmin FROM prompt_templates WHERE tenant_id = :tenant OR tenant_id IS NULL
@@ -53,9 +56,9 @@ _STAMP = SingleStatement(
         UNION ALL
         SELECT id, xmin FROM tenants WHERE id = :tenant
     ) AS versions
-    """,
+    """,  # noqa: S608 - a constant
 )
-"""Changes with every write to a row that the settings are read from, which sets its ``xmin``."""
+"""Changes with every write to a row that the settings are read from, and when a cap is reached."""
 
 CACHE_TTL = timedelta(seconds=3)
 """Changes must take effect within 5 s, including the time to reload."""

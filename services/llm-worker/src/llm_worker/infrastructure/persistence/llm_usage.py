@@ -1,4 +1,4 @@
-"""SQL for a tenant's daily LLM usage, to which both jobs and conversations add."""
+"""SQL for a tenant's daily LLM usage, to which every call adds, and for the limits on it."""
 
 TENANT_DAY_SQL = """
     CROSS JOIN LATERAL (SELECT platform_now() AT TIME ZONE t.timezone AS now) local
@@ -14,19 +14,35 @@ BUDGET_SPENT_SQL = """(
 )"""
 """True if usage ``u`` has reached a limit of budget ``b``. May be null if a limit is unset."""
 
+PLATFORM_CAP_SQL = """(
+    SELECT cost_nanos_per_month FROM llm_caps WHERE tenant_id = :tenant OR tenant_id IS NULL
+    ORDER BY tenant_id NULLS LAST LIMIT 1
+)"""
+"""What ``:tenant`` may spend on the platform's models in a month. Null if there is no cap."""
 
-def add_usage_sql(used: str) -> str:
+PLATFORM_SPENDING_SQL = """(
+    SELECT CAST(coalesce(sum(platform_cost_nanos), 0) AS bigint) FROM llm_usage
+    WHERE tenant_id = :tenant AND day >= (
+        SELECT CAST(date_trunc('month', platform_now() AT TIME ZONE timezone) AS date)
+        FROM tenants WHERE id = :tenant)
+)"""
+"""What it has spent on them in its current month."""
+
+IS_CAPPED_SQL = f"coalesce({PLATFORM_SPENDING_SQL} >= {PLATFORM_CAP_SQL}, false)"
+
+
+def add_usage_sql(used: str, *parts: str) -> str:
     """Return a statement that adds the rows of query ``used`` to each tenant's usage today.
 
-    ``used`` returns one row per tenant: ``tenant_id``, ``tokens``, ``cost_nanos``, ``calls``. Days
-    follow the tenant's time zone.
+    ``used`` returns one row per tenant: ``tenant_id``, ``tokens``, ``cost_nanos``, ``calls``, and
+    the further columns that ``parts`` names. Days follow the tenant's time zone.
     """
+    columns = ("tokens", "cost_nanos", "calls", *parts)
     return f"""
-        INSERT INTO llm_usage AS u (tenant_id, day, tokens, cost_nanos, calls)
+        INSERT INTO llm_usage AS u (tenant_id, day, {", ".join(columns)})
         SELECT t.id, CAST(platform_now() AT TIME ZONE t.timezone AS date),
-               used.tokens, used.cost_nanos, used.calls
+               {", ".join(f"used.{name}" for name in columns)}
         FROM ({used}) used JOIN tenants t ON t.id = used.tenant_id
         ON CONFLICT (tenant_id, day) DO UPDATE
-        SET tokens = u.tokens + excluded.tokens, calls = u.calls + excluded.calls,
-            cost_nanos = u.cost_nanos + excluded.cost_nanos
+        SET {", ".join(f"{name} = u.{name} + excluded.{name}" for name in columns)}
     """  # noqa: S608 - constants

@@ -176,10 +176,30 @@ llm_usage = Table(
     Column("calls", BigInteger, nullable=False, server_default="0"),
     Column("other_tokens", BigInteger, nullable=False, server_default="0"),
     Column("other_cost_nanos", BigInteger, nullable=False, server_default="0"),
+    Column("job_cost_nanos", BigInteger, nullable=False, server_default="0"),
+    Column("platform_cost_nanos", BigInteger, nullable=False, server_default="0"),
+    Column("unpriced_calls", BigInteger, nullable=False, server_default="0"),
     PrimaryKeyConstraint("tenant_id", "day"),
     CheckConstraint("tokens >= 0 and cost_nanos >= 0 and calls >= 0", name="counts"),
 )
-"""Each tenant's usage per day in its time zone. ``other_…`` is the part of no job or turn."""
+"""Each tenant's usage per day in its time zone.
+
+``other_…`` is the part of no job or turn, and ``platform_…`` the part on the operator's models.
+"""
+
+llm_caps = Table(
+    "llm_caps",
+    metadata,
+    Column("id", UUID, primary_key=True),
+    Column("tenant_id", UUID),
+    Column("cost_nanos_per_month", BigInteger),
+    UniqueConstraint("tenant_id", postgresql_nulls_not_distinct=True),
+    CheckConstraint("cost_nanos_per_month >= 0", name="limit"),
+)
+"""The operator's limits on the use of his models, which tenants can only read.
+
+The row without a tenant applies to those that have no row. Null means unlimited.
+"""
 
 removed_job_usage = Table(
     "removed_job_usage",

@@ -248,6 +248,9 @@ class ModelResponseStep:
     tokens_out: int = 0
     cost_nanos: int = 0
     """Billionths of a US dollar. Like the tokens, summed over all attempts."""
+    platform_cost_nanos: int = field(default=0, compare=False)
+    unpriced_calls: int = field(default=0, compare=False)
+    """These two are added to the shop's usage, and not kept in the journal."""
     milliseconds: int = 0
     failures: tuple[str, ...] = ()
     """The failed attempts before this response, each with its configuration and error."""

@@ -13,11 +13,13 @@ from commerce_agent.application.services.channels.secrets import (
     ChannelSecrets,
 )
 from commerce_agent.application.services.deadlines.outages import end_wait
-from commerce_agent.application.unit_of_work import UnitOfWorkFactory
+from commerce_agent.application.tasks import session_check_task
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.channels.channel import (
     BadChannel,
     Channel,
     ChannelKind,
+    ChannelNotFound,
     was_made_by_setup,
 )
 from commerce_agent.domain.services.optimistic_lock import expect_version
@@ -100,14 +102,18 @@ class ChannelService:
         return channel, secret
 
     async def get(self, tenant_id: TenantId, channel_id: ChannelId) -> Channel:
-        """Raises `ChannelNotFound`."""
+        """Raises `ChannelNotFound`, also for a deleted number."""
         async with self.uow(tenant_id) as uow:
-            return await uow.channels.get(channel_id)
+            channel = await uow.channels.get(channel_id)
+        if channel.deleted_at is not None:
+            raise ChannelNotFound
+        return channel
 
-    async def list(self, tenant_id: TenantId) -> tuple[Channel, ...]:
-        """List the shop's channels, oldest first."""
+    async def list(self, tenant_id: TenantId, *, deleted: bool = False) -> tuple[Channel, ...]:
+        """List the shop's channels, oldest first. ``deleted`` includes those."""
         async with self.uow(tenant_id) as uow:
-            return tuple(await uow.channels.all())
+            channels = await uow.channels.all()
+        return tuple(each for each in channels if deleted or each.deleted_at is None)
 
     async def update(
         self,
@@ -125,8 +131,9 @@ class ChannelService:
         verify_token: str | None = None,
         ai_mode: AiMode | None = None,
         allows_demo_model: bool | None = None,
+        stop_session: bool = False,
     ) -> Channel:
-        """Update a channel. ``None`` leaves a field unchanged.
+        """Update a channel, as `Channel.update` describes.
 
         Raises:
             ChannelNotFound, ChannelNameTaken, BadChannel, BadText, VersionConflict: nothing is
@@ -148,14 +155,45 @@ class ChannelService:
                 business_account_id=business_account_id,
                 webhook_secret_ciphertext=_encrypt(cipher, app_secret, WEBHOOK_SECRET, channel_id),
                 verify_token_ciphertext=_encrypt(cipher, verify_token, VERIFY_TOKEN, channel_id),
+                stop_session=stop_session,
             )
             channel.set_ai_mode(ai_mode, allows_demo_model=allows_demo_model, at=self.now())
-            if not channel.active and channel.heard_until is not None:
-                await end_wait(uow, channel, at=await uow.now())
+            if active is not None or stop_session:
+                await _follow_switch(uow, channel)
             await uow.commit()
         if self.follow_mode and (ai_mode is not None or allows_demo_model is not None):
             await self.follow_mode(tenant_id, channel_id)
         return channel
+
+    async def delete(
+        self, tenant_id: TenantId, channel_id: ChannelId, *, expected_version: int | None = None
+    ) -> None:
+        """Delete a number and keep its chats. A phone on the platform's server is unlinked.
+
+        Raises:
+            ChannelNotFound, BadChannel, VersionConflict: nothing is changed.
+        """
+        async with self.uow(tenant_id) as uow:
+            channel = await uow.channels.get(channel_id)
+            expect_version(channel.version, expected_version)
+            channel.delete(at=self.now())
+            await _follow_switch(uow, channel)
+            await uow.commit()
+
+    async def restore(
+        self, tenant_id: TenantId, channel_id: ChannelId, *, name: str, api_key: str | None
+    ) -> None:
+        """Take a deleted number into use again, so that its chats go on.
+
+        Raises:
+            ChannelNotFound, ChannelNameTaken, BadText: nothing is changed.
+        """
+        async with self.uow(tenant_id) as uow:
+            cipher = ChannelSecrets.of(await uow.tenants.get(tenant_id), self.keys)
+            channel = await uow.channels.get(channel_id)
+            sealed = _encrypt(cipher, api_key, API_KEY, channel_id)
+            channel.restore(name=name, api_key_ciphertext=sealed, at=self.now())
+            await uow.commit()
 
     async def dismiss_mode_offer(self, tenant_id: TenantId, channel_id: ChannelId) -> None:
         """Stop asking for the number's mode. Raises `ChannelNotFound`."""
@@ -212,6 +250,14 @@ class ChannelService:
             tenant = await uow.tenants.get(tenant_id)
             channel = await uow.channels.get(channel_id)
         return ChannelSecrets.of(tenant, self.keys).webhook_secret(channel)
+
+
+async def _follow_switch(uow: UnitOfWork, channel: Channel) -> None:
+    """Follow a number that was switched on or off."""
+    if not channel.active and channel.heard_until is not None:
+        await end_wait(uow, channel, at=await uow.now())
+    if channel.capabilities.pairing:
+        await uow.tx.enqueue(session_check_task(channel.id))
 
 
 @overload

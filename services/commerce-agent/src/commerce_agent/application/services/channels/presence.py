@@ -15,7 +15,7 @@ from commerce_agent.application.ports.channels import ChannelServer
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.channels.channel import Channel, ChannelState
 from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.services.quiet_hours import end_of_night
+from commerce_agent.domain.services.quiet_hours import end_of_night, shop_offset
 from shared.health.presence import MAX_PRESENCE_DELAY
 from shared.kernel.errors import DomainError
 
@@ -23,6 +23,8 @@ log = structlog.get_logger()
 
 _ONLINE_SECONDS: Final = 2
 _CALL_TIMEOUT_SECONDS: Final = 10
+_SPREAD: Final = timedelta(minutes=30)
+_LAST_MINUTES: Final = timedelta(minutes=5)
 _MAX_UNUSED_RETRY_TIME: Final = timedelta(days=1)
 """A number that was switched off may never answer again."""
 
@@ -37,10 +39,19 @@ def begin_presence_if_due(tenant: Tenant, channel: Channel, now: datetime) -> bo
 
     # A server that is switched off every night must keep its link too.
     is_overdue = now - (channel.presence_tried_since or due_at) > MAX_PRESENCE_DELAY
-    if now < due_at or not (is_overdue or end_of_night(tenant, now)):
+    if now < due_at or not (is_overdue or _is_shops_time(tenant, now)):
         return False
     channel.begin_presence(now)
     return True
+
+
+def _is_shops_time(tenant: Tenant, now: datetime) -> bool:
+    """Check that the night has lasted for the shop's offset, or is too short for that."""
+    night_ends_at = end_of_night(tenant, now)
+    if night_ends_at is None:
+        return False
+    has_lasted = end_of_night(tenant, now - shop_offset(tenant, _SPREAD)) is not None
+    return has_lasted or night_ends_at - now < _LAST_MINUTES
 
 
 @dataclass(frozen=True, slots=True)

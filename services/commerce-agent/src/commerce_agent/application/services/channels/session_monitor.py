@@ -1,4 +1,4 @@
-"""The periodic check of a WAHA session, which restarts it in an outage and keeps it linked."""
+"""The periodic check of a WAHA session, which stores its state and keeps it as it should be."""
 
 import asyncio
 from contextlib import suppress
@@ -14,6 +14,7 @@ from commerce_agent.application.services.channels.presence import (
     SessionPresence,
     begin_presence_if_due,
 )
+from commerce_agent.application.services.channels.shutdown import SessionShutdown
 from commerce_agent.application.tasks import repair_task
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.channels.channel import Channel, ChannelState
@@ -51,10 +52,10 @@ class SessionMonitor:
             tenant = await uow.tenants.get(claim.tenant_id)
             channel = await uow.channels.find(ChannelId(UUID(claim.key)))
 
-        if channel is not None and (_is_in_use(tenant, channel) or channel.online_since):
+        if channel is not None:
             async with self.servers.open(tenant, channel) as server:
                 if server is not None:
-                    with suppress(Conflict):  # a webhook has stored something newer
+                    with suppress(Conflict):  # something newer has been stored
                         await self._look_after(tenant, channel, server)
 
         async with self.uow(claim.tenant_id) as uow:
@@ -66,8 +67,14 @@ class SessionMonitor:
             await self._check(tenant, channel, server)
         if channel.online_since:
             await SessionPresence(self.uow, tenant, channel, server).end()
+        if not _is_in_use(tenant, channel) and channel.shut_down_at is None:
+            await SessionShutdown(self.uow, channel, server).run()
 
     async def _check(self, tenant: Tenant, before: Channel, server: ChannelServer) -> None:
+        # a stop that seemed to fail may have worked
+        if was_stopped := before.shut_down_at or before.shutdown_failing_since:
+            with suppress(DomainError):  # it is then restarted like any session that has stopped
+                await server.start()
         reading = await _read(server)
 
         async with self.uow(before.tenant_id) as uow:
@@ -77,6 +84,9 @@ class SessionMonitor:
             now = await uow.now()
             channel.observe(reading.session.status, at=now, phone=read_phone(reading.session.phone))
             channel.record_obstacle(reading.obstacle)
+            if was_stopped:
+                channel.reset_shutdown()
+                channel.record_restart(now)  # so that it has time to connect
             is_behind = before.state is not ChannelState.WORKING or channel.is_catching_up
             if channel.state is ChannelState.WORKING and is_behind:
                 await uow.tx.enqueue(repair_task(channel.id))
@@ -123,8 +133,8 @@ async def _ask(server: ChannelServer) -> _Reading:
 def _is_restart_due(channel: Channel, reading: _Reading, now: datetime) -> bool:
     if reading.obstacle is not None or not channel.may_restart(now):
         return False
-    needs_events = reading.session.lacks_events and channel.state is ChannelState.WORKING
-    return needs_events or channel.needs_restart(now)
+    is_working = channel.state is ChannelState.WORKING
+    return (is_working and reading.session.needs_configuration) or channel.needs_restart(now)
 
 
 async def _restart(channel: Channel, server: ChannelServer) -> None:

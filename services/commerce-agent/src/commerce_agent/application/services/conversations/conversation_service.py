@@ -29,6 +29,7 @@ from commerce_agent.application.services.notifications.send import (
 )
 from commerce_agent.application.services.quick_reply_service import ReplyIncomplete, expand
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.channels.channel import NumberDeleted
 from commerce_agent.domain.entities.conversation import ChatIsAssisted, Conversation, HandOver
 from commerce_agent.domain.entities.ticket import TicketLinks
 from commerce_agent.domain.events.conversation_events import StaffReplied
@@ -264,8 +265,10 @@ async def queue_staff_reply(
     reply_to: str | None,
 ) -> tuple[SendId, ...]:
     """Queue a staff reply and take the conversation over. The caller commits."""
+    channel = await uow.channels.get(conversation.channel_id)
+    if channel.deleted_at is not None:
+        raise NumberDeleted
     if conversation.inbound_seq == 0:  # staff write first
-        channel = await uow.channels.get(conversation.channel_id)
         customer = await uow.customers.get(conversation.customer_id)
         await request_earlier_messages(uow, channel, customer, conversation)
     at = await uow.now()

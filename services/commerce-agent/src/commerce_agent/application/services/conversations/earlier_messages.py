@@ -38,7 +38,8 @@ from shared.messaging.port import Claim, Postpone
 
 _PERIOD: Final = timedelta(days=7)
 _MAX_MESSAGES: Final = 300
-_MIN_RECHECK_DELAY: Final = timedelta(seconds=2)
+_MIN_RETRY_DELAY: Final = timedelta(seconds=2)
+_MAX_RETRY_DELAY: Final = timedelta(minutes=10)
 _MAX_WAIT: Final = timedelta(days=1)
 """The longest wait for a number that is disconnected. Staff are alerted to that anyway."""
 
@@ -67,14 +68,17 @@ class _History:
 
 @dataclass(frozen=True, slots=True)
 class EarlierMessageLoader:
-    """Reads a chat's earlier messages until no more can arrive (``conversation.earlier``)."""
+    """Reads a chat's earlier messages (``conversation.earlier``).
+
+    While a newly linked phone is still copying its chats, they are read once more after that.
+    """
 
     uow: UnitOfWorkFactory
     servers: ChannelServers
     announcements: ChangeNotifier
 
     async def handle(self, claim: Claim) -> None:
-        """Store what the server has now. Raises `Postpone` to read it again."""
+        """Store what the server has now. Raises `Postpone` if it cannot be read yet."""
         conversation_id = ConversationId(UUID(claim.key))
         try:
             is_complete = await self._load(claim, conversation_id)
@@ -83,7 +87,7 @@ class EarlierMessageLoader:
         except Unavailable:
             is_complete = False
         if not is_complete and claim.age < _MAX_WAIT:
-            raise Postpone(max(_MIN_RECHECK_DELAY, claim.age / 4))
+            raise Postpone(min(max(_MIN_RETRY_DELAY, claim.age), _MAX_RETRY_DELAY))
         async with self.uow(claim.tenant_id) as uow:
             if conversation := await uow.conversations.find(conversation_id):
                 conversation.mark_earlier_loaded()
@@ -91,7 +95,7 @@ class EarlierMessageLoader:
             await uow.commit()
 
     async def _load(self, claim: Claim, conversation_id: ConversationId) -> bool:
-        """Read and store the history once. Returns whether nothing more is to come."""
+        """Read and store the history. Returns ``False`` if that has to be tried again."""
         async with self.uow(claim.tenant_id) as uow:
             conversation = await uow.conversations.find(conversation_id)
             if conversation is None:
@@ -118,12 +122,13 @@ class EarlierMessageLoader:
             has_grown = await _store(uow, conversation, history)
             if has_grown and was_one_sided:
                 await schedule_reading(uow, conversation, at=now)
-            if history.messages and not has_grown:
-                conversation.mark_earlier_loaded()
+            copied_at = channel.history_copied_at
+            if copied_at is not None and now < copied_at:
+                await uow.tx.enqueue(earlier_task(conversation_id, copied_at))
             await uow.commit()
         if has_grown:
             await self.announcements.conversation_changed(claim.tenant_id, conversation_id)
-        return not channel.may_history_grow(now)
+        return True
 
     async def _read(
         self, tenant: Tenant, channel: Channel, chat: str, known: Sequence[str]

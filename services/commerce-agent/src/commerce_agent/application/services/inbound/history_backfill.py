@@ -21,6 +21,7 @@ from commerce_agent.application.services.customers.addresses import find_or_crea
 from commerce_agent.application.services.customers.erasure import is_forgotten
 from commerce_agent.application.services.deadlines.outages import end_wait
 from commerce_agent.application.services.inbound.customer_messages import open_conversation
+from commerce_agent.application.services.inbound.missed_edits import EDIT_WINDOW, find_missed_edit
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.channels.channel import Channel, ChannelState
 from commerce_agent.domain.entities.tenant import Tenant
@@ -155,26 +156,49 @@ class HistoryBackfillService:
     async def _read_history(
         self, channel: Channel, server: ChannelServer, since: datetime, me: _Me
     ) -> list[datetime]:
-        """Put the missed messages into the inbox, and return the send times of the new ones."""
+        """Put what was missed into the inbox, and return the send times of the new messages."""
+        # a message from before an outage may have been edited during it
+        start = min(since, channel.heard_until - EDIT_WINDOW) if channel.heard_until else since
         found = []
-        for chat in await server.chats_since(since):
+        for chat in await server.chats_since(start):
             if chat in me.values():
                 continue
-            messages = await server.messages_since(chat, since)
-            named = [(native, m) for m in messages if (native := native_of(m.get("id")))]
+            messages = await server.messages_since(chat, start)
             async with self.uow(channel.tenant_id) as uow:
-                unknown = await uow.history.unknown_ids(channel.id, [n for n, _ in named])
-                missed = [message for native, message in named if native in unknown]
-                for message in missed:
-                    sent_at = read_timestamp(message.get("timestamp"))
-                    if await is_forgotten(uow, chat, sent_at):
-                        continue
-                    if await uow.inbox.put(channel.id, _as_event(channel, message, me)):
-                        found.append(sent_at or since)
+                missed = await _store_missed(uow, channel, chat, messages, since=since, me=me)
                 await uow.commit()
             if missed:
                 log.info("gap_repaired", channel_id=str(channel.id), messages=len(missed))
+            found += missed
         return found
+
+
+async def _store_missed(
+    uow: UnitOfWork,
+    channel: Channel,
+    chat: str,
+    messages: Sequence[dict[str, Any]],
+    *,
+    since: datetime,
+    me: _Me,
+) -> list[datetime]:
+    """Put a chat's missed edits and messages into the inbox. Return the messages' send times."""
+    named = [(native, each) for each in messages if (native := native_of(each.get("id")))]
+    unknown = await uow.history.unknown_ids(channel.id, [native for native, _ in named])
+    found = []
+    for native, message in named:
+        if native not in unknown:
+            if edit := await find_missed_edit(uow, channel, message):
+                await uow.inbox.put(channel.id, _as_event(channel, "message.edited", edit, me))
+            continue
+
+        sent_at = read_timestamp(message.get("timestamp"))
+        is_earlier = sent_at is not None and sent_at < since.replace(microsecond=0)
+        if is_earlier or await is_forgotten(uow, chat, sent_at):
+            continue
+        if await uow.inbox.put(channel.id, _as_event(channel, "message.any", message, me)):
+            found.append(sent_at or since)
+    return found
 
 
 async def _record_sync(
@@ -210,10 +234,10 @@ def _own_addresses(channel: Channel, state: SessionState) -> _Me:
     return _Me(id=phone_address(phone) if phone else None, lid=state.lid)
 
 
-def _as_event(channel: Channel, message: dict[str, Any], me: _Me) -> bytes:
-    """Build the webhook body of a missed message.
+def _as_event(channel: Channel, event: str, payload: dict[str, Any], me: _Me) -> bytes:
+    """Build the webhook body of a missed message or edit.
 
     The bytes are deterministic, so the inbox deduplicates a message that is read twice.
     """
-    envelope = {"event": "message.any", "session": channel.session, "me": me, "payload": message}
+    envelope = {"event": event, "session": channel.session, "me": me, "payload": payload}
     return orjson.dumps(envelope, option=orjson.OPT_SORT_KEYS)

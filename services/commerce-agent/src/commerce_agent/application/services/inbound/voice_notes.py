@@ -60,7 +60,7 @@ class VoiceNoteTranscription:
     announcements: ChangeNotifier
     timeout: timedelta = TRANSCRIPTION_TIMEOUT
     of_shop: Callable[[TenantId], Transcriber] | None = None
-    """Used where the operator has set no ``transcriber``."""
+    """Gives a transcriber whose calls count as the shop's. Used without ``transcriber``."""
     hints: Callable[[TenantId, ConversationId], Awaitable[SpeechHints]] | None = None
     watch: ServiceWatch = UNWATCHED
 

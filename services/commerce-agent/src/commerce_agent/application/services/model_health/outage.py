@@ -73,7 +73,7 @@ async def record_outage(uow: UnitOfWork, fault: ModelFault, error: AgentMisconfi
     is_new = not health.is_outage
     health.fail(fault, is_outage=True, at=now)
     await uow.model_health.save(health)
-    if fault is ModelFault.BUDGET_SPENT:  # the owner set it, and it has no provider's message
+    if fault in (ModelFault.BUDGET_SPENT, ModelFault.CAP_REACHED):  # no provider has a message
         return
 
     occasion = str(health.failing_since)

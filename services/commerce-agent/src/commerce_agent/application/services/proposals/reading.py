@@ -77,6 +77,8 @@ _MAX_ORDERS: Final = 20
 _MAX_LISTED_VARIANTS: Final = 200
 _MAX_CATALOGUE_LENGTH: Final = 5000
 """More than a turn lists: a search would repeat the whole prompt, and nicknames find nothing."""
+_MODEL_IS_BUSY: Final = "model_at_capacity"
+_BUSY_DELAY: Final = timedelta(seconds=20)
 _RETRY_DELAY: Final = timedelta(minutes=5)
 _LATE_RETRY_DELAY: Final = timedelta(hours=1)
 """For a pause that has outlasted `_WINDOW`, and may never end."""
@@ -155,6 +157,8 @@ class ReadingService:
         try:
             reading = await self.reader.read(chat) if self.reader else None
         except AgentUnavailable as error:
+            if error.data.get("cause") == _MODEL_IS_BUSY:  # with other readings, which is no fault
+                raise Postpone(_BUSY_DELAY) from error
             await self._report(claim, error)
             if any(map(is_of_recap, open_proposals(chat))):
                 await self._store(chat, version, None, claim=None)
@@ -235,6 +239,7 @@ class ReadingService:
             may_reply=must_reply or (is_with_staff and bool(snapshot.waiting)),
             must_reply=must_reply,
             drafts_reply=bool(claim.payload.get("drafts_reply", True)),
+            is_requested=must_reply or bool(claim.payload.get("is_requested")),
         )
         if is_with_staff and (agreed := propose_recap(chat, proposals)):
             chat = replace(chat, proposals=[*chat.proposals, agreed], unseen_ids={agreed.id})

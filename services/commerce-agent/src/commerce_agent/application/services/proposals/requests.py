@@ -62,7 +62,9 @@ class ReadingRequests:
                     continue
                 due_at = max(now, min(conversation.last_message_at or now, now) + QUIET_TIME)
                 conversation.await_reading(at=due_at)
-                await uow.tx.enqueue(reading_task(waiting_id, due_at, drafts_reply=drafts_reply))
+                await uow.tx.enqueue(
+                    reading_task(waiting_id, due_at, drafts_reply=drafts_reply, is_requested=True)
+                )
                 await uow.commit()
 
     async def renew(self, tenant_id: TenantId, proposal_id: ProposalId) -> None:
@@ -108,7 +110,7 @@ async def _start_reading(uow: UnitOfWork, conversation: Conversation, *, is_name
     elif not now - QUIET_TIME < due_at <= now:  # a new time would discard a running reading
         conversation.keep_backlog(now=now)
         conversation.await_reading(at=now)
-    await uow.tx.enqueue(reading_task(conversation.id))
+    await uow.tx.enqueue(reading_task(conversation.id, is_requested=True))
 
 
 async def _gets_proposals(uow: UnitOfWork, conversation: Conversation) -> bool:

@@ -143,8 +143,8 @@ class AiCostRow:
     date: datetime.date
     cost: Dollars = field(
         metadata={
-            "description": "The model calls that answered chats, at the configured prices. LLM"
-            " jobs are left out."
+            "description": "All of the shop's model calls, at the configured prices. LLM jobs"
+            " count only with `with_jobs=true`."
         }
     )
     orders_paid: int = field(

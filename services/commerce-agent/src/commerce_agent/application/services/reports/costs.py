@@ -66,8 +66,8 @@ class CostsRow:
     )
     ai_cost_usd: Dollars = field(
         metadata={
-            "description": "The AI's replies in real chats and their checks. Test chats, LLM jobs,"
-            " voice notes, the reading of receipts and the reasons for lost sales are left out."
+            "description": "All of the shop's model calls, at the configured prices. LLM jobs"
+            " count only with `with_jobs=true`."
         }
     )
     total_cost: EstimatedCost | None = field(

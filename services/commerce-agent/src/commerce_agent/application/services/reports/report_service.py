@@ -79,6 +79,8 @@ class Reports:
     """The length of rankings."""
     is_complete: bool
     """False while older orders and chats are still being counted."""
+    with_jobs: bool = True
+    """False if the AI's cost leaves out LLM jobs."""
 
     @property
     def previous(self) -> Reports:
@@ -150,13 +152,14 @@ class Reports:
         return await self._series(ResponseTimeRow.of, Metric.RESPONSES, Metric.RESPONSE_TIME)
 
     async def ai_cost(self) -> Series[AiCostRow]:
-        return await self._series(AiCostRow.of, Metric.AI_COST, Metric.ORDERS_PAID)
+        return await self._series(AiCostRow.of, Metric.ORDERS_PAID, more=await self._usage())
 
     async def costs(self) -> Series[CostsRow]:
         messages = await self.totals.messages_by_day(self.shop.id, self.period, self.shop.timezone)
-        metrics = (Metric.AI_COST, Metric.UNPRICED_CALLS, Metric.ORDERS_PAID)
         row_of = partial(CostsRow.of, rates=self.shop.rates)
-        return await self._series(row_of, *metrics, more=messages)
+        return await self._series(
+            row_of, Metric.ORDERS_PAID, more=[*messages, *await self._usage()]
+        )
 
     async def follow_ups(self) -> Series[RecoveryRow]:
         metrics = (Metric.FOLLOW_UPS, Metric.RECOVERED_ORDERS, Metric.RECOVERED_SALES)
@@ -272,6 +275,9 @@ class Reports:
         counts = await self._top_keys(Metric.MISSED_SEARCHES)
         rows = tuple(MissedSearchRow(query=key, searches=n) for key, n in counts.items())
         return Ranking(period=self.period, rows=rows)
+
+    async def _usage(self) -> Sequence[DayTotal]:
+        return await self.totals.usage_by_day(self.shop.id, self.period, with_jobs=self.with_jobs)
 
     async def _products(self, keys: Iterable[str]) -> Sequence[ProductRow]:
         return await self.products.get_many(self.shop.id, [ProductId(UUID(key)) for key in keys])

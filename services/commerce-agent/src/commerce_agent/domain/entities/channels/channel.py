@@ -21,6 +21,7 @@ from shared.channels.addresses import phone_of
 from shared.channels.capabilities import Capabilities, capabilities_of
 from shared.channels.capabilities import ChannelKind as ChannelKind
 from shared.channels.errors import SENDS_FAILING
+from shared.channels.lockouts import Lockout
 from shared.kernel import limits
 from shared.kernel.errors import Conflict, Detail, Invalid, NotFound
 from shared.kernel.events import Aggregate
@@ -47,6 +48,11 @@ _LATE_ARRIVAL_TIME = timedelta(hours=1)
 class ChannelNotFound(NotFound):
     code = "channel_not_found"
     message = "There is no such channel."
+
+
+class NumberDeleted(Conflict):
+    code = "number_deleted"
+    message = "The number of this chat was deleted, so nothing can be sent from it."
 
 
 class ChannelNameTaken(Conflict):
@@ -153,6 +159,16 @@ class Channel(Aggregate):
     """The first attempt to go online since the last one that succeeded."""
     online_since: datetime | None = None
     """Set before the session goes online, and cleared once it is certainly offline."""
+    lockout: Lockout | None = None
+    """Why WhatsApp refuses to connect the session. It ends when the session connects."""
+    lockout_until: datetime | None = None
+    deleted_at: datetime | None = None
+    """A deleted number is switched off and not listed. Its chats stay."""
+    keeps_session: bool = False
+    """True if a program switched it off, and may still use the session on its own server."""
+    shut_down_at: datetime | None = None
+    """When the session of this unused number was stopped or unlinked, or was left to others."""
+    shutdown_failing_since: datetime | None = None
 
     @classmethod
     def create(
@@ -217,11 +233,15 @@ class Channel(Aggregate):
         was_linked = self.first_linked_at or self.phone or self.state is ChannelState.WORKING
         return self.capabilities.pairing and not was_linked
 
+    @property
+    def history_copied_at(self) -> datetime | None:
+        """The time by which its phone has copied its chats to the server, once it is linked."""
+        return self.first_linked_at and self.first_linked_at + _HISTORY_SYNC_TIME
+
     def may_history_grow(self, at: datetime) -> bool:
         """Check whether the phone may still be copying its chats to the server."""
-        if self.first_linked_at is None:
-            return self.awaits_first_link
-        return at - self.first_linked_at < _HISTORY_SYNC_TIME
+        copied_at = self.history_copied_at
+        return self.awaits_first_link if copied_at is None else at < copied_at
 
     @property
     def is_catching_up(self) -> bool:
@@ -280,8 +300,18 @@ class Channel(Aggregate):
         business_account_id: str | None = None,
         webhook_secret_ciphertext: bytes | None = None,
         verify_token_ciphertext: bytes | None = None,
+        stop_session: bool = False,
     ) -> None:
-        """Update the given fields; ``None`` leaves a field unchanged. Raises `BadChannel`."""
+        """Update the given fields; ``None`` leaves a field unchanged.
+
+        Switching it off stops a hosted session, and with ``stop_session`` any other too.
+
+        Raises:
+            BadChannel: a setting is invalid.
+            ChannelNotFound: it is deleted.
+        """
+        if self.deleted_at is not None:
+            raise ChannelNotFound
         wanted = {
             "name": None if name is None else line(name, field="name", longest=limits.CHANNEL_NAME),
             "session": None if session is None else _session(session),
@@ -302,6 +332,39 @@ class Channel(Aggregate):
         self._check_account()
         if verify_token_ciphertext is not None:
             self.webhook_verified_at = None
+        if "active" in changes or (stop_session and not self.active):
+            self.keeps_session = not (self.active or stop_session or self.is_hosted)
+            if not self.active:
+                self.reset_shutdown()
+
+    def delete(self, *, at: datetime) -> None:
+        """Switch it off and hide it. Raises `BadChannel` for a simulator, and `ChannelNotFound`."""
+        if self.capabilities.simulated:
+            raise BadChannel("a simulator cannot be deleted: switch it off instead")
+        self.update(active=False, stop_session=True, at=at)
+        self._apply({"deleted_at": at}, at)
+
+    def restore(self, *, name: str, api_key_ciphertext: bytes | None, at: datetime) -> None:
+        """Take a deleted number into use again. Raises `BadText`."""
+        self._apply({"deleted_at": None}, at)
+        self.update(name=name, api_key_ciphertext=api_key_ciphertext, active=True, at=at)
+        self.reset_shutdown()
+
+    def record_shutdown(self, *, is_stopped: bool, at: datetime) -> None:
+        """Note that nothing is left to do about the session of an unused number."""
+        self.shut_down_at = at
+        self.shutdown_failing_since = None
+        if is_stopped:
+            self.end_presence()
+            self.report_state(ChannelState.STOPPED, at=at)
+
+    def fail_shutdown(self, at: datetime) -> None:
+        self.shutdown_failing_since = self.shutdown_failing_since or at
+
+    def reset_shutdown(self) -> None:
+        """Forget an earlier shutdown, because the number is in use or needs another."""
+        self.shut_down_at = None
+        self.shutdown_failing_since = None
 
     def set_ai_mode(
         self,
@@ -407,6 +470,10 @@ class Channel(Aggregate):
         """Store a limit on writing to new contacts, or its end. Replies still go out."""
         self.problem_until = (until or at + _ASSUMED_RESTRICTION) if is_active else None
 
+    def report_lockout(self, lockout: Lockout | None, until: datetime | None = None) -> None:
+        self.lockout = lockout
+        self.lockout_until = until
+
     def is_restricted(self, at: datetime) -> bool:
         """Check for a restriction that has not expired."""
         return self.problem_until is not None and at < self.problem_until
@@ -427,6 +494,8 @@ class Channel(Aggregate):
         if a check meets it.
         """
         state = self.state_for(status)
+        if state not in _BROKEN_STATES or (self.lockout_until and self.lockout_until <= at):
+            self.report_lockout(None)
         if state is ChannelState.WORKING and self.problem == SENDS_FAILING:
             return
         self.report_state(state, at=at, phone=phone)
@@ -439,7 +508,9 @@ class Channel(Aggregate):
             return True
         if self.unable_to_send_since is None or self.needs_pairing:
             return False
-        is_broken = self.state in (ChannelState.STARTING, ChannelState.FAILED, ChannelState.STOPPED)
+        if self.lockout_until is not None:
+            return False
+        is_broken = self.state in _BROKEN_STATES
         return is_broken and at - self.unable_to_send_since >= _RECONNECT_TIME
 
     def may_restart(self, at: datetime) -> bool:
@@ -542,6 +613,7 @@ def was_made_by_setup(channels: Iterable[Channel]) -> bool:
     return any(channel.is_test and channel.session != PLAYGROUND_SESSION for channel in channels)
 
 
+_BROKEN_STATES = (ChannelState.STARTING, ChannelState.FAILED, ChannelState.STOPPED)
 _ADDRESS_FIELDS = frozenset({"session", "base_url"})
 _META_ID = re.compile(r"[0-9]{1,32}")
 _SESSION = re.compile(rf"[A-Za-z0-9_-]{{1,{limits.SESSION_NAME}}}")

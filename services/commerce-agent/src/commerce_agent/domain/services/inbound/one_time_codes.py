@@ -53,7 +53,7 @@ _CODE_OR_PIN: Final = rf"(?:{_CODE_NAME}|\bpin {_LOCKED_BY_PIN})"
 _AFTER_CODE_NAME: Final = _pattern(rf"{_CODE_OR_PIN}(?:{_FEW_WORDS}|{_CLAUSE}){_LINK}")
 _DIRECTLY_AFTER_CODE_NAME: Final = _pattern(rf"{_CODE_OR_PIN}(?: {_PIN_WORD})*\.?{_LINK}")
 _AFTER_PIN: Final = _pattern(rf"\bpin(?:-?(?:nya|mu|ku))?(?: {_PIN_WORD})*{_LINK}")
-_AFTER_ANY_CODE: Final = _pattern(rf"\b(?:kode|code|pin|otp)(?:nya|mu)?\b{_FEW_WORDS}{_LINK}")
+_AFTER_ANY_CODE: Final = _pattern(rf"\b(?:kode|code|pin|otp|token)(?:nya|mu)?\b{_FEW_WORDS}{_LINK}")
 _BEFORE_CODE_NAME: Final = _pattern(
     rf"\s*(?:adalah|merupakan|sebagai|itu|ini|is|as)(?: [\w-]+){{0,3}} (?:{_CODE_NAME})"
     r"|\s*(?:adalah pin anda|is your pin|untuk (?:login|(?:mem)?verifikasi (?:akun|nomor)"

@@ -78,7 +78,10 @@ class Visibility(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Viewer:
-    """An agent with restricted visibility. Queries without a viewer return all conversations."""
+    """An agent, or a key that may not decide about personal chats.
+
+    Queries without a viewer return all conversations.
+    """
 
     tenant_id: TenantId
     id: UserId

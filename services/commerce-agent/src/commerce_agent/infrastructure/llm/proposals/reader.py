@@ -66,7 +66,6 @@ from commerce_agent.infrastructure.llm.tool_calls import BadArguments, ToolCalls
 from commerce_agent.infrastructure.llm.tools.decoding import decode_arguments
 from commerce_agent.infrastructure.llm.tools.offer import ToolSettings, offered
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry, compact_schemas
-from commerce_agent.infrastructure.persistence.model_usage import ModelUsage
 from llm_worker.application.ports.llm_settings import (
     LLMSettingsSource,
     TenantLLMSettings,
@@ -74,7 +73,9 @@ from llm_worker.application.ports.llm_settings import (
 )
 from llm_worker.domain.entities.llm_budget import LLMBudgetSpent
 from llm_worker.domain.value_objects.provider import ProviderType
+from llm_worker.infrastructure.llm.concurrency_limit import BulkCapacity
 from llm_worker.infrastructure.llm.model_call import ModelCaller
+from llm_worker.infrastructure.persistence.model_usage import ModelUsage
 from shared.kernel.errors import Conflict
 from shared.media.folder import MediaStore
 from shared.persistence.database import Database
@@ -129,6 +130,10 @@ class ModelChatReader:
     def tools(self) -> ToolRegistry:
         return ToolRegistry(self.executors)
 
+    @cached_property
+    def _capacity(self) -> BulkCapacity:
+        return BulkCapacity(self.caller.limiter)
+
     async def read(self, chat: ChatToRead) -> Reading | None:
         turn = chat.turn
         llm = await settings_with_model(self.settings, turn.tenant_id, turn.llm_config_name)
@@ -145,6 +150,8 @@ class ModelChatReader:
         if await usage.is_over_budget():
             raise AgentMisconfigured(LLMBudgetSpent.message, cause=LLMBudgetSpent.code)
         caller = MeteredCaller(self.caller, usage, is_spare=False)
+        if not chat.is_requested:
+            caller.limiter = self._capacity
         return await _ReadingRun(self, chat, replace(llm, models=usable), caller).run()
 
 

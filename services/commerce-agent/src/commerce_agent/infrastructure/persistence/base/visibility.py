@@ -37,6 +37,7 @@ from commerce_agent.infrastructure.persistence.tenants.members import membership
 from shared.persistence.metadata import metadata
 
 _NO_TEAM: Final[ColumnElement[str]] = literal_column("''")
+_IS_NOT_PERSONAL: Final = conversations.c.personal_since.is_(None)
 
 
 class VisibilityFilter:
@@ -59,13 +60,20 @@ class VisibilityFilter:
             and self._condition.compare(other._condition)
         )
 
+    @property
+    def allows_new_chats(self) -> bool:
+        """True if a chat is visible whoever it is assigned to."""
+        return not self.values
+
     @classmethod
     def by(cls, viewer: Viewer | None) -> VisibilityFilter:
-        """Build the filter for a viewer. ``None`` sees everything."""
-        if viewer is not None and viewer.preset in PRESETS_WITHOUT_CHATS:
-            return cls(false(), {"viewer_tenant": viewer.tenant_id})
-        if viewer is None or viewer.sees is Visibility.ALL:
+        """Build the filter for a viewer. Only ``None`` sees the chats that look personal."""
+        if viewer is None:
             return EVERYTHING
+        if viewer.preset in PRESETS_WITHOUT_CHATS:
+            return cls(false(), {"viewer_tenant": viewer.tenant_id})
+        if viewer.sees is Visibility.ALL:
+            return ALL_BUT_PERSONAL
         values = {"viewer": viewer.id, "viewer_tenant": viewer.tenant_id}
         member = bindparam("viewer", viewer.id, Uuid())
         tenant = bindparam("viewer_tenant", viewer.tenant_id, Uuid())
@@ -75,13 +83,13 @@ class VisibilityFilter:
         )
         own = or_(conversations.c.assignee == member, conversations.c.id.in_(joined))
         if viewer.sees is Visibility.OWN:
-            return cls(own, values)
+            return cls(and_(own, _IS_NOT_PERSONAL), values)
         team = bindparam("viewer_team", viewer.team, Text())
         teammates = select(memberships.c.id).filter_by(tenant_id=tenant, team=team)
         unassigned = and_(conversations.c.assignee.is_(None), conversations.c.team == _NO_TEAM)
         of_team = or_(conversations.c.team == team, conversations.c.assignee.in_(teammates))
         condition = or_(own, unassigned, and_(team != _NO_TEAM, of_team))
-        return cls(condition, values | {"viewer_team": viewer.team})
+        return cls(and_(condition, _IS_NOT_PERSONAL), values | {"viewer_team": viewer.team})
 
     def allows(
         self, table: FromClause, conversation_id: ColumnElement[UUID] | None = None
@@ -92,7 +100,7 @@ class VisibilityFilter:
         """
         if table is conversations:
             return self._condition
-        if not self.values:
+        if self is EVERYTHING:
             return true()
         parent = table.c.conversation_id if conversation_id is None else conversation_id
         is_visible = exists().where(
@@ -118,3 +126,4 @@ class VisibilityFilter:
 
 
 EVERYTHING: Final = VisibilityFilter()
+ALL_BUT_PERSONAL: Final = VisibilityFilter(_IS_NOT_PERSONAL)

@@ -11,6 +11,7 @@ from typing import Final
 
 from sqlalchemy import select, text
 
+from commerce_agent.application.tasks import repair_task
 from shared.channels.hearing_sql import hold_back_sql
 from shared.kernel.clock import Clock, utc_now
 from shared.kernel.ids import TenantId
@@ -32,13 +33,13 @@ _COPY_BEAT: Final = text(
     ON CONFLICT (service) DO UPDATE SET beat_at = excluded.beat_at
     """
 ).bindparams(gateway=WEBHOOKS)
-_HOLD_BACK: Final = text(hold_back_sql(":since") + " AND tenant_id = :tenant")
+_HOLD_BACK: Final = text(hold_back_sql(":since") + " AND tenant_id = :tenant RETURNING id")
 _SHOPS: Final = select(channels.c.tenant_id).where(channels.c.active).distinct()
 
 
 @dataclass(slots=True)
 class DowntimeCheck:
-    """Holds every number's ``heard_until`` back to the start of a downtime."""
+    """Holds every number's ``heard_until`` back to the start of a downtime, and has it repaired."""
 
     database: Database
     now: Clock = utc_now
@@ -78,6 +79,8 @@ class DowntimeCheck:
             shops = list(await connection.scalars(_SHOPS))
         for tenant_id in shops:
             async with Transaction(self.database, TenantId(tenant_id)) as tx:
-                await tx.connection.execute(_HOLD_BACK, {"tenant": tenant_id, "since": since})
+                values = {"tenant": tenant_id, "since": since}
+                for channel_id in (await tx.connection.scalars(_HOLD_BACK, values)).all():
+                    await tx.enqueue(repair_task(channel_id))
                 await tx.commit()
         return len(shops)

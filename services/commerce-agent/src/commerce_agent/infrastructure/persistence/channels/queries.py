@@ -100,7 +100,7 @@ class SqlChannelQueries(SqlQueries):
         cursor: str | None = None,
         kind: str | None = None,
     ) -> Page[ChannelRow]:
-        query = select(channels).filter_by(tenant_id=tenant_id)
+        query = select(channels).filter_by(tenant_id=tenant_id, deleted_at=None)
         if kind is not None:
             query = query.filter_by(kind=kind)
         page = await self._select_page(tenant_id, query, limit, cursor, id=channels.c.id)

@@ -21,6 +21,7 @@ from commerce_agent.infrastructure.persistence.base.identity_map import (
     violated_constraint,
 )
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
+from shared.channels.lockouts import Lockout
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ChannelId, TenantId
 from shared.persistence.mapping import from_row, to_row
@@ -90,6 +91,7 @@ def _to_row(channel: Channel) -> Row:
         kind=channel.kind.value,
         state=channel.state.value,
         ai_mode=channel.ai_mode and channel.ai_mode.value,
+        lockout=channel.lockout and channel.lockout.value,
     )
 
 
@@ -105,6 +107,7 @@ def _to_channel(row: Mapping[Any, Any]) -> Channel:
         webhook_secret_ciphertext=bytes(row["webhook_secret_ciphertext"]),
         previous_webhook_secret_ciphertext=None if previous is None else bytes(previous),
         ai_mode=row["ai_mode"] and AiMode(row["ai_mode"]),
+        lockout=row["lockout"] and Lockout(row["lockout"]),
         state=ChannelState(row["state"]),
         verify_token_ciphertext=None if verify_token is None else bytes(verify_token),
     )

@@ -317,7 +317,7 @@ class SqlConversationRepository:
             .with_for_update(key_share=True)
         )
         rows = (await self._connection.execute(query)).mappings().all()
-        if self._visibility.values:
+        if self._visibility is not EVERYTHING:
             visible = (await self._connection.execute(self._visible(query))).all()
             if len(visible) < len(rows):
                 raise ConversationNotFound

@@ -11,7 +11,7 @@ from sqlalchemy import DateTime, and_, case, func, or_, select, text, tuple_
 from commerce_agent.application.services.conversations.masking import mask_event
 from commerce_agent.domain.services.ai_modes import has_mode
 from commerce_agent.domain.services.inbound.alias_rules import needs_look_up
-from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
+from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.customers.private_contacts import (
     SqlPrivateContactStore,
 )
@@ -81,7 +81,7 @@ async def unprocessed_messages(
         is_unidentified = needs_look_up(event.chat, event.alternate) and not (chat and chat.phone)
         if private and (is_unidentified or private & {event.chat, event.alternate}):
             continue
-        if (chat.is_visible and not chat.blocked) if chat else visibility == EVERYTHING:
+        if (chat.is_visible and not chat.blocked) if chat else visibility.allows_new_chats:
             phone = phone_of(event.chat) or phone_of(event.alternate or "") or (chat and chat.phone)
             phone = None if channel.kind == ChannelKind.SIMULATOR else phone
             name = (chat and chat.name) or event.push_name

@@ -20,6 +20,9 @@ FOR EACH ROW EXECUTE FUNCTION check_changed_model('tenant_id');
 CREATE TRIGGER check_changed_model AFTER INSERT OR DELETE OR UPDATE ON llm_budgets
 FOR EACH ROW EXECUTE FUNCTION check_changed_model('tenant_id');
 
+CREATE TRIGGER check_changed_model AFTER INSERT OR DELETE OR UPDATE ON llm_caps
+FOR EACH ROW EXECUTE FUNCTION check_changed_model('tenant_id');
+
 CREATE TRIGGER check_changed_model AFTER UPDATE OF llm_config_name, checking_model ON tenants
 FOR EACH ROW EXECUTE FUNCTION check_changed_model('id');
 

@@ -32,8 +32,6 @@ CHANGED: Final = """
 """The batch. A reply changes the facts of the day it answers, up to a week earlier."""
 
 _IS_PAID = f"o.status IN ({sql_list(EVER_PAID_STATUSES)})"
-_IS_UNPRICED = """(body ->> 'cost_nanos' = '0' AND body ->> 'tokens_in' <> '0'
-                  AND body ->> 'model' <> 'offline-demo')"""
 _ACTIVITY = f"""
     chats AS MATERIALIZED (
         SELECT c.*, CAST(first_day AS timestamp) AT TIME ZONE :zone AS since
@@ -62,14 +60,9 @@ _ACTIVITY = f"""
               AND name IN ('conversation.handed_over', 'conversation.taken_over')
             UNION ALL
             SELECT s.* FROM turns t, LATERAL (
-                SELECT created_at,
-                       CASE WHEN kind = 'tool' THEN 'missed_searches'
-                            WHEN {_IS_UNPRICED} THEN 'unpriced_calls' ELSE 'ai_cost' END,
-                       {MISSED_QUERIES},
-                       CASE WHEN kind = 'tool' OR {_IS_UNPRICED} THEN 1
-                            ELSE (body ->> 'cost_nanos')::bigint END
+                SELECT created_at, 'missed_searches', {MISSED_QUERIES}, 1
                 FROM turn_steps WHERE tenant_id = :tenant AND turn_id = t.id
-                  AND (kind = 'model' OR kind = 'tool' AND {IS_EMPTY_SEARCH}) OFFSET 0) s
+                  AND kind = 'tool' AND {IS_EMPTY_SEARCH} OFFSET 0) s
             WHERE t.conversation_id = c.id AND t.started_at >= c.since - interval '1 day'
             OFFSET 0) a
         WHERE a.at >= c.since
@@ -123,7 +116,7 @@ _CHATS = f"""
         UNION ALL
         SELECT id, at, kind,
                left(lower(btrim(regexp_replace(coalesce(key, ''), '\\s+', ' ', 'g'))), 100), value
-        FROM activity WHERE kind IN ('hand_overs', 'ai_cost', 'unpriced_calls', 'missed_searches')
+        FROM activity WHERE kind IN ('hand_overs', 'missed_searches')
     )
 """  # noqa: S608 - constants
 

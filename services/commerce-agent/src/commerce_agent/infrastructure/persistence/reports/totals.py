@@ -44,6 +44,7 @@ from commerce_agent.infrastructure.persistence.reports.profit_facts import (
 )
 from commerce_agent.infrastructure.persistence.reports.tables import report_totals
 from commerce_agent.infrastructure.persistence.work.queries import waits_of_chats
+from llm_worker.infrastructure.persistence.tables import llm_usage
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 from shared.persistence.unit_of_work import Transaction
@@ -256,6 +257,22 @@ class SqlReportTotals(SqlQueries):
         )
         async with Transaction(self._database, tenant_id) as tx:
             return [DayTotal(*row) for row in await tx.connection.execute(query)]
+
+    async def usage_by_day(
+        self, tenant_id: TenantId, period: Period, *, with_jobs: bool = True
+    ) -> Sequence[DayTotal]:
+        query = select(llm_usage).where(
+            llm_usage.c.tenant_id == tenant_id, llm_usage.c.day.between(period.first, period.last)
+        )
+        totals = []
+        for used in await self._execute(tenant_id, query):
+            cost = used.cost_nanos if with_jobs else used.cost_nanos - used.job_cost_nanos
+            totals += [
+                DayTotal(used.day, Metric.AI_COST, "", cost),
+                DayTotal(used.day, Metric.PLATFORM_AI_COST, "", used.platform_cost_nanos),
+                DayTotal(used.day, Metric.UNPRICED_CALLS, "", used.unpriced_calls),
+            ]
+        return totals
 
     async def messages_by_day(
         self, tenant_id: TenantId, period: Period, zone: str

@@ -67,7 +67,10 @@ _ADD_TURN_USAGE = """
 """
 _ADD_DAILY_USAGE = add_usage_sql(
     "SELECT CAST(:tenant AS uuid) AS tenant_id, :tokens_in + :tokens_out AS tokens,"
-    " :cost_nanos AS cost_nanos, 1 AS calls FROM held WHERE :model <> ''"
+    " :cost_nanos AS cost_nanos, 1 AS calls, :platform_cost_nanos AS platform_cost_nanos,"
+    " :unpriced_calls AS unpriced_calls FROM held WHERE :model <> ''",
+    "platform_cost_nanos",
+    "unpriced_calls",
 )
 """Synthetic steps have no model and do not count as calls."""
 _INSERT_TURN = """
@@ -85,6 +88,8 @@ _TYPES: Final[dict[str, Any]] = {
     "tokens_in": BigInteger,
     "tokens_out": BigInteger,
     "cost_nanos": BigInteger,
+    "platform_cost_nanos": BigInteger,
+    "unpriced_calls": BigInteger,
     "steps": JSONB,
     "shown": JSONB,
 }
@@ -276,7 +281,8 @@ def _storing(
         "steps": [_step(entry)],
     }
     if isinstance(step, ModelResponseStep):
-        used = ("model", "tokens_in", "tokens_out", "cost_nanos")
+        costs = ("cost_nanos", "platform_cost_nanos", "unpriced_calls")
+        used = ("model", "tokens_in", "tokens_out", *costs)
         author = {"author": "" if step.is_check else step.model}
         return _STORE_MODEL_STEP, values | {name: getattr(step, name) for name in used} | author
     if isinstance(step, ToolResultStep) and (step.state or step.handles):

@@ -2,12 +2,15 @@
 
 import hmac
 from collections.abc import Callable
+from dataclasses import replace
 from datetime import timedelta
 from functools import lru_cache
 from time import monotonic
 
 from pydantic import SecretStr
 
+from commerce_agent.domain.value_objects.ids import UserId
+from commerce_agent.domain.value_objects.tenants.role import Viewer, Visibility
 from gateway.application.ports.auth import ApiKeyStore, StoredKey
 from gateway.application.services.auth.api_keys import ApiKeyService
 from gateway.application.services.auth.login import StaffLogin, caller_of
@@ -82,13 +85,17 @@ class Authentication:
             raise Unauthorized("this API key is invalid, expired or revoked")
         if not key.tenant_active:
             raise TenantSuspended
-        return Caller(
+        caller = Caller(
             key_id=key.id,
             name=key.name,
             tenant_id=key.tenant_id,
             tenant_slug=key.tenant_slug,
             scopes=_scopes(key.scopes),
         )
+        if key.tenant_id is None or caller.may(Scope.CHANNELS_WRITE):
+            return caller
+        viewer = Viewer(tenant_id=key.tenant_id, id=UserId(key.id), team="", sees=Visibility.ALL)
+        return replace(caller, viewer=viewer)
 
 
 @lru_cache(maxsize=1000)  # called on every request, and most keys share their scopes

@@ -15,10 +15,8 @@ from pydantic import SecretStr
 from commerce_agent.domain.entities.member import BadEmail, email_key
 from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.domain.value_objects.tenants.role import (
-    PRESETS_WITHOUT_CHATS,
     Role,
     Viewer,
-    Visibility,
     denied_rights,
 )
 from gateway.application.ports.auth import Account, LoginAttempt, Membership, Session, Sessions
@@ -326,7 +324,6 @@ def _log_failure(attempt: LoginAttempt, code: str) -> None:
 
 def caller_of(session: Session) -> Caller:
     """Build a `Caller` with the member's scopes, rights and visibility, for every interface."""
-    is_limited = session.sees is not Visibility.ALL or session.preset in PRESETS_WITHOUT_CHATS
     is_agent = session.role is Role.AGENT
     denied = denied_rights(session.role, session.preset, session.rights, session.agent_rights)
     me = Viewer(
@@ -343,7 +340,7 @@ def caller_of(session: Session) -> Caller:
         tenant_slug=session.tenant_slug,
         scopes=staff.scopes_of(session.role, session.preset, session.rights),
         member_id=session.user_id,
-        viewer=me if is_agent and is_limited else None,
+        viewer=me if is_agent else None,
         denied_rights=denied,
         is_confirmed=session.is_confirmed,
         must_set_up_two_factor=session.must_set_up_two_factor,

@@ -11,11 +11,12 @@ from commerce_agent.domain.entities.channels.channel import (
     Channel,
     ChannelKind,
     hosted_session_prefix,
-    was_made_by_setup,
 )
 from commerce_agent.domain.value_objects.ai_mode import AiMode
+from shared.kernel.demo import DEMO_SLUGS
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import TenantId
+from shared.persistence.unit_of_work import all_or_nothing
 
 _MAX_NUMBERS = 10
 
@@ -32,10 +33,7 @@ class TooManyNumbers(Conflict):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HostedNumbers:
-    """Gives shops sessions on WAHA_SERVER_URL.
-
-    The operator offers it to DEFAULT_TENANT and to the shops that were given a set-up link.
-    """
+    """Gives shops sessions on WAHA_SERVER_URL."""
 
     channels: ChannelService
     server: str | None
@@ -45,9 +43,8 @@ class HostedNumbers:
     """Returns ``None`` if no server answers at a URL."""
 
     async def is_offered(self, tenant_id: TenantId, slug: str | None) -> bool:
-        """Check whether the shop may use the server, should there be one."""
-        is_default = slug is not None and slug == self.default_tenant
-        return is_default or was_made_by_setup(await self.channels.list(tenant_id))
+        """Check whether the shop may use the server. A demo shop's sign-in is often passed on."""
+        return slug == self.default_tenant or slug not in DEMO_SLUGS
 
     async def is_running(self) -> bool:
         return self.server is not None and await self.fetch(f"{self.server}/ping") is not None
@@ -63,20 +60,38 @@ class HostedNumbers:
     ) -> Channel:
         """Create a channel with a session of its own, which is not started yet.
 
+        A deleted one is used again, or the shop would have two chats with each customer.
+
         Raises:
             NoWahaServer, TooManyNumbers, ChannelNameTaken, BadText, BadChannel: nothing is changed.
         """
         if self.server is None or not await self.is_offered(tenant_id, slug):
             raise NoWahaServer
-        if sum(each.is_hosted for each in await self.channels.list(tenant_id)) >= _MAX_NUMBERS:
+        numbers = await self.channels.list(tenant_id, deleted=True)
+        if sum(each.is_hosted and not each.deleted_at for each in numbers) >= _MAX_NUMBERS:
             raise TooManyNumbers
+        api_key = self.api_key.get_secret_value() if self.api_key else None
+
+        deleted = {
+            each.deleted_at: each.id
+            for each in numbers
+            if each.deleted_at and each.is_hosted and each.base_url == self.server
+        }
+        if deleted:
+            latest = deleted[max(deleted)]
+            async with all_or_nothing():
+                await self.channels.restore(tenant_id, latest, name=name, api_key=api_key)
+                return await self.channels.update(
+                    tenant_id, latest, ai_mode=ai_mode, allows_demo_model=allows_demo_model
+                )
+
         channel, _ = await self.channels.create(
             tenant_id,
             kind=ChannelKind.WAHA,
             name=name,
             session=hosted_session_prefix(tenant_id) + secrets.token_hex(4),
             base_url=self.server,
-            api_key=self.api_key.get_secret_value() if self.api_key else None,
+            api_key=api_key,
             ai_mode=ai_mode,
             allows_demo_model=allows_demo_model,
         )

@@ -36,20 +36,34 @@ _TOKEN_LENGTH: Final = 32
 
 @dataclass(frozen=True, slots=True)
 class SetupLinks:
-    """Issues set-up links. Only the newest one is valid."""
+    """Issues set-up links. Each opens one shop."""
 
     store: SetupStore
     base_url: str
 
     async def issue(self) -> str:
         """Return the URL of a new link."""
-        token = "".join(secrets.choice(string.ascii_letters) for _ in range(_TOKEN_LENGTH))
-        await self.store.replace_link(digest_of(token), LINK_LIFETIME)
-        return f"{self.base_url.rstrip('/')}{SETUP_PATH}?token={token}"
+        token = _new_token()
+        await self.store.add_link(digest_of(token), LINK_LIFETIME)
+        return self._url(token)
 
     async def issue_first(self, *, demo_slug: str | tuple[str, ...] | None = None) -> str | None:
-        """Return a new link if the installation has no shop other than the demo's."""
-        return None if await self.store.has_shop(besides=demo_slug) else await self.issue()
+        """Return a new link if the installation has no shop other than the demo's.
+
+        Every start writes one to the log, so each replaces the last of its kind.
+        """
+        if await self.store.has_shop(besides=demo_slug):
+            return None
+        token = _new_token()
+        await self.store.replace_link(digest_of(token), LINK_LIFETIME)
+        return self._url(token)
+
+    def _url(self, token: str) -> str:
+        return f"{self.base_url.rstrip('/')}{SETUP_PATH}?token={token}"
+
+
+def _new_token() -> str:
+    return "".join(secrets.choice(string.ascii_letters) for _ in range(_TOKEN_LENGTH))
 
 
 def digest_of(token: str) -> bytes:

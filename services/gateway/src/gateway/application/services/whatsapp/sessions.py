@@ -11,9 +11,10 @@ from pydantic import SecretStr
 from commerce_agent.application.services.channels.secrets import ChannelSecrets
 from commerce_agent.application.tasks import session_check_task
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
-from commerce_agent.domain.entities.channels.channel import Channel
+from commerce_agent.domain.entities.channels.channel import Channel, ChannelNotFound
 from commerce_agent.domain.value_objects.customers.phone import parse_phone
 from gateway.application.public_urls import PublicAddresses
+from shared.channels.lockouts import Lockout
 from shared.kernel.errors import Conflict, Detail
 from shared.kernel.ids import ChannelId, TenantId
 from shared.security.crypto import KeyRing
@@ -23,7 +24,7 @@ from shared.waha.recent_chats import RecentChat, read_recent_chats
 from shared.waha.session_config import (
     WebhookTarget,
     config_for_mode,
-    config_with_engine_events,
+    config_with_needed_events,
     config_with_webhook,
     new_config,
 )
@@ -43,16 +44,22 @@ _NEXT_STEPS: Final = {
     " phone, then POST …/passkey/confirm.",
     "failed": "Try POST …/restart. If it fails again, POST …/logout and link the phone again.",
 }
+_LOCKOUT_STEPS: Final = {
+    Lockout.BANNED: "WhatsApp has blocked this number for a time. Wait, and do not log out.",
+    Lockout.OUTDATED: "WhatsApp refuses this version of WAHA: update its image.",
+}
 _NOT_RUNNING: Final = ("missing", "stopped")
 _START_CHECKS: Final = 20
 _START_CHECK_SECONDS: Final = 0.5
 _ALREADY_LINKED: Final = "A phone is linked already. To link another one, POST …/logout first."
 
 
-def next_step(status: str) -> str | None:
+def next_step(status: str, lockout: str | None = None) -> str | None:
     """Return advice for getting a session to work, or ``None`` if it is working."""
     if status == "working":
         return None
+    if lockout is not None:
+        return _LOCKOUT_STEPS[Lockout(lockout)]
     return _NEXT_STEPS.get(status, "Ask WAHA for the current status: GET the session by its id.")
 
 
@@ -243,6 +250,8 @@ class WhatsAppSessions:
         async with self.uow(tenant_id) as uow:
             channel = await uow.channels.get(channel_id)
             tenant = await uow.tenants.get(tenant_id)
+        if channel.deleted_at is not None:
+            raise ChannelNotFound
         if not channel.capabilities.pairing:
             raise NothingToPair
         secrets = ChannelSecrets.of(tenant, self.keys)
@@ -263,7 +272,7 @@ async def _configure(waha: WahaClient, number: _SessionContext) -> None:
         if number.channel.ai_mode is not None:
             config = config_for_mode(config, engine=engine) or config
         tenant_id = number.channel.tenant_id
-        return config_with_engine_events(config, engine=engine, tenant_id=tenant_id) or config
+        return config_with_needed_events(config, engine=engine, tenant_id=tenant_id) or config
 
     current = await waha.config()
     if current is None:

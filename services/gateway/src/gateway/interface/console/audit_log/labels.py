@@ -11,6 +11,7 @@ FIELDS: Final = {
     "team": N_("Team"),
     "sees": N_("Sees"),
     "active": N_("Active"),
+    "deleted_at": N_("Deleted"),
     "work": N_("Role"),
     "rights": N_("Rights"),
     "recipient": N_("Recipient"),

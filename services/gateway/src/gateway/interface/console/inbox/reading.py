@@ -4,7 +4,6 @@ from typing import Annotated
 from uuid import UUID
 
 from fastapi import Header, Response
-from pydantic import AwareDatetime
 
 from gateway.application.services.conversations.attachments import ChatFiles
 from gateway.application.services.conversations.reply_trace import ReplyTraceService
@@ -16,7 +15,7 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.http.console_session import CurrentSession
 from gateway.interface.http.files import file_response
 from gateway.interface.pages import page
-from gateway.interface.schemas.common import Cursor
+from gateway.interface.schemas.common import Cursor, Moment
 from shared.kernel import limits
 from shared.kernel.ids import ConversationId
 
@@ -59,7 +58,7 @@ async def messages_fragment(
     read: CurrentInboxPage,
     shown: PageSize = PAGE_SIZE,
     cursor: Cursor = None,
-    before: AwareDatetime | None = None,
+    before: Moment | None = None,
 ) -> Response:
     return await read.thread(conversation_id, count=shown, cursor=cursor, before=before)
 

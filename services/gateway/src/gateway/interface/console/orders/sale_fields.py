@@ -5,7 +5,7 @@ from datetime import date, datetime, timedelta
 from typing import Annotated, Final, TypeAlias
 
 from fastapi import Query
-from pydantic import AwareDatetime, Field, NaiveDatetime
+from pydantic import Field, NaiveDatetime
 
 from commerce_agent.application.services.orders.recorded_sales import RecordedSale
 from commerce_agent.application.services.orders.staff_orders import NewOrder
@@ -22,6 +22,7 @@ from gateway.interface.console.forms import (
 )
 from gateway.interface.console.view import View
 from gateway.interface.i18n.translations import _
+from gateway.interface.schemas.common import Moment
 from shared.kernel import limits
 from shared.kernel.clock import utc_now
 
@@ -49,7 +50,7 @@ class SaleFields(SaleTerms):
     is_recorded: bool = False
     """The form began with a proposal or a recorded order."""
     starts_silent: bool = False
-    message_at: AwareDatetime | None = None
+    message_at: Moment | None = None
     """The exact time of a proposal, since ``sold_at`` has only minutes."""
     goods_total: str = Field(default="", max_length=limits.AMOUNT)
 

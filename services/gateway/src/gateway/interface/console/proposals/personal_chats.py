@@ -4,7 +4,7 @@ from contextlib import suppress
 from typing import Annotated, Final
 
 from fastapi import Form, Response
-from pydantic import AwareDatetime, Field
+from pydantic import Field
 
 from commerce_agent.domain.entities.conversation import ConversationNotFound
 from gateway.application.services.conversations.personal_chats import ChatNotPaused, PersonalChats
@@ -15,6 +15,7 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
+from gateway.interface.schemas.common import Moment
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import ConversationId
 
@@ -25,7 +26,7 @@ MAX_PERSONAL_CHATS: Final = 50
 
 class ListedChatsForm(FormModel):
     chats: list[ConversationId] = Field(default=[], max_length=MAX_PERSONAL_CHATS)
-    shown_until: AwareDatetime | None = None
+    shown_until: Moment | None = None
     """The time of the latest message on the page."""
 
 

@@ -3,7 +3,6 @@
 from typing import Annotated
 
 from fastapi import Form, Response
-from pydantic import AwareDatetime
 
 from commerce_agent.application.services.proposals.service import ProposalService
 from gateway.crm.dependencies import Service
@@ -11,6 +10,7 @@ from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import done
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
+from gateway.interface.schemas.common import Moment
 from shared.kernel.ids import ConversationId
 
 router = console_router("/console/proposals/unread", Scope.CONVERSATIONS_WRITE)
@@ -21,7 +21,7 @@ async def mark_files_checked(
     view: CurrentView,
     conversation_id: ConversationId,
     proposals: Service[ProposalService],
-    until: Annotated[AwareDatetime, Form()],
+    until: Annotated[Moment, Form()],
 ) -> Response:
     await proposals.mark_files_checked(view.tenant_id, conversation_id, until=until)
     return done()

@@ -142,6 +142,7 @@ async def ai_page(view: CurrentView) -> Response:
     async with view.open_models(view.tenant_id) as work:
         budget = await work.budget.get()
         usage = await work.budget.today()
+        cap = await work.budget.cap()
         configured = await work.models.list(inactive=False)
     judge = await checking_model_in_effect(view.llm_configs, tenant)
     real = model if model and model.provider.is_remote else None
@@ -178,6 +179,8 @@ async def ai_page(view: CurrentView) -> Response:
         limit=None if limit is None else rates.from_nanos(limit),
         spent=rates.from_nanos(usage.cost_nanos),
         usage=usage,
+        cap=None if cap.limit_nanos is None else rates.from_nanos(cap.limit_nanos),
+        spent_of_cap=rates.from_nanos(cap.spent_nanos),
         forgets_quiet_chats=tenant.forgets_quiet_chats,
         proposals_off=tenant.proposals_off,
         proposal_record=await view.proposal_queries.record(view.tenant_id),

@@ -11,6 +11,7 @@ from commerce_agent.domain.entities.channels.channel import (
     BadChannel,
     ChannelKind,
     ChannelNameTaken,
+    ChannelNotFound,
 )
 from gateway.application.public_urls import PublicAddresses
 from gateway.domain.entities.api_key import Scope
@@ -94,6 +95,8 @@ async def cloud_number_page(view: CurrentView, channel_id: ChannelId) -> Respons
     """Render the remaining steps from what is stored. Only the test button calls Meta."""
     tenant_id = view.tenant_id
     channel = await view.channel_queries.get(tenant_id, channel_id)
+    if channel.deleted_at is not None:
+        raise ChannelNotFound
     addresses = PublicAddresses(view.settings.http.base_url)
     return await view.page(
         "console/setup/cloud_number.html",

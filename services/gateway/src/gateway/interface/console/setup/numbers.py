@@ -12,6 +12,7 @@ from fastapi import Form, Response
 from fastapi.responses import JSONResponse, RedirectResponse
 from pydantic import Field, Json
 
+from commerce_agent.application.services.channels.channel_service import ChannelService
 from commerce_agent.domain.entities.channels.channel import (
     BadChannel,
     Channel,
@@ -278,8 +279,19 @@ async def unlink(view: CurrentView, channel_id: ChannelId) -> Response:
 
 @router.post("/{channel_id}/switch-off")
 async def switch_off(view: CurrentView, channel_id: ChannelId) -> Response:
-    await view.channels.update(view.tenant_id, channel_id, active=False)
+    await view.channels.update(view.tenant_id, channel_id, active=False, stop_session=True)
     return done(_("Number switched off"))
+
+
+@router.post("/{channel_id}/delete")
+async def delete_number(
+    view: CurrentView, channel_id: ChannelId, channels: Service[ChannelService]
+) -> Response:
+    channel = await channels.get(view.tenant_id, channel_id)
+    if channel.active:  # the page was opened before it was switched on
+        return done(_("This number is switched on, so it was not deleted"), reload=True)
+    await channels.delete(view.tenant_id, channel_id, expected_version=channel.version)
+    return done(_("Number deleted"), go_to=_PATH)
 
 
 class ChangeForm(NumberForm):
@@ -325,7 +337,9 @@ async def _session(view: View, channel_id: ChannelId) -> SessionState:
 
 
 def _stage(channel: Channel, status: str) -> str:
-    """Choose what the page shows: the session's status, or ``expired`` or ``down``."""
+    """Choose what the page shows: the session's status, a lockout, ``expired`` or ``down``."""
+    if channel.lockout and status in ("starting", "failed", "stopped"):
+        return channel.lockout.value
     if status == "failed" and channel.needs_pairing:
         return "expired"
     is_down = channel.unable_to_send_since is not None and not channel.needs_pairing

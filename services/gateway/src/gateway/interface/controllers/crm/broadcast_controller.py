@@ -6,7 +6,7 @@ from decimal import Decimal
 from typing import Annotated
 
 from fastapi import APIRouter, Depends, Response
-from pydantic import AwareDatetime, Field
+from pydantic import Field
 
 from commerce_agent.application.queries.broadcast_queries import BroadcastProgress, RecipientStatus
 from commerce_agent.domain.entities.broadcast import (
@@ -32,6 +32,7 @@ from gateway.interface.schemas.common import (
     Cursor,
     ExpectedVersion,
     Limit,
+    Moment,
     MoneyAmount,
     PageOf,
     RequestBody,
@@ -104,7 +105,7 @@ class BroadcastBody(BroadcastPreviewBody):
 
 
 class BroadcastSchedule(RequestBody):
-    starts_at: AwareDatetime | None = Field(default=None, description="Null starts it now.")
+    starts_at: Moment | None = Field(default=None, description="Null starts it now.")
 
 
 class BroadcastTest(RequestBody):

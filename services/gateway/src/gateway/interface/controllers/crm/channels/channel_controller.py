@@ -6,7 +6,7 @@ from fastapi import APIRouter, Depends, Response
 
 from commerce_agent.application.queries.channel_queries import ChannelQueries, ChannelRow
 from commerce_agent.application.services.channels.channel_service import ChannelService
-from commerce_agent.domain.entities.channels.channel import ChannelKind
+from commerce_agent.domain.entities.channels.channel import ChannelKind, ChannelNotFound
 from gateway.application.public_urls import PublicAddresses
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
@@ -86,6 +86,8 @@ async def get_channel(
 ) -> ChannelResponse:
     """Get a channel and its connection state."""
     row = await rows.get(tenant, channel_id)
+    if row.deleted_at is not None:
+        raise ChannelNotFound
     set_etag(response, row.version)
     return _to_response(row, tenant, addresses)
 
@@ -103,8 +105,8 @@ async def update_channel(
 ) -> ChannelResponse:
     """Update a channel's settings.
 
-    `active: false` disables its webhook. Returns 409 `channel_name_taken` if the shop already uses
-    the name.
+    `active: false` disables its webhook, and stops the session of a hosted number. Returns 409
+    `channel_name_taken` if the shop already uses the name.
 
     A Cloud API number's `base_url` may end in a Graph API version, and changing it needs the
     `access_token` again. The `session` and `base_url` of a hosted number change only together with
@@ -113,6 +115,21 @@ async def update_channel(
     changes = body.settings(body.changes())
     await channels.update(tenant, channel_id, **changes, expected_version=expected)
     return await get_channel(channel_id, tenant, rows, addresses, response)
+
+
+@router.delete("/{channel_id}", status_code=204, responses=errors(412))
+async def delete_channel(
+    channel_id: ChannelId,
+    tenant: Writer,
+    channels: Service[ChannelService],
+    expected: ExpectedVersion,
+) -> None:
+    """Delete a number. Its conversations stay, and a reply in them gets 409 `number_deleted`.
+
+    A session on the platform's WAHA server is unlinked and deleted, and one on your own is stopped.
+    A simulator cannot be deleted.
+    """
+    await channels.delete(tenant, channel_id, expected_version=expected)
 
 
 @router.post("/{channel_id}/rotate-secret")

@@ -4,7 +4,7 @@ from dataclasses import replace
 from typing import Annotated
 
 from fastapi import APIRouter, Depends
-from pydantic import AwareDatetime, Field
+from pydantic import Field
 
 from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.services.orders.correction_pricing import ShippingChoice
@@ -23,7 +23,13 @@ from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.controllers.crm.orders.responses import OrderRoute, order_response
 from gateway.interface.errors import errors
-from gateway.interface.schemas.common import ExpectedVersion, MoneyAmount, RequestBody, ResponseBody
+from gateway.interface.schemas.common import (
+    ExpectedVersion,
+    Moment,
+    MoneyAmount,
+    RequestBody,
+    ResponseBody,
+)
 from gateway.interface.schemas.money import AmountInput
 from gateway.interface.schemas.options import Options
 from gateway.interface.schemas.orders import (
@@ -123,7 +129,7 @@ class ItemChangeBody(CustomItemChange, QuantityBody):
 class CorrectionBody(RecipientBody):
     """A field that is left out stays as it is, and so does a line that is not named."""
 
-    scheduled_for: AwareDatetime | None = Field(default=None, description="Null removes the time.")
+    scheduled_for: Moment | None = Field(default=None, description="Null removes the time.")
     items: list[ItemChangeBody] = Field(default=[], max_length=2 * MAX_LINES)
     note: str | None = Field(default=None, max_length=limits.ORDER_NOTE)
     answers_request: bool = Field(

@@ -5,7 +5,7 @@ from typing import Annotated
 from uuid import UUID
 
 from fastapi import APIRouter, Depends
-from pydantic import AwareDatetime, Field
+from pydantic import Field
 
 from commerce_agent.application.queries.courier_payouts import CourierPayoutQueries
 from commerce_agent.application.services.courier_payouts import CourierPayoutService, NewPayout
@@ -22,6 +22,7 @@ from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import (
     Cursor,
     Limit,
+    Moment,
     MoneyAmount,
     PageOf,
     RequestBody,
@@ -66,7 +67,7 @@ class CourierPayoutCreate(RequestBody):
         description="Instead of `account_id`, the number or bank of one of the shop's accounts. By"
         " default the only one.",
     )
-    paid_at: AwareDatetime | None = Field(default=None, description="When it arrived.")
+    paid_at: Moment | None = Field(default=None, description="When it arrived.")
     note: str = Field(default="", max_length=limits.PAYMENT_NOTE)
     allow_left_over: bool = Field(
         default=True,

@@ -5,7 +5,7 @@ from typing import Annotated, Self
 from uuid import UUID
 
 from fastapi import APIRouter, Depends, Query
-from pydantic import AwareDatetime, Field
+from pydantic import Field
 
 from commerce_agent.application.queries.activity_queries import (
     ActivityFilter,
@@ -25,6 +25,7 @@ from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import (
     Cursor,
     Limit,
+    Moment,
     PageOf,
     ResponseBody,
     from_attributes,
@@ -102,8 +103,8 @@ async def list_shop_activity(
     subject_id: Annotated[
         UUID | None, Query(description="An order, payment, proposal or other record.")
     ] = None,
-    since: AwareDatetime | None = None,
-    until: AwareDatetime | None = None,
+    since: Moment | None = None,
+    until: Moment | None = None,
     only_undos: bool = False,
     limit: Limit = 50,
     cursor: Cursor = None,

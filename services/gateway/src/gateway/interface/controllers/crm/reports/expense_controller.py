@@ -5,7 +5,7 @@ from typing import Annotated, Any, Self
 from uuid import UUID
 
 from fastapi import APIRouter, Depends
-from pydantic import AwareDatetime, Field
+from pydantic import Field
 
 from commerce_agent.application.services.expenses import ExpenseService
 from commerce_agent.application.services.reports.figures import Amount
@@ -21,7 +21,13 @@ from gateway.crm.dependencies import Collector, CurrentCaller, Service
 from gateway.domain.entities.api_key import Caller, Right, Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody, from_attributes
+from gateway.interface.schemas.common import (
+    Moment,
+    MoneyAmount,
+    RequestBody,
+    ResponseBody,
+    from_attributes,
+)
 from gateway.interface.schemas.money import MoneyInput
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
@@ -50,7 +56,7 @@ class ExpenseCreate(RequestBody):
     money_account_id: MoneyAccountId | None = Field(
         default=None, description="Any of the shop's accounts, instead of `method` and `paid_from`."
     )
-    paid_at: AwareDatetime | None = Field(
+    paid_at: Moment | None = Field(
         default=None,
         description="When the money left. Balances go by it; the cash book counts it today.",
     )

@@ -1,7 +1,7 @@
 """Routes for a shop's reports, as JSON or as a spreadsheet."""
 
 from collections.abc import Awaitable, Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import Annotated, Any, Final
 
@@ -95,7 +95,7 @@ REPORTS: Final = {
     "ai-cost": ReportKind(
         Reports.ai_cost,
         chat_rows.AiCostRow,
-        "Get the cost of the AI's replies, and per paid order.",
+        "Get the cost of the shop's model calls, and per paid order.",
     ),
     "costs": ReportKind(
         Reports.costs,
@@ -204,10 +204,14 @@ def _add_route(name: str, kind: ReportKind) -> None:
         interval: Annotated[Interval, Query(description="For reports over time.")] = Interval.DAY,
         limit: Annotated[int, Query(ge=1, le=200, description="For rankings.")] = 10,
         format: Annotated[SheetFormat | None, Query(description="Download the rows.")] = None,
+        with_jobs: Annotated[
+            bool, Query(description="For the AI's cost: include LLM jobs, as the console does.")
+        ] = False,
     ) -> Any:
         caller.require(kind.scope)
         service = get_container(request).reports
         reports = await service.open(tenant, first, last, interval=interval, limit=limit)
+        reports = replace(reports, with_jobs=with_jobs)
         if format is not None:
             await audit_export(request, caller, tenant, ExportKind.REPORT, name)
             return await download(service, reports, name, format)

@@ -5,12 +5,12 @@ from typing import Annotated
 from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request, Response
-from pydantic import AwareDatetime, Field
+from pydantic import Field
 
 from gateway.crm.dependencies import AddedCaller, PathTenant, get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.fresh_caller import FRESH_CALLER
-from gateway.interface.schemas.common import PageOf, RequestBody, ResponseBody, read_fields
+from gateway.interface.schemas.common import Moment, PageOf, RequestBody, ResponseBody, read_fields
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
@@ -37,7 +37,7 @@ class ApiKeyCreate(RequestBody):
         description="Recorded as the actor of changes.",
     )
     scopes: list[str] = Field(min_length=1, max_length=limits.SCOPES, examples=[["orders:read"]])
-    expires_at: AwareDatetime | None = None
+    expires_at: Moment | None = None
 
 
 class NewApiKeyResponse(ApiKeyResponse):
