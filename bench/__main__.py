@@ -33,6 +33,7 @@ SCENARIOS = {
     "chat-completions": "bench.scenarios.chat_completions:ChatCompletions",
     "outage": "bench.scenarios.outage:Outage",
     "end-to-end": "bench.scenarios.end_to_end:EndToEnd",
+    "evening": "bench.scenarios.evening:Evening",
     "release": "bench.scenarios.release:Release",
     "idle": "bench.scenarios.idle:Idle",
     "first-start": "bench.scenarios.first_start:FirstStart",

@@ -117,7 +117,7 @@ class Bench:
 
     async def write(self, count: int, *, bubbles: int, rate: float | None) -> dict[str, float]:
         """Start ``rate`` conversations a second, or all at once. Return when each last wrote."""
-        return await self._send(self._bubbles(count, bubbles, rate))
+        return await self.send(self._bubbles(count, bubbles, rate))
 
     async def send_receipts(self, rate: float) -> int:
         """Send the webhooks that follow each reply: its echo, "delivered" and "read"."""
@@ -134,10 +134,11 @@ class Bench:
             for step, webhook in enumerate([echo, *acks]):
                 at = index / rate + step * BETWEEN_BUBBLES
                 planned.append((at, chat, number.request(webhook)))
-        await self._send(planned)
+        await self.send(planned)
         return len(sent)
 
-    async def _send(self, planned: Iterable[tuple[float, str, bytes]]) -> dict[str, float]:
+    async def send(self, planned: Iterable[tuple[float, str, bytes]]) -> dict[str, float]:
+        """Send each request at its second. Return when each chat last wrote."""
         written = sorted(planned, key=lambda each: each[0])
         gateway = Connections("127.0.0.1", self.platform.port)
         last: dict[str, float] = {}

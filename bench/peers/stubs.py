@@ -172,11 +172,11 @@ class Waha(_Http):
         return f"3EB0{next(self.numbers):018X}"
 
 
-async def main() -> None:
+async def main(model: type[Model] = Model, waha: type[Waha] = Waha) -> None:
     Model.delay = float(sys.argv[1])
     loop = asyncio.get_running_loop()
     servers = [
-        await loop.create_server(kind, "127.0.0.1", 0, backlog=2048) for kind in (Model, Waha)
+        await loop.create_server(kind, "127.0.0.1", 0, backlog=2048) for kind in (model, waha)
     ]
     print(*(server.sockets[0].getsockname()[1] for server in servers), flush=True)
     await loop.run_in_executor(None, sys.stdin.read)

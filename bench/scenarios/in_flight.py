@@ -218,9 +218,9 @@ class Stubs:
 
 
 @asynccontextmanager
-async def model_and_waha(delay: float) -> AsyncIterator[Stubs]:
+async def model_and_waha(delay: float, module: str = "stubs") -> AsyncIterator[Stubs]:
     """A process with both; the model takes ``delay`` seconds."""
-    process = await _python(["-m", "bench.peers.stubs", str(delay)], os.environ)
+    process = await _python(["-m", f"bench.peers.{module}", str(delay)], os.environ)
     assert process.stdout is not None
     model, waha = (await process.stdout.readline()).split()
     try:
