@@ -11,8 +11,10 @@ from commerce_agent.domain.entities.order_return import (
     NotReturnable,
     ReturnUnderWay,
 )
+from commerce_agent.domain.services.payments.near_amounts import round_order
+from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentMethod
-from commerce_agent.domain.value_objects.pricing import RefundItems
+from commerce_agent.domain.value_objects.pricing import RefundItems, StaffShippingFee
 from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
 from shared.kernel.ids import new_id
 from tests.support.commerce.payments.receipts import at_once, fresh, transfer, unsolved
@@ -121,3 +123,22 @@ async def test_a_request_after_the_policys_days_is_marked_and_still_taken(boutiq
     in_time = await boutique.request(order, boutique.item("M"))
 
     assert (late.is_late, in_time.is_late) == (True, False)
+
+
+async def test_what_she_paid_for_rounding_up_comes_back_with_the_last_goods(boutique, shop):
+    order = await boutique.placed(
+        {"M": 2}, shipping_fee=StaffShippingFee(amount=0, reason="Gratis", actor="Dewi")
+    )
+    async with shop.orders.uow(shop.tenant_id) as uow:
+        round_order(await uow.orders.get(order.id), 155)
+        await uow.commit()
+    await transfer(shop, await fresh(shop, order), order.total.amount + 155)
+    order = await shop.orders.ship(shop.tenant_id, order.id)
+
+    refunded = []
+    for _ in range(2):
+        received = await boutique.received(order, boutique.item("M"))
+        refunded.append((await boutique.do("refund", received, by_hand=True)).amounts.credit)
+
+    assert refunded == [189_000, 189_155]
+    assert (await fresh(shop, order)).status is OrderStatus.REFUNDED

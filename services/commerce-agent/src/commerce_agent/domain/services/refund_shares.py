@@ -83,6 +83,18 @@ def quote_refund(order: Order, items: RefundItems, *, left: int) -> list[Share]:
     return by_items(refundable(order, left), quantities)
 
 
+def with_rounding(order: Order, items: RefundItems) -> RefundItems:
+    """Add what was paid for rounding up to a refund that leaves nothing else of a paid order."""
+    if not (items.shares and order.is_paid_by_customer):
+        return items
+    rest = _without(refundable(order, order.gross_paid), items.shares)
+    # a kept total's rounding is on the lines
+    rounding = sum_of(order.charges, ChargeKind.ROUNDING) - order.terms.weighing_rounding
+    if 0 < _sum(rest) == rest[-1].amount <= rounding:
+        return replace(items, shares=(*items.shares, rest[-1]))
+    return items
+
+
 def ask_refund(order: Order, items: RefundItems, *, left: int, restock: bool | None = None) -> int:
     """Note which items the next refund is for, and return its amount. Raises `BadRefundItems`."""
     shares = quote_refund(order, items, left=left)

@@ -61,6 +61,7 @@ from commerce_agent.domain.services.orders.return_credits import (
     renew_credits,
     share_debt,
 )
+from commerce_agent.domain.services.refund_shares import with_rounding
 from commerce_agent.domain.services.returns import credit_of, returnable, shows_delivery
 from commerce_agent.domain.value_objects.ids import (
     CustomerId,
@@ -249,7 +250,7 @@ class ReturnService:
             if shows_delivery(order, returns):
                 order.deliver(at=at)  # as `refund` will
             book_credit(order, found, at=at)
-            return paid_part(order, found).shares
+            return with_rounding(order, paid_part(order, found)).shares
 
     async def closing_charge(self, tenant_id: TenantId, return_id: ReturnId) -> int:
         """Return what `close` would add to the order's debt. Raises `ReturnNotFound`."""
@@ -420,7 +421,7 @@ class ReturnService:
             await step.note_delivery()
             require_one_debtor(order)
             book_credit(order, found, at=step.at)
-            items = paid_part(order, found)
+            items = with_rounding(order, paid_part(order, found))
             credit = credit_of(order, found)
             money = sum(e.amount for e in items.shares)
             deducted = credit.amount if credit else 0
