@@ -75,8 +75,16 @@ UpdateOption = Annotated[
     bool,
     typer.Option(
         "--update-shop",
-        help="For products: import as the console does, with suggestions, every sheet, "
+        help="For products: import with suggestions, every sheet, "
         "matching of names and sold-out marks.",
+    ),
+]
+JudgeOption = Annotated[
+    bool,
+    typer.Option(
+        "--judge-list",
+        help="For products: import as the console does. That is --update-shop, with goods "
+        "identified by any column of codes, and no questions about bullets or pictures.",
     ),
 ]
 AnswerOption = Annotated[
@@ -108,11 +116,13 @@ def import_file(
     accept_suggestions: SuggestionsOption = False,
     update_shop: UpdateOption = False,
     answer: AnswerOption = None,
+    judge_list: JudgeOption = False,
 ) -> None:
     """Import a file. Importing it again changes nothing. Exits with 1 if a row was left out."""
     from ai_platform.catalog.display import ImportProgress
     from commerce_agent.application.services.imports.options import parse_answers
 
+    update_shop = update_shop or judge_list
     customers = _is_customers(context)
     if repair and customers:
         raise typer.BadParameter("only an import of products has repairs", param_hint="--repair")
@@ -127,6 +137,7 @@ def import_file(
             options,
             accepts_suggestions=accept_suggestions or update_shop,
             updates_shop=update_shop,
+            judges_list=judge_list,
             answers=parse_answers(answer or ()),
         )
         with file.open("rb") as opened, ImportProgress() as progress:

@@ -118,10 +118,10 @@ async def test_an_import_is_mapped_previewed_and_applied_once(http, gateway_db, 
 
 
 async def test_a_preview_says_what_can_be_ordered_and_asks_once_about_stock(http, owner):
-    file = "Barcode,Uraian,Tarif,Stok\n2001234567893,Soto,9000,0\n2001234567909,Teh,4000,\n"
+    file = "Rak,Uraian,Tarif,Stok\n1,Soto,9000,0\n2,Teh,4000,\n"
     address = await upload(http, "products", file, owner)
     page = await finished(http, address, owner)
-    for text in ("Tarif → Price", "not used: Barcode", "1 of 2 products", "Sold out: 1"):
+    for text in ("Tarif → Price", "not used: Rak", "1 of 2 products", "Sold out: 1"):
         assert text in page
     assert "Do you count stock?" in page
 

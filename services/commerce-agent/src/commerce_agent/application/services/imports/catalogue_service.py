@@ -83,7 +83,9 @@ class CatalogueSheets:
         async with AsyncExitStack() as stack:
             source, parsed = await self._read(stack, file, request)
             is_update = request.options.updates_shop or isinstance(source, ReadList)
-            plan = await self._plan(tenant, source, request.options, repairs) if is_update else None
+            plan = None
+            if is_update:
+                plan = await self._plan(tenant, source, parsed, request.options, repairs)
             sheet = plan or cast(Sheet, source)
             writer = self._writer(tenant, today, request, sheet, parsed, repairs)
             writer.import_id = import_id or writer.import_id
@@ -101,6 +103,7 @@ class CatalogueSheets:
             report.read_list = source if isinstance(source, ReadList) else None
         if report.applied:
             answers = writer.update.answers(request.options.answers)
+            answers |= plan.learned_codes if plan else {}
             if plan and isinstance(file, ReadList):  # the owner has seen these rows in a preview
                 answers |= plan.newly_left_out()
             async with self.imports.uow(tenant_id) as uow:
@@ -138,7 +141,7 @@ class CatalogueSheets:
             is_export=is_export,
             prices=prices,
             counting=CountingRules(request.suggests, *answers),
-            renames=all(column.field != "name" for column in parsed.suggestions),
+            renames=all(column.field not in ("name", "sku") for column in parsed.suggestions),
         )
 
     async def variants(self, tenant_id: TenantId, limit: int | None = None) -> list[KnownVariant]:
@@ -170,11 +173,17 @@ class CatalogueSheets:
             text = await asyncio.to_thread(
                 self.files.text_of, file.read(), request.options.encoding
             )
-            file = await asyncio.to_thread(read_without_model, text or "", request.currency)
+            read = partial(read_without_model, judges_list=request.options.judges_list)
+            file = await asyncio.to_thread(read, text or "", request.currency)
         return file, FileReport(expected=len(file.rows), layout=PLAIN_TEXT, header_row=0)
 
     async def _plan(
-        self, tenant: Tenant, source: Sheet | ReadList, options: ImportOptions, repairs: Repairs
+        self,
+        tenant: Tenant,
+        source: Sheet | ReadList,
+        parsed: FileReport,
+        options: ImportOptions,
+        repairs: Repairs,
     ) -> ListUpdate:
         async with self.imports.uow(tenant.id) as uow:
             answers = await uow.import_changes.answers()
@@ -182,7 +191,10 @@ class CatalogueSheets:
         counts = bool(has_counts or tenant.selling.counts_stock or options.counts_stock)
         options = replace(options, answers=answers | dict(options.answers), counts_stock=counts)
         variants = await self.variants(tenant.id)
-        return await asyncio.to_thread(ListUpdate, source, variants, options, repairs)
+        has_codes = any(column.field == "sku" for column in parsed.suggestions)
+        return await asyncio.to_thread(
+            ListUpdate, source, variants, options, repairs, has_suggested_codes=has_codes
+        )
 
     async def last_import(self, tenant_id: TenantId) -> LastImport | None:
         """Return the import that `undo_import` would take back."""

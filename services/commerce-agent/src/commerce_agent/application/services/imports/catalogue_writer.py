@@ -21,6 +21,7 @@ from commerce_agent.application.services.imports.product_index import (
 from commerce_agent.application.services.imports.products import (
     ALL_ATTRIBUTES,
     AVAILABILITY,
+    BY_POSITION,
     GENERATED_SKU,
     IMPLIES_NO_STOCK,
     SPARE_SKU,
@@ -74,7 +75,14 @@ from shared.media.shop import may_choose
 
 COLUMNS: Final = Columns.of(PRODUCTS, *(each.name for each in PRODUCT_FIELDS))
 _PRODUCT_FIELDS: Final = frozenset(each.name for each in PRODUCT_FIELDS if each.of_product)
-_FLAGS: Final = (GENERATED_SKU, ALL_ATTRIBUTES, SPLITS_VARIANT, UNPRICED, IMPLIES_NO_STOCK)
+_FLAGS: Final = (
+    GENERATED_SKU,
+    ALL_ATTRIBUTES,
+    SPLITS_VARIANT,
+    BY_POSITION,
+    UNPRICED,
+    IMPLIES_NO_STOCK,
+)
 _UNEXPORTED: Final = (SPARE_SKU, AVAILABILITY, "sale_price", "sale_first_day", "sale_last_day")
 """Cells that only the pipeline writes, so that they need no parser."""
 _WARNINGS: Final = {
@@ -278,6 +286,9 @@ class CatalogueWriter:
             self._warn(number, values, None, variant_of(index.by_sku[values["sku"]], values["sku"]))
             return RowOutcome.CREATED
 
+        if values[BY_POSITION] and values.get("price") not in (None, old.price.rounded()):
+            detail = "several rows have this name, so its new price may be another's: add SKUs"
+            raise RepeatedRow(detail, field="name")
         if values[GENERATED_SKU] or not self.renames:  # a name may be found in another case
             values = {**values, "name": product.name}
         before = _state(product)

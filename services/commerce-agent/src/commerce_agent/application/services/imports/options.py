@@ -80,13 +80,16 @@ class ImportOptions:
     """Refuse a statement without signs if a column has words that may give them."""
     updates_shop: bool = False
     """With suggestions: read every sheet, and treat the file as `ListUpdate` describes."""
+    judges_list: bool = False
+    """With ``updates_shop``: identify goods by any column of codes, and never by their position.
+    Ask about no sign that marks nothing in this list."""
     answers: Mapping[str, Answer] = field(default_factory=dict)
     """By the key of each `Question`. They are stored for later lists."""
     sells_out_unlisted: bool = False
     """Mark the uncounted variants that the file lacks as sold out."""
 
 
-PRESELECTED: Final = ImportOptions(accepts_suggestions=True, updates_shop=True)
+PRESELECTED: Final = ImportOptions(accepts_suggestions=True, updates_shop=True, judges_list=True)
 """The options with which the console first previews a catalogue."""
 
 

@@ -155,6 +155,14 @@ class RowNotes:
         return flags == {True, False} if status is None else _yes_or_no(cell) != status
 
 
+def may_be_status(text: str) -> bool:
+    """Check for a word of a status, as in "PO besok" or "belum ready"."""
+    words = header_words(text)
+    phrase = " ".join(words)
+    statuses = SOLD_OUT | NOT_COUNTED | _STATUSES.keys()
+    return not _STATUSES.get(phrase) and any(f" {each} " in f" {phrase} " for each in statuses)
+
+
 def _is_remark(column: Column, cell: Cell | None) -> bool:
     """Check for a text that is no figure, date, yes or no, and is too short to describe goods."""
     if type(cell) is not str or is_number(cell) or _yes_or_no(cell) is not None:

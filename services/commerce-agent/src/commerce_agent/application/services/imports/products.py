@@ -55,7 +55,8 @@ AVAILABILITY: Final = "listed_as"
 """A cell with the `Answer` that says whether the list offers the variant."""
 SPARE_SKU: Final = "spare_sku"
 SPLITS_VARIANT: Final = "splits_variant"
-"""Cells with a `RowRepair`'s ``spare_code`` and ``splits_variant``."""
+BY_POSITION: Final = "by_position"
+"""Cells with a `RowRepair`'s ``spare_code``, ``splits_variant`` and ``is_by_position``."""
 _NO_VARIANT: Final = ("Default Title", "Default")
 """Shopify's and TikTok Shop's names for a product's only variant."""
 _LIST: Final = re.compile(r"\D,|,\D|/[^/]+/")
@@ -101,6 +102,7 @@ class ProductRows:
         self._is_foreign = rows.layout is not PRODUCTS
         self._flags = ProductFlags(rows, warnings)
         self._updates_shop = request.options.updates_shop
+        self._judges_list = request.options.judges_list
         self._notes = RowNotes(rows, asks=self._updates_shop) if request.suggests else None
         self._units = RowUnits(rows, warnings)
         self._has_skus = rows.has_content("sku")
@@ -129,6 +131,7 @@ class ProductRows:
             [listing for listing in listings if listing.name or listing.code],
             self._rows,
             self._repairs,
+            judges_list=self._judges_list,
         )
         for row in self._variant_rows():
             change = plan.changes.get(row.number) or RowRepair()
@@ -262,6 +265,7 @@ class ProductRows:
             GENERATED_SKU: is_generated or None,
             SPARE_SKU: "" if unit else change.spare_code,
             SPLITS_VARIANT: change.splits_variant or None,
+            BY_POSITION: change.is_by_position or None,
             "name": change.name or product.name,
             **variation,
             "category": product.category,

@@ -53,6 +53,13 @@ class Name:
         weights = _split(self.unit)[1] or _split(self.text)[1]
         return weights[0] if len(weights) == 1 else None
 
+    def has_other_numbers(self, other: Name) -> bool:
+        """Check for models, such as "DDR4 8GB" and "DDR4 16GB". Weights do not count."""
+        own, others = (
+            {w for w in _split(each.text)[0] if w.endswith(";")} for each in (self, other)
+        )
+        return bool(own - others and others - own)
+
     def has_other_unit(self, other: Name) -> bool:
         """Check for a price by weight beside one by the piece, which cannot be converted."""
         pairs = ((self, other), (other, self))

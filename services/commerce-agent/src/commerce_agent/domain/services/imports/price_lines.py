@@ -2,6 +2,8 @@
 
 import re
 import unicodedata
+from collections import Counter
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from functools import cache
@@ -15,6 +17,7 @@ from commerce_agent.domain.services.imports.cells import (
     Cell,
     currency_pattern,
     is_piece,
+    looks_like_code,
     read_number,
 )
 from commerce_agent.domain.services.imports.unit_cells import is_measure
@@ -30,6 +33,9 @@ _SMALLEST_COIN: Final = 50
 _MARKS: Final = "->•·»→⇒⟶⟹\u2013\u2014"
 """Dashes, dots and arrows, which start a line or lead to its price."""
 _BULLET: Final = re.compile(rf"^(?:[{_MARKS}+]+|\* |\(?\d{{1,3}}[.)](?!\d))\s*")
+_BULLET_SIGNS: Final = frozenset("*=<")
+_SIGN_NAME: Final = re.compile(r"\b(?:MARK|SIGN|ENTRY|CIRCLE|SQUARED?|X|ARROW|FACE|HOURGLASS)\b")
+_MANY_PICTURES: Final = 6
 _HEADING: Final = re.compile(r"[*_=\[-].*[*_=\]-]|#.*|.*:")
 _EDGES: Final = " .,:;=@|#([" + _MARKS
 _WITH_COUNT: Final = re.compile(r"(.+?) ?\(\d+ ([^()]+)\)")
@@ -71,13 +77,17 @@ class ProposedRow:
     """Ids of groups."""
 
 
-def read_price_lines(text: str, currency: str, *, asks: bool = False) -> list[ProposedRow]:
+def read_price_lines(
+    text: str, currency: str, *, asks: bool = False, judges_list: bool = False
+) -> list[ProposedRow]:
     """Read each line that has a letter or digit. One with several prices is left unread.
 
     With ``asks``, someone can explain notes. Words after a price or in brackets are then notes too.
+    With ``judges_list``, a line's only amount with a currency is its price if it is the
+    largest, and a code can stand for a name.
     """
     lines = [
-        _read_line(number, line.strip(), currency, asks=asks)
+        _read_line(number, line.strip(), currency, asks=asks, judges_list=judges_list)
         for number, line in enumerate(text.splitlines(), start=1)
         if any(map(str.isalnum, line))
     ]
@@ -123,6 +133,30 @@ def without_marks(name: str) -> str:
     return re.sub(r"[(\[] *[)\]]", "", _SOLD_OUT_WORD.sub("", _plain(name))).strip(_EDGES) or name
 
 
+def find_decoration(notes_by_line: Sequence[Sequence[str]]) -> set[str]:
+    """Return the notes of a list's priced lines that mark nothing.
+
+    These are what every line has, a bullet that most have, and pictures of the goods. There are
+    few kinds of marks, and many of pictures.
+    """
+    counts = Counter(note for notes in notes_by_line for note in set(notes))
+    lines = len(notes_by_line)
+    usual = {
+        note
+        for note, count in counts.items()
+        if count > 1 and (count == lines or (note in _BULLET_SIGNS and count > lines / 2))
+    }
+    pictures = [next(filter(_is_picture, notes), "") for notes in notes_by_line]
+    kinds = set(pictures) - {""}
+    is_varied = len(kinds) >= max(2, min(_MANY_PICTURES, 0.7 * lines))
+    return usual | kinds if is_varied else usual
+
+
+def _is_picture(note: str) -> bool:
+    """Check for an emoji of a thing. Unicode's name tells a cross or a circle from one."""
+    return _symbols(note) == [note] and not _SIGN_NAME.search(unicodedata.name(note, ""))
+
+
 def says_sold_out(text: str) -> bool:
     return _SOLD_OUT_WORD.search(text) is not None
 
@@ -157,7 +191,9 @@ def _price_pattern(currency: str) -> str:
     )
 
 
-def _read_line(number: int, text: str, currency: str, *, asks: bool) -> ProposedRow:
+def _read_line(
+    number: int, text: str, currency: str, *, asks: bool, judges_list: bool = False
+) -> ProposedRow:
     if len(text) > _MAX_LINE_LENGTH:
         return _unread(number, text)
 
@@ -167,14 +203,21 @@ def _read_line(number: int, text: str, currency: str, *, asks: bool) -> Proposed
     if asks:
         matches += re.finditer(priced, plain, re.IGNORECASE)
 
+    sign = re.compile(rf"(?i)(?<![a-z])(?:{currency_pattern(currency)})(?![a-z])")
+    has_one_sign = judges_list and len(sign.findall(plain)) == 1
     for match in () if _PHONE_END.search(plain) else filter(None, matches):
         before = plain[: match.start()]
         after = plain[match.end() :].strip(_EDGES + "!)]")
         price, unit = match.groups("")
         name = before.rstrip(_EDGES).lstrip("| ")
-        has_other_amount = _has_price(f"{unit} {after}", currency) or re.match(r"\W*\d", after)
-        is_clear = _is_only_price(price, before, currency) and not has_other_amount
-        if not is_clear or not any(map(str.isalpha, name)):
+        others = (f"{unit} {after}", _without_count(before) if price[0].isalpha() else before)
+        amounts = [amount for other in others for amount in _prices_in(other, currency)]
+        # a smaller amount with the currency may be a fee: "Bolu 35rb ongkir Rp5.000"
+        is_largest = (find_amount(price, currency) or 0) > max(amounts, default=0)
+        is_clear = not amounts or (has_one_sign and sign.search(price) and is_largest)
+        is_named = any(map(str.isalpha, name)) or (judges_list and looks_like_code(name))
+        is_whole = _is_whole_price(price, others[1], currency) and not re.match(r"\W*\d", after)
+        if not (is_clear and is_named and is_whole):
             continue
 
         signs = _stray_signs(text) if asks else ()
@@ -237,12 +280,15 @@ def _decoration(texts: list[str]) -> set[str]:
     return first if len(texts) > 1 and len(first) != 2 and all(map(_symbols, first)) else set()
 
 
-def _is_only_price(price: str, before: str, currency: str) -> bool:
-    """Check that a line's last number is a whole price, and not the end of a range or a sum."""
-    if price[0].isalpha():  # beside "Rp", a first number without it is a count: "1000 Diamond"
-        before = re.sub(r"^\d+ (?=[A-Za-z])", "", before)
+def _without_count(text: str) -> str:
+    """Beside "Rp", a first number without it is a count: "1000 Diamond"."""
+    return re.sub(r"^\d+ (?=[A-Za-z])", "", text)
+
+
+def _is_whole_price(price: str, before: str, currency: str) -> bool:
+    """Check that a number is a price, and not the end of a range or a sum."""
     is_grouped = re.fullmatch(r"[1-9]\d{0,2}(?:[.,]\d{3}){1,2}", price)
-    if not (is_grouped or looks_like_money(price, currency)) or _has_price(before, currency):
+    if not (is_grouped or looks_like_money(price, currency)):
         return False
     if re.search(r"[+$€£¥] ?$", before):
         return False
@@ -257,12 +303,17 @@ def _is_only_price(price: str, before: str, currency: str) -> bool:
 
 
 def _has_price(text: str, currency: str) -> bool:
-    """Check for a price in a text. The numbers of "600" and "1500 ml" are sizes."""
+    return bool(_prices_in(text, currency))
+
+
+def _prices_in(text: str, currency: str) -> list[Decimal]:
+    """List the prices in a text. The numbers of "600" and "1500 ml" are sizes."""
     pattern = (
         rf"(?!\d{{1,3}}(?: ?$| [^rkj])|\d+ (?:m[lg]?|gr?|gram|cc)\b){_price_pattern(currency)}"
     )
     found = re.findall(pattern, text, re.IGNORECASE)
-    return any(looks_like_money(price, currency) for price in found)
+    prices = (price for price in found if looks_like_money(price, currency))
+    return list(filter(None, (find_amount(price, currency) for price in prices)))
 
 
 def _without_summary(lines: list[ProposedRow]) -> list[ProposedRow]:

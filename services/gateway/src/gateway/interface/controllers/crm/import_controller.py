@@ -255,8 +255,15 @@ async def product_import_options(
     update_shop: Annotated[
         bool,
         Query(
-            description="Import as the console does: with suggestions, from every sheet, matching "
+            description="Import with suggestions, from every sheet, matching "
             "names however they are split, and applying sold-out marks. Unclear rows wait."
+        ),
+    ] = False,
+    judge_list: Annotated[
+        bool,
+        Query(
+            description="Import as the console does: `update_shop`, with goods identified by any "
+            "column of codes and never by position, and no questions about bullets or pictures."
         ),
     ] = False,
     answer: Annotated[
@@ -268,8 +275,9 @@ async def product_import_options(
     options = replace(
         options,
         detects_sale_prices=settings.import_detects_sale_prices,
-        accepts_suggestions=accept_suggestions or update_shop,
-        updates_shop=update_shop,
+        accepts_suggestions=accept_suggestions or update_shop or judge_list,
+        updates_shop=update_shop or judge_list,
+        judges_list=judge_list,
         answers=parse_answers(answer or ()),
     )
     return replace(options, repairs=tuple(Repair)) if repair else options

@@ -53,6 +53,8 @@ class RowRepair:
     splits_variant: bool = False
     """It takes over the variant that an import without the variant column made of it."""
     name: str = ""
+    is_by_position: bool = False
+    """Only its position tells it from the other rows of its name."""
     stem: str = ""
     """Its SKU is made from this and the variant's name."""
     code: str = ""
@@ -64,8 +66,17 @@ class RowRepair:
 class IdentityPlan:
     """The repairs of a file's repeated names, repeated rows, and repeated or invalid SKUs."""
 
-    def __init__(self, listings: Sequence[Listing], rows: Rows, repairs: Repairs) -> None:
+    def __init__(
+        self,
+        listings: Sequence[Listing],
+        rows: Rows,
+        repairs: Repairs,
+        *,
+        judges_list: bool = False,
+    ) -> None:
+        """With ``judges_list``, rows of one name are left to `ListCodes`."""
         self._repairs = repairs
+        self._judges_list = judges_list
         self._merged: set[int] = set()
         self.changes: defaultdict[int, RowRepair] = defaultdict(RowRepair)
         """By row number."""
@@ -76,7 +87,12 @@ class IdentityPlan:
         for group in groups:
             for same in _repeats(group, lambda listing: listing.identity):
                 self._merge(same)
-                self._rename([listing for listing in same if listing.number not in self._merged])
+                left = [listing for listing in same if listing.number not in self._merged]
+                if judges_list:
+                    for twins in _repeats(left, lambda listing: listing.sku):
+                        self._merged.update(listing.number for listing in twins[1:])
+                else:
+                    self._rename(left)
         kept = [listing for listing in listings if listing.number not in self._merged]
         self._separate_codes(kept)
         self._rewrite_codes(kept)
@@ -115,6 +131,8 @@ class IdentityPlan:
                 label = listing.name or listing.code
                 if listing.stock is None or listing.stock in counts:
                     is_accepted = self._repairs.ask(Repair.DUPLICATE_ROW, listing.number, label)
+                elif self._judges_list:
+                    continue
                 else:
                     counts.add(listing.stock)
                     before = f"{label[:40]}: {total} + {listing.stock}"
@@ -131,6 +149,7 @@ class IdentityPlan:
         if not group[0].name:
             return
         codes = Counter(listing.code for listing in group)
+        is_first_coded = bool(group[0].code) and codes[group[0].code] == 1
         for position, listing in enumerate(group[1:], start=2):
             has_own_code = bool(listing.code) and codes[listing.code] == 1
             suffix = f" ({listing.code[: limits.SKU] if has_own_code else position})"
@@ -142,6 +161,8 @@ class IdentityPlan:
             if not has_own_code:
                 stem = (listing.code or listing.stem) + suffix
                 self._set_stem(listing, stem, is_accepted=is_accepted)
+                self.changes[listing.number].is_by_position = is_accepted
+                self.changes[group[0].number].is_by_position = is_accepted and not is_first_coded
 
     def _separate_codes(self, listings: Sequence[Listing]) -> None:
         """Extend a shared SKU in all of its rows, so that their order does not decide."""

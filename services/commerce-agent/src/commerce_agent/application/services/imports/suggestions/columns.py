@@ -1,22 +1,35 @@
 """Suggest fields for the columns whose headers are unknown, from their cells."""
 
+import re
+from collections import Counter
 from collections.abc import Callable, Sequence
+from itertools import pairwise
 from typing import Final
 
 from commerce_agent.application.services.imports.columns import Column
 from commerce_agent.application.services.imports.header import Header
 from commerce_agent.application.services.imports.layouts import PRODUCTS
 from commerce_agent.application.services.imports.suggestions.prices import suggest_prices
-from commerce_agent.application.services.imports.suggestions.samples import MOST, Sample, with_field
+from commerce_agent.application.services.imports.suggestions.samples import (
+    MOST,
+    Sample,
+    share,
+    with_field,
+)
 from commerce_agent.application.services.imports.suggestions.titles import mentions
 from commerce_agent.application.services.imports.suggestions.units import holds_units, suggest_unit
 from commerce_agent.application.services.imports.table import Record
+from commerce_agent.domain.services.imports.cells import looks_like_code
 from commerce_agent.domain.services.imports.unit_cells import split_unit
 
 _FEW_ROWS: Final = 5
+_LONG_CODE: Final = 9
+"""No row number or price has this many digits."""
 
 
-def suggest_columns(header: Header, records: Sequence[Record], currency: str) -> list[Column]:
+def suggest_columns(
+    header: Header, records: Sequence[Record], currency: str, *, judges_list: bool = False
+) -> list[Column]:
     """Return the header's columns with suggested fields. The caller's mapping always holds."""
     samples = [Sample.of(column, records, currency) for column in header.columns]
     for sample in samples:
@@ -26,6 +39,8 @@ def suggest_columns(header: Header, records: Sequence[Record], currency: str) ->
     if header.layout is PRODUCTS:
         _suggest(samples, "name", _find_name)
         _suggest(samples, "on_hand", _find_stock)
+        if judges_list:
+            _suggest(samples, "sku", _find_codes)
         suggest_prices(samples)
     suggest_unit(samples, may_guess=header.layout is PRODUCTS)
     return [sample.column for sample in samples]
@@ -73,6 +88,44 @@ def _find_name(samples: Sequence[Sample]) -> Sample | None:
         ),
         default=None,
     )
+
+
+def _find_codes(samples: Sequence[Sample]) -> Sample | None:
+    """Find a column in which nearly every row has a code of its own. Its header breaks a tie."""
+    rows = max(len(sample.cells) for sample in samples)
+    columns = [
+        sample
+        for sample in samples
+        if sample.column.is_unread and not mentions(sample.title, "price", "cost", "on_hand")
+        if len({str(cell) for cell in sample.cells.values() if looks_like_code(str(cell))})
+        >= max(MOST * rows, 1)
+        if not _holds_figures(sample, samples)
+    ]
+    return max(columns, key=lambda sample: mentions(sample.title, "sku"), default=None)
+
+
+def _holds_figures(sample: Sample, samples: Sequence[Sample]) -> bool:
+    """Check for amounts, counts or row numbers, which may have a prefix, as "P-001" has."""
+    ends = [re.split(r"(\d{1,8})$", text) for text in sample.texts]
+    counts_up = share(
+        list(pairwise(end for end in ends if len(end) > 1 and not end[0].isdecimal())),
+        lambda pair: pair[0][0] == pair[1][0] and int(pair[1][1]) == int(pair[0][1]) + 1,
+    )
+    if counts_up >= MOST or (sample.holds_numbers and sample.holds_money):
+        return True
+    digits = [text for text in sample.texts if text.isdecimal() and len(text) < _LONG_CODE]
+    if len(digits) < MOST * len(sample.texts):
+        return False
+
+    spread = max(map(int, digits)) - min(map(int, digits))
+    is_running = 0 < spread <= 2 * (max(sample.cells) - min(sample.cells))
+    is_even = max(Counter(map(len, digits)).values()) >= MOST * len(digits)
+    follows_price = any(
+        share(sample.ratios_to(other), lambda ratio: 1 / 4 < ratio < 4) >= MOST
+        for other in samples
+        if other is not sample and other.holds_money
+    )
+    return is_running or follows_price or not is_even
 
 
 def _find_stock(samples: Sequence[Sample]) -> Sample | None:

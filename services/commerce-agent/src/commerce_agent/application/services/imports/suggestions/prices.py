@@ -73,12 +73,9 @@ def _may_be_price(sample: Sample, samples: Sequence[Sample]) -> bool:
         return sample.currency != "IDR" or median(sample.amounts.values()) >= MIN_RUPIAH_PRICE
 
     is_total = any(_is_multiple(sample, stock) for stock in with_field(samples, "on_hand"))
-    return (
-        sample.holds_numbers
-        and sample.holds_money
-        and bool(with_field(samples, "name"))
-        and not is_total
-    )
+    codes = [each for each in with_field(samples, "sku") if each.column.is_suggested]
+    lists_goods = bool(codes or with_field(samples, "name"))
+    return sample.holds_numbers and sample.holds_money and lists_goods and not is_total
 
 
 def _is_multiple(sample: Sample, stock: Sample) -> bool:

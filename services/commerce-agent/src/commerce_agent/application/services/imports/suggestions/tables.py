@@ -48,7 +48,9 @@ def suggest_table(table: Table, request: ParseRequest) -> tuple[Table, Header | 
     titles = [column.title for column in found.columns]
     header = read_header(found.row, found.last_row, titles, request)
     records = _sample(table, header)
-    columns = suggest_columns(header, records, request.currency)
+    columns = suggest_columns(
+        header, records, request.currency, judges_list=request.options.judges_list
+    )
     is_complete = has_needed_columns(columns, request)
     if not is_complete and request.options.columns:
         mapped = find_header(table, request)  # the mapping may name the cells of another row
@@ -113,7 +115,9 @@ def _as_text(table: Table, request: ParseRequest) -> Table | None:
         return None
 
     asks = request.options.updates_shop
-    lines = read_price_lines("".join(table.lines), currency, asks=asks)
+    lines = read_price_lines(
+        "".join(table.lines), currency, asks=asks, judges_list=request.options.judges_list
+    )
     if not any(line.price or (asks and says_sold_out(line.text)) for line in lines):
         return None
 

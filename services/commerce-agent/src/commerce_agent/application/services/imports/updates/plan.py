@@ -9,6 +9,7 @@ from typing import Final
 
 from commerce_agent.application.ports.imports.sheets import Sheet, SheetRow
 from commerce_agent.application.services.imports.options import ImportOptions, Repair
+from commerce_agent.application.services.imports.product_flags import may_be_status
 from commerce_agent.application.services.imports.products import (
     AVAILABILITY,
     GENERATED_SKU,
@@ -19,11 +20,17 @@ from commerce_agent.application.services.imports.reading.rows import ListRow, Re
 from commerce_agent.application.services.imports.repairs.consent import Repairs
 from commerce_agent.application.services.imports.report import RowError
 from commerce_agent.application.services.imports.rows import RowWaits, UnreadLine
-from commerce_agent.application.services.imports.updates.shop import KnownVariant, ShopNames
+from commerce_agent.application.services.imports.updates.codes import FOUND, GUESS, ListCodes
+from commerce_agent.application.services.imports.updates.shop import (
+    KnownVariant,
+    ShopNames,
+    name_of,
+)
 from commerce_agent.domain.services.imports.cells import SOLD_OUT, Cell, make_sku
 from commerce_agent.domain.services.imports.exported_stock import is_own_export
 from commerce_agent.domain.services.imports.names import Name, SimilarNames, words_in
 from commerce_agent.domain.services.imports.price_lines import (
+    find_decoration,
     says_sold_out,
     split_names,
     without_marks,
@@ -43,8 +50,6 @@ from shared.kernel.errors import Invalid
 _MEANINGS: Final = (Answer.OFF_SALE, Answer.SOLD_OUT, Answer.OPEN, Answer.ON_SALE)
 """Of the answers to a row's notes, the first of these holds."""
 _TABLE_ROW: Final = ListRow(name="", price=None)
-_GUESS: Final = "guessed_sku"
-"""A cell with the variant that the model has taken a longer name for."""
 
 
 class ListUpdate:
@@ -61,6 +66,8 @@ class ListUpdate:
         variants: Sequence[KnownVariant],
         options: ImportOptions,
         repairs: Repairs,
+        *,
+        has_suggested_codes: bool = False,
     ) -> None:
         self._list = source if isinstance(source, ReadList) else None
         self._source = source.sheet_rows if isinstance(source, ReadList) else source.rows
@@ -75,6 +82,19 @@ class ListUpdate:
         """By row number, the keys under which lines that name no product are remembered."""
         same = (key.split(":", 2) for key, given in options.answers.items() if given == Answer.SAME)
         self._aliases = {parts[1]: parts[-1] for parts in same if len(parts) == 3}
+
+        self._decoration: set[str] = set()
+        self.learned_codes: Mapping[str, Answer] = {}
+        if options.judges_list:
+            unidentified = self._source
+            codes = ListCodes(
+                unidentified(), self._shop, options.answers, is_suggested=has_suggested_codes
+            )
+            self.learned_codes = codes.learned
+            self._source = lambda: map(codes.identify, unidentified())
+            offers = (row.cells for row in unidentified() if "price" in row.cells)
+            notes = [str(cells.get(NOTES, "")).casefold().splitlines() for cells in offers]
+            self._decoration = find_decoration(notes)
 
         named = (row for row in self._rows() if row.names or self._is_readable(row))
         found = [self._find(row.names or row.cells) for row in named]
@@ -128,11 +148,11 @@ class ListUpdate:
         """Yield the rows, with the line's own name where the model's finds a variant without it."""
         for row in self._source():
             written = self._read(row).written
-            guess = self._find_by_name(row.cells) if written else None
+            guess = self._shop.find_row(row.cells) if written else None
             cells = dict(row.cells)
             if written and guess:
                 cells |= {"name": written.text, "variant": "", "sku": make_sku(written.text)}
-                cells |= {"unit": written.unit or cells.get("unit", ""), _GUESS: guess.row.sku}
+                cells |= {"unit": written.unit or cells.get("unit", ""), GUESS: guess.row.sku}
             yield replace(row, cells=cells)
 
     def _read(self, row: SheetRow) -> ListRow:
@@ -143,7 +163,7 @@ class ListUpdate:
 
         A product's name alone marks each of its variants that the list does not price.
         """
-        line = _name(row.cells).text
+        line = name_of(row.cells).text
         is_marked = row.cells.keys() & {AVAILABILITY, NOTES} or says_sold_out(line)
         if not is_marked or "price" in row.cells or GENERATED_SKU not in row.cells:
             return [row]
@@ -168,16 +188,10 @@ class ListUpdate:
         return not row.faults and (self._list is None or "price" in row.cells)
 
     def _find(self, cells: Mapping[str, Cell]) -> KnownVariant | None:
-        if GENERATED_SKU not in cells:
-            return self._shop.by_sku.get(str(cells.get("sku")))
-        alias = self._aliases.get(_name(cells).unit_keys[0], "")
-        return self._find_by_name(cells) or self._shop.by_sku.get(alias)
-
-    def _find_by_name(self, cells: Mapping[str, Cell]) -> KnownVariant | None:
-        """Find a name, or "Cabe Hijau" for "Hijau" below the heading "Cabe"."""
-        name = _name(cells)
-        headed = Name(f"{cells.get('category', '')} {name.text}", name.unit)
-        return self._shop.find(name) or self._shop.find(headed)
+        if GENERATED_SKU not in cells or FOUND in cells:
+            return self._shop.by_sku.get(str(cells.get(FOUND, cells.get("sku"))))
+        alias = self._aliases.get(name_of(cells).unit_keys[0], "")
+        return self._shop.find_row(cells) or self._shop.by_sku.get(alias)
 
     def _fit(self, row: SheetRow) -> dict[str, Cell]:
         """Return the cells to write. Raises `RowWaits`, `UnreadLine`."""
@@ -223,7 +237,13 @@ class ListUpdate:
         """Find a row's variant and what its notes mean. A note may be part of the name."""
         known = self._find(cells)
         name = str(cells.get("name", ""))
-        unexplained = [note for note in notes if not _is_part_of_name(note, cells, known)]
+        is_new = not (known or self._shop.find_row(cells | {"name": without_notes(name)}))
+        unexplained = [
+            note
+            for note in notes
+            if not _is_part_of_name(note, cells, known)
+            if not (is_new and f"({note})" in name and self._is_harmless(note))  # customers see it
+        ]
         meaning = self._meaning(row, unexplained)
         is_in_name = self._list or any(note in name for note in unexplained)
         if is_in_name and meaning is not Answer.ON_SALE and not (known and self._list):
@@ -233,20 +253,20 @@ class ListUpdate:
                 known = self._find(cells)
                 known = None if known and known.row.sku in self._named else known
 
-        is_certain = known and self._find_by_name(cells)
-        twin = known or self._shop.by_sku.get(str(cells.get(_GUESS)))
+        is_certain = known and self._shop.find_row(cells)
+        twin = known or self._shop.by_sku.get(str(cells.get(GUESS)))
         return known if is_certain else self._find_twin(cells, twin), meaning
 
     def _find_unpriced(
         self, row: SheetRow, cells: dict[str, Cell], notes: list[str]
     ) -> tuple[KnownVariant | None, Answer]:
         """Find the variant that a line without a price speaks of. Raises `UnreadLine`."""
-        line = _name(cells).text
+        line = name_of(cells).text
         known, rest = self._shop.find_at_start(line)
         is_marked = bool(notes) or AVAILABILITY in cells
         if known is None and (is_marked or without_notes(line) != line):
             named: dict[str, Cell] = {GENERATED_SKU: True, "name": without_notes(line)}
-            known = self._find_by_name(named) or self._find_twin(named, self._find(named))
+            known = self._shop.find_row(named) or self._find_twin(named, self._find(named))
             rest = line.replace(without_notes(line), "").strip(" -:()[]")
         if known is None or known.row.sku in self._named:
             self._leave_out(row)
@@ -283,8 +303,19 @@ class ListUpdate:
         answers = {row.cells.get(AVAILABILITY, Answer.ON_SALE)}
         for note in notes:
             key = note.casefold().partition("\t")[0]
-            answers.add(Answer.SOLD_OUT if key in SOLD_OUT else self._ask_about(row, key, note))
+            if key in SOLD_OUT:
+                answers.add(Answer.SOLD_OUT)
+            elif not self._marks_nothing(key):
+                answers.add(self._ask_about(row, key, note))
         return next(meaning for meaning in _MEANINGS if meaning in answers)
+
+    def _marks_nothing(self, note: str) -> bool:
+        return note in self._decoration and ": " not in note and self._is_harmless(note)
+
+    def _is_harmless(self, text: str) -> bool:
+        """Check that a note or a heading names no status, and has no answer of the owner."""
+        is_explained = f"note:{text.casefold()}" in self._options.answers
+        return self._options.judges_list and not is_explained and not may_be_status(text)
 
     def _heading_meaning(self, row: SheetRow, known: KnownVariant | None) -> Answer:
         """Ask about a heading that is neither the list's title, a category nor part of the name.
@@ -297,7 +328,8 @@ class ListUpdate:
         key = _without_numbers(heading)  # a date changes daily
         words = set(key.split())
         usual = words_in(known.category, known.name.text) if known else self._shop.category_words
-        is_usual = words - words_in(_name(row.cells).text) <= usual
+        is_usual = words - words_in(name_of(row.cells).text) <= usual
+        is_usual |= known is None and self._is_harmless(heading)
         is_explained = is_usual or heading == self._title or not self._shop.by_sku
         if says_sold_out(heading):
             return self._meaning(row, [heading])
@@ -311,7 +343,7 @@ class ListUpdate:
         question = self._ask(f"note:{key}", f"{subject}: …" if remark else note, _MEANINGS)
         self._asked[row.key].add(question.key)
         if len(question.names) < MAX_SHOWN:
-            name = _name(row.cells).text or str(row.cells.get("sku"))
+            name = name_of(row.cells).text or str(row.cells.get("sku"))
             question.names[row.number] = f"{name} ({remark[:40]})" if remark else name
         return question.answer
 
@@ -322,13 +354,15 @@ class ListUpdate:
 
         Until it is answered, the variant with the similar name counts as not on the list.
         """
-        name = _name(cells)
+        name = name_of(cells)
         # columns such as "Size" say that the row is a variant of the product that it names
         has_axes = "axes" in cells and Name(str(cells.get("name"))).key in self._shop.products
-        if GENERATED_SKU not in cells or has_axes:
+        if not cells.keys() & {GENERATED_SKU, GUESS} or has_axes:
             return known
         twin = known or self._shop.by_sku.get(self._similar.find(name) or "")
-        if twin is None:
+        if twin is None or (
+            self._options.judges_list and not known and name.has_other_numbers(twin.name)
+        ):
             return None
 
         key = f"name:{name.unit_keys[0]}:{twin.row.sku}"
@@ -350,8 +384,8 @@ class ListUpdate:
         self, row: SheetRow, cells: dict[str, Cell], known: KnownVariant | None
     ) -> dict[str, Cell]:
         """Give the cells the names and the unit that the shop has for the variant."""
-        name = _name(cells)
-        if GENERATED_SKU not in cells:
+        name = name_of(cells)
+        if GENERATED_SKU not in cells and not (known and GUESS in cells):
             return cells
         if known is None:
             if name.unit and self._shop.find(Name(name.text)):  # the same goods by another unit
@@ -384,7 +418,7 @@ def _is_part_of_name(note: str, cells: Mapping[str, Cell], known: KnownVariant |
     if known is None:
         return False
     if key := Name(note).key:
-        return note in _name(cells).text and key in known.name.key
+        return note in name_of(cells).text and key in known.name.key
     return note in known.name.text
 
 
@@ -410,8 +444,3 @@ def _without_numbers(text: str) -> str:
 
 def _without(cells: Mapping[str, Cell], *names: str) -> dict[str, Cell]:
     return {name: cell for name, cell in cells.items() if name not in names}
-
-
-def _name(cells: Mapping[str, Cell]) -> Name:
-    text = f"{cells.get('name', '')} {cells.get('variant', '')}"
-    return Name(text.strip(), str(cells.get("unit", "")))

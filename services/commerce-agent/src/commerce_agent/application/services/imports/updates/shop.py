@@ -1,11 +1,12 @@
 """Finds the shop's variant that a name on a list means."""
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
 from commerce_agent.application.queries.product_queries import VariantRow
+from commerce_agent.domain.services.imports.cells import Cell
 from commerce_agent.domain.services.imports.names import Name, words_in
 
 
@@ -47,6 +48,12 @@ class ShopNames:
         ]
         return max(found, key=lambda known: (known.is_on_sale, known.name == name), default=None)
 
+    def find_row(self, cells: Mapping[str, Cell]) -> KnownVariant | None:
+        """Find a row's name, or "Cabe Hijau" for "Hijau" below the heading "Cabe"."""
+        name = name_of(cells)
+        headed = Name(f"{cells.get('category', '')} {name.text}", name.unit)
+        return self.find(name) or self.find(headed)
+
     def is_named_in(self, line: str) -> bool:
         """Check whether a line has all the words of some product's name."""
         words = words_in(line)
@@ -59,3 +66,8 @@ class ShopNames:
             if known := self.find(Name(" ".join(words[:length]))):
                 return known, " ".join(words[length:]).strip(" -:()[]")
         return None, ""
+
+
+def name_of(cells: Mapping[str, Cell]) -> Name:
+    text = f"{cells.get('name', '')} {cells.get('variant', '')}"
+    return Name(text.strip(), str(cells.get("unit", "")))
