@@ -84,7 +84,9 @@ class Catalogue:
 
     def products(self, names: Sequence[str]) -> list[naming.Product]:
         """Find products by name, with all their variants, in two rounds of tool calls at most."""
-        queries = [Call(SEARCH, {"query": naming.item_named(name).query}) for name in names]
+        # a code in brackets is all that tells namesakes apart
+        texts = (name if name.endswith(")") else naming.item_named(name).query for name in names)
+        queries = [Call(SEARCH, {"query": text}) for text in texts]
         found = {}
         for name, result in zip(names, self._tools.ask_all(queries), strict=True):
             named = [
@@ -92,6 +94,7 @@ class Catalogue:
                 for each in naming.products_of(result)
                 if naming.matches_name(name, naming.item_named(naming.name_of(each)))
             ]
+            named = [each for each in named if naming.name_of(each) == name] or named
             if longest := max(named, key=lambda each: len(naming.name_of(each)), default=None):
                 found[longest["code"]] = longest
         cut = (code for code, each in found.items() if naming.is_cut(each))
