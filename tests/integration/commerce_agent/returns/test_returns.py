@@ -138,7 +138,9 @@ async def test_what_she_paid_for_rounding_up_comes_back_with_the_last_goods(bout
     refunded = []
     for _ in range(2):
         received = await boutique.received(order, boutique.item("M"))
+        quoted = await boutique.returns.quote(shop.tenant_id, received.id)
         refunded.append((await boutique.do("refund", received, by_hand=True)).amounts.credit)
+        assert received.amounts.credit == quoted.credit == refunded[-1]
 
     assert refunded == [189_000, 189_155]
     assert (await fresh(shop, order)).status is OrderStatus.REFUNDED

@@ -29,11 +29,17 @@ from commerce_agent.domain.services.pricing import (
     price_on,
     tax_charges,
 )
+from commerce_agent.domain.services.refund_shares import with_rounding
 from commerce_agent.domain.services.returns import credit_shares
 from commerce_agent.domain.value_objects.catalogue.prices import Offer, PriceKind
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.domain.value_objects.orders.terms import KeptDiscount, UnitDiscount, price_after
-from commerce_agent.domain.value_objects.pricing import Share, StaffShippingFee, allocate
+from commerce_agent.domain.value_objects.pricing import (
+    RefundItems,
+    Share,
+    StaffShippingFee,
+    allocate,
+)
 from shared.kernel.exact import Exact, exact, with_decimals
 from shared.kernel.money import Money, Price, divide_half_up
 
@@ -153,7 +159,8 @@ def price_return(
     if shipping_fee and (order.is_pick_up or prices is None):
         raise BadReturn("Only a replacement that is shipped has a fee.", field="shipping_fee")
     if prices is None or order.delivery is None:
-        return ReturnAmounts(credit=credit), None
+        refunded = with_rounding(order, RefundItems(shares=tuple(shares))).shares
+        return ReturnAmounts(credit=sum(each.amount for each in refunded)), None
     draft = Order.start(
         tenant_id=order.tenant_id,
         customer_id=order.customer_id,
