@@ -132,6 +132,7 @@ async def test_codes_of_digits_never_become_names(lists, notice):
         ("1001", "1002", "1003"),
         ("0003", "0001", "0002"),
         ("P-001", "P-002", "P-003"),
+        ("A-01", "A-02", "B-01"),
         ("Rp21.000", "Rp80.000", "Rp6.000"),
         ("12/2027", "11/2027", "01/2028"),
         ("21377", "80411", "6123"),
@@ -185,6 +186,29 @@ async def test_a_suppliers_code_for_a_name_with_her_own_sku_is_asked_about(lists
     assert (after.keys(), after["LP-01"][1]) == (skus, 35_000 if answer == "same" else 30_000)
 
 
+async def test_the_longest_of_several_codes_is_taken(lists):
+    await update(
+        lists, "Rak,EAN,Nama,Harga\nA-07,8991234567001,Teh,4000\nC-03,8997654321009,Teh,6500"
+    )
+
+    assert (await shelf(lists)).keys() == {"8991234567001", "8997654321009"}
+
+
+async def test_a_name_that_several_products_share_needs_its_code(lists):
+    await update(lists, MONDAY)
+    report = await update(lists, "Rantai Set 100rb")
+
+    assert (asked(report), faults(report)) == ([], [(1, "row_waits")])
+
+
+@pytest.mark.parametrize(("header", "questions"), [("Merek", []), ("Ket", ["Ket: …"])])
+async def test_a_column_of_many_kinds_is_no_remark(lists, header, questions):
+    cells = ["Aqua", "Sosro", "Indomie", "Bango", "Sasa", "Rinso", *[""] * 8]
+    rows = (f"Barang {chr(65 + number)},5000,{cell}" for number, cell in enumerate(cells))
+
+    assert asked(await update(lists, "\n".join([f"Nama,Harga,{header}", *rows]))) == questions
+
+
 async def test_a_line_that_only_mentions_a_code_is_other_goods(lists):
     await update(lists, MONDAY)
     await update(lists, "Mika Lampu 34900KC115 15rb")
@@ -205,6 +229,7 @@ async def test_one_name_under_two_headings_finds_both_products(lists):
         "Nama,Stok,Harga\nBusi,3,25000\nBusi,3,27000\nAki,1,90000",
         "Nama,Stok,Harga\nBusi,3,25000\nBusi,4,25000\nAki,1,90000",
         "Kode,Nama,Stok,Harga\nB1,Busi,3,25000\nB1,Busi,4,25000\nAKI,Aki,1,90000",
+        "No,Nama,Harga\n1.,Busi,25000\n2.,Busi,27000\n3.,Aki,90000",
         "*DAFTAR*\nBusi 25.000\nBusi 27.000\nAki 90.000",
     ],
 )
@@ -245,7 +270,7 @@ def priced(*starts, end=""):
         (priced(*"🥕🍅❌🌽🥒"), ["❌"]),
         (priced(*"✅❌✅"), ["✅", "❌"]),
         (priced("", "", "*"), ["*"]),
-        (priced("❌"), ["❌"]),
+        (priced(*"❌❌"), ["❌"]),
         (priced("", "", "", "🔥", "🔒"), ["🔥", "🔒"]),
         (priced("", "", end=" (belum ready)"), ["belum ready"]),
         ("Bolu (sold out ya) 35rb\nKlepon 2rb", ["sold out ya"]),
@@ -271,7 +296,7 @@ async def test_a_mark_that_she_has_explained_holds_on_every_line(lists):
 async def test_a_remark_is_asked_about_only_on_goods_that_the_shop_has(lists):
     await update(lists, "Gulai 25rb\nMemori 8GB 400rb")
 
-    report = await update(lists, "*MENU*\nGulai (besok) 25rb\n\n*BARU*\nMemori 16GB 700rb")
+    report = await update(lists, "Gulai (besok) 25rb\nMemori 16GB 700rb")
 
     assert asked(report) == ["besok"]
     assert ("Memori 16GB", 700_000) in (await shelf(lists)).values()

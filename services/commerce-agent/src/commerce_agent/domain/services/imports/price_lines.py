@@ -35,7 +35,8 @@ _MARKS: Final = "->•·»→⇒⟶⟹\u2013\u2014"
 _BULLET: Final = re.compile(rf"^(?:[{_MARKS}+]+|\* |\(?\d{{1,3}}[.)](?!\d))\s*")
 _BULLET_SIGNS: Final = frozenset("*=<")
 _SIGN_NAME: Final = re.compile(r"\b(?:MARK|SIGN|ENTRY|CIRCLE|SQUARED?|X|ARROW|FACE|HOURGLASS)\b")
-_MANY_PICTURES: Final = 6
+_REFUSAL_NAME: Final = re.compile(r"CROSS MARK|NO ENTRY|(?:BALLOT|MULTIPLICATION) X")
+_MANY_KINDS: Final = 6
 _HEADING: Final = re.compile(r"[*_=\[-].*[*_=\]-]|#.*|.*:")
 _EDGES: Final = " .,:;=@|#([" + _MARKS
 _WITH_COUNT: Final = re.compile(r"(.+?) ?\(\d+ ([^()]+)\)")
@@ -136,20 +137,24 @@ def without_marks(name: str) -> str:
 def find_decoration(notes_by_line: Sequence[Sequence[str]]) -> set[str]:
     """Return the notes of a list's priced lines that mark nothing.
 
-    These are what every line has, a bullet that most have, and pictures of the goods. There are
-    few kinds of marks, and many of pictures.
+    These are what every line has, a bullet that most have, and pictures or a column of many
+    kinds, such as brands: marks are few. Crosses on every line may list what is sold out.
     """
     counts = Counter(note for notes in notes_by_line for note in set(notes))
     lines = len(notes_by_line)
     usual = {
         note
         for note, count in counts.items()
+        if not any(_REFUSAL_NAME.search(unicodedata.name(sign, "")) for sign in note)
         if count > 1 and (count == lines or (note in _BULLET_SIGNS and count > lines / 2))
     }
     pictures = [next(filter(_is_picture, notes), "") for notes in notes_by_line]
     kinds = set(pictures) - {""}
-    is_varied = len(kinds) >= max(2, min(_MANY_PICTURES, 0.7 * lines))
-    return usual | kinds if is_varied else usual
+    is_varied = len(kinds) >= max(2, min(_MANY_KINDS, 0.7 * lines))
+    remarks = [note for note in counts if "\t" in note]
+    columns = Counter(note.partition("\t")[0] for note in remarks)
+    data = {note for note in remarks if columns[note.partition("\t")[0]] >= _MANY_KINDS}
+    return usual | data | (kinds if is_varied else set())
 
 
 def _is_picture(note: str) -> bool:

@@ -106,6 +106,9 @@ class IdentityPlan:
             values = [column.values.get(listing.number, "") for listing in group]
             if len({value.casefold() for value in values}) == 1:
                 continue
+            has_codes = len({listing.code for listing in group} - {""}) == len(group)
+            if self._judges_list and has_codes and all(value.isdecimal() for value in values):
+                continue  # it may be a count
             example = f"{group[0].name}: {', '.join(filter(None, values))}"
             codes = Counter(listing.code for listing in group)
             for listing, value in zip(group, values, strict=True):

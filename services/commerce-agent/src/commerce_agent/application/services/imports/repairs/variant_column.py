@@ -76,7 +76,7 @@ def _score(
     ]
     if not labels or len(labels) < _MIN_LABEL_SHARE * len(values):
         return 0
-    is_numbered = all(text[-1].isdigit() for text in labels)
+    is_numbered = all(text[-1].isdigit() or re.fullmatch(r"\d+[.)]", text) for text in labels)
     is_reused = 2 * len(set(sample)) <= len(sample)
     is_unique = len(set(sample)) == len(sample) > _FEW_ROWS
     if is_unique or (is_numbered and not is_reused):

@@ -4,6 +4,7 @@ import re
 from collections import Counter
 from collections.abc import Callable, Sequence
 from itertools import pairwise
+from statistics import median
 from typing import Final
 
 from commerce_agent.application.services.imports.columns import Column
@@ -91,7 +92,7 @@ def _find_name(samples: Sequence[Sample]) -> Sample | None:
 
 
 def _find_codes(samples: Sequence[Sample]) -> Sample | None:
-    """Find a column in which nearly every row has a code of its own. Its header breaks a tie."""
+    """Find the longest codes that nearly every row has of its own. A short one may be a shelf."""
     rows = max(len(sample.cells) for sample in samples)
     columns = [
         sample
@@ -101,7 +102,7 @@ def _find_codes(samples: Sequence[Sample]) -> Sample | None:
         >= max(MOST * rows, 1)
         if not _holds_figures(sample, samples)
     ]
-    return max(columns, key=lambda sample: mentions(sample.title, "sku"), default=None)
+    return max(columns, key=lambda sample: median(map(len, sample.texts)), default=None)
 
 
 def _holds_figures(sample: Sample, samples: Sequence[Sample]) -> bool:
@@ -109,7 +110,7 @@ def _holds_figures(sample: Sample, samples: Sequence[Sample]) -> bool:
     ends = [re.split(r"(\d{1,8})$", text) for text in sample.texts]
     counts_up = share(
         list(pairwise(end for end in ends if len(end) > 1 and not end[0].isdecimal())),
-        lambda pair: pair[0][0] == pair[1][0] and int(pair[1][1]) == int(pair[0][1]) + 1,
+        lambda pair: int(pair[1][1]) == (int(pair[0][1]) + 1 if pair[0][0] == pair[1][0] else 1),
     )
     if counts_up >= MOST or (sample.holds_numbers and sample.holds_money):
         return True

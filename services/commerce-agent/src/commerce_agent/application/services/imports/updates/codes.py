@@ -103,6 +103,9 @@ class ListCodes:
                     return {"name": " ".join([known.name.text, *rest]), "variant": ""}
                 if not rest:
                     return {"name": known.product, "variant": known.row.name, FOUND: known.row.sku}
+        if name.key in self._shared_names and not self._shop.find(name):
+            detail = Detail("several products are %(name)s: add the code", name=repr(name.text))
+            raise RowWaits(detail)
         is_code = looks_like_code(name.text) and (self._names_are_codes or name.text.isdecimal())
         if is_code and not self._shop.find(name):
             raise MissingCell("a new SKU needs a name", field="name")

@@ -20,6 +20,7 @@ from commerce_agent.application.services.imports.reading.rows import ListRow, Re
 from commerce_agent.application.services.imports.repairs.consent import Repairs
 from commerce_agent.application.services.imports.report import RowError
 from commerce_agent.application.services.imports.rows import RowWaits, UnreadLine
+from commerce_agent.application.services.imports.suggestions.titles import mentions
 from commerce_agent.application.services.imports.updates.codes import FOUND, GUESS, ListCodes
 from commerce_agent.application.services.imports.updates.shop import (
     KnownVariant,
@@ -305,15 +306,20 @@ class ListUpdate:
             key = note.casefold().partition("\t")[0]
             if key in SOLD_OUT:
                 answers.add(Answer.SOLD_OUT)
-            elif not self._marks_nothing(key):
+            elif not self._marks_nothing(note.casefold()):
                 answers.add(self._ask_about(row, key, note))
         return next(meaning for meaning in _MEANINGS if meaning in answers)
 
     def _marks_nothing(self, note: str) -> bool:
-        return note in self._decoration and ": " not in note and self._is_harmless(note)
+        subject, _, remark = note.partition("\t")
+        is_unanswered = f"note:{subject}" not in self._options.answers
+        if remark and mentions(subject, "description", "status"):
+            return False
+        is_plain = note in self._decoration and ": " not in note
+        return is_plain and is_unanswered and self._is_harmless(remark or note)
 
     def _is_harmless(self, text: str) -> bool:
-        """Check that a note or a heading names no status, and has no answer of the owner."""
+        """Check that a note names no status, and has no answer of the owner."""
         is_explained = f"note:{text.casefold()}" in self._options.answers
         return self._options.judges_list and not is_explained and not may_be_status(text)
 
@@ -329,7 +335,6 @@ class ListUpdate:
         words = set(key.split())
         usual = words_in(known.category, known.name.text) if known else self._shop.category_words
         is_usual = words - words_in(name_of(row.cells).text) <= usual
-        is_usual |= known is None and self._is_harmless(heading)
         is_explained = is_usual or heading == self._title or not self._shop.by_sku
         if says_sold_out(heading):
             return self._meaning(row, [heading])
