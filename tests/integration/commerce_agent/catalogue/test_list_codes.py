@@ -188,15 +188,16 @@ async def test_a_suppliers_code_for_a_name_with_her_own_sku_is_asked_about(lists
 
 async def test_the_longest_of_several_codes_is_taken(lists):
     await update(
-        lists, "Rak,EAN,Nama,Harga\nA-07,8991234567001,Teh,4000\nC-03,8997654321009,Teh,6500"
+        lists, "Rak,EAN,Nama,Harga\nA-07,8991234567001,Teh,4000\nC-03,089686010947,Teh,6500"
     )
 
-    assert (await shelf(lists)).keys() == {"8991234567001", "8997654321009"}
+    assert (await shelf(lists)).keys() == {"8991234567001", "089686010947"}
 
 
-async def test_a_name_that_several_products_share_needs_its_code(lists):
+@pytest.mark.parametrize("line", ["Rantai Set 100rb", "Rantai Set habis"])
+async def test_a_name_that_several_products_share_needs_its_code(lists, line):
     await update(lists, MONDAY)
-    report = await update(lists, "Rantai Set 100rb")
+    report = await update(lists, line)
 
     assert (asked(report), faults(report)) == ([], [(1, "row_waits")])
 
@@ -207,6 +208,12 @@ async def test_a_column_of_many_kinds_is_no_remark(lists, header, questions):
     rows = (f"Barang {chr(65 + number)},5000,{cell}" for number, cell in enumerate(cells))
 
     assert asked(await update(lists, "\n".join([f"Nama,Harga,{header}", *rows]))) == questions
+
+
+async def test_a_time_in_an_unused_column_is_no_remark(lists):
+    text = "Nama,Harga,createdAt\nAki,5000,2019-08-02 08:08:05\nOli,6000,\nBusi,7000,"
+
+    assert asked(await update(lists, text)) == []
 
 
 async def test_a_line_that_only_mentions_a_code_is_other_goods(lists):
@@ -311,12 +318,14 @@ async def test_a_remark_is_asked_about_only_on_goods_that_the_shop_has(lists):
         ("Kaos 50.000-Rp55.000", []),
         ("Kaos Rp50.000 - 55.000", []),
         ("Kaos Rp50.000 XL 55.000", []),
+        ("Papan Ketik Rp130.000 jadi 110rb", []),
         ("Bolu 35rb ongkir Rp5.000", []),
     ],
 )
 async def test_the_only_amount_with_a_currency_is_the_price(lists, line, offer):
-    await update(lists, f"Tetikus Rp35.000\n{line}")
+    report = await update(lists, f"Tetikus Rp35.000\n{line}")
 
+    assert asked(report) == []
     assert sorted((await shelf(lists)).values()) == [*offer, ("Tetikus", 35_000)]
 
 

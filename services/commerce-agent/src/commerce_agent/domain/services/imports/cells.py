@@ -60,9 +60,9 @@ _CODE: Final = re.compile(r"(?=.*\d)(?=.{4,64}$)(?:[A-Za-z0-9][\w./-]*|[A-Z0-9]+
 """Matches "40530KV900", "90304-438-000" and "BK 014", but not "iPhone 13"."""
 _NO_CODE: Final = re.compile(
     r"(?i)^(?:19|20)\d\d[/-]\d\d?[/-]\d|^\d\d?[/.-](?:\w{1,3}[/.-]\d{2,4}|20\d\d)$|^\d+\.\d+$"
-    r"|^08\d{8,11}$|^[\d.]{1,4} ?[a-z]+$|^[\d.]+ ?x ?\d|\.[a-z]{3,4}$"
+    r"|^[\d.]{1,4} ?[a-z]+$|^[\d.]+ ?x ?\d|\.[a-z]{3,4}$"
 )
-"""Matches "2027-01-04", "4-Jan-27", "12/2027", "1.25", a phone, "250ml", "10x20" and "a1.jpg"."""
+"""Matches "2027-01-04", "4-Jan-27", "12/2027", "1.25", "250ml", "10x20" and "a1.jpg"."""
 SOLD_OUT: Final = frozenset(
     {"habis", "stok habis", "kosong", "sold out", "out of stock", "out_of_stock"}
 )

@@ -85,7 +85,7 @@ def read_price_lines(
 
     With ``asks``, someone can explain notes. Words after a price or in brackets are then notes too.
     With ``judges_list``, a line's only amount with a currency is its price if it is the
-    largest, and a code can stand for a name.
+    last and the largest, and a code can stand for a name.
     """
     lines = [
         _read_line(number, line.strip(), currency, asks=asks, judges_list=judges_list)
@@ -154,6 +154,7 @@ def find_decoration(notes_by_line: Sequence[Sequence[str]]) -> set[str]:
     remarks = [note for note in counts if "\t" in note]
     columns = Counter(note.partition("\t")[0] for note in remarks)
     data = {note for note in remarks if columns[note.partition("\t")[0]] >= _MANY_KINDS}
+    data |= {note for note in remarks if re.search(r"\t[\d :/.-]+$", note)}
     return usual | data | (kinds if is_varied else set())
 
 
@@ -215,14 +216,16 @@ def _read_line(
         after = plain[match.end() :].strip(_EDGES + "!)]")
         price, unit = match.groups("")
         name = before.rstrip(_EDGES).lstrip("| ")
-        others = (f"{unit} {after}", _without_count(before) if price[0].isalpha() else before)
-        amounts = [amount for other in others for amount in _prices_in(other, currency)]
+        start = _without_count(before) if price[0].isalpha() else before
+        amounts = _prices_in(start, currency)
         # a smaller amount with the currency may be a fee: "Bolu 35rb ongkir Rp5.000"
         is_largest = (find_amount(price, currency) or 0) > max(amounts, default=0)
         is_clear = not amounts or (has_one_sign and sign.search(price) and is_largest)
         is_named = any(map(str.isalpha, name)) or (judges_list and looks_like_code(name))
-        is_whole = _is_whole_price(price, others[1], currency) and not re.match(r"\W*\d", after)
-        if not (is_clear and is_named and is_whole):
+        has_later_amount = _has_price(f"{unit} {after}", currency) or re.match(r"\W*\d", after)
+        if has_later_amount or not (
+            is_clear and is_named and _is_whole_price(price, start, currency)
+        ):
             continue
 
         signs = _stray_signs(text) if asks else ()

@@ -16,6 +16,7 @@ from commerce_agent.application.services.imports.updates.shop import (
 )
 from commerce_agent.domain.services.imports.cells import Cell, looks_like_code, make_sku
 from commerce_agent.domain.services.imports.names import Name, words_in
+from commerce_agent.domain.services.imports.price_lines import without_notes
 from commerce_agent.domain.services.imports.updates import Answer
 from shared.kernel import limits
 from shared.kernel.errors import Detail, Invalid
@@ -103,8 +104,9 @@ class ListCodes:
                     return {"name": " ".join([known.name.text, *rest]), "variant": ""}
                 if not rest:
                     return {"name": known.product, "variant": known.row.name, FOUND: known.row.sku}
-        if name.key in self._shared_names and not self._shop.find(name):
-            detail = Detail("several products are %(name)s: add the code", name=repr(name.text))
+        unmarked = Name(without_notes(name.text), name.unit)
+        if unmarked.key in self._shared_names and not self._shop.find(unmarked):
+            detail = Detail("several products are %(name)s: add the code", name=repr(unmarked.text))
             raise RowWaits(detail)
         is_code = looks_like_code(name.text) and (self._names_are_codes or name.text.isdecimal())
         if is_code and not self._shop.find(name):
