@@ -134,3 +134,8 @@ def test_an_opendocument_spreadsheet():
         archive.writestr("META-INF/manifest.xml", "<manifest:manifest/>")
         archive.writestr("content.xml", f'<table:table table:name="Menu">{table}</table:table>')
     assert products(file.getvalue()).values("sku", "price") == [("A", 5000)]
+
+
+def test_an_encoding_whose_name_is_not_ascii_is_refused():
+    with pytest.raises(BadImportOption, match="not in the encoding"):
+        products("nama,harga\nTeh,4000", encoding="ütf-8")

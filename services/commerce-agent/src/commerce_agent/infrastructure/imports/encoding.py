@@ -32,6 +32,7 @@ def decode(data: bytes, encoding: str | None, warnings: Warnings) -> str:
     """
     if encoding:
         try:
+            encoding.encode("ascii")  # Python warns of any other name
             text = data.decode(encoding)
             text.encode()  # codecs such as unicode_escape can produce lone surrogates
         except (LookupError, ValueError) as error:
