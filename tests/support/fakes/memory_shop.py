@@ -3,8 +3,9 @@
 from collections.abc import Iterable, Sequence
 from copy import deepcopy
 from dataclasses import fields
-from types import TracebackType
+from types import SimpleNamespace, TracebackType
 from typing import Any, Self
+from unittest.mock import AsyncMock
 from uuid import UUID
 
 from commerce_agent.application.ports.turns.shop_agent import EffectKey, ToolResultStep
@@ -125,6 +126,7 @@ class MemoryUnitOfWork:
         self._shop = shop
         self._effect = effect
         self.replayed = shop.effects.get(effect) if effect is not None else None
+        self.tx = SimpleNamespace(enqueue=AsyncMock())  # a switched number's session check
         self.tenants = MemoryRepository(shop, tenant_id, Tenant, TenantNotFound)
         self.channels = MemoryRepository(shop, tenant_id, Channel, ChannelNotFound)
         self.products = MemoryProducts(shop, tenant_id, Product, ProductNotFound)

@@ -9,8 +9,9 @@ revision = "0208"
 down_revision = "0207"
 
 _UPGRADE = """
-ALTER TABLE llm_usage ADD job_cost_nanos bigint NOT NULL DEFAULT 0,
-    ADD platform_cost_nanos bigint NOT NULL DEFAULT 0, ADD unpriced_calls bigint NOT NULL DEFAULT 0;
+ALTER TABLE llm_usage ADD job_cost_nanos bigint NOT NULL DEFAULT '0',
+    ADD platform_cost_nanos bigint NOT NULL DEFAULT '0',
+    ADD unpriced_calls bigint NOT NULL DEFAULT '0';
 UPDATE llm_usage u SET job_cost_nanos = least(u.cost_nanos, j.cost) FROM (
     SELECT j.tenant_id, CAST(coalesce(j.finished_at, j.updated_at) AT TIME ZONE t.timezone AS date),
            sum(j.cost_nanos)

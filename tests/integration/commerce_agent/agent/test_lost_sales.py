@@ -236,6 +236,7 @@ async def test_a_notice_does_not_reopen_a_chat_from_before_the_upgrade(a_shop):
 async def test_a_chat_that_goes_on_before_its_review_is_reviewed_later(a_shop):
     async with a_shop() as shop:
         await shop.declines()
+        await shop.env.db.execute("UPDATE tenants SET proposals_off = true")  # no reading first
         await shop.wait(4 * HOUR)
         await shop.env.container.sweeper.review_quiet_chats()
         claim = await shop.env.claim("conversation.review")

@@ -230,7 +230,8 @@ async def test_the_operators_transcription_model_comes_first(open_chat, server):
     async with open_chat() as customer:
         await connect(customer, "groq", f"http://{server.host}/openai/v1")
         assert await transcribed(customer, "halo") == {"text": "halo"}
-        assert await usage(customer) == []
+        billed = "platform_cost_nanos = cost_nanos AND cost_nanos > 0"
+        assert await customer.chat_env.count("llm_usage", billed) == 1
 
 
 async def test_a_voice_note_waits_until_the_ai_mode_lets_a_model_read(open_chat, server):
