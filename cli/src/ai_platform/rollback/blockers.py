@@ -125,7 +125,7 @@ _DECIMALS: Final = r"""strict $.** ? (@.type() == "object").keyvalue() ? (
         || @.value like_regex "^-?[0-9]+[.][0-9]*[1-9]"))"""
 """A price or a quantity with decimals, by its name or under an id. Pydantic stores it as text."""
 _CHANGE_PRICE: Final = "Choose prices that the variants' first steps divide."
-_SPLITS_PAYMENT: Final = "$.terms ? (exists(@.deposit) || @.rest_at_hand_over == true)"
+_SPLITS_PAYMENT: Final = "$.terms ? (exists(@.deposit) || @.rest_on_delivery == true)"
 _OPTION_COUNT: Final = "$.**.options[*].count"
 _TODAY: Final = cast(func.timezone(tenants.c.timezone, func.platform_now()), Date)
 _HAS_DEMO_MODEL: Final[ColumnElement[bool]] = literal_column(

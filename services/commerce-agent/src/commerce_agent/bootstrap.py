@@ -26,7 +26,7 @@ from commerce_agent.application.ports.inbound import Transcriber
 from commerce_agent.application.ports.knowledge import Embedder
 from commerce_agent.application.ports.model_health import ShopModels
 from commerce_agent.application.ports.payments.accounts import PaymentGateways
-from commerce_agent.application.ports.payments.receipt_reader import ReceiptReader
+from commerce_agent.application.ports.payments.proof_reader import ProofReader
 from commerce_agent.application.ports.readings import ChatReader
 from commerce_agent.application.ports.turns.shop_agent import ShopAgent
 from commerce_agent.application.ports.webhooks import CallbackSender
@@ -219,7 +219,7 @@ async def build(
         conversations = ConversationService(
             partial(SqlUnitOfWork, work.database), CacheChangeNotifier(cache)
         )
-        receipts = reasons = ai_tests = models = reader = lists = None
+        proof_reader = reasons = ai_tests = models = reader = lists = None
         if agent is None:
             built = await opened.enter_async_context(
                 _open_agent(
@@ -234,7 +234,7 @@ async def build(
                     couriers,
                 )
             )
-            agent, receipts, reasons, ai_tests, models, reader, lists = built
+            agent, proof_reader, reasons, ai_tests, models, reader, lists = built
         yield assemble(
             settings,
             work,
@@ -247,7 +247,7 @@ async def build(
             embedder=embedder,
             transcriber=transcriber,
             couriers=couriers,
-            receipts=receipts,
+            proof_reader=proof_reader,
             reasons=reasons,
             ai_tests=ai_tests,
             models=models,
@@ -270,7 +270,7 @@ def assemble(
     embedder: Embedder | None = None,
     transcriber: Transcriber | None = None,
     couriers: CourierGateways | None = None,
-    receipts: ReceiptReader | None = None,
+    proof_reader: ProofReader | None = None,
     reasons: ReasonReader | None = None,
     ai_tests: AiTestRunner | None = None,
     models: ShopModels | None = None,
@@ -306,7 +306,7 @@ def assemble(
         announcements=announcements,
         transcribes=transcriber is not None,
         ads=HttpAdImages(allow_hosts),
-        receipts=receipts,
+        proof_reader=proof_reader,
     )
     billed = transcriber if isinstance(transcriber, HttpTranscriber) else None
     voice = VoiceNoteTranscription(
@@ -464,15 +464,15 @@ async def _open_agent(
     embedder: Embedder | None,
     couriers: CourierGateways,
 ) -> AsyncIterator[
-    tuple[ShopAgent, ReceiptReader, ReasonReader, AiTestRunner, ShopModels, ChatReader, ListReading]
+    tuple[ShopAgent, ProofReader, ReasonReader, AiTestRunner, ShopModels, ChatReader, ListReading]
 ]:
     from commerce_agent.infrastructure.ai_tests.player import AiTestPlayer
     from commerce_agent.infrastructure.llm.budgeted_model import BudgetedModel
     from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
     from commerce_agent.infrastructure.llm.list_reader import ModelListReader
     from commerce_agent.infrastructure.llm.lost_reason import ask_lost_reason
+    from commerce_agent.infrastructure.llm.proof_reader import ModelProofReader
     from commerce_agent.infrastructure.llm.proposals.reader import ModelChatReader
-    from commerce_agent.infrastructure.llm.receipt_reader import ModelReceiptReader
     from commerce_agent.infrastructure.llm.shop_models import LiveShopModels
     from llm_worker.bootstrap import open_models
     from llm_worker.infrastructure.cache.breaker_status import BreakerStatusPublisher
@@ -538,7 +538,7 @@ async def _open_agent(
         )
         reasons = partial(ask_lost_reason, spare)
         lists = _list_reading(database, model_settings, ModelListReader(database, models.caller))
-        yield agent, ModelReceiptReader(model), reasons, runner, shop_models, reader, lists
+        yield agent, ModelProofReader(model), reasons, runner, shop_models, reader, lists
 
 
 def _list_reading(

@@ -55,7 +55,7 @@ def confirm(order):
 
 STEPS = {
     "confirm": confirm,
-    "credit": lambda order: order.give_credit_at_hand_over(at=NOW, term=None, actor="Dewi"),
+    "credit": lambda order: order.give_credit_on_delivery(at=NOW, term=None, actor="Dewi"),
     "pay": lambda order: order.pay(at=NOW),
     "ship": lambda order: order.ship(at=NOW),
     "deliver": lambda order: order.deliver(at=NOW),

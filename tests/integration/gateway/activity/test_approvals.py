@@ -47,7 +47,7 @@ def terms_of(order):
     [
         DealTerms(pay_on=DAY),
         DealTerms(deposit=DEPOSIT, pay_on=DAY),
-        DealTerms(deposit=DEPOSIT, rest_at_hand_over=True),
+        DealTerms(deposit=DEPOSIT, rest_on_delivery=True),
     ],
 )
 async def test_an_approved_deal_waits_again(erring, terms, method):

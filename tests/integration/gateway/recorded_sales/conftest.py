@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 
 import pytest_asyncio
 
-from commerce_agent.application.services.orders.hand_overs import propose_hand_over
+from commerce_agent.application.services.orders.delivery_confirmations import propose_delivery
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.application.services.proposals.orders import new_order
 from commerce_agent.application.services.tickets.called_off import report_called_off
@@ -91,7 +91,7 @@ class RecordingShop(RefundingShop):
         message_id = await rows.an_inbound(self.db, chat, body=text)
         async with self.uow(self.shop.id) as uow:
             at = at or await uow.now()
-            await propose_hand_over(uow, UUID(order["id"]), message_id=message_id, at=at)
+            await propose_delivery(uow, UUID(order["id"]), message_id=message_id, at=at)
             await uow.commit()
 
     async def reads_cancellation(self, order):

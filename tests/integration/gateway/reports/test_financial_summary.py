@@ -9,7 +9,7 @@ import pdfplumber
 import pytest
 import pytest_asyncio
 
-from commerce_agent.application.services.orders.hand_overs import HandOverService
+from commerce_agent.application.services.orders.delivery_confirmations import DeliveryConfirmations
 from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.orders.recorded_sales import RecordedSale
 from commerce_agent.application.services.orders.staff_orders import NewOrder, StaffOrderService
@@ -91,7 +91,7 @@ async def test_a_month_that_is_recorded_after_its_end(shirts, record, uow, http,
     paid_at = at("02-28 16:00").isoformat()
     await shirts.pay(taken, 200_000, allow_partial=True, paid_at=paid_at)
     await shirts.pay(taken, 300_000)
-    await HandOverService(uow).confirm(
+    await DeliveryConfirmations(uow).confirm(
         shirts.shop.id, [pre_order["id"], marked_late["id"]], actor="Ani"
     )
     await spend(shirts, "stock_purchase", 150_000, "02-25 08:00")
@@ -258,9 +258,9 @@ async def test_goods_that_she_still_had_count_when_they_leave(shirts, record, uo
     sale = await record(1, "02-27 09:00")
     assert (await summary_of(http, owner, FEBRUARY))["sales"]["Turnover"] == 100_000
 
-    await HandOverService(uow).decline(shirts.shop.id, [sale["id"]])
+    await DeliveryConfirmations(uow).decline(shirts.shop.id, [sale["id"]])
     await shirts.db.freeze(at("03-02 10:00"))
-    await HandOverService(uow).confirm(shirts.shop.id, [sale["id"]], actor="Ani")
+    await DeliveryConfirmations(uow).confirm(shirts.shop.id, [sale["id"]], actor="Ani")
 
     months = [await summary_of(http, owner, month) for month in (FEBRUARY, MARCH)]
     assert [each["sales"]["Turnover"] for each in months] == [0, 100_000]

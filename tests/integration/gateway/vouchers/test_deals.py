@@ -94,7 +94,7 @@ async def test_a_placed_orders_deposit_is_approved_in_the_chat(
     shown = await orders_api.must("POST", f"{url}/show", {})
     await orders_api.must("POST", f"{url}/confirm", {"recap": shown["recap"]})
 
-    order = await propose(deposit=DepositRule(amount=50_000), rest_at_hand_over=True)
+    order = await propose(deposit=DepositRule(amount=50_000), rest_on_delivery=True)
 
     assert order["deal"]["terms"]["deposit"] == {"percent": None, "amount": 50_000}
     assert "Deals to approve" in await text_of(http, "/console/home", owner)

@@ -331,12 +331,12 @@ async def test_a_program_gets_the_further_kinds_only_when_it_asks(sale, work):
     card = await sale.further(ProposedExpense, goods="tepung", total=660_000)
     assert (await work.must("GET", "/proposals?shop_wide=true"))["data"] == []
 
-    [listed] = (await work.must("GET", "/proposals?further_kinds=true"))["data"]
+    [listed] = (await work.must("GET", "/proposals?all_kinds=true"))["data"]
     assert (listed["kind"], listed["expense"]["may_be_paid"]) == ("expense", True)
     for action in ("accept", "dismiss"):
         with pytest.raises(AssertionError, match="proposal_asks"):
             await work.must("POST", f"/proposals/{card}/{action}", {})
-    await work.must("POST", f"/proposals/{card}/accept", {"method": "cash", "further_kinds": True})
+    await work.must("POST", f"/proposals/{card}/accept", {"method": "cash", "all_kinds": True})
     assert await spent(sale) == 660_000
 
 

@@ -33,7 +33,7 @@ PROMISES = [
     ("payment_question", "Were these orders paid?", "approvals.payment"),
     ("proof", PROOF, "proofs.checking proofs.receipt proofs.placed proofs.placed_unread"),
     ("proof", PROOF, "orders.proof_waits balance_summary.proof"),
-    ("proof_on_no_order", PROOF, "proofs.no_order proofs.receipt_no_order proofs.unmatched"),
+    ("proof_on_no_order", PROOF, "proofs.no_order proofs.proof_no_order proofs.unmatched"),
     ("proof_on_no_order", PROOF, "proofs.ask proofs.ask_unread"),
     ("proof_of_paid_order", PROOF, "proofs.paid"),
     ("proof_of_expired_order", PROOF, "proofs.expired"),

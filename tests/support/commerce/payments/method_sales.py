@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from commerce_agent.domain.entities.payments.proof import ReceiptReading
+from commerce_agent.domain.entities.payments.proof import ProofReading
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.payments.settings import offer_every_method
 from tests.support.commerce.sales import ADD, QUOTE, SEARCH, recap_sent
@@ -35,7 +35,7 @@ class Reader:
     """Stands for a model that sees, and gives the same reading of every image."""
 
     def __init__(self, **reading):
-        self.reading = ReceiptReading(**reading)
+        self.reading = ProofReading(**reading)
 
     async def read(self, tenant, sender, image):
         return self.reading

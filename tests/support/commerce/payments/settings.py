@@ -6,7 +6,7 @@ from commerce_agent.application.ports.channels import FileReference
 from commerce_agent.application.ports.conversations.message_store import PendingAttachment
 from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.application.services.payments.proof_filing import take_proof
-from commerce_agent.domain.entities.payments.proof import ReceiptReading
+from commerce_agent.domain.entities.payments.proof import ProofReading
 from commerce_agent.domain.value_objects.payment_settings import (
     BankAccount,
     CodRule,
@@ -49,7 +49,7 @@ async def send_proof(
         proof_from=customer_id,
         caption=caption,
     )
-    reading = ReceiptReading(is_receipt=True, **read) if claimed else None
+    reading = ProofReading(is_proof=True, **read) if claimed else None
     async with uow(tenant_id) as work:
         taken = await take_proof(
             work, new_id(), attachment, data=data, path=path, mimetype="image/png", reading=reading

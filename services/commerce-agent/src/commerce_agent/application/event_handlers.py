@@ -25,7 +25,9 @@ from commerce_agent.application.services.customers.customer_service import recou
 from commerce_agent.application.services.follow_ups import planning
 from commerce_agent.application.services.orders.changes import review_waiting_correction
 from commerce_agent.application.services.orders.correction_requests import end_request
-from commerce_agent.application.services.orders.hand_overs import give_counted_when_packed
+from commerce_agent.application.services.orders.delivery_confirmations import (
+    give_counted_when_packed,
+)
 from commerce_agent.application.services.payments.cod.collections import follow_collections
 from commerce_agent.application.services.shipments.booking import review_bookings
 from commerce_agent.application.services.tickets.called_off import resolve_called_off

@@ -40,9 +40,9 @@ from commerce_agent.application.services.orders.corrections import CorrectionSer
 from commerce_agent.application.services.orders.deals import DealService
 from commerce_agent.application.services.orders.debt_reminders import DebtReminderService
 from commerce_agent.application.services.orders.debts import DebtService
+from commerce_agent.application.services.orders.delivery_confirmations import DeliveryConfirmations
 from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.application.services.orders.export import OrderExport
-from commerce_agent.application.services.orders.hand_overs import HandOverService
 from commerce_agent.application.services.orders.opening_balances import OpeningBalanceService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
@@ -99,13 +99,13 @@ from commerce_agent.infrastructure.persistence.imports import SqlImportStore
 from commerce_agent.infrastructure.persistence.knowledge.queries import SqlKnowledgeQueries
 from commerce_agent.infrastructure.persistence.knowledge.search import SqlKnowledgeIndex
 from commerce_agent.infrastructure.persistence.orders.debts import SqlDebtQueries
-from commerce_agent.infrastructure.persistence.orders.hand_overs import SqlHandOverQueries
 from commerce_agent.infrastructure.persistence.orders.packing import SqlPackingQueries
 from commerce_agent.infrastructure.persistence.orders.queries import (
     SqlOrderOverviews,
     SqlOrderQueries,
 )
 from commerce_agent.infrastructure.persistence.orders.receivables import SqlReceivableQueries
+from commerce_agent.infrastructure.persistence.orders.undelivered import SqlUndeliveredQueries
 from commerce_agent.infrastructure.persistence.payments.proofs import SqlPaymentCheckQueries
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
 from commerce_agent.infrastructure.persistence.reports.cash_book import SqlCashBookQueries
@@ -282,8 +282,8 @@ def build_commerce(resources: Resources) -> CommerceServices:
         cash_orders=CashOrderService(uow, manual_payments),
         undo=UndoService(uow),
         activity_queries=SqlActivityQueries(database),
-        hand_overs=HandOverService(uow),
-        hand_over_queries=SqlHandOverQueries(database),
+        delivery_confirmations=DeliveryConfirmations(uow),
+        undelivered_queries=SqlUndeliveredQueries(database),
         deposits=DepositService(uow),
         returns=ReturnService(uow),
         counter_returns=CounterReturnService(uow),

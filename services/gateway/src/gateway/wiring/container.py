@@ -75,9 +75,9 @@ from commerce_agent.application.services.orders.corrections import CorrectionSer
 from commerce_agent.application.services.orders.deals import DealService
 from commerce_agent.application.services.orders.debt_reminders import DebtReminderService
 from commerce_agent.application.services.orders.debts import DebtService
+from commerce_agent.application.services.orders.delivery_confirmations import DeliveryConfirmations
 from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.application.services.orders.export import OrderExport
-from commerce_agent.application.services.orders.hand_overs import HandOverService
 from commerce_agent.application.services.orders.opening_balances import OpeningBalanceService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
@@ -130,7 +130,7 @@ from commerce_agent.infrastructure.persistence.customers.queries import SqlCusto
 from commerce_agent.infrastructure.persistence.follow_ups.queries import SqlFollowUpQueries
 from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpdeskQueries
 from commerce_agent.infrastructure.persistence.knowledge.queries import SqlKnowledgeQueries
-from commerce_agent.infrastructure.persistence.orders.hand_overs import SqlHandOverQueries
+from commerce_agent.infrastructure.persistence.orders.undelivered import SqlUndeliveredQueries
 from commerce_agent.infrastructure.persistence.payments.proofs import SqlPaymentCheckQueries
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
 from commerce_agent.infrastructure.persistence.proposals.personal_chats import (
@@ -367,8 +367,8 @@ class CommerceServices:
     cash_orders: CashOrderService
     undo: UndoService
     activity_queries: ActivityQueries
-    hand_overs: HandOverService
-    hand_over_queries: SqlHandOverQueries
+    delivery_confirmations: DeliveryConfirmations
+    undelivered_queries: SqlUndeliveredQueries
     deposits: DepositService
     returns: ReturnService
     counter_returns: CounterReturnService

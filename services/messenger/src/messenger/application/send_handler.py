@@ -53,8 +53,8 @@ _CHECK_DELAY = timedelta(seconds=10)
 """A finished check wakes its notice sooner."""
 _MAX_WAIT = timedelta(hours=1)
 _DATABASE_RETRY_DELAY = timedelta(seconds=1)
-_RECEIPT_INTERVAL = timedelta(milliseconds=500)
-_RECEIPT_CHECKS = 6
+_ACK_INTERVAL = timedelta(milliseconds=500)
+_ACK_CHECKS = 6
 _MAX_FAILING_CHATS = 3
 """A session has failed once the calls for this many chats in a row have no known outcome."""
 
@@ -179,10 +179,10 @@ class SendHandler:
     async def _await_previous(self, send: OutgoingMessage) -> None:
         """Wait briefly for the previous message's receipt, so that this one cannot overtake it."""
         current: OutgoingMessage | None = send
-        for _ in range(_RECEIPT_CHECKS):
+        for _ in range(_ACK_CHECKS):
             if current is None or not current.follows_unconfirmed:
                 return
-            await self.sleep(_RECEIPT_INTERVAL.total_seconds())
+            await self.sleep(_ACK_INTERVAL.total_seconds())
             current = await self.sends.load(send.tenant_id, send.id)
 
     async def _show_typing(self, send: OutgoingMessage, channel: Channel) -> None:

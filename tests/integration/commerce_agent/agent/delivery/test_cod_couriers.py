@@ -68,7 +68,7 @@ async def test_a_service_that_collects_no_cash_is_not_offered_with_cod(shop, bit
 
 async def agree_to_rest_at_the_door(shop):
     env = shop.chat_env
-    terms = DealTerms(deposit=DepositRule(percent=50), rest_at_hand_over=True)
+    terms = DealTerms(deposit=DepositRule(percent=50), rest_on_delivery=True)
     order_id = await env.db.fetchval("SELECT id FROM orders")
     await DealService(uow(shop)).propose(env.tenant, order_id, terms)
     await DealService(uow(shop)).approve(env.tenant, order_id, actor="Ani")

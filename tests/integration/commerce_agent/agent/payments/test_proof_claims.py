@@ -36,7 +36,7 @@ async def test_a_receipt_reaches_staff_whatever_the_order_was_to_be_paid_with(un
 
 async def test_words_after_a_photo_file_it_although_the_model_saw_no_receipt(unpaid_order):
     answers = (says("Ini foto apa, Kak?"), CHECK, says("Baik, Kak."))
-    async with unpaid_order(*answers, reader=Reader(is_receipt=False)) as chat_env:
+    async with unpaid_order(*answers, reader=Reader(is_proof=False)) as chat_env:
         await send_photo(chat_env, "ini kak")
         await chat_env.all_sent()
         assert await chat_env.count("payment_proofs") == 0
@@ -63,7 +63,7 @@ async def test_staff_hear_at_once_of_a_photo_that_cannot_be_fetched(unpaid_order
 
 
 async def test_a_reading_is_kept_and_pays_nothing(unpaid_order):
-    async with unpaid_order(reader=Reader(is_receipt=True, amount=50_000)) as chat_env:
+    async with unpaid_order(reader=Reader(is_proof=True, amount=50_000)) as chat_env:
         assert "Bukti transfernya kami cek dulu" in await send_photo(chat_env, "")
 
         assert await chat_env.count("payment_proofs", "read_amount = 50000") == 1
@@ -77,7 +77,7 @@ async def test_a_receipt_for_a_change_goes_on_the_order_and_her_yes_is_still_ask
     more = asks(
         ("change_order", {"items": [{"product": "p1a", "quantity": 3}], "reply": "[[order]]"})
     )
-    async with unpaid_order(more, reader=Reader(is_receipt=True, amount=75_000)) as chat_env:
+    async with unpaid_order(more, reader=Reader(is_proof=True, amount=75_000)) as chat_env:
         assert "Rp75.000" in "\n".join(await ask(chat_env, "jadi 3 ya"))
         await chat_env.all_sent()
 
@@ -122,7 +122,7 @@ def unpaid_order(open_shop, tmp_path):
     return open_chat
 
 
-@pytest.mark.parametrize("reader", [Reader(is_receipt=False), None], ids=["sees", "does not see"])
+@pytest.mark.parametrize("reader", [Reader(is_proof=False), None], ids=["sees", "does not see"])
 async def test_a_photo_that_asks_for_more_leaves_the_order_open_to_change(unpaid_order, reader):
     answers = (asks(("change_order", {})), says("Yang mana, Kak?"))
     async with unpaid_order(*answers, reader=reader) as chat_env:
@@ -163,7 +163,7 @@ async def test_a_receipt_with_a_caption_is_filed_while_staff_have_the_chat(unpai
 
 
 async def test_staff_hear_of_a_receipt_that_the_model_missed(unpaid_order):
-    async with unpaid_order(says("Baik, Kak."), reader=Reader(is_receipt=False)) as chat_env:
+    async with unpaid_order(says("Baik, Kak."), reader=Reader(is_proof=False)) as chat_env:
         await send_photo(chat_env, "ini ya kak")
         await chat_env.db.jump(4 * 3600)
         await chat_env.drain()
@@ -187,7 +187,7 @@ async def test_the_checking_model_knows_that_a_proof_waits(open_shop, tmp_path):
 
 
 async def test_no_model_reads_a_receipt_before_private_contacts_are_chosen(unpaid_order):
-    async with unpaid_order(reader=Reader(is_receipt=True, amount=50_000)) as chat_env:
+    async with unpaid_order(reader=Reader(is_proof=True, amount=50_000)) as chat_env:
         await chat_env.set_mode("answer", awaits_private_contacts=True)
 
         await chat_env.gets_photo("sudah transfer")

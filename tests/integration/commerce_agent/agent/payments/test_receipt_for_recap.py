@@ -17,7 +17,7 @@ TOTAL = 50_000
 def open_recap(open_shop, tmp_path):
     @asynccontextmanager
     async def open_chat(*answers, method="transfer", amount=TOTAL, verdicts=()):
-        reader = amount and Reader(is_receipt=True, amount=amount)
+        reader = amount and Reader(is_proof=True, amount=amount)
         model = a_sale(method, *answers)
         resources = {"files": Photos(), "receipts": reader}
         async with open_shop(model, media_dir=tmp_path, resources=resources) as chat_env:

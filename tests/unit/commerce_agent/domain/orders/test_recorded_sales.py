@@ -50,12 +50,12 @@ def test_a_recorded_sale_neither_expires_nor_takes_the_shops_charges():
 
 def test_what_is_unpaid_at_the_hand_over_becomes_a_debt():
     order = placed(50_000, is_recorded=True)
-    assert order.hand_over_gives_credit
+    assert order.delivery_gives_credit
 
-    order.give_credit_at_hand_over(at=AT, term=timedelta(days=3), actor="Ani")
+    order.give_credit_on_delivery(at=AT, term=timedelta(days=3), actor="Ani")
 
     assert (order.owes_rest, order.due_at) == (True, AT + timedelta(days=3))
-    assert not order.hand_over_gives_credit
+    assert not order.delivery_gives_credit
 
 
 @pytest.mark.parametrize(("cash", "change", "missing"), [(50_000, 13_000, 0), (30_000, 0, 7_000)])

@@ -93,7 +93,7 @@ def agreed_recap(turn: Turn, heard: Sequence[CustomerMessageStep]) -> Question |
     return asked.question if is_plain_answer(turn, heard) else None
 
 
-def _without_receipts(
+def _without_proofs(
     asked: PendingRecap, background: Background, heard: Sequence[CustomerMessageStep]
 ) -> list[CustomerMessageStep]:
     """Leave only the captions of the receipts that were sent for this recap."""
@@ -114,7 +114,7 @@ def is_plain_answer(turn: Turn, heard: Sequence[CustomerMessageStep]) -> bool:
     asked = turn.asked
     if asked is None or has_lapsed(asked, turn.now) or _staff_text(asked, turn.history):
         return False
-    return confirmed_recap(asked, _without_receipts(asked, turn.background, heard)) is not None
+    return confirmed_recap(asked, _without_proofs(asked, turn.background, heard)) is not None
 
 
 def unconfirming_tap(
@@ -237,7 +237,7 @@ class ProposedConsent:
         """
         text = context.said
         _require_no_veto(context, order.payment_method, quote)
-        words = _without_receipts(asked, context.background, context.heard)
+        words = _without_proofs(asked, context.background, context.heard)
         heard = [_confirm_tap_as_code(asked, each) for each in words]
         if has_lapsed(asked, context.now) or not may_answer(asked, heard):
             raise AnswersSomethingElse

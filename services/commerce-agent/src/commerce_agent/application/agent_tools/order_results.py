@@ -39,7 +39,7 @@ from commerce_agent.domain.services.customer_texts.orders import (
     without_zone_name,
 )
 from commerce_agent.domain.services.customer_texts.payment_methods import (
-    hand_over_time,
+    agreed_delivery_time,
     offers_other_methods,
     refusal_text,
 )
@@ -469,8 +469,8 @@ def order_data(context: AgentContext, order: Order) -> dict[str, Any]:
         card["payment"] = order.payment_method.value
     for name, amount in _parts(order).items():
         card[name] = format_money(Money(amount, order.currency), context.language)
-    if order.pays_rest_at_hand_over and _parts(order):
-        card["rest_is_paid"] = f"in cash {hand_over_time(order, 'en')}"
+    if order.pays_rest_on_delivery and _parts(order):
+        card["rest_is_paid"] = f"in cash {agreed_delivery_time(order, 'en')}"
     elif order.owes_rest and order.due_at is not None:
         card["due_on"] = order.due_at.astimezone(ZoneInfo(context.timezone)).date().isoformat()
     if order.runs_unpaid:

@@ -96,7 +96,7 @@ class Reading:
     proposals: Sequence[Proposal] = ()
     withdrawn: Mapping[UUID, ProposalId | None] = field(default_factory=dict)
     """The proposals that no longer hold, each with the one that takes its place."""
-    handed_over: Mapping[OrderId, TranscriptLine] = field(default_factory=dict)
+    delivered: Mapping[OrderId, TranscriptLine] = field(default_factory=dict)
     """The recorded orders whose goods the customer has, each with the message that shows it."""
     unseen_pictures: Mapping[UUID, UnreadReason] = field(default_factory=dict)
     """The messages whose stored picture the model did not get."""

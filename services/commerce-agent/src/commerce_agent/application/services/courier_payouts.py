@@ -25,7 +25,7 @@ from commerce_agent.application.services.payments.corrections import reverse_rec
 from commerce_agent.application.services.payments.receipts import BadReceipt, find_account
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.activity.accounts import PayoutRecorded, PayoutReplaced
-from commerce_agent.domain.entities.activity.orders import GoodsHandedOver
+from commerce_agent.domain.entities.activity.orders import GoodsDelivered
 from commerce_agent.domain.entities.money_account import AccountKind, BadMoneyAccount, MoneyAccount
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.payments.courier_payout import (
@@ -257,7 +257,7 @@ async def _lock_named(uow: UnitOfWork, names: Sequence[str]) -> list[CodParcel]:
     for parcel in find_parcels(await store.parcels(), names):
         if parcel.collected_at is None:
             order = await uow.orders.get(parcel.order_id)
-            async with noting(uow, order, GoodsHandedOver):
+            async with noting(uow, order, GoodsDelivered):
                 await deliver_order(uow, order, at=at)
     await uow.flush()
     return find_parcels(await store.parcels(), names)

@@ -500,7 +500,7 @@ class DeliveryService:
             subtotal=order.subtotal.amount if order.number else None,
             customer_id=order.customer_id if may_have_price_list else None,
             payment_method=order.payment_method,
-            collects_rest=deal is not None and deal.rest_at_hand_over,
+            collects_rest=deal is not None and deal.rest_on_delivery,
             warnings=warnings,
         )
 

@@ -132,7 +132,7 @@ async def _left_at(uow: UnitOfWork, order: Order) -> datetime | None:
         if stored.undone and stored.id not in own and isinstance(stored.step, StandingChanged)
         if stored.step.has_dispatched
     ]
-    times = await uow.orders.hand_over_times(order.id)
+    times = await uow.orders.delivery_times(order.id)
     return next((at for at in times if all(at > undone for undone in put_back)), None)
 
 
@@ -144,26 +144,30 @@ class StockService:
     now: Clock
 
     async def receive(
-        self, tenant_id: TenantId, receipt_id: UUID, goods: Sequence[ReceivedGoods], note: str = ""
+        self,
+        tenant_id: TenantId,
+        goods_receipt_id: UUID,
+        goods: Sequence[ReceivedGoods],
+        note: str = "",
     ) -> None:
-        """Add delivered units to the stock. Repeating a ``receipt_id`` adds nothing.
+        """Add delivered units to the stock. Repeating a ``goods_receipt_id`` adds nothing.
 
         Raises:
             BadGoodsReceipt, GoodsReceiptBooked, VariantNotFound, StockNotTracked, BadProduct,
             BadText, CurrencyMismatch: nothing is changed.
         """
-        await self._move(tenant_id, receipt_id, goods, MovementKind.RECEIVED, note)
+        await self._move(tenant_id, goods_receipt_id, goods, MovementKind.RECEIVED, note)
 
     async def sell_elsewhere(
-        self, tenant_id: TenantId, receipt_id: UUID, goods: Sequence[ReceivedGoods]
+        self, tenant_id: TenantId, goods_receipt_id: UUID, goods: Sequence[ReceivedGoods]
     ) -> None:
         """Take available units off the stock, once. Raises `OutOfStock`, and as `receive` does."""
-        await self._move(tenant_id, receipt_id, goods, MovementKind.SOLD_ELSEWHERE, "")
+        await self._move(tenant_id, goods_receipt_id, goods, MovementKind.SOLD_ELSEWHERE, "")
 
     async def _move(
         self,
         tenant_id: TenantId,
-        receipt_id: UUID,
+        goods_receipt_id: UUID,
         goods: Sequence[ReceivedGoods],
         kind: MovementKind,
         note: str,
@@ -176,7 +180,7 @@ class StockService:
         async with self.uow(tenant_id) as uow:
             products = await uow.products.find_listed(skus=skus, names=(), lock=True)
             changes = _changes(products, goods, sign)
-            if booked := await uow.stock.received(receipt_id):
+            if booked := await uow.stock.received(goods_receipt_id):
                 if booked != {change.variant.id: change.steps for change in changes}:
                     raise GoodsReceiptBooked
                 return
@@ -186,7 +190,7 @@ class StockService:
             costs = {
                 change.variant.id: change.cost for change in changes if change.cost is not None
             }
-            uow.products.explain_stock(StockCause(kind, note, receipt_id, costs))
+            uow.products.explain_stock(StockCause(kind, note, goods_receipt_id, costs))
             await commit_edits(uow)
 
     async def record_losses(self, tenant_id: TenantId, movement_ids: Collection[UUID]) -> None:

@@ -21,10 +21,10 @@ from commerce_agent.domain.entities.orders.errors import (
     OrderNotOpen,
     RecapOutdated,
 )
-from commerce_agent.domain.entities.orders.hand_over import HandOver
 from commerce_agent.domain.entities.orders.line import OrderLine, PriceChange
 from commerce_agent.domain.entities.orders.opening_balance import OpeningBalance
 from commerce_agent.domain.entities.orders.refund_book import RefundBook
+from commerce_agent.domain.entities.orders.unconfirmed_delivery import UnconfirmedDelivery
 from commerce_agent.domain.entities.orders.undo import Undo
 from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.events.order_events import (
@@ -80,7 +80,7 @@ _MAX_EARLIER_TOTALS = 5
 
 
 @dataclass(eq=False, kw_only=True)
-class Order(Negotiation, Approval, HandOver, OpeningBalance, RefundBook, Undo):
+class Order(Negotiation, Approval, UnconfirmedDelivery, OpeningBalance, RefundBook, Undo):
     """One customer's purchase, in one currency.
 
     Lines, delivery and charges can change only in a draft, and each change invalidates the recap.

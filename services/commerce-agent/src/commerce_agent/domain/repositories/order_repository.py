@@ -134,7 +134,7 @@ class OrderRepository(Protocol):
         """Return the orders, changed since then, that have only other variants of its product."""
         ...
 
-    async def hand_over_times(self, order_id: OrderId) -> Sequence[datetime]:
+    async def delivery_times(self, order_id: OrderId) -> Sequence[datetime]:
         """Return each time that it was shipped or delivered, oldest first, undone ones included."""
         ...
 

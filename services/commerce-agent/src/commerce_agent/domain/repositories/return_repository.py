@@ -26,7 +26,7 @@ class ReturnRepository(Protocol):
         """Return a customer's returns, oldest first, to be read only."""
         ...
 
-    async def handed_over_at(self, order_id: OrderId) -> datetime | None:
+    async def delivered_at(self, order_id: OrderId) -> datetime | None:
         """Return when the order was delivered, or else when it was shipped."""
         ...
 

@@ -80,7 +80,7 @@ def with_payment_deal(order: Order, terms: DealTerms, *, actor: str) -> Adjustme
     deal = replace(
         earlier,
         subtotal=subtotal if deposit else earlier.subtotal,
-        rest_at_hand_over=terms.rest_at_hand_over,
+        rest_on_delivery=terms.rest_on_delivery,
         rest_due_at=None,
     )
     deposit = deposit or adjustments.deposit

@@ -218,7 +218,7 @@ class DepositDeal:
 
     subtotal: int
     """The goods that staff saw. More goods raise the deposit by their price."""
-    rest_at_hand_over: bool = False
+    rest_on_delivery: bool = False
     deposit_method: PaymentMethod | None = None
     """How the deposit was to be paid, once the order has become cash or COD for its rest."""
     rest_due_at: datetime | None = None

@@ -44,7 +44,7 @@ class LimitForm(FormModel):
         return parse_steps("low_stock_at", self.low_stock_at, unit) if self.low_stock_at else None
 
 
-class ReceiptForm(FormModel):
+class GoodsReceiptForm(FormModel):
     """The form also has a field ``units-<id>`` for each variant, and may have ``cost-<id>``."""
 
     receipt_id: UUID
@@ -157,7 +157,7 @@ async def set_variant_limit(
 
 
 @router.get("/{product_id:uuid}/receive")
-async def receipt_dialog(
+async def receive_dialog(
     view: CurrentView, product_id: ProductId, product_queries: Service[ProductQueries]
 ) -> Response:
     view.require(Scope.STOCK_WRITE)
@@ -169,7 +169,7 @@ async def receipt_dialog(
 async def receive_goods(
     view: CurrentView,
     product_id: ProductId,
-    form: Annotated[ReceiptForm, Form()],
+    form: Annotated[GoodsReceiptForm, Form()],
     product_queries: Service[ProductQueries],
     products: Service[ProductService],
     stock: Service[StockService],
@@ -199,7 +199,7 @@ async def sold_elsewhere_dialog(
 async def sell_elsewhere(
     view: CurrentView,
     product_id: ProductId,
-    form: Annotated[ReceiptForm, Form()],
+    form: Annotated[GoodsReceiptForm, Form()],
     product_queries: Service[ProductQueries],
     stock: Service[StockService],
 ) -> Response:

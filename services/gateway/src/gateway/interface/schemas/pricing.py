@@ -104,7 +104,7 @@ class DealTermsResponse(ResponseBody):
     shipping_fee: MoneyAmount | None
     pay_on: date | None = Field(default=None, description="The order is collected on this day.")
     deposit: DepositRuleBody | None = Field(default=None, description="Of the whole order.")
-    rest_at_hand_over: bool = Field(
+    rest_on_delivery: bool = Field(
         default=False, description="Once the deposit is paid, the order becomes `cash` or `cod`."
     )
 

@@ -43,7 +43,7 @@ def deal_data(context: AgentContext, order: Order) -> dict[str, Any]:
         data["deposit"] = format_money(Money(rule.amount, order.currency), context.language)
     elif rule:
         data["deposit_percent"] = rule.percent
-    if terms.rest_at_hand_over:
+    if terms.rest_on_delivery:
         data["rest_on_delivery"] = True
     if terms.percent:
         data["percent"] = terms.percent

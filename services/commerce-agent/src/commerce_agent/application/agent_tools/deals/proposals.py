@@ -84,7 +84,7 @@ class DealTools:
             terms,
             pay_on=_day_to_pay(context, pay_on) if pay_on else None,
             deposit=_deposit_rule(context, deposit, deposit_percent),
-            rest_at_hand_over=bool(rest_on_delivery),
+            rest_on_delivery=bool(rest_on_delivery),
         )
         basket = await self._target(context, terms)
 

@@ -83,7 +83,7 @@ async def restore_standing(uow: UnitOfWork, step: StandingChanged, undoing: Undo
         await uow.stock.set_aside_counted(order, since=undoing.since)
     # A count may have taken the goods off, and the rule for that depends on where they are.
     await uow.stock.withdraw_counted(order)
-    if not order.is_hand_over_declined:
+    if not order.is_delivery_declined:
         await uow.stock.give_counted(order, is_undo=True)
 
 

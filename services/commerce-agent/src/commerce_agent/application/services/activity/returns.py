@@ -32,7 +32,7 @@ from commerce_agent.application.services.vouchers import retake_voucher_use
 from commerce_agent.application.tasks import expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.accounts import ExpenseRecorded
-from commerce_agent.domain.entities.activity.orders import GoodsHandedOver, GoodsShipped
+from commerce_agent.domain.entities.activity.orders import GoodsDelivered, GoodsShipped
 from commerce_agent.domain.entities.activity.payments import MoneyRecorded
 from commerce_agent.domain.entities.activity.returns import (
     OrderEffect,
@@ -229,7 +229,7 @@ async def _find_undone_delivery(
         step = stored.step
         effect = step.effect if isinstance(step, ReturnStep) and step.order_id == order.id else None
         if effect and effect.has_delivered and stored.done:
-            times = await uow.orders.hand_over_times(order.id)
+            times = await uow.orders.delivery_times(order.id)
             is_undone = stored.undone and all(at < stored.undone.created_at for at in times)
             return (effect, stored.done.created_at) if is_undone else None
     return None
@@ -245,8 +245,8 @@ async def _drop_credit(uow: UnitOfWork, order: Order, found: Return, undoing: Un
 
 
 async def _require_untouched(uow: UnitOfWork, replacement: Order, undoing: Undoing) -> None:
-    """Raise `LaterStep` for the money and hand-over that voiding a replacement would take along."""
-    kinds = (MoneyRecorded, ExpenseRecorded, GoodsShipped, GoodsHandedOver)
+    """Raise `LaterStep` for the money and delivery that voiding a replacement would take along."""
+    kinds = (MoneyRecorded, ExpenseRecorded, GoodsShipped, GoodsDelivered)
     for stored in reversed(await uow.activity.standing(replacement.id, *kinds)):
         step = stored.step
         is_later = stored.done and undoing.since and stored.done.created_at > undoing.since

@@ -62,7 +62,7 @@ REVERSALS: Final[Mapping[type[Step], Reversal]] = {
     order_steps.SaleCancelled: Reversal(orders.reinstate),
     order_steps.PackingStarted: Reversal(orders.take_back_packing),
     order_steps.GoodsShipped: Reversal(orders.restore_standing),
-    order_steps.GoodsHandedOver: Reversal(orders.restore_standing),
+    order_steps.GoodsDelivered: Reversal(orders.restore_standing),
     order_steps.GoodsKept: Reversal(orders.restore_standing),
     order_steps.PaydaySet: Reversal(orders.take_back_payday, (order_steps.DealApproved,)),
     order_steps.RestWaived: Reversal(orders.take_back_waiver),

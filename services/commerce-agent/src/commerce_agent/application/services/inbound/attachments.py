@@ -11,7 +11,7 @@ from uuid import UUID
 from commerce_agent.application.ports.channels import AdImages, ChannelFiles, FileGone
 from commerce_agent.application.ports.conversations.message_store import PendingAttachment
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
-from commerce_agent.application.ports.payments.receipt_reader import ReceiptReader
+from commerce_agent.application.ports.payments.proof_reader import ProofReader
 from commerce_agent.application.services.conversations.assisted_chats import (
     is_mode_chosen,
     may_reach_model,
@@ -27,7 +27,7 @@ from commerce_agent.application.services.payments.proof_filing import (
 from commerce_agent.application.tasks import removal_task, schedule_matching, schedule_transcription
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.channels.channel import Channel
-from commerce_agent.domain.entities.payments.proof import ReceiptReading
+from commerce_agent.domain.entities.payments.proof import ProofReading
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.events.conversation_events import MessageChanged
 from commerce_agent.domain.services.text.message_text import IS_PREVIEW, PAYMENT_PROOF
@@ -100,7 +100,7 @@ class AttachmentDownloader:
     transcribes: bool = False
     """True if voice notes are transcribed even if the shop's model takes no audio."""
     ads: AdImages | None = None
-    receipts: ReceiptReader | None = None
+    proof_reader: ProofReader | None = None
 
     async def handle(self, claim: Claim) -> None:
         """Download a message's attachment. A permanent failure is recorded on the message.
@@ -133,7 +133,7 @@ class AttachmentDownloader:
         is_image = metadata.get("type") == "image"
         if is_image and found.quoted and found.quoted.get("thumbnail") == b64encode(data).decode():
             metadata[IS_PREVIEW] = True
-        reading = await self._read_receipt(tenant, found, data) if is_image else None
+        reading = await self._read_proof(tenant, found, data) if is_image else None
         async with self.uow(claim.tenant_id) as uow:
             if is_image:
                 await read_again_if_missed(uow, message_id)
@@ -147,7 +147,7 @@ class AttachmentDownloader:
                 if "path" in metadata:
                     await uow.tx.enqueue(removal_task(metadata["path"]))
             elif is_image and (found.proof_from or found.quoted is not None):
-                if not (reading and reading.is_receipt):
+                if not (reading and reading.is_proof):
                     await schedule_matching(uow, message_id)
             elif wants_transcript and _has_sound(metadata):
                 await schedule_transcription(uow, message_id)
@@ -182,10 +182,10 @@ class AttachmentDownloader:
             return _image(b64decode(found.quoted.get("thumbnail", "")))
         raise FileGone
 
-    async def _read_receipt(
+    async def _read_proof(
         self, tenant: Tenant, found: PendingAttachment, image: bytes
-    ) -> ReceiptReading | None:
-        if self.receipts is None or found.proof_from is None:
+    ) -> ProofReading | None:
+        if self.proof_reader is None or found.proof_from is None:
             return None
         async with self.uow(tenant.id) as uow:
             sees = await uow.turn_snapshots.accepts_images(tenant.llm_config_name)
@@ -197,7 +197,7 @@ class AttachmentDownloader:
             recent = await uow.messages.recent_from_customer(found.conversation_id, _HOUR)
         if sum("file" in each.content for each in recent) >= _MAX_READINGS_PER_HOUR:
             return None
-        return await self.receipts.read(tenant, found.proof_from, image)
+        return await self.proof_reader.read(tenant, found.proof_from, image)
 
     async def remove(self, claim: Claim) -> None:
         """Delete the file whose path is the task's key, unless it is not the task's to delete.
@@ -232,7 +232,7 @@ async def _file_as_proof(
     message_id: MessageId,
     data: bytes,
     metadata: dict[str, Any],
-    reading: ReceiptReading | None,
+    reading: ProofReading | None,
 ) -> bool:
     found = await uow.messages.file_of(message_id)  # it may have been revoked during the download
     path = metadata["path"]

@@ -24,7 +24,7 @@ from commerce_agent.application.services.inbound.out_of_order_events import (
 )
 from commerce_agent.application.services.inbound.phone_replies import answer_by_reaction
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
-from commerce_agent.application.services.inbound.send_statuses import apply_receipt
+from commerce_agent.application.services.inbound.send_statuses import apply_ack
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation
@@ -150,7 +150,7 @@ class MessageChanges:
 
     async def acknowledge(self, uow: UnitOfWork, channel: Channel, event: AckEvent) -> IngestResult:
         """Record a delivery or read receipt of an outgoing message. The highest level wins."""
-        sends = await apply_receipt(uow, channel, event.native_id, event.level)
+        sends = await apply_ack(uow, channel, event.native_id, event.level)
         if sends:
             for send in sends:
                 uow.tx.record(

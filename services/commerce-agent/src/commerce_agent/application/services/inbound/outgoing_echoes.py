@@ -37,7 +37,7 @@ from commerce_agent.application.services.inbound.phone_replies import (
 from commerce_agent.application.services.inbound.privacy import OWN_CHAT
 from commerce_agent.application.services.inbound.private_contacts import PRIVATE
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
-from commerce_agent.application.services.inbound.send_statuses import apply_receipt
+from commerce_agent.application.services.inbound.send_statuses import apply_ack
 from commerce_agent.application.tasks import schedule_download
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.channels.channel import Channel
@@ -119,7 +119,7 @@ class OutgoingMessageIngestor:
     ) -> None:
         for stored_event in await uow.out_of_order.take(channel.id, event.native_id):
             if stored_event.kind == "ack":
-                await apply_receipt(uow, channel, event.native_id, stored_event.body["level"])
+                await apply_ack(uow, channel, event.native_id, stored_event.body["level"])
         uow.tx.record(
             SendProgressed(
                 tenant_id=channel.tenant_id,

@@ -43,7 +43,7 @@ async def apply_status(
     return stored_result(send.conversation_id)
 
 
-async def apply_receipt(
+async def apply_ack(
     uow: UnitOfWork, channel: Channel, native_id: str, level: int
 ) -> list[EchoedSend]:
     """Record a bare receipt and return its sends. An error has no cause, so it is final."""

@@ -45,7 +45,7 @@ from commerce_agent.domain.services.customer_texts.order_notifications import (
     render_notification,
 )
 from commerce_agent.domain.services.customer_texts.orders import line_text
-from commerce_agent.domain.services.customer_texts.payment_methods import hand_over_time
+from commerce_agent.domain.services.customer_texts.payment_methods import agreed_delivery_time
 from commerce_agent.domain.services.customer_texts.payments import (
     PaymentInstructions,
     is_being_confirmed,
@@ -339,8 +339,8 @@ def _placeholder_values(
     is_paid_in_parts = sum(order.id in receipt.applied for receipt in receipts) > 1
     if occasion in _PAID and is_paid_in_parts and not values["money_note"]:
         values["money_note"] = balance_note("parts", order.total, language)
-    if occasion is NotificationKind.PART_PAID and order.pays_rest_at_hand_over:
-        values["due_date"] = hand_over_time(order, language)
+    if occasion is NotificationKind.PART_PAID and order.pays_rest_on_delivery:
+        values["due_date"] = agreed_delivery_time(order, language)
     if occasion is NotificationKind.CORRECTED:
         surplus = _amount(notification.payload, occasion, order, receipts)
         lapsed = Money(notification.payload.get("lapsed", 0), order.currency)
@@ -499,12 +499,12 @@ def _is_still_unpaid(occasion: NotificationKind, order: Order, at: datetime) -> 
 
 def _matches_fulfilment(occasion: NotificationKind, order: Order) -> bool:
     """Check the news of a tracking number, or that the order is shipped or ready."""
-    awaits_hand_over = order.fulfilment_status is FulfilmentStatus.SHIPPED
+    awaits_delivery = order.fulfilment_status is FulfilmentStatus.SHIPPED
     if occasion is NotificationKind.TRACKING_SET:
-        return bool(order.tracking) and awaits_hand_over
+        return bool(order.tracking) and awaits_delivery
     if order.is_paid_at_hand_over or order.is_pick_up or not order.kind.rules.is_packed:
-        return awaits_hand_over
-    return awaits_hand_over or order.fulfilment_status is FulfilmentStatus.DELIVERED
+        return awaits_delivery
+    return awaits_delivery or order.fulfilment_status is FulfilmentStatus.DELIVERED
 
 
 def _matches_payments(

@@ -10,7 +10,7 @@ from commerce_agent.application.services.payments.endings import note_cancellati
 from commerce_agent.application.services.payments.held_money import use_held_money
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
-from commerce_agent.domain.entities.activity.orders import GoodsHandedOver
+from commerce_agent.domain.entities.activity.orders import GoodsDelivered
 from commerce_agent.domain.entities.order import CancellationRequest, Order
 from commerce_agent.domain.services.orders.guards import require_cash_due
 from commerce_agent.domain.value_objects.ids import OrderId
@@ -24,7 +24,7 @@ class CashOrderService:
     uow: UnitOfWorkFactory
     payments: ManualPaymentService
 
-    async def hand_over(
+    async def deliver_for_cash(
         self, tenant_id: TenantId, order_id: OrderId, *, actor: str, uses_held: bool = False
     ) -> Order:
         """Record that the customer has the goods and ``actor`` has the cash, from any stage.
@@ -49,7 +49,7 @@ class CashOrderService:
             pays_first = order.lacks_deposit or is_credited or not order.is_paid_at_hand_over
             if pays_first and not order.status.is_paid:  # its goods leave only when it is paid
                 await self.payments.book(uow, order, method=ManualMethod.CASH, actor=actor)
-            async with noting(uow, order, GoodsHandedOver):
+            async with noting(uow, order, GoodsDelivered):
                 if not order.fulfilment_status.is_dispatched:
                     await ship_order(uow, order, at=at)
                 if order.fulfilment_status is not FulfilmentStatus.DELIVERED:

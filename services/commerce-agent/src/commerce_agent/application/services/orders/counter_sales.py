@@ -55,7 +55,7 @@ async def pay_at_counter(
         await complete_sale(uow, order, at=at)
 
 
-async def hand_over_goods(uow: UnitOfWork, order: Order) -> None:
+async def deliver_in_person(uow: UnitOfWork, order: Order) -> None:
     """Mark the goods of an order that is paid, or collected later, as delivered."""
     at = await uow.now()  # read again, so that the history has the payment first
     await ship_order(uow, order, at=at)

@@ -37,7 +37,7 @@ from commerce_agent.application.services.payments.status_sync import PaymentStat
 from commerce_agent.application.tasks import expiry_task, follow_up_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.activity.orders import (
-    GoodsHandedOver,
+    GoodsDelivered,
     GoodsShipped,
     PackingStarted,
 )
@@ -634,7 +634,7 @@ class OrderService:
         """Mark the order delivered. Raises `OrderNotFound`, `IllegalOrderTransition`."""
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(order_id)
-            async with noting(uow, order, GoodsHandedOver):
+            async with noting(uow, order, GoodsDelivered):
                 await deliver_order(uow, order, at=await uow.now())
             await uow.commit()
         return order

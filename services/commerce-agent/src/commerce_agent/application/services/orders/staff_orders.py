@@ -8,7 +8,7 @@ from enum import Enum, auto
 
 from commerce_agent.application.services.orders.counter_sales import (
     add_walk_in_customer,
-    hand_over_goods,
+    deliver_in_person,
     pay_at_counter,
     tab_method,
 )
@@ -263,7 +263,7 @@ class StaffOrderService:
                     await use_held_money(uow, order.customer_id, actor=actor, sale=order)
 
         if new.leaves_now:
-            await hand_over_goods(uow, order)
+            await deliver_in_person(uow, order)
 
 
 async def _set_time_to_pay(

@@ -223,7 +223,7 @@ async def open_payment(uow: UnitOfWork, order: Order) -> Payment | None:
 
 async def deliver_order(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
     """Mark an order delivered. A customer who has paid the courier is no longer overdue."""
-    was_not_due = order.owes_at_hand_over
+    was_not_due = order.owes_on_delivery
     order.deliver(at=at)
     if order.awaits_remittance:
         await resolve_overdue(uow, order, at=at)

@@ -34,8 +34,8 @@ from commerce_agent.domain.entities.payments.proof import (
     PaymentProof,
     Proof,
     ProofFile,
+    ProofReading,
     ProofStatus,
-    ReceiptReading,
     UnmatchedProof,
 )
 from commerce_agent.domain.services.bank_lines.linking import is_same_transfer
@@ -95,14 +95,14 @@ async def take_proof(
     data: bytes,
     path: str,
     mimetype: str,
-    reading: ReceiptReading | None = None,
+    reading: ProofReading | None = None,
 ) -> bool:
     """File any photo or PDF while one is expected, unless a model's ``reading`` is no receipt.
 
     Returns whether staff will check it. The caller commits.
     """
-    read = reading or ReceiptReading(is_receipt=True)
-    if attachment.proof_from is None or mimetype not in _PROOF_TYPES or not read.is_receipt:
+    read = reading or ProofReading(is_proof=True)
+    if attachment.proof_from is None or mimetype not in _PROOF_TYPES or not read.is_proof:
         return False
     chat = attachment.conversation_id
     digest = sha256(data).hexdigest()

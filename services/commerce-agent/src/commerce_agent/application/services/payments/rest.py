@@ -40,7 +40,7 @@ async def process_rest(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
     else:
         if ask_at is not None and ask_at <= at:
             order.request_rest(at=at)
-        if overdue_at <= at and not order.owes_at_hand_over:
+        if overdue_at <= at and not order.owes_on_delivery:
             await escalate_overdue(uow, order, at=at)
     if later := [each for each in steps if each > at]:
         await uow.tx.enqueue(replace(expiry_task(order), available_at=min(later)))

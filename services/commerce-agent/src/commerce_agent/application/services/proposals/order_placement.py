@@ -10,7 +10,7 @@ from commerce_agent.application.services.conversations.recorded_proposals import
 )
 from commerce_agent.application.services.notifications.confirmations import send_confirmation
 from commerce_agent.application.services.orders.changes import OrderChanges
-from commerce_agent.application.services.orders.hand_overs import HandOverService
+from commerce_agent.application.services.orders.delivery_confirmations import DeliveryConfirmations
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.application.services.proposals.acceptance import (
     Acceptance,
@@ -79,7 +79,7 @@ class OrderPlacement:
                 warnings=[],
             )
             if proposed.has_open_day:
-                await HandOverService(self.uow).decline(tenant_id, [OrderId(proposal.id)])
+                await DeliveryConfirmations(self.uow).decline(tenant_id, [OrderId(proposal.id)])
             # A change has its own notification.
             if acceptance.notify and not (proposed.replaces or proposed.is_handed_over):
                 await self._confirm_unpaid(proposal)

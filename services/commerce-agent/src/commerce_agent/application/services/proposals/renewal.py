@@ -9,7 +9,7 @@ from commerce_agent.application.services.conversations.assisted_chats import (
     pause_if_no_trade,
 )
 from commerce_agent.application.services.conversations.waiting import settle_waiting
-from commerce_agent.application.services.orders.hand_overs import propose_hand_over
+from commerce_agent.application.services.orders.delivery_confirmations import propose_delivery
 from commerce_agent.application.services.proposals.recaps import (
     has_newer_recap,
     is_of_recap,
@@ -81,8 +81,8 @@ async def renew_proposals(
 
     if reading is None:
         return
-    for order_id, line in sorted(reading.handed_over.items()):
-        await propose_hand_over(uow, order_id, message_id=line.id, at=line.at)
+    for order_id, line in sorted(reading.delivered.items()):
+        await propose_delivery(uow, order_id, message_id=line.id, at=line.at)
     for order in reading.cancelled:
         await report_called_off(uow, order)
     if reading.needs_no_reply and conversation.owner is not Owner.AI:

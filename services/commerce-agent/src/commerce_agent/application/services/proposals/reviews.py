@@ -67,7 +67,7 @@ class ProposalReviews:
         questions: bool = True,
         shop_wide: bool = True,
         counts_held: bool = False,
-        further_kinds: bool = False,
+        all_kinds: bool = False,
     ) -> list[ProposalReview]:
         """Review a chat's open proposals, in the order in which staff record them.
 
@@ -96,7 +96,7 @@ class ProposalReviews:
                     await uow.proposals.of_conversation(conversation_id)
                 )
                 if questions or not proposal.needs_questions
-                if further_kinds or not proposal.is_further
+                if all_kinds or not proposal.is_further
             ]
             unpriced = [await _with_held(uow, review) for review in unpriced]
         reviews: list[ProposalReview] = []

@@ -89,7 +89,7 @@ class ProposalService:
             questions=questions,
             shop_wide=shop_wide,
             counts_held=counts_held,
-            further_kinds=True,
+            all_kinds=True,
         )
         for review in reviews:
             if review.proposal.id == proposal_id:

@@ -8,7 +8,7 @@ from datetime import datetime
 
 from commerce_agent.application.services.orders.counter_sales import (
     add_walk_in_customer,
-    hand_over_goods,
+    deliver_in_person,
 )
 from commerce_agent.application.services.orders.transitions import allocate_number
 from commerce_agent.application.services.payments.applications import (
@@ -88,7 +88,7 @@ async def place_replacement(
     elif not credit:
         await uow.tx.enqueue(expiry_task(draft))
     if draft.at_counter and (draft.status.is_paid or keeps_credit):
-        await hand_over_goods(uow, draft)
+        await deliver_in_person(uow, draft)
     return {receipt.id: part for receipt, part in parts}
 
 

@@ -175,7 +175,7 @@ class ReturnService:
                     lines=lines,
                     requested_by=actor,
                     created_at=at,
-                    is_late=policy.is_late(await uow.returns.handed_over_at(order_id) or at, at),
+                    is_late=policy.is_late(await uow.returns.delivered_at(order_id) or at, at),
                 )
                 found.announce(actor=actor, at=at)
                 uow.returns.add(found)

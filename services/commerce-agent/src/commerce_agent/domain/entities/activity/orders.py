@@ -117,7 +117,7 @@ class GoodsShipped(StandingChanged):
 
 
 @dataclass(frozen=True, kw_only=True)
-class GoodsHandedOver(StandingChanged):
+class GoodsDelivered(StandingChanged):
     kind: ClassVar[str] = "goods_handed_over"
 
 

@@ -464,7 +464,7 @@ class Basket(OrderState):
                 "note": self.note,
                 **({"payment": self.payment_method} if self.payment_method else {}),
                 **({"deposit": self.deposit} if self.deposit else {}),
-                **({"rest_at_hand_over": True} if self.has_rest_deal else {}),
+                **({"rest_on_delivery": True} if self.has_rest_deal else {}),
                 **({"pay_on": credit.pay_on.isoformat()} if credit else {}),
                 **({"ready": self.ready.day.isoformat()} if self.ready else {}),
             },

@@ -32,7 +32,7 @@ class Negotiation(Basket):
         if terms == NO_DEAL:
             raise BadDeal
         if terms.deposit and self.is_paid_at_hand_over and not terms.pay_on:
-            terms = replace(terms, rest_at_hand_over=True)  # as the customer has chosen
+            terms = replace(terms, rest_on_delivery=True)  # as the customer has chosen
         self.require_splittable(terms)
         if terms.discount and terms.discount.amount > self.subtotal.amount:
             raise BadDeal("The discount is more than the order's items cost.")
@@ -52,7 +52,7 @@ class Negotiation(Basket):
             return
         if self.collect_later or not self.is_in_shop:
             raise BadDeal("This order has left the shop or is paid later, so it has no deposit.")
-        if terms.rest_at_hand_over and self.delivery and not self.delivery.can_collect_cash:
+        if terms.rest_on_delivery and self.delivery and not self.delivery.can_collect_cash:
             raise BadDeal("This courier service collects no cash. Choose another one first.")
         if terms.deposit is None:
             if not (self.deposit or self.paid or self.adjustments.deposit):
@@ -132,7 +132,7 @@ class Negotiation(Basket):
         is_raised = agreed is not None and self.subtotal.amount > agreed.subtotal
         if terms.deposit and (terms.deposit != self.adjustments.deposit or is_raised):
             return False
-        if terms.rest_at_hand_over and not self.has_rest_deal:
+        if terms.rest_on_delivery and not self.has_rest_deal:
             return False
         deal = Deal(terms=terms, subtotal=self.subtotal, proposed_at=at)
         wanted = terms.shipping_fee

@@ -42,10 +42,10 @@ class Fulfilment(Settlement):
         return is_unpaid and self.is_in_shop and not self.collect_later
 
     @property
-    def owes_at_hand_over(self) -> bool:
-        """True if a deal leaves all that is owed to a hand-over to come, so it is not overdue."""
+    def owes_on_delivery(self) -> bool:
+        """True if a deal leaves all that is owed to a delivery to come, so it is not overdue."""
         deal = self.adjustments.deposit_deal
-        if deal is None or not deal.rest_at_hand_over:
+        if deal is None or not deal.rest_on_delivery:
             return False
         is_ahead = self.fulfilment_status is not FulfilmentStatus.DELIVERED
         is_due_apart = self.collect_later or self.lacks_deposit or self.uncollected > 0

@@ -620,7 +620,7 @@ class Settlement(OrderState):
         is_owed = self.status is OrderStatus.CONFIRMED and self.outstanding.amount > 0
         if is_owed and self.called_off is None:
             self._follow_agreed_day(at)
-            self._follow_agreed_hand_over()
+            self._follow_agreed_delivery()
 
     def _follow_agreed_day(self, at: datetime) -> None:
         """Credit that staff gave apart from the deal does not depend on the deposit."""
@@ -634,7 +634,7 @@ class Settlement(OrderState):
             self.collect_later = False
             self._change_deposit_deal(replace(deal, has_credit=False))
 
-    def _follow_agreed_hand_over(self) -> None:
+    def _follow_agreed_delivery(self) -> None:
         """Become a cash or COD order, so that the shop, a courier and the customer are told.
 
         That needs goods which have yet to leave. It changes back only before the shop has begun.

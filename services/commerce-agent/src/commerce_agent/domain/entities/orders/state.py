@@ -245,10 +245,10 @@ class OrderState(Aggregate):
         """True if staff agreed to a deposit now and the rest at a hand-over that can collect it."""
         deal = self.adjustments.deposit_deal
         can_collect = self.delivery is None or self.delivery.can_collect_cash
-        return deal is not None and deal.rest_at_hand_over and can_collect
+        return deal is not None and deal.rest_on_delivery and can_collect
 
     @property
-    def pays_rest_at_hand_over(self) -> bool:
+    def pays_rest_on_delivery(self) -> bool:
         """True if what is left after a deposit has no day of its own, but comes with the goods."""
         has_day = self.collect_later or self.adjustments.credit is not None
         is_ahead = self.fulfilment_status is not FulfilmentStatus.DELIVERED

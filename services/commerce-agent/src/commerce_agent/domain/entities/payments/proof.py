@@ -41,10 +41,10 @@ class ProofStatus(StrEnum):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ReceiptReading:
+class ProofReading:
     """A model's reading of an image. It helps staff, and confirms nothing."""
 
-    is_receipt: bool
+    is_proof: bool
     amount: int | None = None
     """In minor units of the shop's currency."""
     paid_at: datetime | None = None

@@ -19,7 +19,7 @@ from commerce_agent.domain.services.customer_texts.delivery import (
 )
 from commerce_agent.domain.services.customer_texts.open_lines import open_lines_text
 from commerce_agent.domain.services.customer_texts.payment_methods import (
-    hand_over_time,
+    agreed_delivery_time,
     method_line,
     method_name,
     other_methods_text,
@@ -99,7 +99,7 @@ _TEXTS: Final = {
         "received": "Sudah dibayar: {amount}",
         "deposit": "*DP sekarang: {amount}*",
         "later": "Sisa, dibayar nanti: {amount}",
-        "at_hand_over": "Sisa, dibayar tunai {when}: {amount}",
+        "on_delivery": "Sisa, dibayar tunai {when}: {amount}",
         "by_day": "Sisa, dibayar paling lambat {day}: {amount}",
         "rest": "Sisa yang perlu dibayar: {amount}",
         "surplus": "Kelebihan bayar: {amount}; tim kami akan mengurusnya.",
@@ -156,7 +156,7 @@ _TEXTS: Final = {
         "received": "Paid so far: {amount}",
         "deposit": "*Deposit now: {amount}*",
         "later": "Rest, to pay later: {amount}",
-        "at_hand_over": "Rest, in cash {when}: {amount}",
+        "on_delivery": "Rest, in cash {when}: {amount}",
         "by_day": "Rest, to pay by {day}: {amount}",
         "rest": "Still to pay: {amount}",
         "surplus": "Paid too much: {amount}; our team will see to it.",
@@ -498,7 +498,7 @@ def _total(order: Order, language: str) -> str:
 
 
 def _place_and_time(order: Order, language: str) -> str:
-    return _one_line(*_hand_over(order, language), *ready_lines(order, language))
+    return _one_line(*_delivery_lines(order, language), *ready_lines(order, language))
 
 
 def _details(order: Order, language: str) -> str:
@@ -530,14 +530,14 @@ def _dues(order: Order, language: str) -> Iterator[str]:
         return
     credit = order.agreed_credit
     day = date_text(credit.pay_on, language) if credit else ""
-    when = hand_over_time(order, language)
-    at_hand_over = "at_hand_over" if order.pays_rest_at_hand_over else ""
+    when = agreed_delivery_time(order, language)
+    on_delivery = "on_delivery" if order.pays_rest_on_delivery else ""
     paid, now, rest = dues_of(order)
     amounts = {"received": paid}
     if 0 < now < rest:
-        amounts |= {"deposit": now, "by_day" if day else at_hand_over or "later": rest - now}
+        amounts |= {"deposit": now, "by_day" if day else on_delivery or "later": rest - now}
     elif paid:
-        amounts |= {at_hand_over or "rest": rest, "surplus": -rest}
+        amounts |= {on_delivery or "rest": rest, "surplus": -rest}
     if day and "by_day" not in amounts:
         yield _words(language)["pay_on"].format(day=day)
     for key, amount in amounts.items():
@@ -588,7 +588,7 @@ def _extras(line: OrderLine, language: str) -> str:
     return f" (+{', +'.join(extras)})" if extras else ""
 
 
-def _hand_over(order: Order, language: str) -> Iterator[str]:
+def _delivery_lines(order: Order, language: str) -> Iterator[str]:
     """Yield where and when the customer gets the goods, and a courier that no fee names."""
     words = _words(language)
     delivery = order.delivery

@@ -190,13 +190,14 @@ def payment_head(order: Order, amount: Money, language: str) -> str:
     )
     words = _words(language)
     head = words[key].format(number=order.number, amount=format_money(amount, language))
-    if key != "deposit" or not order.pays_rest_at_hand_over:
+    if key != "deposit" or not order.pays_rest_on_delivery:
         return head
     rest = format_money(Money(order.outstanding.amount - amount.amount, order.currency), language)
-    return f"{head}. {words['rest_then'].format(amount=rest, when=hand_over_time(order, language))}"
+    when = agreed_delivery_time(order, language)
+    return f"{head}. {words['rest_then'].format(amount=rest, when=when)}"
 
 
-def hand_over_time(order: Order, language: str) -> str:
+def agreed_delivery_time(order: Order, language: str) -> str:
     """Format "on delivery" or "on pick-up"."""
     return _words(language)["at_pick_up" if order.is_pick_up else "on_delivery"]
 

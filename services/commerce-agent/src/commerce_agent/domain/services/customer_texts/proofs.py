@@ -21,7 +21,7 @@ _TEXTS: Final = {
         "kami akan mengabari hasilnya di sini.",
         "receipt": "Terima kasih 🙏 Bukti transfernya kami cek dulu untuk pesanan {numbers}. "
         "Hasilnya kami kabari di sini.",
-        "receipt_no_order": "Terima kasih 🙏 Bukti transfernya kami cek dulu. Hasilnya kami kabari "
+        "proof_no_order": "Terima kasih 🙏 Bukti transfernya kami cek dulu. Hasilnya kami kabari "
         "di sini.",
         "unmatched": "Terima kasih 🙏 Bukti transfernya kami cek dulu. Nominal yang terbaca, "
         "{amount}, belum cocok dengan tagihan, jadi tim kami akan mengabari di sini.",
@@ -46,7 +46,7 @@ _TEXTS: Final = {
         "team will let you know the result here.",
         "receipt": "Thank you 🙏 We are checking your receipt for order {numbers}, and will let "
         "you know the result here.",
-        "receipt_no_order": "Thank you 🙏 We are checking your receipt, and will let you know the "
+        "proof_no_order": "Thank you 🙏 We are checking your receipt, and will let you know the "
         "result here.",
         "unmatched": "Thank you 🙏 We are checking your receipt. The amount that we read, "
         "{amount}, does not match a bill yet, so our team will get back to you here.",
@@ -70,7 +70,7 @@ def checking_line(orders: Sequence[Order], language: str, proofs: Sequence[Proof
     """Thank for a file that staff will check for these orders, or for none that is known."""
     numbers = ", ".join(f"*{each.number}*" for each in orders)
     if _total(proofs):
-        return _words(language)["receipt" if orders else "receipt_no_order"].format(numbers=numbers)
+        return _words(language)["receipt" if orders else "proof_no_order"].format(numbers=numbers)
     return _words(language)["checking" if orders else "no_order"].format(numbers=numbers)
 
 

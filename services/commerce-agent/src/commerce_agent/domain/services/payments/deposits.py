@@ -54,11 +54,11 @@ def rest_request_time(tenant: Tenant, order: Order, at: datetime) -> datetime | 
     """Return when to ask for the rest of an order on credit; ``None`` if nobody is to ask.
 
     It is asked for once: when the order is ready for pick-up, or else on its due date. The rest of
-    a cash or COD order is paid at the hand-over.
+    a cash or COD order is paid on delivery.
     """
     if order.rest_asked_at is not None or order.due_at is None or not order.notifies():
         return None
-    if (order.is_paid_at_hand_over or order.pays_rest_at_hand_over) and not order.collect_later:
+    if (order.is_paid_at_hand_over or order.pays_rest_on_delivery) and not order.collect_later:
         return None
     is_ready = order.is_pick_up and order.fulfilment_status is FulfilmentStatus.SHIPPED
     if is_ready and not order.collect_later:
@@ -75,6 +75,6 @@ def start_of_day(moment: datetime, timezone: str, *, days_later: int = 0) -> dat
 
 def is_rest_overdue(order: Order, timezone: str, at: datetime) -> bool:
     """Check whether the day on which the rest was due is over. Customers are told only the day."""
-    if not order.owes_rest or order.due_at is None or order.owes_at_hand_over:
+    if not order.owes_rest or order.due_at is None or order.owes_on_delivery:
         return False
     return order.due_at < start_of_day(at, timezone)

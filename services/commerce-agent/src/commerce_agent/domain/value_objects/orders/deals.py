@@ -47,7 +47,7 @@ class DealTerms:
     pay_on: date | None = None
     """With a deposit, the day for the rest."""
     deposit: DepositRule | None = None
-    rest_at_hand_over: bool = False
+    rest_on_delivery: bool = False
     """What is left after the deposit is paid in cash, on delivery or at the pick-up."""
 
     def __post_init__(self) -> None:
@@ -59,7 +59,7 @@ class DealTerms:
             raise BadDeal("The percentage must be between 1 and 100.")
         if self.shipping_fee is not None and not 0 <= self.shipping_fee.amount <= MAX_FEE:
             raise BadDeal("The shipping fee is negative or too large.")
-        if self.rest_at_hand_over and self.pay_on:
+        if self.rest_on_delivery and self.pay_on:
             raise BadDeal("The rest is paid either on delivery or on a day. Give only one.")
 
     @property
@@ -72,7 +72,7 @@ class DealTerms:
 
     @property
     def splits_payment(self) -> bool:
-        return self.deposit is not None or self.rest_at_hand_over
+        return self.deposit is not None or self.rest_on_delivery
 
     def without_discount(self) -> DealTerms:
         return replace(self, discount=None, percent=None, goods_total=None)

@@ -185,7 +185,7 @@ def _books(chat: ChatToRead) -> Iterator[str]:
     }
     start = chat.transcript[0].at if chat.transcript else chat.turn.now
     for order in reversed(chat.orders):
-        is_open = order.customer_due.amount or order.awaits_hand_over
+        is_open = order.customer_due.amount or order.awaits_delivery
         if order.created_at >= start or is_open or order is chat.orders[0]:
             entries[order.id] = entries.get(order.id, {}) | _recorded(chat, order)
     for key, entry in entries.items():
@@ -287,16 +287,16 @@ def _recorded(chat: ChatToRead, order: Order) -> dict[str, Any]:
         "total": _money(chat, order.total),
         "paid": _money(chat, order.amount_paid),
         "owes": order.customer_due.amount and _money(chat, order.customer_due),
-        "handed_over": _hand_over(order),
+        "handed_over": _delivery_state(order),
     }
 
 
-def _hand_over(order: Order) -> bool | str:
+def _delivery_state(order: Order) -> bool | str:
     if order.fulfilment_status is FulfilmentStatus.DELIVERED:
         return True
-    if order.is_hand_over_proposed:
+    if order.is_delivery_proposed:
         return "proposed already"
-    return order.awaits_hand_over and "not yet"
+    return order.awaits_delivery and "not yet"
 
 
 def _time(chat: ChatToRead, at: datetime) -> str:

@@ -75,7 +75,7 @@ class Resolver:
     _new_orders: dict[str, Proposal] = field(default_factory=dict)
     _withdrawn: dict[UUID, ProposalId | None] = field(default_factory=dict)
     _cancelled: list[Order] = field(default_factory=list)
-    _handed_over: dict[OrderId, TranscriptLine] = field(default_factory=dict)
+    _delivered: dict[OrderId, TranscriptLine] = field(default_factory=dict)
 
     async def resolve(self, arguments: ProposeArguments) -> Reading:
         entries = self._entries()
@@ -91,14 +91,14 @@ class Resolver:
         for withdrawal in arguments.withdraw:
             with self._noting("withdraw"):
                 self._withdraw(withdrawal)
-        for hand_over in arguments.handed_over:
+        for delivered in arguments.handed_over:
             with self._noting("handed_over"):
-                self._hand_over(hand_over)
+                self._note_delivery(delivered)
         has_trade = arguments.orders or arguments.payments or arguments.purchases
         return Reading(
             proposals=self._proposals,
             withdrawn=self._withdrawn,
-            handed_over=self._handed_over,
+            delivered=self._delivered,
             cancelled=self._cancelled,
             is_incomplete=self._is_incomplete,
             is_personal=arguments.personal and not has_trade,
@@ -323,11 +323,11 @@ class Resolver:
         if not has_ended and order not in self._cancelled:
             self._cancelled.append(order)
 
-    def _hand_over(self, given: EntryArguments) -> None:
+    def _note_delivery(self, given: EntryArguments) -> None:
         order = self._entry(given.id)
         if not isinstance(order, Order):
             raise Unfounded(f"{given.id} is not recorded. Give it in orders, with handed_over.")
-        self._handed_over[order.id] = self._quoted(given.messages)[-1]
+        self._delivered[order.id] = self._quoted(given.messages)[-1]
 
     def _is_staffs_word(self, quoted: Lines, proposal: Proposal) -> bool:
         is_unseen = proposal.id in self.chat.unseen_ids

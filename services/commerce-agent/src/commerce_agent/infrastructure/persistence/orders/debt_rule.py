@@ -6,7 +6,7 @@ from sqlalchemy import and_
 
 from commerce_agent.infrastructure.persistence.courier_payouts.parcels import IS_ON_THE_ROAD
 from commerce_agent.infrastructure.persistence.orders.conditions import IS_CONFIRMED, IS_PLACED
-from commerce_agent.infrastructure.persistence.orders.receivables import IS_HANDED_OVER
+from commerce_agent.infrastructure.persistence.orders.receivables import IS_DELIVERED
 from commerce_agent.infrastructure.persistence.orders.sale_kinds import COUNTS_AS_SALE, EXPIRES
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 
@@ -18,12 +18,12 @@ IS_DEBT: Final = and_(
     IS_CONFIRMED,
     orders.c.outstanding > 0,
     orders.c.called_off.is_(None),
-    ~EXPIRES | orders.c.is_on_credit | IS_HANDED_OVER,
+    ~EXPIRES | orders.c.is_on_credit | IS_DELIVERED,
     ~_AWAITS_COURIER,
 )
 """An order whose customer owes all that is outstanding, and can pay it to the shop now.
 
-An order that expires or is paid at hand-over becomes one with its first money, with credit, or
+An order that expires or is paid on delivery becomes one with its first money, with credit, or
 with its goods. Money for a COD parcel that has left comes from its courier first.
 """
 OLDEST_FIRST: Final = (COUNTS_AS_SALE, orders.c.confirmed_at, orders.c.id)

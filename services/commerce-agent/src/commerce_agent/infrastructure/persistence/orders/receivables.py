@@ -32,21 +32,21 @@ from shared.persistence.unit_of_work import Transaction
 _DUE = orders.c.outstanding
 _COURIER = case((IS_HELD, of_courier(money_accounts.c.name)), else_="")
 _DUE_AT = func.coalesce(orders.c.due_at, orders.c.confirmed_at, orders.c.created_at).label("since")
-IS_HANDED_OVER = orders.c.awaits_cash & (orders.c.fulfilment_status == FulfilmentStatus.DELIVERED)
-_OWES_AT_HAND_OVER: ColumnElement[bool] = (  # as `Order.owes_at_hand_over`
+IS_DELIVERED = orders.c.awaits_cash & (orders.c.fulfilment_status == FulfilmentStatus.DELIVERED)
+_OWES_ON_DELIVERY: ColumnElement[bool] = (  # as `Order.owes_on_delivery`
     orders.c.awaits_cash
-    & orders.c.adjustments["deposit_deal"]["rest_at_hand_over"].as_boolean().is_(True)
+    & orders.c.adjustments["deposit_deal"]["rest_on_delivery"].as_boolean().is_(True)
     & (orders.c.fulfilment_status != FulfilmentStatus.DELIVERED)
     & ~(orders.c.collect_later | orders.c.awaits_deposit | (orders.c.uncollected > 0))
 )
-IS_OWED = (orders.c.is_on_credit | IS_HANDED_OVER) & (_DUE > 0)
+IS_OWED = (orders.c.is_on_credit | IS_DELIVERED) & (_DUE > 0)
 
 
 def is_overdue(tenant_id: TenantId | ColumnElement[Any]) -> ColumnElement[bool]:
     """Match the orders on credit whose due day is over, in the shop's time zone."""
     today = func.date_trunc("day", func.platform_now(), tenants.c.timezone)
     start = select(today).where(tenants.c.id == tenant_id).scalar_subquery()
-    return orders.c.is_on_credit & (orders.c.due_at < start) & ~_OWES_AT_HAND_OVER
+    return orders.c.is_on_credit & (orders.c.due_at < start) & ~_OWES_ON_DELIVERY
 
 
 class SqlReceivableQueries(SqlQueries):

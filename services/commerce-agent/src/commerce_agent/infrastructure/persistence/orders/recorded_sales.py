@@ -65,7 +65,7 @@ def passed_at(
 
 _PASSED_AT: Final = passed_at(SALE_TIME, _SCHEDULED_FOR, orders.c.confirmed_at, _ZONE)
 
-_AWAITS_HAND_OVER: Final = and_(
+_AWAITS_DELIVERY: Final = and_(
     of_kind(lambda kind: kind is SaleKind.RECORDED),
     text(IS_UNDELIVERED),
     ~IS_CONFIRMED | orders.c.called_off.is_(None),
@@ -94,12 +94,12 @@ IS_CALLED_OFF_IN_CHAT: Final = _HAS_REFUND_CARD | (
 """An order that its chat has called off, until staff decide."""
 _IS_LISTED_BY_READING: Final = IS_PROPOSED | IS_CALLED_OFF_IN_CHAT
 IS_LISTED: Final = and_(
-    _AWAITS_HAND_OVER,
+    _AWAITS_DELIVERY,
     ~_HAS_REFUND_CARD,
     or_(_IS_LISTED_BY_READING, ~IS_PACKED & (_PASSED_AT <= _NOW)),
 )
 """A sale that a reading has proposed or called off, or whose day has passed without packing."""
 IS_FOR_TODAY: Final = and_(
-    _AWAITS_HAND_OVER, ~_IS_LISTED_BY_READING, ~IS_PACKED, _DAY_START <= _NOW, _PASSED_AT > _NOW
+    _AWAITS_DELIVERY, ~_IS_LISTED_BY_READING, ~IS_PACKED, _DAY_START <= _NOW, _PASSED_AT > _NOW
 )
 """A sale whose day has begun, until it `IS_LISTED`."""

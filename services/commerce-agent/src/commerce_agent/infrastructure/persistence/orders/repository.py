@@ -71,13 +71,13 @@ from commerce_agent.infrastructure.persistence.orders.correction_rows import (
     to_requested,
 )
 from commerce_agent.infrastructure.persistence.orders.costs import close_bill, record_costs
+from commerce_agent.infrastructure.persistence.orders.delivery_times import read_delivery_times
 from commerce_agent.infrastructure.persistence.orders.derived import derived_values
 from commerce_agent.infrastructure.persistence.orders.due_dates import (
     due_date_row,
     refresh_due_date,
     to_due_date,
 )
-from commerce_agent.infrastructure.persistence.orders.hand_over_times import read_hand_over_times
 from commerce_agent.infrastructure.persistence.orders.pricing_rows import (
     adjustments_row,
     charge_rows,
@@ -348,8 +348,8 @@ class SqlOrderRepository(TenantStore):
         values = {"tenant": self._tenant_id, "variant": variant_id, "since": since}
         return (await self._connection.scalars(_WITH_SIBLING, values)).all()
 
-    async def hand_over_times(self, order_id: OrderId) -> Sequence[datetime]:
-        return await read_hand_over_times(self._connection, self._tenant_id, order_id)
+    async def delivery_times(self, order_id: OrderId) -> Sequence[datetime]:
+        return await read_delivery_times(self._connection, self._tenant_id, order_id)
 
     async def find_version(self, version_id: UUID) -> Order | None:
         version = {"version": version_id}

@@ -121,7 +121,7 @@ class SqlProposalQueries(SqlQueries):
         status: ProposalStatus = ProposalStatus.OPEN,
         conversation_id: ConversationId | None = None,
         questions: bool = True,
-        further_kinds: bool = False,
+        all_kinds: bool = False,
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[Proposal]:
@@ -129,7 +129,7 @@ class SqlProposalQueries(SqlQueries):
         query = select(proposals).filter_by(tenant_id=tenant_id, status=status.value)
         if conversation_id is not None:
             query = query.filter_by(conversation_id=conversation_id)
-        if not further_kinds:
+        if not all_kinds:
             query = query.where(proposals.c.kind.not_in(FURTHER_KINDS))
         if not questions:
             query = query.where(~NEEDS_QUESTIONS)

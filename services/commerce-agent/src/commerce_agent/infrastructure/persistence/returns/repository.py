@@ -26,7 +26,7 @@ from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ReturnI
 from commerce_agent.infrastructure.persistence.base.identity_map import IdentityMap, Row
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.orders.costs import note_report_change
-from commerce_agent.infrastructure.persistence.orders.hand_over_times import read_hand_over_times
+from commerce_agent.infrastructure.persistence.orders.delivery_times import read_delivery_times
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.returns.tables import returns
 from shared.kernel.events import DomainEvent
@@ -63,8 +63,8 @@ class SqlReturnRepository(TenantStore):
         ids = select(orders.c.id).filter_by(tenant_id=self._tenant_id, customer_id=customer_id)
         return await self._read(returns.c.order_id.in_(ids))
 
-    async def handed_over_at(self, order_id: OrderId) -> datetime | None:
-        times = await read_hand_over_times(self._connection, self._tenant_id, order_id)
+    async def delivered_at(self, order_id: OrderId) -> datetime | None:
+        times = await read_delivery_times(self._connection, self._tenant_id, order_id)
         return max(times, default=None)
 
     def add(self, order_return: Return) -> None:

@@ -49,7 +49,7 @@ STEP_NAMES: Final[Mapping[type[Step], str]] = {
     orders.SaleCancelled: N_("Order cancelled"),
     orders.PackingStarted: N_("Preparation started"),
     orders.GoodsShipped: N_("Shipped or ready for pick-up"),
-    orders.GoodsHandedOver: N_("Goods handed over"),
+    orders.GoodsDelivered: N_("Goods handed over"),
     orders.GoodsKept: N_("Goods still in the shop"),
     orders.PaydaySet: N_("Day to pay set"),
     orders.RestWaived: N_("Rest waived"),

@@ -396,7 +396,7 @@ async def _place(view: View, form: OrderForm, new: NewOrder, warnings: Warnings)
         )
         _require_enough_cash(form, order)
         if has_open_day and not (order.delivery and order.delivery.scheduled_for):
-            await view.hand_overs.decline(view.tenant_id, [order.id])
+            await view.delivery_confirmations.decline(view.tenant_id, [order.id])
     return order
 
 

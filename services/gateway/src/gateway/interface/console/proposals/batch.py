@@ -1,4 +1,4 @@
-"""``/console/proposals/batch``: the one tap that records all ticked lines and hand-overs."""
+"""``/console/proposals/batch``: the one tap that records all ticked lines and deliveries."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -16,27 +16,27 @@ from commerce_agent.application.queries.activity_queries import (
     ActivityRow,
 )
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
-from commerce_agent.application.services.orders.hand_overs import HandOverService
+from commerce_agent.application.services.orders.delivery_confirmations import DeliveryConfirmations
 from commerce_agent.application.services.proposals.acceptance import Acceptance
 from commerce_agent.application.services.proposals.service import ProposalService
 from commerce_agent.domain.entities.proposals.content import ProposedOrder
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.tenants.role import Right
-from commerce_agent.infrastructure.persistence.orders.hand_overs import SqlHandOverQueries
+from commerce_agent.infrastructure.persistence.orders.undelivered import SqlUndeliveredQueries
 from gateway.application.services.conversations.proposal_rights import require_may_accept
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import done
 from gateway.interface.console.proposals.buttons import AcceptButton
 from gateway.interface.console.proposals.cards import load_cards
-from gateway.interface.console.proposals.hand_overs import (
-    HandOverForm,
+from gateway.interface.console.proposals.lines import CardLine, sort_cards
+from gateway.interface.console.proposals.undelivered import (
     SaleIds,
-    close_hand_overs,
-    may_hand_over_unpaid,
+    UndeliveredForm,
+    confirm_deliveries,
+    may_deliver_unpaid,
     read_ticks,
 )
-from gateway.interface.console.proposals.lines import CardLine, sort_cards
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.translations import _
@@ -59,11 +59,11 @@ _Key = Annotated[
 ]
 
 
-class BatchForm(HandOverForm):
+class BatchForm(UndeliveredForm):
     line: list[_Key] = Field(default=[], max_length=_MAX_LINES)
     """The `CardLine.key` of each ticked line, in the page's order."""
     due: SaleIds = []
-    """The lines' sales that the page showed as handed over."""
+    """The lines' sales that the page showed as delivered."""
     handed_over: SaleIds = []
     """Those of them that are still ticked as that."""
 
@@ -72,8 +72,8 @@ class BatchForm(HandOverForm):
 async def record_batch(
     view: CurrentView,
     form: Annotated[BatchForm, Form()],
-    queries: Service[SqlHandOverQueries],
-    hand_overs: Service[HandOverService],
+    queries: Service[SqlUndeliveredQueries],
+    delivery_confirmations: Service[DeliveryConfirmations],
     proposals: Service[ProposalService],
 ) -> Response:
     """Record each line as an activity of its own. One that has changed stays on the page."""
@@ -81,7 +81,7 @@ async def record_batch(
     if form.due or form.handed_over:
         view.require(Scope.ORDERS_FULFIL)
         view.require(Scope.PAYMENTS_RECORD)
-    recorder = _Recorder(view, form, proposals, hand_overs)
+    recorder = _Recorder(view, form, proposals, delivery_confirmations)
     results = []
     for key in dict.fromkeys(form.line):
         with as_part_of_batch():
@@ -92,7 +92,7 @@ async def record_batch(
         sentences.append(_("Recorded: %(count)s.", count=recorded))
     if left := results.count(False):
         sentences.append(_("Not recorded: %(count)s. Check what is left.", count=left))
-    sentences += await close_hand_overs(view, hand_overs, ticks)
+    sentences += await confirm_deliveries(view, delivery_confirmations, ticks)
     return done(" ".join(sentences) or _("Nothing was changed."))
 
 
@@ -101,7 +101,7 @@ class _Recorder:
     view: View
     form: BatchForm
     proposals: ProposalService
-    hand_overs: HandOverService
+    delivery_confirmations: DeliveryConfirmations
 
     async def record(self, key: str) -> bool:
         """Record a line if it is still plain and as the member saw it."""
@@ -114,7 +114,7 @@ class _Recorder:
             await self._accept(line.button)
         except Conflict, Forbidden, Invalid, NotFound:  # the card that is left says why
             return False
-        await self._hand_over(OrderId(line.id))
+        await self._settle_delivery(OrderId(line.id))
         return True
 
     async def _accept(self, button: AcceptButton) -> None:
@@ -136,19 +136,21 @@ class _Recorder:
             of_payment = replace(acceptance, expected_total=None, terms=None)
             await self.proposals.accept(view.tenant_id, button.payment.proposal.id, of_payment)
 
-    async def _hand_over(self, order_id: OrderId) -> None:
+    async def _settle_delivery(self, order_id: OrderId) -> None:
         tenant_id = self.view.tenant_id
         if order_id in self.form.handed_over:
-            await self.hand_overs.confirm(tenant_id, [order_id], actor=self.view.caller.name)
+            await self.delivery_confirmations.confirm(
+                tenant_id, [order_id], actor=self.view.caller.name
+            )
         elif order_id in self.form.due:
-            await self.hand_overs.decline(tenant_id, [order_id])
+            await self.delivery_confirmations.decline(tenant_id, [order_id])
 
 
-async def due_for_hand_over(
-    view: View, queries: SqlHandOverQueries, lines: Sequence[CardLine]
+async def due_for_delivery(
+    view: View, queries: SqlUndeliveredQueries, lines: Sequence[CardLine]
 ) -> set[UUID]:
-    """Return the lines' sales whose day has passed, which the tap also marks as handed over."""
-    if not may_hand_over_unpaid(view):
+    """Return the lines' sales whose day has passed, which the tap also marks as delivered."""
+    if not may_deliver_unpaid(view):
         return set()
     due = set[UUID]()
     for line in lines:

@@ -128,12 +128,12 @@ class ProposalCard:
 async def load_cards(view: View, conversation_id: ConversationId) -> list[ProposalCard]:
     """Load the cards of a chat's open proposals."""
     listed = await view.proposal_queries.list(
-        view.tenant_id, conversation_id=conversation_id, further_kinds=True
+        view.tenant_id, conversation_id=conversation_id, all_kinds=True
     )
     if not listed.data:
         return []
     reviews = await view.proposals.reviews.of_chat(
-        view.tenant_id, conversation_id, corrects_stock=True, counts_held=True, further_kinds=True
+        view.tenant_id, conversation_id, corrects_stock=True, counts_held=True, all_kinds=True
     )
     quotes = await view.proposal_queries.quotes(view.tenant_id, listed.data)
     unread_files = await view.proposal_queries.unread_files(

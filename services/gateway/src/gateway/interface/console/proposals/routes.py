@@ -27,7 +27,7 @@ from commerce_agent.domain.services.proposals.plan_answers import CardAnswer
 from commerce_agent.domain.value_objects.ids import ProposalId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.tenants.role import Right
-from commerce_agent.infrastructure.persistence.orders.hand_overs import SqlHandOverQueries
+from commerce_agent.infrastructure.persistence.orders.undelivered import SqlUndeliveredQueries
 from commerce_agent.infrastructure.persistence.proposals.personal_chats import (
     SqlPersonalChatQueries,
 )
@@ -53,12 +53,12 @@ from gateway.interface.console.orders.shortages import (
     not_saved_text,
     stock_errors,
 )
-from gateway.interface.console.proposals.batch import due_for_hand_over, last_batch
+from gateway.interface.console.proposals.batch import due_for_delivery, last_batch
 from gateway.interface.console.proposals.cards import load_cards, load_chosen_card
-from gateway.interface.console.proposals.hand_overs import load_hand_overs
 from gateway.interface.console.proposals.lines import CardLine, sort_cards
 from gateway.interface.console.proposals.personal_chats import MAX_PERSONAL_CHATS
 from gateway.interface.console.proposals.targets import TargetFields, card_dialog
+from gateway.interface.console.proposals.undelivered import load_undelivered
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.errors import error_message
@@ -99,7 +99,7 @@ async def proposals_page(
     *,
     queries: Service[SqlProposalQueries],
     customers: Service[CustomerQueries],
-    hand_overs: Service[SqlHandOverQueries],
+    undelivered: Service[SqlUndeliveredQueries],
     personal_chats: Service[SqlPersonalChatQueries],
     readings: Service[ReadingRequests],
     setup: Service[SetupServices],
@@ -126,11 +126,11 @@ async def proposals_page(
         page=page,
         chats=chats,
         lines=lines,
-        due_ids=await due_for_hand_over(view, hand_overs, [line for _name, line in lines]),
+        due_ids=await due_for_delivery(view, undelivered, [line for _name, line in lines]),
         recorded=recorded,
         **list_values(view, recorded),
         personal_chats=personal.data,
-        hand_overs=await load_hand_overs(view, hand_overs, queries),
+        undelivered=await load_undelivered(view, undelivered, queries),
         unread_files=await queries.unread_files(view.tenant_id),
         overdue_chats=await queries.overdue_chats(view.tenant_id),
         reading=await queries.reading_state(view.tenant_id),

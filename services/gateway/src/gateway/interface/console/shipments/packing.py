@@ -25,7 +25,7 @@ from commerce_agent.domain.services.shipments.packing import (
     pick_list,
 )
 from commerce_agent.domain.value_objects.ids import OrderId
-from commerce_agent.infrastructure.persistence.orders.hand_overs import SqlHandOverQueries
+from commerce_agent.infrastructure.persistence.orders.undelivered import SqlUndeliveredQueries
 from commerce_agent.infrastructure.persistence.proposals.queries import SqlProposalQueries
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
@@ -89,14 +89,14 @@ async def packing_page(
 async def items_page(
     view: CurrentView,
     packing: Service[PackingService],
-    hand_overs: Service[SqlHandOverQueries],
+    undelivered: Service[SqlUndeliveredQueries],
     proposals: Service[SqlProposalQueries],
     due: date | None = None,
 ) -> Response:
     in_shop = await packing.in_shop(view.tenant_id, due)
     orders = [each.order for each in in_shop.data]
-    recorded = [order.id for order in orders if order.awaits_hand_over]
-    called_off = await hand_overs.called_off(view.tenant_id, recorded)
+    recorded = [order.id for order in orders if order.awaits_delivery]
+    called_off = await undelivered.called_off(view.tenant_id, recorded)
     return await view.page(
         "console/shipments/packing_items.html",
         due=due,

@@ -266,7 +266,7 @@ class AcceptProposalBody(RequestBody):
     questions: bool = Field(default=False, description=_QUESTIONS)
     use: PaymentUse | None = Field(default=None, description="One of `review.uses`.")
     shop_wide: bool = Field(default=False, description=_SHOP_WIDE)
-    further_kinds: bool = Field(default=False, description=_FURTHER_KINDS)
+    all_kinds: bool = Field(default=False, description=_FURTHER_KINDS)
     target: PaymentTargetBody | None = Field(
         default=None, description="What a payment is for, if not as in its chat. Sets `shop_wide`."
     )
@@ -282,7 +282,7 @@ class DismissProposalBody(RequestBody):
     shop_wide: bool = Field(
         default=False, description="`same_as` may be another customer's, but none of `part_ids`."
     )
-    further_kinds: bool = Field(default=False, description=_FURTHER_KINDS)
+    all_kinds: bool = Field(default=False, description=_FURTHER_KINDS)
 
 
 class ProposalSettingsBody(RequestBody):
@@ -300,7 +300,7 @@ async def list_proposals(
     conversation_id: ConversationId | None = None,
     questions: Annotated[bool, Query(description=_QUESTIONS)] = False,
     shop_wide: Annotated[bool, Query(description=_SHOP_WIDE)] = False,
-    further_kinds: Annotated[bool, Query(description=_FURTHER_KINDS)] = False,
+    all_kinds: Annotated[bool, Query(description=_FURTHER_KINDS)] = False,
     limit: Limit = 20,
     cursor: Cursor = None,
 ) -> PageOf[ProposalResponse]:
@@ -310,7 +310,7 @@ async def list_proposals(
     Listing the open proposals starts them, so ask again shortly.
     """
     caller.require(Scope.ORDERS_READ)
-    questions = questions or shop_wide or further_kinds
+    questions = questions or shop_wide or all_kinds
     if status is ProposalStatus.OPEN:
         await readings.read_when_quiet(tenant, conversation_id)
     page = await queries.list(
@@ -318,7 +318,7 @@ async def list_proposals(
         status=status,
         conversation_id=conversation_id,
         questions=questions,
-        further_kinds=further_kinds,
+        all_kinds=all_kinds,
         limit=limit,
         cursor=cursor,
     )
@@ -329,7 +329,7 @@ async def list_proposals(
         review.proposal.id: ProposalReviewResponse.of(review, quotes, unread)
         for chat in chats
         for review in await proposals.reviews.of_chat(
-            tenant, chat, questions=questions, shop_wide=shop_wide, further_kinds=further_kinds
+            tenant, chat, questions=questions, shop_wide=shop_wide, all_kinds=all_kinds
         )
     }
     return page_of(page, lambda proposal: ProposalResponse.of(proposal, reviews.get(proposal.id)))
@@ -350,16 +350,16 @@ async def accept_proposal(
     `proposal_total_changed`, `possible_duplicate`, `proposal_asks` or `amount_unknown`, and the
     errors of that action.
     """
-    _require_opt_in(await proposals.get(tenant, proposal_id), further_kinds=body.further_kinds)
+    _require_opt_in(await proposals.get(tenant, proposal_id), all_kinds=body.all_kinds)
     await readings.renew(tenant, proposal_id)
     target = NO_TARGET if body.shop_wide else None
     if body.target is not None:
         target = body.target.to_target()
     acceptance = body.build(
         Acceptance,
-        but=("shop_wide", "further_kinds"),
+        but=("shop_wide", "all_kinds"),
         target=target,
-        questions=body.questions or body.further_kinds or target is not None,
+        questions=body.questions or body.all_kinds or target is not None,
         actor=caller.name,
         member_id=caller.member_id,
         authorize=partial(require_may_accept, caller),
@@ -381,7 +381,7 @@ async def dismiss_proposal(
     """
     proposal = await proposals.get(tenant, proposal_id)
     require_may_decide(caller, proposal)
-    _require_opt_in(proposal, further_kinds=body.further_kinds)
+    _require_opt_in(proposal, all_kinds=body.all_kinds)
     dismissed = await proposals.dismiss(
         tenant,
         proposal_id,
@@ -392,10 +392,10 @@ async def dismiss_proposal(
     return ProposalResponse.of(dismissed)
 
 
-def _require_opt_in(proposal: Proposal, *, further_kinds: bool) -> None:
+def _require_opt_in(proposal: Proposal, *, all_kinds: bool) -> None:
     """Refuse a program that has learned a further kind's id only from a webhook for all events."""
-    if proposal.is_further and not further_kinds:
-        raise ProposalAsks("Set further_kinds to true to decide an expense, a refund or a payday.")
+    if proposal.is_further and not all_kinds:
+        raise ProposalAsks("Set all_kinds to true to decide an expense, a refund or a payday.")
 
 
 @router.get("/proposal-settings")

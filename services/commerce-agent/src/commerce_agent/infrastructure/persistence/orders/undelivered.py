@@ -1,4 +1,4 @@
-"""SQL for the recorded sales that wait for staff to say that they were handed over."""
+"""SQL for the recorded sales that wait for staff to say that they were delivered."""
 
 from collections.abc import Collection, Sequence
 from datetime import datetime
@@ -27,7 +27,7 @@ from shared.persistence.unit_of_work import Transaction
 MAX_LISTED: Final = 100
 
 
-class SqlHandOverQueries(SqlQueries):
+class SqlUndeliveredQueries(SqlQueries):
     async def list(
         self, tenant_id: TenantId, *, among: Collection[OrderId] | None = None
     ) -> Sequence[OrderOverview]:

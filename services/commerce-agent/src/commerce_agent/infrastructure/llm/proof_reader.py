@@ -1,4 +1,4 @@
-"""Asks the shop's model whether an image is a receipt, and for its amount and time."""
+"""Asks the shop's model whether an image is a payment proof, and for its amount and time."""
 
 from contextlib import suppress
 from dataclasses import dataclass, replace
@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 
 from langchain_core.messages import HumanMessage, SystemMessage
 
-from commerce_agent.domain.entities.payments.proof import ReceiptReading
+from commerce_agent.domain.entities.payments.proof import ProofReading
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.tenants.locale import minor_digits
@@ -30,12 +30,12 @@ without fees. Use null for what you cannot read."""
 
 
 @dataclass(frozen=True, slots=True)
-class ModelReceiptReader:
-    """Implements `ReceiptReader` with the chat model or a fallback that sees, within the budget."""
+class ModelProofReader:
+    """Implements `ProofReader` with the chat model or a fallback that sees, within the budget."""
 
     model: BudgetedModel
 
-    async def read(self, tenant: Tenant, sender: CustomerId, image: bytes) -> ReceiptReading | None:
+    async def read(self, tenant: Tenant, sender: CustomerId, image: bytes) -> ProofReading | None:
         if (url := await data_url(image, _SIDE)) is None:
             return None
         block = {"type": "image_url", "image_url": {"url": url}}
@@ -44,13 +44,13 @@ class ModelReceiptReader:
         return _reading(text, tenant)
 
 
-def _reading(text: str, tenant: Tenant) -> ReceiptReading | None:
+def _reading(text: str, tenant: Tenant) -> ProofReading | None:
     """Parse a response. An amount or time that has another form is left out."""
-    is_receipt = json_value_at("receipt", text)
+    is_proof = json_value_at("receipt", text)
     amount = json_value_at("amount", text)
-    if not isinstance(is_receipt, bool):
+    if not isinstance(is_proof, bool):
         return None
-    reading = ReceiptReading(is_receipt=is_receipt, note=str(json_value_at("note", text) or ""))
+    reading = ProofReading(is_proof=is_proof, note=str(json_value_at("note", text) or ""))
     digits = minor_digits(tenant.currency)
     # 150.000 rupiah, copied with its separator, arrives as the float 150.0
     lowest = 1000 if isinstance(amount, float) and not digits else 1

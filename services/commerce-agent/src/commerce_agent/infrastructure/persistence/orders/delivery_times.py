@@ -1,4 +1,4 @@
-"""Reads from an order's events when its goods were handed over."""
+"""Reads from an order's events when its goods were delivered."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -12,10 +12,10 @@ from shared.kernel.ids import TenantId
 from shared.persistence.tables import domain_events
 
 
-async def read_hand_over_times(
+async def read_delivery_times(
     connection: AsyncConnection, tenant_id: TenantId, order_id: OrderId
 ) -> Sequence[datetime]:
-    """Do as `OrderRepository.hand_over_times`."""
+    """Do as `OrderRepository.delivery_times`."""
     query = select(domain_events.c.occurred_at).where(
         domain_events.c.tenant_id == tenant_id,
         domain_events.c.order_key == str(order_id),

@@ -5,14 +5,14 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from uuid import UUID
 
-from commerce_agent.application.services.orders.counter_sales import hand_over_goods
+from commerce_agent.application.services.orders.counter_sales import deliver_in_person
 from commerce_agent.application.services.orders.steps import noting
 from commerce_agent.application.services.orders.transitions import deliver_order
 from commerce_agent.application.services.payments.applications import complete_sale
 from commerce_agent.application.services.payments.escalations import resolve_overdue
 from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from commerce_agent.domain.entities.activity.orders import GoodsHandedOver, GoodsKept
+from commerce_agent.domain.entities.activity.orders import GoodsDelivered, GoodsKept
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.events.order_events import OrderPrepared
 from commerce_agent.domain.value_objects.ids import OrderId
@@ -20,16 +20,16 @@ from shared.kernel.errors import Conflict
 from shared.kernel.ids import TenantId
 
 
-async def propose_hand_over(
+async def propose_delivery(
     uow: UnitOfWork, order_id: OrderId, *, message_id: UUID, at: datetime
 ) -> None:
-    """Put a recorded sale on the list of hand-overs, with the message that shows it.
+    """Put a recorded sale on the list of deliveries to confirm, with the message that shows it.
 
-    ``at`` is the time of that message. Nothing happens unless the order `awaits_hand_over`, or if
-    `is_hand_over_proposed` already.
+    ``at`` is the time of that message. Nothing happens unless the order `awaits_delivery`, or if
+    `is_delivery_proposed` already.
     """
     if order := await uow.orders.find(order_id):
-        order.propose_hand_over(message_id, at=at)
+        order.propose_delivery(message_id, at=at)
 
 
 async def give_counted_when_packed(uow: UnitOfWork, event: OrderPrepared) -> None:
@@ -38,8 +38,8 @@ async def give_counted_when_packed(uow: UnitOfWork, event: OrderPrepared) -> Non
 
 
 @dataclass(slots=True)
-class HandOvers:
-    """The result of `HandOverService.confirm`."""
+class ConfirmedDeliveries:
+    """The result of `DeliveryConfirmations.confirm`."""
 
     closed: list[Order] = field(default_factory=list)
     counted: list[Order] = field(default_factory=list)
@@ -49,24 +49,24 @@ class HandOvers:
 
 
 @dataclass(frozen=True, slots=True)
-class HandOverService:
-    """Each sale has its own transaction. One that no longer `awaits_hand_over` is left alone."""
+class DeliveryConfirmations:
+    """Each sale has its own transaction. One that no longer `awaits_delivery` is left alone."""
 
     uow: UnitOfWorkFactory
 
     async def confirm(
         self, tenant_id: TenantId, order_ids: Iterable[OrderId], *, actor: str
-    ) -> HandOvers:
+    ) -> ConfirmedDeliveries:
         """Mark sales as delivered, without a message. What is unpaid becomes a debt."""
-        result = HandOvers()
+        result = ConfirmedDeliveries()
         for order_id in order_ids:
             async with self.uow(tenant_id) as uow:
                 order = await uow.orders.find(order_id)
-                if order is None or not order.awaits_hand_over:
+                if order is None or not order.awaits_delivery:
                     continue
                 try:
-                    async with noting(uow, order, GoodsHandedOver):
-                        was_counted = await _hand_over(uow, order, actor=actor)
+                    async with noting(uow, order, GoodsDelivered):
+                        was_counted = await _deliver(uow, order, actor=actor)
                 except Conflict:
                     result.refused.append(order)
                     continue
@@ -82,14 +82,14 @@ class HandOverService:
         for order_id in order_ids:
             async with self.uow(tenant_id) as uow:
                 order = await uow.orders.find(order_id)
-                if order is not None and order.awaits_hand_over:
+                if order is not None and order.awaits_delivery:
                     async with noting(uow, order, GoodsKept):
-                        order.decline_hand_over(at=await uow.now())
+                        order.decline_delivery(at=await uow.now())
                     await uow.stock.withdraw_counted(order)
                     await uow.commit()
 
 
-async def _hand_over(uow: UnitOfWork, order: Order, *, actor: str) -> bool:
+async def _deliver(uow: UnitOfWork, order: Order, *, actor: str) -> bool:
     """Deliver a sale, and return whether a stock count had taken its goods off."""
     at = await uow.now()
     order.note_goods_left(by=at)
@@ -99,14 +99,14 @@ async def _hand_over(uow: UnitOfWork, order: Order, *, actor: str) -> bool:
 
     if order.is_in_shop and not await _has_courier(uow, order):
         order.note_no_courier()
-    if order.hand_over_gives_credit:
+    if order.delivery_gives_credit:
         await _give_credit(uow, order, actor=actor, at=at)
     elif not (order.status.is_paid or order.total.amount):
         await complete_sale(uow, order, at=at)
     if order.fulfilment_status.is_dispatched:
         await deliver_order(uow, order, at=at)
     else:
-        await hand_over_goods(uow, order)
+        await deliver_in_person(uow, order)
     await uow.flush()
 
     order.set_silent(was_silent)
@@ -120,7 +120,7 @@ async def _has_courier(uow: UnitOfWork, order: Order) -> bool:
 
 
 async def _give_credit(uow: UnitOfWork, order: Order, *, actor: str, at: datetime) -> None:
-    if order.is_due_at_hand_over:
+    if order.is_due_on_delivery:
         await resolve_overdue(uow, order, at=at)
     term = (await uow.tenants.get(order.tenant_id)).payment_settings.deposits.term
-    order.give_credit_at_hand_over(at=at, term=term, actor=actor)
+    order.give_credit_on_delivery(at=at, term=term, actor=actor)

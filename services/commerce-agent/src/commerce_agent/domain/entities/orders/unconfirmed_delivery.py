@@ -8,8 +8,8 @@ from commerce_agent.domain.value_objects.order_status import IN_PROGRESS_STATUSE
 from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
 
 
-class HandOver(Fulfilment):
-    """The part of `Order` that holds what is known of a hand-over before staff confirm it."""
+class UnconfirmedDelivery(Fulfilment):
+    """The part of `Order` that holds what is known of a delivery before staff confirm it."""
 
     @property
     def is_packed(self) -> bool:
@@ -18,7 +18,7 @@ class HandOver(Fulfilment):
         return self.kind.rules.is_packed or is_begun
 
     @property
-    def awaits_hand_over(self) -> bool:
+    def awaits_delivery(self) -> bool:
         """True for a recorded sale that is not known to be with its customer, and can get there."""
         is_ending = self.called_off is not None and not self.status.is_paid
         is_open = self.status in IN_PROGRESS_STATUSES and not is_ending
@@ -31,13 +31,13 @@ class HandOver(Fulfilment):
         return self.kind is SaleKind.RECORDED and not self.fulfilment_status.is_dispatched
 
     @property
-    def is_hand_over_proposed(self) -> bool:
+    def is_delivery_proposed(self) -> bool:
         return self.hand_over_proposed_at is not None
 
     @property
-    def is_hand_over_declined(self) -> bool:
+    def is_delivery_declined(self) -> bool:
         """True if the last that is known of the goods is that staff still have them."""
-        return self.hand_over_declined_at is not None and not self.is_hand_over_proposed
+        return self.hand_over_declined_at is not None and not self.is_delivery_proposed
 
     @property
     def sale_time(self) -> datetime:
@@ -45,7 +45,7 @@ class HandOver(Fulfilment):
         return self._planned_for or self.confirmed_at or self.created_at
 
     @property
-    def is_due_at_hand_over(self) -> bool:
+    def is_due_on_delivery(self) -> bool:
         """True if the rest is due only because the goods are, and not on a day that was agreed."""
         return self.due_at is not None and self.due_at == self._planned_for
 
@@ -55,7 +55,7 @@ class HandOver(Fulfilment):
         return scheduled_for or (self.ready.starts_at if self.ready else None)
 
     @property
-    def hand_over_gives_credit(self) -> bool:
+    def delivery_gives_credit(self) -> bool:
         """True if the goods are unpaid and in the shop, and staff have given no credit."""
         is_unpaid = not self.status.is_paid and self.outstanding.amount > 0
         return is_unpaid and self.is_in_shop and not self.collect_later
@@ -78,25 +78,25 @@ class HandOver(Fulfilment):
         if self.payment_method is not None:
             self.payment_method = self.payment_method.without_courier
 
-    def give_credit_at_hand_over(self, *, at: datetime, term: timedelta | None, actor: str) -> None:
+    def give_credit_on_delivery(self, *, at: datetime, term: timedelta | None, actor: str) -> None:
         """Let what is unpaid become a debt, due on the day that was agreed or after ``term``."""
         self._move_to(self.status)  # the order falls due in this step, before its goods leave
-        if self.is_due_at_hand_over:
+        if self.is_due_on_delivery:
             self.due_at = None
         self.allow_collect_later(at=at, term=term, actor=actor)
         if self.due_at is not None and self.due_at <= at:
-            self.rest_asked_at = at  # or else the hand-over would send a reminder
+            self.rest_asked_at = at  # or else the delivery would send a reminder
 
-    def propose_hand_over(self, message_id: UUID, *, at: datetime) -> None:
-        """Note a message that shows the hand-over. One that staff have overruled is ignored."""
+    def propose_delivery(self, message_id: UUID, *, at: datetime) -> None:
+        """Note a message that shows the delivery. One that staff have overruled is ignored."""
         declined_at = self.hand_over_declined_at
         is_older = declined_at is not None and at <= declined_at
         is_overruled = is_older or message_id == self.hand_over_message_id
-        if self.awaits_hand_over and not (self.is_hand_over_proposed or is_overruled):
+        if self.awaits_delivery and not (self.is_delivery_proposed or is_overruled):
             self.hand_over_proposed_at = at
             self.hand_over_message_id = message_id
 
-    def decline_hand_over(self, *, at: datetime) -> None:
+    def decline_delivery(self, *, at: datetime) -> None:
         """Note that staff still have the goods."""
         self.hand_over_proposed_at = None
         self.hand_over_declined_at = at

@@ -6,7 +6,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from commerce_agent.infrastructure.llm.receipt_reader import _reading
+from commerce_agent.infrastructure.llm.proof_reader import _reading
 
 SHOP = SimpleNamespace(currency="IDR", timezone="Asia/Jakarta")
 
@@ -32,7 +32,7 @@ def test_amount_and_time_are_in_the_shops_units():
 def test_other_forms_are_left_out(amount, time):
     reading = _reading(json.dumps({"receipt": True, "amount": amount, "time": time}), SHOP)
 
-    assert (reading.is_receipt, reading.amount, reading.paid_at) == (True, None, None)
+    assert (reading.is_proof, reading.amount, reading.paid_at) == (True, None, None)
 
 
 @pytest.mark.parametrize("text", ["", "It is no receipt.", '{"receipt": "no"}'])
