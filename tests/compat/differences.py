@@ -1,7 +1,7 @@
 """The one list of what a release's program or scenarios see differently today.
 
 `test_behaviour.py` fails on a difference that is not listed, and on an entry that no longer holds.
-Name each entry in docs/api/changes.md too.
+Name each entry on the new release's page in docs/api/changes/ too.
 """
 
 from collections.abc import Mapping

@@ -87,7 +87,8 @@ def test_each_entry_names_one_case_and_one_reason():
 
 
 def test_the_upgrade_notes_name_each_restoring_setting():
-    notes = (FROZEN.parents[2] / "docs/operations/upgrade.md").read_text()
+    pages = FROZEN.parents[2].glob("docs/operations/upgrade/*.md")
+    notes = "\n".join(page.read_text() for page in pages)
     settings = ["=".join(pair) for each in DIFFERENCES for pair in each.restored_by.items()]
     assert [setting for setting in settings if setting not in notes] == []
 
