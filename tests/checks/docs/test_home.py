@@ -4,7 +4,7 @@ from pathlib import Path
 
 from commerce_agent.infrastructure.persistence.work.kinds import KINDS
 
-PAGE = Path(__file__).parents[3] / "docs" / "console.md"
+PAGE = Path(__file__).parents[3] / "docs" / "home.md"
 
 
 def test_every_kind_of_work_stands_in_the_table_of_its_card() -> None:
