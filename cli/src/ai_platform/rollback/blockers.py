@@ -24,14 +24,15 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB, JSONPATH
 
-from commerce_agent.domain.entities.conversation import ASSISTED
 from commerce_agent.domain.entities.proposals.content import (
     FURTHER_KINDS,
 )
 from commerce_agent.domain.services.delivery.regions import official_regions
 from commerce_agent.domain.value_objects.order_status import IN_PROGRESS_STATUSES
+from commerce_agent.domain.value_objects.pause_cause import PauseCause
 from commerce_agent.infrastructure.persistence.bank_lines.tables import bank_lines
 from commerce_agent.infrastructure.persistence.broadcasts.tables import broadcasts
+from commerce_agent.infrastructure.persistence.conversations.pause_causes import has_pause_cause
 from commerce_agent.infrastructure.persistence.expenses.tables import supplier_entries
 from commerce_agent.infrastructure.persistence.orders.tables import (
     order_lines,
@@ -205,7 +206,7 @@ BLOCKERS: Final = (
             customers.c.ai_mode != "answer",
             "Remove their AI mode, and block those who must get no reply."),
     Blocker("0158", "Chats that an AI mode has paused", "never return them to the AI",
-            (conversations.c.owner_reason == ASSISTED) & conversations.c.ai_returns_at.is_(None),
+            has_pause_cause(PauseCause.ASSISTED) & conversations.c.ai_returns_at.is_(None),
             "Save their number's AI mode as answer, and let the workers run for a minute."),
     Blocker("0162", "Limits for orders without prepayment", "place larger orders unasked",
             _has(tenants.c.payment_settings, "$.deposit_options.approval_above"),

@@ -26,6 +26,7 @@ from commerce_agent.domain.value_objects.conversation_state import (
     Owner,
 )
 from commerce_agent.domain.value_objects.ids import CustomerId, ReplyId, TurnId, UserId
+from commerce_agent.domain.value_objects.pause_cause import PauseCause
 from commerce_agent.domain.value_objects.text import optional_line
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from shared.channels.attention import Attention
@@ -36,15 +37,8 @@ from shared.kernel.ids import ChannelId, ConversationId, TenantId
 
 CUSTOMER: Final = "customer"
 """The actor recorded for changes caused by a customer's message."""
-SHOP_PAUSE: Final = "the AI was paused for the whole shop"
-"""The ``owner_reason`` of a conversation that returns to the AI when the shop resumes it."""
-MODEL_OUTAGE: Final = "the AI's model cannot answer"
-"""The ``owner_reason`` of a conversation that returns to the AI when its model works again."""
-ASSISTED: Final = "the AI only assists"
-"""The ``owner_reason`` of a conversation that returns to the AI when its mode allows that."""
-_TYPED_ON_PHONE: Final = "typed on the phone"
-HANDED_OVER: Final = "handed over: "
 _MAX_EARLIER_WAIT = timedelta(seconds=10)
+_OF_WHOLE_SHOP: Final = (PauseCause.SHOP_PAUSE, PauseCause.MODEL_OUTAGE)
 _OWNER_PRECEDENCE = {Owner.AI: 0, Owner.PAUSED: 1, Owner.PERSON: 2}
 
 
@@ -88,6 +82,7 @@ class Conversation(Aggregate):
     owner_epoch: int = 1
     """Incremented on each owner change. A reply drafted under an older epoch is never sent."""
     owner_reason: str | None = None
+    """A sentence for people. Rules use `pause_cause`."""
     is_assisted: bool = False
     """True if its mode left it to staff at the last check. The AI is then never its owner."""
     lease_epoch: int = 0
@@ -229,9 +224,13 @@ class Conversation(Aggregate):
         return True
 
     @property
+    def pause_cause(self) -> PauseCause | None:
+        return PauseCause.of(self.owner_reason)
+
+    @property
     def is_hand_over_unanswered(self) -> bool:
         """Whether the AI handed it over and no member has dealt with it since."""
-        if self.owner_since is None or not (self.owner_reason or "").startswith(HANDED_OVER):
+        if self.owner_since is None or self.pause_cause is not PauseCause.HANDED_OVER:
             return False
         return self.attended_at is None or self.attended_at < self.owner_since
 
@@ -318,7 +317,7 @@ class Conversation(Aggregate):
         self.trouble = None
         if self.owner is Owner.PERSON:
             return
-        self._set_owner(Owner.PERSON, f"taken over by {actor}", at)
+        self._set_owner(Owner.PERSON, PauseCause.TAKEN_OVER.sentence(actor), at)
         self._record(
             ConversationTakenOver(
                 **self._event_fields(at), actor=actor, owner_epoch=self.owner_epoch
@@ -328,22 +327,22 @@ class Conversation(Aggregate):
     @property
     def is_paused_by_phone(self) -> bool:
         """True if only a message typed on the phone keeps the AI from answering."""
-        return self.owner is Owner.PAUSED and self.owner_reason == _TYPED_ON_PHONE
+        return self.owner is Owner.PAUSED and self.pause_cause is PauseCause.TYPED_ON_PHONE
 
     @property
     def waits_for_shop_resume(self) -> bool:
         """Whether only the pause of the whole shop keeps the AI from answering."""
-        return self.owner is Owner.PAUSED and self.owner_reason == SHOP_PAUSE
+        return self.owner is Owner.PAUSED and self.pause_cause is PauseCause.SHOP_PAUSE
 
     @property
     def waits_for_mode(self) -> bool:
         """True if its mode paused the AI, and no member has taken it over."""
-        return self.owner_reason == ASSISTED
+        return self.pause_cause is PauseCause.ASSISTED
 
     def assist(self, *, at: datetime, until: datetime | None) -> None:
         """Leave the chat to staff because of its mode. A member who holds it keeps it."""
         self.is_assisted = True
-        if self.owner is Owner.AI or self.owner_reason in (SHOP_PAUSE, MODEL_OUTAGE):
+        if self.owner is Owner.AI or self.pause_cause in _OF_WHOLE_SHOP:
             self._pause_for_mode(at)
         if self.waits_for_mode:
             self.ai_returns_at = until
@@ -355,7 +354,7 @@ class Conversation(Aggregate):
     def _pause_for_mode(self, at: datetime) -> None:
         if self.waits_for_mode:
             return
-        self._set_owner(Owner.PAUSED, ASSISTED, at)
+        self._set_owner(Owner.PAUSED, PauseCause.ASSISTED.sentence(), at)
         self.ai_returns_at = None
         self.end_incident()
         self._record(ConversationAssisted(**self._event_fields(at), owner_epoch=self.owner_epoch))
@@ -370,13 +369,14 @@ class Conversation(Aggregate):
             return
         if self.waits_for_mode and not whole_shop:
             self.owner_since = at  # so that the pause ends if the text proves to be automatic
-        if self.owner_reason in (SHOP_PAUSE, MODEL_OUTAGE, ASSISTED) and not whole_shop:
-            self.owner_reason = _TYPED_ON_PHONE
-        if self.owner_reason != MODEL_OUTAGE:
+        if self.pause_cause in (*_OF_WHOLE_SHOP, PauseCause.ASSISTED) and not whole_shop:
+            self.owner_reason = PauseCause.TYPED_ON_PHONE.sentence()
+        if self.pause_cause is not PauseCause.MODEL_OUTAGE:
             self.trouble = None
         if self.owner is not Owner.AI:
             return
-        self._set_owner(Owner.PAUSED, SHOP_PAUSE if whole_shop else _TYPED_ON_PHONE, at)
+        cause = PauseCause.SHOP_PAUSE if whole_shop else PauseCause.TYPED_ON_PHONE
+        self._set_owner(Owner.PAUSED, cause.sentence(), at)
         self._record(
             ConversationPaused(
                 **self._event_fields(at), owner_epoch=self.owner_epoch, whole_shop=whole_shop
@@ -388,13 +388,13 @@ class Conversation(Aggregate):
 
         A hand-over comes first, because programs call staff on that event.
         """
-        self._set_owner(Owner.PERSON, HANDED_OVER + cause, at)
+        self._set_owner(Owner.PERSON, PauseCause.HANDED_OVER.sentence(cause), at)
         self._record(
             ConversationHandedOver(
                 **self._event_fields(at), reason=cause, owner_epoch=self.owner_epoch, is_outage=True
             )
         )
-        self._set_owner(Owner.PAUSED, MODEL_OUTAGE, at)
+        self._set_owner(Owner.PAUSED, PauseCause.MODEL_OUTAGE.sentence(), at)
         self.move(ConversationStatus.OPEN, actor=PLATFORM, at=at)
         self.waiting_since = self.waiting_since or at
         self._record(
@@ -435,7 +435,7 @@ class Conversation(Aggregate):
 
     def hand_over(self, handover: HandOver, *, at: datetime) -> None:
         """Hand the conversation over to staff. The reason is stored until the next hand-over."""
-        self._set_owner(Owner.PERSON, HANDED_OVER + handover.reason, at)
+        self._set_owner(Owner.PERSON, PauseCause.HANDED_OVER.sentence(handover.reason), at)
         self.move(ConversationStatus.OPEN, actor=PLATFORM, at=at)
         self.waiting_since = self.waiting_since or at
         self.handover = handover

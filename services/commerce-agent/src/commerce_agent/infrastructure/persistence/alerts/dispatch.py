@@ -13,7 +13,6 @@ from commerce_agent.application.services.orders.changes import CUSTOMER
 from commerce_agent.application.tasks import Alert, dispatch_alerts_task
 from commerce_agent.domain.entities.bank_feeds.feed import PROOF_ALERT_DELAY
 from commerce_agent.domain.entities.broadcast import PauseReason
-from commerce_agent.domain.entities.conversation import MODEL_OUTAGE, SHOP_PAUSE
 from commerce_agent.domain.events.broadcast_events import BroadcastMoved
 from commerce_agent.domain.events.conversation_events import (
     AttentionNeeded,
@@ -36,12 +35,14 @@ from commerce_agent.domain.events.product_events import StockLow
 from commerce_agent.domain.events.proposal_events import ProposalAnswered, ProposalClosed
 from commerce_agent.domain.value_objects.alert import AlertKind
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.pause_cause import PauseCause
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.tenants.role import Role
 from commerce_agent.infrastructure.persistence.alerts.recipients import Recipient, recipients
 from commerce_agent.infrastructure.persistence.alerts.tables import alert_senders
 from commerce_agent.infrastructure.persistence.alerts.work import dispatch_work_alerts
 from commerce_agent.infrastructure.persistence.bank_feeds.store import SqlBankFeedStore
+from commerce_agent.infrastructure.persistence.conversations.pause_causes import has_pause_cause_sql
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.work.kinds import PROOFS
 from shared.alerts import MAX_ALERT_AGE
@@ -78,7 +79,7 @@ _KINDS: Final = {
 }
 # No new event can appear below the oldest running transaction, so events are read up to there.
 _NEW_EVENTS: Final = text(
-    """
+    f"""
     WITH e AS MATERIALIZED (
         SELECT e.id, e.tx, e.tenant_id, e.name, e.occurred_at,
                CASE WHEN e.name = ANY(CAST(:names AS text[])) THEN e.body END AS body
@@ -92,15 +93,15 @@ _NEW_EVENTS: Final = text(
            c.id AS conversation_id, c.assignee, c.attention, c.is_assisted,
            CASE e.name
                WHEN 'conversation.paused' THEN
-                   c.owner_reason = :shop_pause AND c.waiting_since IS NOT NULL
-               ELSE c.owner <> 'ai' AND c.owner_reason IS DISTINCT FROM :model_outage
+                   {has_pause_cause_sql("c", PauseCause.SHOP_PAUSE)} AND c.waiting_since IS NOT NULL
+               ELSE c.owner <> 'ai' AND NOT {has_pause_cause_sql("c", PauseCause.MODEL_OUTAGE)}
                    AND c.owner_since < e.occurred_at AND c.waiting_since = e.occurred_at
            END AS starts_wait
     FROM e
     LEFT JOIN conversations c
         ON c.tenant_id = e.tenant_id AND c.id = CAST(e.body->>'conversation_id' AS uuid)
     ORDER BY e.tx, e.id
-    """
+    """  # noqa: S608 - constants
 )
 _ADVANCE: Final = text(
     """
@@ -134,7 +135,6 @@ class SqlAlertDispatcher:
 async def _dispatch(tx: Transaction, members: Collection[Recipient]) -> None:
     values = {"tenant": tx.tenant_id, "most": _BATCH_SIZE, "max_age": MAX_ALERT_AGE}
     values |= {"names": [*_KINDS, *_RECORDINGS, OrderCorrected.name]}
-    values |= {"shop_pause": SHOP_PAUSE, "model_outage": MODEL_OUTAGE}
     events = (await tx.connection.execute(_NEW_EVENTS, values)).all()
     if not events:
         return

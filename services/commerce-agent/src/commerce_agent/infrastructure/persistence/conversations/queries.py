@@ -21,7 +21,7 @@ from commerce_agent.application.queries.conversation_queries import (
     TurnRow,
 )
 from commerce_agent.application.queries.page import Page, Paging, parse_timestamp
-from commerce_agent.domain.entities.conversation import HANDED_OVER, ConversationNotFound
+from commerce_agent.domain.entities.conversation import ConversationNotFound
 from commerce_agent.domain.entities.note import Note
 from commerce_agent.domain.services.text.message_text import describe
 from commerce_agent.domain.value_objects.conversation_state import (
@@ -31,11 +31,13 @@ from commerce_agent.domain.value_objects.conversation_state import (
 )
 from commerce_agent.domain.value_objects.ids import LabelId, ReplyId, UserId
 from commerce_agent.domain.value_objects.order_status import TO_FULFIL_STATUSES
+from commerce_agent.domain.value_objects.pause_cause import PauseCause
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.filters import filter_condition
 from commerce_agent.infrastructure.persistence.conversations.inbox import to_note
+from commerce_agent.infrastructure.persistence.conversations.pause_causes import has_pause_cause_sql
 from commerce_agent.infrastructure.persistence.conversations.trial import TEST_CHANNELS
 from commerce_agent.infrastructure.persistence.helpdesk.tables import drafts, notes
 from commerce_agent.infrastructure.persistence.tables import LAST_ACTIVITY_SQL, MET_SILENCE_SQL
@@ -129,7 +131,7 @@ _CONVERSATIONS = f"""
            c.needs_person, c.is_assisted, c.channel_id IN ({TEST_CHANNELS}) AS is_test,
            CASE WHEN {AWAITS_ANSWER} THEN c.promised_at END AS promised_at,
            {is_agreed_order_due("c")} AS has_agreed_order, {is_stranger("c")} AS is_stranger,
-           coalesce(starts_with(c.owner_reason, '{HANDED_OVER}')
+           coalesce({has_pause_cause_sql("c", PauseCause.HANDED_OVER)}
                     AND c.owner_since > coalesce(c.attended_at, '-infinity'), false)
                AS is_hand_over_unanswered,
            (SELECT count(*) FROM orders o WHERE o.tenant_id = c.tenant_id

@@ -25,8 +25,6 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.conversations.send_store import SendKind
 from commerce_agent.domain.entities.conversation import (
-    ASSISTED,
-    SHOP_PAUSE,
     Conversation,
     ConversationNotFound,
     HandOver,
@@ -42,10 +40,12 @@ from commerce_agent.domain.value_objects.conversation_state import (
     Owner,
 )
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, UserId
+from commerce_agent.domain.value_objects.pause_cause import PauseCause
 from commerce_agent.domain.value_objects.tenants.role import Viewer, Visibility
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.merge import merge_conversations
+from commerce_agent.infrastructure.persistence.conversations.pause_causes import has_pause_cause
 from commerce_agent.infrastructure.persistence.conversations.state import FOLLOWED_STATE_SQL
 from commerce_agent.infrastructure.persistence.inbound.events import INBOX_IS_BEHIND
 from commerce_agent.infrastructure.persistence.orders.tables import orders
@@ -173,7 +173,7 @@ _HAS_AI_REPLY = exists().where(
 )
 _FOLLOWS_MODE = or_(
     conversations.c.is_assisted,
-    conversations.c.owner_reason == ASSISTED,
+    has_pause_cause(PauseCause.ASSISTED),
     conversations.c.last_message_at > text("platform_now() - interval '7 days'"),
     # A chat that the AI has never answered is assisted again, so that it can be forgotten.
     conversations.c.last_message_at.is_not(None) & ~_HAS_AI_REPLY,
@@ -262,7 +262,7 @@ class SqlConversationRepository:
         return await self._ids(conversations.c.channel_id == channel_id, _FOLLOWS_MODE)
 
     async def ids_waiting_for_mode(self) -> list[ConversationId]:
-        return await self._ids(conversations.c.owner_reason == ASSISTED)
+        return await self._ids(has_pause_cause(PauseCause.ASSISTED))
 
     async def _ids(self, *conditions: ColumnElement[bool]) -> list[ConversationId]:
         query = select(conversations.c.id).filter_by(tenant_id=self._tenant_id).where(*conditions)
@@ -271,7 +271,8 @@ class SqlConversationRepository:
     async def ids_waiting_for_shop_resume(self) -> list[ConversationId]:
         query = (
             select(conversations.c.id)
-            .filter_by(tenant_id=self._tenant_id, owner=Owner.PAUSED.value, owner_reason=SHOP_PAUSE)
+            .filter_by(tenant_id=self._tenant_id, owner=Owner.PAUSED.value)
+            .where(has_pause_cause(PauseCause.SHOP_PAUSE))
             .order_by(conversations.c.owner_since)
         )
         return list(await self._connection.scalars(query))

@@ -8,7 +8,6 @@ from sqlalchemy import Text, cast, exists, func, or_, select, text, update
 from sqlalchemy.dialects.postgresql import insert
 
 from commerce_agent.application.ports.conversations.message_store import MessageResolution
-from commerce_agent.domain.entities.conversation import HANDED_OVER, MODEL_OUTAGE
 from commerce_agent.domain.entities.model_health import (
     FAULTS_BY_CODE,
     MODEL_TICKET,
@@ -19,8 +18,13 @@ from commerce_agent.domain.entities.ticket import PLATFORM
 from commerce_agent.domain.events.conversation_events import ConversationAssigned
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import TicketId
+from commerce_agent.domain.value_objects.pause_cause import PauseCause
 from commerce_agent.domain.value_objects.ticket_status import UNSOLVED
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
+from commerce_agent.infrastructure.persistence.conversations.pause_causes import (
+    has_pause_cause,
+    is_handed_over_for,
+)
 from commerce_agent.infrastructure.persistence.tables import conversations, messages
 from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from llm_worker.infrastructure.persistence.llm_budget_repository import SqlLLMBudgetRepository
@@ -29,7 +33,9 @@ from shared.health.problems import ModelRole
 from shared.kernel.ids import ConversationId
 from shared.persistence.tables import ACTIVITY, domain_events, model_health, sends
 
-_REASONS: Final = (MODEL_OUTAGE, *(HANDED_OVER + code for code in FAULTS_BY_CODE))
+_WAITS_FOR_MODEL: Final = or_(
+    has_pause_cause(PauseCause.MODEL_OUTAGE), is_handed_over_for(FAULTS_BY_CODE)
+)
 """Releases up to 0.4.0 handed such a chat over."""
 # Taking a chat that was handed over changes only its assignee.
 _IS_ASSIGNED_BY_MEMBER: Final = exists().where(
@@ -44,7 +50,7 @@ _IS_ASSIGNED_BY_MEMBER: Final = exists().where(
 _WAITING_CHATS: Final = (
     select(conversations.c.id)
     .where(
-        conversations.c.owner_reason.in_(_REASONS),
+        _WAITS_FOR_MODEL,
         or_(
             conversations.c.attended_at.is_(None),
             conversations.c.attended_at < conversations.c.owner_since,
