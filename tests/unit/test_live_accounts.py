@@ -68,7 +68,7 @@ def test_the_platforms_own_keys_are_not_used():
 
 
 def test_the_page_names_every_variable():
-    page = (ROOT / "docs/development/testing.md").read_text()
+    page = (ROOT / "docs/development/live-checks.md").read_text()
     names = [variable(name, part) for name, each in PROVIDERS.items() for part in each.needs]
     assert [name for name in names if f"`{name}`" not in page] == []
 
