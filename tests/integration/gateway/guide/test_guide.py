@@ -62,8 +62,9 @@ async def test_other_names_are_not_found(http, owner, path):
 
 async def test_a_console_page_links_to_its_own_page_of_the_guide(http, owner):
     topics = {address: name for name, each in TOPICS.items() for address in each.split()}
-    topics |= {"products/new": "produk", "knowledge/questions": "ai"}
+    topics |= {"products/new": "produk", "knowledge/questions": "ajari-ai"}
     del topics["restore"]  # only a restored shop has that page
+    del topics["recovery-key"]  # only a shop with a key to save has that page
     for address, name in topics.items():
         page = await text_of(http, f"/console/{address}", owner | INDONESIAN)
         assert f'href="/console/guide/{name}"' in page, address

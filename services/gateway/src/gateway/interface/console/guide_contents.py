@@ -15,24 +15,34 @@ FOLDER: Final = Path(__file__).parents[1] / "panduan"
 CONTENTS: Final = "README"
 
 TOPICS: Final = {
-    "nomor-sendiri": "proposals",
-    "buka-toko": "setup settings/shop settings/numbers settings/team",
+    "buka-toko": "setup settings/shop settings/team",
+    "whatsapp": "settings/numbers",
+    "nomor-sendiri": "",
+    "privasi": "",
     "produk": "products settings/storefront",
-    "pembayaran": "payments settings/payment-methods settings/bank-feed settings/tax",
-    "pengiriman": "packing shipments/tracking settings/shipping",
-    "ai": "ai knowledge",
-    "ajari-ai": "ai/tests",
+    "daftar-harga": "products/import",
+    "stok": "products/stock",
+    "pembayaran": "payments settings/payment-methods settings/tax",
+    "pengiriman": "settings/shipping",
+    "ai": "ai",
+    "ajari-ai": "ai/tests knowledge",
     "sehari-hari": "home inbox orders tickets search settings/alerts settings/labels"
-    " settings/quick-replies settings/notifications settings/follow-ups reports",
+    " settings/quick-replies settings/notifications settings/follow-ups",
+    "catat-penjualan": "proposals",
     "kasir": "orders/new",
-    "reseller": "customers price-lists",
+    "kirim-pesanan": "packing shipments/tracking",
     "retur": "returns settings/returns",
+    "reseller": "price-lists",
     "broadcast": "broadcasts vouchers settings/whatsapp-templates",
+    "piutang": "customers courier-payouts",
+    "bank": "payments/bank settings/bank-feed",
+    "laporan": "reports",
     "biaya": "reports/more settings/rates",
     "salah-tekan": "activity",
-    "masalah": "account health restore settings/audit-log",
+    "masalah": "account health settings/audit-log",
+    "backup": "recovery-key restore",
 }
-"""The addresses below ``/console`` that each page explains."""
+"""The pages in the order of the contents, each with its addresses below ``/console``."""
 
 _LINK_TO_PAGE: Final = re.compile(r"\]\(([a-z-]+)\.md(#[\w-]+)?\)")
 _HEADING: Final = re.compile(r"<(h[2-6])>([^<]+)")
