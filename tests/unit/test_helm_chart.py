@@ -19,7 +19,7 @@ from tests.support.servers.programs import program
 
 pytestmark = pytest.mark.slow  # needs helm
 
-PAGE = (ROOT / "docs/operations/scaling.md").read_text()
+PAGE = (ROOT / "docs/operations/kubernetes.md").read_text()
 FIRST, *FURTHER = re.findall(r"```yaml\n(.*?)```", PAGE, re.DOTALL)
 
 

@@ -1,4 +1,4 @@
-"""The page of webhooks names every event that there is, with the fields that it has."""
+"""The reference of events names every event that there is, with the fields that it has."""
 
 import importlib
 import pkgutil
@@ -13,7 +13,7 @@ import messenger.domain  # noqa: F401 - has events of its own
 from commerce_agent.domain.value_objects.event_names import EVENTS
 from shared.kernel.events import DomainEvent
 
-PAGE = Path(__file__).parents[3] / "docs" / "webhooks.md"
+PAGE = Path(__file__).parents[3] / "docs" / "reference" / "events.md"
 _ROW = re.compile(r"^\| (`[a-z_]+\.[^|]+) \| ([^|]+) \|$", re.MULTILINE)
 _CODE = re.compile(r"`([^`]+)`")
 

@@ -129,7 +129,9 @@ async def test_the_guides_pipeline_uses_the_agent_that_it_configures(
     stack: Stack, key: str
 ) -> None:
     await stack.call("POST", "/v1/jobs?wait=30", OFFLINE, key=key)  # fills both services' caches
-    *_, submitted = await run_recipes(stack, key, "Add moderation and routing")
+    *_, submitted = await run_recipes(
+        stack, key, "Add moderation and routing", page="api/pipeline.md"
+    )
 
     job = orjson.loads(submitted)
     assert (job["agent_type"], job["template_name"]) == ("followup", "support-followup")
@@ -137,8 +139,10 @@ async def test_the_guides_pipeline_uses_the_agent_that_it_configures(
 
 
 async def test_the_guides_recipes_work_as_they_are_written(stack: Stack, key: str) -> None:
-    outputs = await run_recipes(stack, key, "Over HTTP")
-    waited, submitted, watched, made, rendered, used, changed, back = outputs
+    waited, submitted, watched = await run_recipes(stack, key, "Over HTTP")
+    made, rendered, used, changed, back = await run_recipes(
+        stack, key, "Add a prompt template", page="api/prompt-templates.md"
+    )
     assert orjson.loads(waited)["status"] == "COMPLETED"
     assert re.fullmatch(r"[0-9a-f-]{36}\n", submitted)
     assert "event: status\n" in watched

@@ -7,18 +7,18 @@ import subprocess
 import sys
 from pathlib import Path
 
-GUIDE = Path(__file__).parents[3] / "docs" / "jobs.md"
+DOCS = Path(__file__).parents[3] / "docs"
 
 
-def recipes(heading):
+def recipes(page, heading):
     """The commands of a part of the guide, but for those that say where the platform is."""
-    part = GUIDE.read_text().partition(f"\n## {heading}\n")[2].partition("\n## ")[0]
+    part = (DOCS / page).read_text().partition(f"\n## {heading}\n")[2].partition("\n## ")[0]
     blocks = re.findall(r"^```sh\n(.*?)^```", part, re.MULTILINE | re.DOTALL)
     commands = [block for block in blocks if not block.startswith("export URL=")]
     return "set -eu\n" + "echo ---\n".join(commands)
 
 
-async def run_recipes(stack, key, heading, *, folder=None):
+async def run_recipes(stack, key, heading, *, page="jobs.md", folder=None):
     """Run a part of the guide, and return each command's output."""
     environment = {
         "PATH": os.pathsep.join([str(Path(sys.executable).parent), os.environ["PATH"]]),
@@ -29,7 +29,7 @@ async def run_recipes(stack, key, heading, *, folder=None):
     }
     ran = await asyncio.to_thread(
         subprocess.run,
-        ["bash", "-c", recipes(heading)],
+        ["bash", "-c", recipes(page, heading)],
         cwd=folder,
         env=environment,
         capture_output=True,

@@ -1,4 +1,4 @@
-"""Every API operation, checked against the table of roles and scopes in docs/api.md."""
+"""Every API operation, checked against the table in docs/reference/scopes.md."""
 
 import re
 from collections.abc import Iterator
@@ -22,7 +22,7 @@ from tests.support.gateway.full_shop import (
 )
 from tests.support.servers.postgres import TestDatabase
 
-GUIDE = Path(__file__).parents[4] / "docs" / "api.md"
+GUIDE = Path(__file__).parents[4] / "docs" / "reference" / "scopes.md"
 KEY = "HTTPBearer"
 ROLES = ("owner", "admin", "agent")
 _ROW = re.compile(r"^\| (`[^|]+`) \| [^|]+ \| ([^|]+) \| ([^|]+) \| ([^|]+) \|$", re.MULTILINE)
