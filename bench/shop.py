@@ -17,10 +17,11 @@ from commerce_agent.application.services.conversations.conversation_service impo
     ConversationService,
 )
 from commerce_agent.application.tasks import TURN_TASK
-from commerce_agent.bootstrap import Container, assemble, shop_agent
+from commerce_agent.bootstrap import Container, assemble
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from commerce_agent.wiring.agent import shop_agent
 from llm_worker.bootstrap import model_transport
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory

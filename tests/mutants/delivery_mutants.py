@@ -19,7 +19,7 @@ SHIPPING = (
     Mutant(
         name="stale-quote-charged",
         breaks="a heavier parcel ships for the fee of a lighter one",
-        file=f"{AGENT}/application/services/delivery.py",
+        file=f"{AGENT}/application/services/delivery/terms.py",
         old="if quote is None or not quote.fits(",
         new="if quote is None or False and quote.fits(",
         tests=(

@@ -32,7 +32,7 @@ ENCRYPTING = {
     "application/services/channels/channel_service.py": 3,
     "application/services/channels/secrets.py": 1,
     "application/services/custom_tools.py": 2,
-    "application/services/delivery.py": 1,
+    "application/services/delivery/settings.py": 1,
     "application/services/payments/payment_account_service.py": 2,
     "application/services/setup/opening.py": 1,
     "application/tasks.py": 1,

@@ -13,7 +13,7 @@ from commerce_agent.application.services.conversations.conversation_service impo
     ConversationService,
 )
 from commerce_agent.application.services.custom_tools import CustomToolCaller
-from commerce_agent.bootstrap import assemble, shop_agent
+from commerce_agent.bootstrap import assemble
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.custom_tools import HttpToolEndpoints
 from commerce_agent.infrastructure.llm.budgeted_model import BudgetedModel
@@ -22,6 +22,8 @@ from commerce_agent.infrastructure.llm.lost_reason import ask_lost_reason
 from commerce_agent.infrastructure.llm.proposals.reader import ModelChatReader
 from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from commerce_agent.wiring.agent import shop_agent
+from commerce_agent.wiring.resources import ModelServices
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.model_call import ModelCaller
@@ -72,6 +74,7 @@ def open_shop(
         before: ChatEnv | None = None,
         *,
         media_dir: Path | None = None,
+        proof_reader=None,
         resources: Mapping[str, Any] | None = None,
         allow_hosts: tuple[str, ...] = (),
         **tenant: Any,
@@ -128,16 +131,20 @@ def open_shop(
                     agent,
                     gateways,
                     servers,
-                    reasons=partial(
-                        ask_lost_reason, BudgetedModel(work.database, models, caller, is_spare=True)
-                    ),
-                    reader=ModelChatReader(
-                        database=work.database,
-                        settings=models,
-                        caller=caller,
-                        executors=agent.executors,
-                        products=SqlProductQueries(work.database),
-                        media=MediaFolder(media_dir),
+                    models=ModelServices(
+                        proof_reader=proof_reader,
+                        lost_reasons=partial(
+                            ask_lost_reason,
+                            BudgetedModel(work.database, models, caller, is_spare=True),
+                        ),
+                        chat_reader=ModelChatReader(
+                            database=work.database,
+                            settings=models,
+                            caller=caller,
+                            executors=agent.executors,
+                            products=SqlProductQueries(work.database),
+                            media=MediaFolder(media_dir),
+                        ),
                     ),
                     **(resources or {}),
                 ),

@@ -18,7 +18,8 @@ import math
 from datetime import UTC, datetime
 from functools import partial
 
-from commerce_agent.application.services.delivery import DeliveryService, DeliverySettings
+from commerce_agent.application.services.delivery.service import DeliveryService
+from commerce_agent.application.services.delivery.settings import DeliverySettings
 from commerce_agent.infrastructure.delivery.gateways import HttpCourierGateways
 from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork

@@ -32,12 +32,14 @@ from commerce_agent.application.ports.turns.shop_agent import ShopAgent
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )
-from commerce_agent.bootstrap import Container, assemble, shop_agent
+from commerce_agent.bootstrap import Container, assemble
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
 from commerce_agent.infrastructure.llm.shop_models import LiveShopModels
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.waha import WahaChannelServers
+from commerce_agent.wiring.agent import shop_agent
+from commerce_agent.wiring.resources import ModelServices
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.model_call import ModelCaller, breaker_config
@@ -394,7 +396,7 @@ async def open_path(
                 agent,
                 MemoryGateways({}),
                 WahaChannelServers(keys, allowed, look_up_time, settings.waha.waha_server_url),
-                models=models,
+                models=ModelServices(shop_models=models),
             ),
             sending=make_routes(settings, work.database, cache, transport, random=random.Random(7)),
             waha=waha,

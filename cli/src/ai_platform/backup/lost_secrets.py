@@ -18,7 +18,7 @@ from ai_platform.errors import CommandFailed
 from ai_platform.targets import key_ring
 from commerce_agent.application.services.channels.secrets import API_KEY
 from commerce_agent.application.services.custom_tools import SECRET_COLUMN
-from commerce_agent.application.services.delivery import KEY_COLUMN
+from commerce_agent.application.services.delivery.settings import KEY_COLUMN
 from commerce_agent.application.tasks import EMAIL_TASK
 from commerce_agent.domain.entities.channels.channel import hosted_session_prefix
 from commerce_agent.infrastructure.alerts.web_push import new_vapid_key

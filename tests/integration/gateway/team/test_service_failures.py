@@ -7,7 +7,7 @@ import pytest
 import pytest_asyncio
 
 from commerce_agent.application.ports.delivery import Parcel
-from commerce_agent.application.services.delivery import DeliverySettings
+from commerce_agent.application.services.delivery.settings import DeliverySettings
 from commerce_agent.application.tasks import Email
 from commerce_agent.domain.services.delivery.couriers import RateProvider
 from commerce_agent.infrastructure.alerts.sender import Notification

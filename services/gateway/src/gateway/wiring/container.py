@@ -50,7 +50,7 @@ from commerce_agent.application.services.courier_payouts import CourierPayoutSer
 from commerce_agent.application.services.custom_tools import CustomToolCaller, CustomToolService
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.application.services.deadlines.payment_questions import PaymentQuestionService
-from commerce_agent.application.services.delivery import DeliveryService
+from commerce_agent.application.services.delivery.service import DeliveryService
 from commerce_agent.application.services.expenses import ExpenseService
 from commerce_agent.application.services.follow_ups.follow_up_service import (
     FollowUpService,
@@ -312,12 +312,9 @@ class ConversationServices:
 
 
 @dataclass(frozen=True, kw_only=True)
-class CommerceServices:
-    """Shops, their catalogues, customers, orders and payments."""
+class CatalogueServices:
+    """Products, stock, prices, the customer list and their imports."""
 
-    tenants: TenantService
-    tenant_queries: TenantQueries
-    restore_reviews: RestoreReviewService
     products: ProductService
     variants: VariantService
     product_queries: ProductQueries
@@ -327,73 +324,100 @@ class CommerceServices:
     pictures: ProductImageService
     storefront: StorefrontCatalogue
     storefront_images: StorefrontImages
+    price_lists: PriceListService
+    vouchers: VoucherService
+    voucher_queries: SqlVoucherQueries
     catalogue_sheets: CatalogueSheets
     customer_queries: CustomerQueries
     customer_sheets: CustomerSheets
+    customer_timeline: SqlCustomerTimeline
+    import_wizard: ImportWizard
+
+
+@dataclass(frozen=True, kw_only=True)
+class OrderServices:
+    """Orders, shipping and returns."""
+
     orders: OrderService
     order_queries: OrderQueries
     order_overviews: OrderOverviews
     order_export: OrderExport
-    packing: PackingService
-    packing_queries: PackingQueries
-    shipping_labels: ShippingLabelService
-    tracking_numbers: TrackingService
-    price_lists: PriceListService
-    vouchers: VoucherService
-    voucher_queries: SqlVoucherQueries
     order_adjustments: OrderAdjustmentService
     order_approvals: OrderApprovalService
-    payment_questions: PaymentQuestionService
     deals: DealService
     staff_orders: StaffOrderService
     corrections: CorrectionService
     correction_requests: CorrectionRequests
+    packing: PackingService
+    packing_queries: PackingQueries
+    shipping_labels: ShippingLabelService
+    tracking_numbers: TrackingService
     shipping: DeliveryService
     shipments: ShipmentService
     shipment_queries: SqlShipmentQueries
-    payments: PaymentService
-    manual_payments: ManualPaymentService
-    bank_lines: BankLineService
-    simulated_transfers: SimulatedTransfers
-    bank_line_queries: BankLineQueries
-    statements: StatementService
-    private_lines: PrivateLineService
-    bank_line_bookings: BankLineBookings
-    bank_comparisons: BankComparisonService
-    bank_comparison_queries: BankComparisonQueries
-    payment_settings: PaymentSettingsService
-    payment_proofs: PaymentProofService
-    payment_checks: SqlPaymentCheckQueries
-    cash_orders: CashOrderService
-    undo: UndoService
-    activity_queries: ActivityQueries
     delivery_confirmations: DeliveryConfirmations
     undelivered_queries: SqlUndeliveredQueries
-    deposits: DepositService
     returns: ReturnService
     counter_returns: CounterReturnService
     return_queries: ReturnQueries
+
+
+@dataclass(frozen=True, kw_only=True)
+class PaymentServices:
+    """Customers' payments and debts."""
+
+    payments: PaymentService
+    payment_queries: SqlPaymentQueries
+    manual_payments: ManualPaymentService
+    payment_settings: PaymentSettingsService
+    payment_proofs: PaymentProofService
+    payment_checks: SqlPaymentCheckQueries
+    payment_questions: PaymentQuestionService
+    cash_orders: CashOrderService
+    deposits: DepositService
     receivables: ReceivableQueries
     debt_queries: DebtQueries
     debts: DebtService
     debt_reminders: DebtReminderService
     opening_balances: OpeningBalanceService
-    payment_queries: SqlPaymentQueries
     payment_accounts: PaymentAccountService
     payment_probe: PaymentAccountProbe
-    bank_feeds: BankFeedService
-    feed_webhook: FeedWebhook
     sandbox_page: SandboxPage
-    reports: ReportService
-    financial_summaries: FinancialSummaryService
+
+
+@dataclass(frozen=True, kw_only=True)
+class BookServices:
+    """Accounts, expenses, bank lines and reports."""
+
+    money_accounts: MoneyAccountService
     cash_book: CashBookService
     expenses: ExpenseService
     supplier_debts: SupplierDebtQueries
     courier_payouts: CourierPayoutService
     courier_payout_queries: CourierPayoutQueries
-    money_accounts: MoneyAccountService
-    customer_timeline: SqlCustomerTimeline
-    import_wizard: ImportWizard
+    bank_lines: BankLineService
+    bank_line_queries: BankLineQueries
+    bank_line_bookings: BankLineBookings
+    simulated_transfers: SimulatedTransfers
+    statements: StatementService
+    private_lines: PrivateLineService
+    bank_comparisons: BankComparisonService
+    bank_comparison_queries: BankComparisonQueries
+    bank_feeds: BankFeedService
+    feed_webhook: FeedWebhook
+    reports: ReportService
+    financial_summaries: FinancialSummaryService
+
+
+@dataclass(frozen=True, kw_only=True)
+class CommerceServices(CatalogueServices, OrderServices, PaymentServices, BookServices):
+    """Shops, with the services of all their areas and the undo that spans them."""
+
+    tenants: TenantService
+    tenant_queries: TenantQueries
+    restore_reviews: RestoreReviewService
+    undo: UndoService
+    activity_queries: ActivityQueries
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -7,7 +7,7 @@ import pytest
 import pytest_asyncio
 
 from commerce_agent.application.ports.delivery import CouriersUnavailable
-from commerce_agent.application.services.delivery import DeliverySettings
+from commerce_agent.application.services.delivery.settings import DeliverySettings
 from commerce_agent.application.services.orders.deals import DealService
 from commerce_agent.domain.services.delivery.couriers import RateProvider
 from commerce_agent.domain.value_objects.deposits import DepositRule

@@ -111,8 +111,10 @@ def unpaid_order(open_shop, tmp_path):
     @asynccontextmanager
     async def open_chat(*answers, method="transfer", reader=None):
         model = a_sale(method, *answers)
-        resources = {"files": Photos(), "receipts": reader}
-        async with open_shop(model, media_dir=tmp_path, resources=resources) as chat_env:
+        resources = {"files": Photos()}
+        async with open_shop(
+            model, media_dir=tmp_path, resources=resources, proof_reader=reader
+        ) as chat_env:
             await chat_env.db.execute("UPDATE llm_configs SET sees_images = $1", bool(reader))
             await recap(chat_env)
             await ask(chat_env, "ya")

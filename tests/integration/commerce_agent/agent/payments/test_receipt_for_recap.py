@@ -19,8 +19,10 @@ def open_recap(open_shop, tmp_path):
     async def open_chat(*answers, method="transfer", amount=TOTAL, verdicts=()):
         reader = amount and Reader(is_proof=True, amount=amount)
         model = a_sale(method, *answers)
-        resources = {"files": Photos(), "receipts": reader}
-        async with open_shop(model, media_dir=tmp_path, resources=resources) as chat_env:
+        resources = {"files": Photos()}
+        async with open_shop(
+            model, media_dir=tmp_path, resources=resources, proof_reader=reader
+        ) as chat_env:
             await chat_env.db.execute("UPDATE llm_configs SET sees_images = $1", bool(reader))
             await recap(chat_env)
             model.verdicts(*verdicts)

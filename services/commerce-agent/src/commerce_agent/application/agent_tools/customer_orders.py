@@ -1,5 +1,6 @@
 """Resolves the order that a tool call refers to, among the current customer's only."""
 
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
@@ -12,7 +13,7 @@ from commerce_agent.domain.services.orders.progress import OrderFacts, progress_
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.stages import Action, Rights
-from shared.kernel.errors import NotFound
+from shared.kernel.errors import Invalid, NotFound
 
 MAX_PLACED = 5
 
@@ -20,6 +21,11 @@ MAX_PLACED = 5
 class NoOrder(NotFound):
     code = "no_order"
     message = "There is no such order to act on."
+
+
+class OrderUnclear(Invalid):
+    code = "which_order"
+    message = "Several orders fit. Ask which one, unless they said it, and give its number."
 
 
 def customer_may(context: AgentContext, order: Order, action: Action) -> bool:
@@ -63,6 +69,22 @@ class CustomerOrders:
                 if order.lines and not await self._is_void(order):
                     return order
         raise NoOrder
+
+    async def find_fitting(
+        self, context: AgentContext, number: str | None, fits: Callable[[Order], bool]
+    ) -> Order:
+        """Return the named order, or else the only one of the latest that fits."""
+        placed = await self.placed(context)
+        for order in placed:
+            context.handles.show_order(order.id, str(order.number))
+        if number is not None:
+            return await self.find(context, number)
+        matching = [order for order in placed if fits(order)]
+        if len(matching) > 1:
+            raise OrderUnclear(orders=[order.number for order in matching])
+        if not matching:
+            raise NoOrder("None of their latest orders fits. See get_order_status, or hand over.")
+        return matching[0]
 
     async def basket(self, context: AgentContext) -> Order | None:
         with suppress(NoOrder):

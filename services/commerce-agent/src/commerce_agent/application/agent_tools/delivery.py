@@ -46,7 +46,8 @@ from commerce_agent.application.queries.product_queries import (
     VariantRow,
     for_sale,
 )
-from commerce_agent.application.services.delivery import DeliveryService, ShippingQuoteNeeded
+from commerce_agent.application.services.delivery.service import DeliveryService
+from commerce_agent.application.services.delivery.terms import ShippingQuoteNeeded
 from commerce_agent.application.services.knowledge.questions import QuestionService
 from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.price_lists import PriceListService

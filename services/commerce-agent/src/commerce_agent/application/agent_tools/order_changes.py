@@ -6,12 +6,12 @@ from typing import Any, Final
 
 from commerce_agent.application.agent_tools.basket_sources import BasketSources
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
-from commerce_agent.application.agent_tools.customer_orders import NoOrder, customer_may
-from commerce_agent.application.agent_tools.order_requests import (
-    OrderRequestTools,
+from commerce_agent.application.agent_tools.customer_orders import (
+    NoOrder,
     OrderUnclear,
-    needs_staff,
+    customer_may,
 )
+from commerce_agent.application.agent_tools.order_requests import OrderRequestTools, needs_staff
 from commerce_agent.application.agent_tools.orders import OrderTools
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.orders.stages import Action

@@ -9,7 +9,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payments.proof import PaymentProof, UnmatchedProof
 from commerce_agent.domain.services.payments.proof_matching import total_read
 from commerce_agent.domain.value_objects.ids import OrderId
-from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from shared.kernel.money import Money
 
 
@@ -65,10 +65,3 @@ class UnpaidCounts:
     """Cash and COD orders."""
     credit: Mapping[FulfilmentStatus, int] = field(default_factory=Counter)
     """Other orders that are part-paid or collected later."""
-
-    def listed_as(self, status: str) -> int:
-        """Count those that `OrderFilter.cash_in_statuses` adds to a status with work to do."""
-        if status == OrderStatus.PAID:
-            return self.credit[FulfilmentStatus.UNFULFILLED]
-        begun = FulfilmentStatus.PROCESSING
-        return self.cash[begun] + self.credit[begun] if status == OrderStatus.PROCESSING else 0

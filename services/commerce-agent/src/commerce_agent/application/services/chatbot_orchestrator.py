@@ -23,6 +23,7 @@ from commerce_agent.application.agent_tools.order_results import CURRENT_ORDERS,
 from commerce_agent.application.agent_tools.orders import OrderTools
 from commerce_agent.application.agent_tools.payments import PaymentTools
 from commerce_agent.application.agent_tools.products.price_list import PriceListTool
+from commerce_agent.application.agent_tools.return_requests import ReturnRequestTools
 from commerce_agent.application.agent_tools.sale_overview import SALE_OVERVIEW, SaleOverview
 from commerce_agent.application.ports.catalogue import CatalogueSearch
 from commerce_agent.application.ports.inbound import LocationFinder, MapLinkResolver
@@ -34,7 +35,7 @@ from commerce_agent.application.services.conversations.conversation_service impo
 )
 from commerce_agent.application.services.custom_tools import CustomToolCaller
 from commerce_agent.application.services.customers.customer_service import CustomerService
-from commerce_agent.application.services.delivery import DeliveryService
+from commerce_agent.application.services.delivery.service import DeliveryService
 from commerce_agent.application.services.follow_ups.stock_requests import StockRequestService
 from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.orders.deals import DealService
@@ -101,6 +102,7 @@ class ChatbotOrchestrator:
             else None
         )
         self._requests = OrderRequestTools(orders.uow, customer_orders, products, destinations)
+        self._returns = ReturnRequestTools(orders.uow, customer_orders, products)
         self._orders = OrderTools(
             orders=orders,
             customer_orders=customer_orders,
@@ -164,7 +166,7 @@ class ChatbotOrchestrator:
             "confirm_order": self._orders.confirm_order,
             "cancel_order": self._orders.cancel_order,
             "change_order": OrderChangeTool(self._orders, self._sources, self._requests),
-            "request_return": self._requests.request_return,
+            "request_return": self._returns.request_return,
             "get_order_status": self._orders.get_order_status,
             "get_customer_orders": self._orders.get_customer_orders,
             "initiate_payment": self._payments.initiate_payment,

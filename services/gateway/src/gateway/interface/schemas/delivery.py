@@ -24,7 +24,8 @@ from commerce_agent.domain.services.delivery.rules import (
 )
 from commerce_agent.domain.value_objects.ids import CustomerId
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody, from_attributes
-from gateway.interface.schemas.orders import Fee, ItemAdd, OwnFreeFrom
+from gateway.interface.schemas.orders import ItemAdd
+from gateway.interface.schemas.selling import Fee, OwnFreeFrom
 from shared.kernel import limits
 
 Grams = Annotated[int, Field(strict=True, ge=1, le=10**6)]

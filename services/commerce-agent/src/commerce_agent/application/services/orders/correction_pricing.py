@@ -4,7 +4,7 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 from typing import Final
 
-from commerce_agent.application.services.delivery import add_shipping_terms, weigh
+from commerce_agent.application.services.delivery.terms import add_shipping_terms, weigh
 from commerce_agent.application.services.orders.items import changes_between, corrected_lines
 from commerce_agent.application.services.payments.methods import with_corrected_payment
 from commerce_agent.application.services.pricing.order_terms import products_in, terms_of

@@ -5,7 +5,8 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from commerce_agent.application.queries.product_queries import ProductRow
-from commerce_agent.application.services.delivery import DeliveryService, ShippingQuoteNeeded
+from commerce_agent.application.services.delivery.service import DeliveryService
+from commerce_agent.application.services.delivery.terms import ShippingQuoteNeeded
 from commerce_agent.application.services.orders.changes import CUSTOMER
 from commerce_agent.application.services.orders.correction_pricing import (
     NO_CHOICE,

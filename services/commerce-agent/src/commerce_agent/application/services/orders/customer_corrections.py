@@ -9,7 +9,7 @@ from datetime import datetime
 from typing import Any
 
 from commerce_agent.application.services.deadlines.timers import schedule_expiry
-from commerce_agent.application.services.delivery import ShippingQuoteNeeded
+from commerce_agent.application.services.delivery.terms import ShippingQuoteNeeded
 from commerce_agent.application.services.orders.changes import CUSTOMER, PLATFORM, require_unpaid
 from commerce_agent.application.services.orders.correction_pricing import (
     corrected_by_basket,

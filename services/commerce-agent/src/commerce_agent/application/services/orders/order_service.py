@@ -6,7 +6,7 @@ from datetime import datetime
 from functools import partial
 
 from commerce_agent.application.ports.turns.shop_agent import Effect, EffectKey, journal_step_for
-from commerce_agent.application.services.delivery import require_current_delivery
+from commerce_agent.application.services.delivery.terms import require_current_delivery
 from commerce_agent.application.services.orders import customer_corrections, items
 from commerce_agent.application.services.orders.changes import (
     CUSTOMER,

@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from commerce_agent.application.services.delivery import add_shipping_terms
+from commerce_agent.application.services.delivery.terms import add_shipping_terms
 from commerce_agent.application.services.payments.methods import with_payment_terms
 from commerce_agent.application.services.pricing.order_terms import products_in
 from commerce_agent.application.services.vouchers import refresh_voucher

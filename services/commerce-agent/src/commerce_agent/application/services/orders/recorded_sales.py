@@ -4,7 +4,10 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from commerce_agent.application.services.delivery import ShippingQuoteNeeded, add_shipping_terms
+from commerce_agent.application.services.delivery.terms import (
+    ShippingQuoteNeeded,
+    add_shipping_terms,
+)
 from commerce_agent.application.services.orders.recaps import note_carried_money, ready_day_of
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order, OrderNotFound, OrderNotOpen

@@ -1,5 +1,10 @@
 """A refund that staff ask for: which receipts pay it out, and what it is for.
 
+For example, an order of Rp150.000 was paid with Rp100.000 by transfer, and later Rp50.000 in cash.
+A refund of Rp80.000 comes from the transfer alone, because that receipt covers it. One of Rp120.000
+takes the newer Rp50.000 first, and Rp70.000 of the transfer. The order notes what the refund is
+for. Then each part is booked as paid by staff, or queued for its provider.
+
 Each function runs in the caller's transaction. `outcomes.refund` books a part once it is paid out.
 """
 
@@ -90,19 +95,21 @@ async def refund_order(
     """
     await replace_credits(uow, order)
     at = await uow.now()
-    held = order.held_by_courier.amount - order.advanced if order.is_paid_by_customer else 0
-    sources, first = await _refund_sources(uow, order, request, held=held, first=first)
-    amount = _accept_request(order, request, sources, held=held)
+    with_courier = order.held_by_courier.amount - order.advanced if order.is_paid_by_customer else 0
+    sources, first = await _refund_sources(
+        uow, order, request, with_courier=with_courier, first=first
+    )
+    amount = _accept_request(order, request, sources, with_courier=with_courier)
 
-    missing = amount - sum(_refundable(receipt, order) for receipt in sources)
-    if held and missing > 0:
-        advanced = await advance(uow, order, missing, actor=request.actor, at=at)
+    shortfall = amount - sum(_refundable(receipt, order) for receipt in sources)
+    if with_courier and shortfall > 0:
+        advanced = await advance(uow, order, shortfall, actor=request.actor, at=at)
         sources = [*sources, advanced]
     parts = split_refund(order, sources, amount, first=first)
     _require_no_surplus(order, parts, request)
 
     applied = sum(max(part - receipt.balance.unapplied, 0) for receipt, part in parts.items())
-    await _note(uow, {order: applied}, parts, request)
+    await _note_on_orders(uow, {order: applied}, parts, request)
     for receipt, part in parts.items():
         bear_fee(receipt, order, part - receipt.balance.unapplied, actor=request.actor, at=at)
     await _pay_out(uow, parts, request, order.id if applied else None)
@@ -110,28 +117,33 @@ async def refund_order(
 
 
 async def _refund_sources(
-    uow: UnitOfWork, order: Order, request: RefundRequest, *, held: int, first: Payment | None
+    uow: UnitOfWork,
+    order: Order,
+    request: RefundRequest,
+    *,
+    with_courier: int,
+    first: Payment | None,
 ) -> tuple[Sequence[Payment], Payment | None]:
     """Return the receipts that can pay a refund, and the one to use first. Raises `NotPaid`.
 
-    ``held`` is the order's money that a courier still holds.
+    ``with_courier`` is the order's money that a courier still holds.
     """
     sources: Sequence[Payment] = await paying_receipts(uow, order)
     payments = await uow.payments.of_order(order.id)
-    spare = [payment for payment in payments if payment.balance.unapplied]
+    with_surplus = [payment for payment in payments if payment.balance.unapplied]
     if request.items is None:  # what a cheaper replacement left over goes back first
-        first = first or next((payment for payment in spare if payment.is_advance), None)
+        first = first or next((payment for payment in with_surplus if payment.is_advance), None)
         sources = [*dict.fromkeys([first, *sources] if first else sources)]
 
-    if sources or (held and request.items):
+    if sources or (with_courier and request.items):
         return sources, first
-    if not (spare or held):
+    if not (with_surplus or with_courier):
         raise NotPaid
-    return spare, first
+    return with_surplus, first
 
 
 def _accept_request(
-    order: Order, request: RefundRequest, sources: Sequence[Payment], *, held: int
+    order: Order, request: RefundRequest, sources: Sequence[Payment], *, with_courier: int
 ) -> int:
     """Note the items on the order, and return the amount. Raises `BadRefund`, `BadRefundItems`."""
     if request.items is not None:
@@ -139,7 +151,7 @@ def _accept_request(
             raise BadRefundItems("Items can be refunded only on a paid order. Refund an amount.")
         return ask_refund(order, request.items, left=order.gross_paid, restock=request.restock)
 
-    left = held + sum(_refundable(receipt, order) for receipt in sources)
+    left = with_courier + sum(_refundable(receipt, order) for receipt in sources)
     amount = left if request.amount is None else request.amount
     if not 1 <= amount <= left:
         raise BadRefund(left=left)
@@ -165,20 +177,25 @@ async def refund_receipt(
     at = await uow.now()
     for order in orders.values():
         await note_kept_fees(uow, order)
-    applied = {key: held for key, held in payment.gross_applied.items() if order_id in (None, key)}
+    applied = {
+        paid_order_id: amount
+        for paid_order_id, amount in payment.gross_applied.items()
+        if order_id in (None, paid_order_id)
+    }
 
     if request.items is not None:
         if payment.balance.unapplied:
             raise SurplusFirst
-        order = _order_with_items([orders[key] for key in applied], request.items)
+        order = _order_with_items([orders[paid_id] for paid_id in applied], request.items)
         return await refund_order(uow, order, request, first=payment)
 
     amount = _receipt_refund_amount(payment, request, applied=sum(applied.values()))
-    losses = _losses_by_order(payment, amount, applied, orders)
-    await _note(uow, losses, {payment: amount}, request)
-    for order, lost in losses.items():
-        bear_fee(payment, order, lost, actor=request.actor, at=at)
-    await _pay_out(uow, {payment: amount}, request, next((each.id for each in losses), None))
+    refunded_by_order = _split_by_order(payment, amount, applied, orders)
+    await _note_on_orders(uow, refunded_by_order, {payment: amount}, request)
+    for order, refunded in refunded_by_order.items():
+        bear_fee(payment, order, refunded, actor=request.actor, at=at)
+    first_order_id = next((order.id for order in refunded_by_order), None)
+    await _pay_out(uow, {payment: amount}, request, first_order_id)
     return [payment]
 
 
@@ -201,39 +218,46 @@ def _receipt_refund_amount(payment: Payment, request: RefundRequest, *, applied:
     return amount
 
 
-def _losses_by_order(
+def _split_by_order(
     payment: Payment, amount: int, applied: Mapping[OrderId, int], orders: Mapping[OrderId, Order]
 ) -> dict[Order, int]:
-    """Take what unapplied money does not cover of a refund from one order after another."""
+    """Take what unapplied money does not cover of a refund from one order after another.
+
+    A receipt pays 60 for order A and 40 for order B, and has 10 unapplied. A refund of 90 gives
+    ``{A: 60, B: 20}``.
+    """
     rest = amount - payment.balance.unapplied
     # A refund by hand that replaces a pending one is for the same order.
     pending = payment.refund_order_id if payment.refund_due else None
-    losses = {}
-    for order_id in sorted(applied, key=lambda each: each != pending):
+    refunded_by_order = {}
+    for order_id in sorted(applied, key=lambda candidate: candidate != pending):
         if rest > 0:
-            losses[orders[order_id]] = min(rest, applied[order_id])
+            refunded_by_order[orders[order_id]] = min(rest, applied[order_id])
             rest -= applied[order_id]
-    return losses
+    return refunded_by_order
 
 
 def split_refund(
     order: Order, receipts: Sequence[Payment], amount: int, *, first: Payment | None = None
 ) -> dict[Payment, int]:
     """Split a refund over receipts: ``first``, then one that covers all of it, then the newest."""
+
+    def arrived_at(receipt: Payment) -> datetime:
+        # A correction enters a receipt again, and keeps the time at which its money came.
+        return (receipt.paid_at if receipt.corrects else None) or receipt.created_at
+
+    def rank(receipt: Payment) -> tuple[bool, bool]:
+        is_first = first is not None and receipt.id == first.id
+        covers_all = _refundable(receipt, order) >= amount
+        return not is_first, not covers_all
+
+    newest_first = sorted(receipts, key=arrived_at, reverse=True)
     parts = {}
-    # A correction enters a receipt again, and keeps the time at which its money came.
-    newest = sorted(
-        receipts,
-        key=lambda each: (each.paid_at if each.corrects else None) or each.created_at,
-        reverse=True,
-    )
-    for each in sorted(
-        newest,
-        key=lambda each: (not (first and each.id == first.id), _refundable(each, order) < amount),
-    ):
-        if part := min(amount, _refundable(each, order)):
-            parts[each] = part
-            amount -= part
+    rest = amount
+    for receipt in sorted(newest_first, key=rank):
+        if part := min(rest, _refundable(receipt, order)):
+            parts[receipt] = part
+            rest -= part
     return parts
 
 
@@ -242,27 +266,36 @@ def _refundable(receipt: Payment, order: Order) -> int:
     return receipt.gross_applied.get(order.id, 0) + surplus
 
 
-async def _note(
+async def _note_on_orders(
     uow: UnitOfWork,
-    losses: Mapping[Order, int],
+    refunded_by_order: Mapping[Order, int],
     parts: Mapping[Payment, int],
     request: RefundRequest,
 ) -> None:
     """Note on each paid order what the refund is for. An order has one request at a time."""
-    paid = {order: lost for order, lost in losses.items() if lost and order.is_paid_by_customer}
-    for order, lost in paid.items():
-        await _note_request(uow, order, lost, parts, request)
+    paid = {
+        order: refunded
+        for order, refunded in refunded_by_order.items()
+        if refunded and order.is_paid_by_customer
+    }
+    for order, refunded in paid.items():
+        await _note_request(uow, order, refunded, parts, request)
     for order in paid:
         await _note_relation_to_returns(uow, order, request)
-    if request.restock and not any(each.units for order in paid for each in order.refunds.owed):
+    has_goods = any(owed.units for order in paid for owed in order.refunds.owed)
+    if request.restock and not has_goods:
         raise NothingToRestock
 
 
 async def _note_request(
-    uow: UnitOfWork, order: Order, lost: int, parts: Mapping[Payment, int], request: RefundRequest
+    uow: UnitOfWork,
+    order: Order,
+    refunded: int,
+    parts: Mapping[Payment, int],
+    request: RefundRequest,
 ) -> None:
     """Start a request for an amount, or continue the open one. Raises `RefundInProgress`."""
-    if request.items is None and _pays_what_is_owed(order, lost, parts, request):
+    if request.items is None and _pays_what_is_owed(order, refunded, parts, request):
         if request.restock is not None:
             order.decide_restock(restock=request.restock)
         return
@@ -272,7 +305,7 @@ async def _note_request(
     if any(receipt.refund_due and order.id in receipt.applied for receipt in others):
         raise RefundInProgress
     if request.items is None:
-        ask_refund_amount(order, lost, restock=request.restock)
+        ask_refund_amount(order, refunded, restock=request.restock)
 
 
 async def _note_relation_to_returns(uow: UnitOfWork, order: Order, request: RefundRequest) -> None:
@@ -288,7 +321,9 @@ def _pays_what_is_owed(
     order: Order, amount: int, parts: Mapping[Payment, int], request: RefundRequest
 ) -> bool:
     """Check whether staff are sending by hand what a provider has refused or not yet sent."""
-    is_pending = all(e.refund_due and e.refund_due.amount == part for e, part in parts.items())
+    is_pending = all(
+        receipt.refund_due and receipt.refund_due.amount == part for receipt, part in parts.items()
+    )
     owed = order.refunds.amount_owed
     return request.by_hand and (amount == owed or (is_pending and amount < owed))
 
@@ -299,18 +334,18 @@ async def _pay_out(
     """Book the parts that staff paid themselves, and queue the others for their providers."""
     at = await uow.now()
     refund_id = RefundId(new_id())
-    own = [each for each in parts if request.by_hand or each.is_recorded]
-    if (request.method or request.paid_from) and not own:
+    paid_by_staff = [receipt for receipt in parts if request.by_hand or receipt.is_recorded]
+    if (request.method or request.paid_from) and not paid_by_staff:
         message = "A provider refunds the way it was paid. Give a method only for money you sent."
         raise BadReceipt(message, field="method")
     for payment, part in parts.items():
-        by_hand = payment in own
+        by_hand = payment in paid_by_staff
         payment.ask_refund(
             part, actor=request.actor, reason=request.reason, by_hand=by_hand, order_id=order_id
         )
         if by_hand:
             order = await uow.orders.get(payment.order_id)
-            method, paid_from = await _way_out(uow, payment, request)
+            method, paid_from = await _payout_method_and_account(uow, payment, request)
             payout = Payout(
                 id=refund_id,
                 amount=part,
@@ -320,19 +355,19 @@ async def _pay_out(
                 method=method,
                 paid_from=paid_from,
                 return_id=request.return_id,
-                is_with_provider=len(own) < len(parts),
+                is_with_provider=len(paid_by_staff) < len(parts),
             )
             await refund(uow, order, payment, part, by_hand=True, at=at, payout=payout)
             await resolve_refunded(uow, payment, by_hand=True, at=at)
         if not payment.is_recorded:
             payment.schedule_check(at)
             await uow.tx.enqueue(check_task(payment.id, payment.check_at))
-    if own:
-        await uow.activity.note(RefundPaid.of(own, refund_id))
-    await link_refund(uow, own, refund_id)
+    if paid_by_staff:
+        await uow.activity.note(RefundPaid.of(paid_by_staff, refund_id))
+    await link_refund(uow, paid_by_staff, refund_id)
 
 
-async def _way_out(
+async def _payout_method_and_account(
     uow: UnitOfWork, receipt: Payment, request: RefundRequest
 ) -> tuple[ManualMethod | None, str | None]:
     """Return a payout's method and account, or neither if they are the receipt's."""

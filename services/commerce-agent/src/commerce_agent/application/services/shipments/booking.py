@@ -15,7 +15,8 @@ from commerce_agent.application.ports.delivery import (
     BookingRequest,
     CourierBookings,
 )
-from commerce_agent.application.services.delivery import DeliverySettings, weigh, with_weight
+from commerce_agent.application.services.delivery.settings import DeliverySettings
+from commerce_agent.application.services.delivery.terms import weigh, with_weight
 from commerce_agent.application.services.shipments.packing import (
     StepOutcome,
     apply_step,

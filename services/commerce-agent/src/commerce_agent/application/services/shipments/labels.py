@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
-from commerce_agent.application.services.delivery import has_weights, weigh
+from commerce_agent.application.services.delivery.terms import has_weights, weigh
 from commerce_agent.application.services.shipments.packing import (
     PackingService,
     StepOutcome,

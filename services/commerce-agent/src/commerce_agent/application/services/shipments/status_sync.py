@@ -6,7 +6,7 @@ from typing import Final
 from uuid import UUID
 
 from commerce_agent.application.ports.delivery import Booking, BookingOutcomeUnknown, BookingRefused
-from commerce_agent.application.services.delivery import DeliverySettings
+from commerce_agent.application.services.delivery.settings import DeliverySettings
 from commerce_agent.application.services.orders.transitions import deliver_order, ship_order
 from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.services.shipments.booking import (

@@ -11,7 +11,7 @@ from commerce_agent.application.ports.delivery import (
     CourierKeyRefused,
     CouriersUnavailable,
 )
-from commerce_agent.application.services.delivery import DeliveryService
+from commerce_agent.application.services.delivery.service import DeliveryService
 from commerce_agent.application.services.shipments.booking import ShipmentService
 from commerce_agent.application.services.shipments.packing import PackingService
 from commerce_agent.domain.entities.order import Order

@@ -13,7 +13,7 @@ from commerce_agent.application.queries.packing_queries import (
     PackingGroup,
     PackingQueries,
 )
-from commerce_agent.application.services.delivery import DeliveryService
+from commerce_agent.application.services.delivery.service import DeliveryService
 from commerce_agent.application.services.shipments.packing import PackingService, StepOutcome
 from commerce_agent.domain.entities.shipment import Shipment
 from commerce_agent.domain.services.orders.due_date import needs_label

@@ -31,7 +31,7 @@ from gateway.interface.schemas.common import (
     set_etag,
 )
 from gateway.interface.schemas.helpdesk.service import ServiceBody
-from gateway.interface.schemas.orders import SellingBody
+from gateway.interface.schemas.selling import SellingBody
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
 

@@ -6,7 +6,7 @@ from fastapi import APIRouter, Depends
 
 from commerce_agent.application.ports.delivery import NotTrackable
 from commerce_agent.application.queries.order_queries import OrderQueries
-from commerce_agent.application.services.delivery import DeliveryService
+from commerce_agent.application.services.delivery.service import DeliveryService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.delivery.couriers import Tracking
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod

@@ -4,7 +4,7 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends
 
-from commerce_agent.application.services.delivery import DeliveryService
+from commerce_agent.application.services.delivery.service import DeliveryService
 from commerce_agent.domain.services.delivery.couriers import CourierAccount
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope

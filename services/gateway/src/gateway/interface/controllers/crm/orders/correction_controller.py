@@ -32,13 +32,9 @@ from gateway.interface.schemas.common import (
 )
 from gateway.interface.schemas.money import AmountInput
 from gateway.interface.schemas.options import Options
-from gateway.interface.schemas.orders import (
-    CustomItemChange,
-    LocationBody,
-    OrderResponse,
-    chosen_notify,
-)
+from gateway.interface.schemas.orders import CustomItemChange, OrderResponse, chosen_notify
 from gateway.interface.schemas.pricing import ShippingFeeBody, minor_units
+from gateway.interface.schemas.selling import LocationBody
 from gateway.interface.schemas.units import QuantityBody, exact_or
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
