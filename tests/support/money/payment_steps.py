@@ -114,7 +114,7 @@ class PaymentSteps(OrderSteps):
     @step(1)
     async def hand_over(self, sale=None):
         sale = sale or self.payable(self.model.runs_unpaid)
-        book = partial(self.shop.cash.deliver_for_cash, self.tenant, sale.id, actor="Dewi")
+        book = partial(self.shop.cash.hand_over, self.tenant, sale.id, actor="Dewi")
         await self.stop_at_left_over({sale: self.model.due(sale)}, book)
         await book()
         payment_id = await self.shop.db.fetchval("SELECT id FROM payments ORDER BY created_at DESC")

@@ -65,7 +65,7 @@ class Staff:
                     tenant_id, await self._order(), reason=reason, actor=_ACTOR
                 )
             case "takes the cash":
-                await self._cash.deliver_for_cash(tenant_id, await self._order(), actor=_ACTOR)
+                await self._cash.hand_over(tenant_id, await self._order(), actor=_ACTOR)
             case "takes it back":
                 await self._cash.take_back(tenant_id, await self._order(), actor=_ACTOR)
             case _:

@@ -151,7 +151,7 @@ async def test_staff_record_a_payment_only_on_the_replacement_of_an_expired_orde
 
 async def test_a_hand_over_that_was_a_mistake_can_end_as_a_refused_parcel(shop):
     order = await placed(shop, "cod")
-    await shop.cash.deliver_for_cash(shop.tenant_id, order.id, actor="Dewi")
+    await shop.cash.hand_over(shop.tenant_id, order.id, actor="Dewi")
     with pytest.raises(IllegalOrderTransition):
         await shop.cash.take_back(shop.tenant_id, order.id, actor="Dewi")
     await reverse(shop, order)
@@ -199,7 +199,7 @@ async def test_free_items_wait_for_no_cash(shop):
 
 async def test_the_cod_fee_is_refunded_only_with_the_fees(shop):
     order = await placed(shop, "cod")
-    await shop.cash.deliver_for_cash(shop.tenant_id, order.id, actor="Dewi")
+    await shop.cash.hand_over(shop.tenant_id, order.id, actor="Dewi")
     payment_id = await shop.payments.get_settled_payment(shop.tenant_id, order.id)
     left = []
 
@@ -230,7 +230,7 @@ async def test_money_that_staff_record_gets_one_receipt(shop, method, name, char
         assert await prove(shop)
         await shop.proofs.approve(shop.tenant_id, order.id, actor="Dewi")
     else:
-        await shop.cash.deliver_for_cash(shop.tenant_id, order.id, actor="Dewi")
+        await shop.cash.hand_over(shop.tenant_id, order.id, actor="Dewi")
     await shop.work()
 
     [(receipt,)] = await shop.db.fetch("SELECT body FROM sends")

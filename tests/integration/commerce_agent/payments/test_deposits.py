@@ -199,7 +199,7 @@ async def test_a_ready_order_whose_deposit_is_reversed_stays_in_the_shop(shop):
     with pytest.raises(RestUnpaid):
         await shop.orders.deliver(shop.tenant_id, order.id)
     assert (await SqlReceivableQueries(shop.database).list(shop.tenant_id)).count == 1
-    await shop.cash.deliver_for_cash(shop.tenant_id, order.id, actor="Dewi")
+    await shop.cash.hand_over(shop.tenant_id, order.id, actor="Dewi")
     assert (await reload(shop, order)).status == "delivered"
 
 

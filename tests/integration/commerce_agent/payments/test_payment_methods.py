@@ -197,7 +197,7 @@ async def test_a_photo_is_a_proof_once_money_is_due_and_a_transfer_is_not_shippe
         with pytest.raises(IllegalOrderTransition):
             await step(shop.tenant_id, order.id)
     with pytest.raises(IllegalOrderTransition):
-        await shop.cash.deliver_for_cash(shop.tenant_id, order.id, actor="Dewi")
+        await shop.cash.hand_over(shop.tenant_id, order.id, actor="Dewi")
 
 
 async def test_cod_is_shipped_unpaid_and_loses_its_stock_once(shop):
@@ -210,7 +210,7 @@ async def test_cod_is_shipped_unpaid_and_loses_its_stock_once(shop):
     with pytest.raises(IllegalOrderTransition):
         await shop.orders.cancel(shop.tenant_id, order.id, actor="Dewi")
 
-    taps = (shop.cash.deliver_for_cash(shop.tenant_id, order.id, actor="Dewi") for _ in range(3))
+    taps = (shop.cash.hand_over(shop.tenant_id, order.id, actor="Dewi") for _ in range(3))
     results = await asyncio.gather(*taps, return_exceptions=True)
 
     assert sum(isinstance(each, AlreadyPaid) for each in results) == 2
@@ -254,7 +254,7 @@ async def test_a_prepared_cash_order_that_is_paid_by_link_keeps_its_progress(sho
 async def test_cash_is_handed_over_at_once_or_lapses_unprepared(shop):
     served = await placed(shop, "cash")
     forgotten = await placed(shop, "cash")
-    await shop.cash.deliver_for_cash(shop.tenant_id, served.id, actor="Dewi")
+    await shop.cash.hand_over(shop.tenant_id, served.id, actor="Dewi")
     await passes(shop, hours=25)
 
     assert await shop.standing(served) == ("delivered", 8, 0)

@@ -71,7 +71,7 @@ async def test_a_transfer_pays_a_cod_order_and_cash_leaves_its_proof_waiting(sho
     twice = await placed(shop, "cod")
     await prove(shop, caption=f"sudah transfer {transferred.number} {twice.number}", claimed=True)
     await shop.proofs.approve(shop.tenant_id, transferred.id, actor="Dewi")
-    await shop.cash.deliver_for_cash(shop.tenant_id, twice.id, actor="Dewi")
+    await shop.cash.hand_over(shop.tenant_id, twice.id, actor="Dewi")
 
     [row] = await shop.queries.of_order(shop.tenant_id, transferred.id)
     assert (row.proof.status, await queued(shop)) == ("approved", [twice.id])
@@ -81,7 +81,7 @@ async def test_cash_for_the_rest_of_a_transfer_order_leaves_its_proof_waiting(sh
     order = await placed(shop, "bank_transfer")
     await record(shop, order, 8_000, allow_partial=True)
     await prove(shop)
-    await shop.cash.deliver_for_cash(shop.tenant_id, order.id, actor="Dewi")
+    await shop.cash.hand_over(shop.tenant_id, order.id, actor="Dewi")
 
     assert await queued(shop) == [order.id]
 

@@ -45,7 +45,7 @@ async def test_a_down_payment_approves_its_proof_and_hand_over_books_the_rest(sh
     waiting = await fresh(shop, order)
     with pytest.raises(AmountTooHigh):
         await transfer(shop, order, TOTAL)
-    await shop.cash.deliver_for_cash(shop.tenant_id, order.id, actor="Budi")
+    await shop.cash.hand_over(shop.tenant_id, order.id, actor="Budi")
 
     assert first.paid_into == "BCA 1234567890"
     assert (waiting.status, waiting.proof_at) == ("confirmed", None)

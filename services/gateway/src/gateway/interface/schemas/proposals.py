@@ -29,10 +29,6 @@ from commerce_agent.infrastructure.persistence.proposals.queries import (
     QuotedMessage,
     UnreadFile,
 )
-from gateway.interface.controllers.crm.conversations.proposal_sources import (
-    ProposalSourceResponse,
-    UnreadFileResponse,
-)
 from gateway.interface.schemas.common import (
     MoneyAmount,
     RequestBody,
@@ -41,6 +37,10 @@ from gateway.interface.schemas.common import (
 )
 from gateway.interface.schemas.money import AmountInput, MoneyInput
 from gateway.interface.schemas.orders import LineResponse
+from gateway.interface.schemas.proposal_sources import (
+    ProposalSourceResponse,
+    UnreadFileResponse,
+)
 from gateway.interface.schemas.units import PriceAmount, ShownUnit, UnitBody
 from shared.kernel import limits
 

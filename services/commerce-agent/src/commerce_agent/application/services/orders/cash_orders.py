@@ -24,7 +24,7 @@ class CashOrderService:
     uow: UnitOfWorkFactory
     payments: ManualPaymentService
 
-    async def deliver_for_cash(
+    async def hand_over(
         self, tenant_id: TenantId, order_id: OrderId, *, actor: str, uses_held: bool = False
     ) -> Order:
         """Record that the customer has the goods and ``actor`` has the cash, from any stage.

@@ -207,13 +207,13 @@ async def reject(
 async def hand_over_dialog(view: CurrentView, order_id: OrderId) -> Response:
     view.caller.require_may_collect(Right.TAKE_CASH)
     overview = await view.order_overviews.get(view.tenant_id, order_id)
-    return view.fragment("console/orders/dialogs/deliver_for_cash.html", overview=overview)
+    return view.fragment("console/orders/dialogs/hand_over.html", overview=overview)
 
 
 @router.post("/hand-over")
-async def deliver_for_cash(view: CurrentView, order_id: OrderId) -> Response:
+async def hand_over(view: CurrentView, order_id: OrderId) -> Response:
     view.caller.require_may_collect(Right.TAKE_CASH)
-    await view.cash_orders.deliver_for_cash(
+    await view.cash_orders.hand_over(
         view.tenant_id, order_id, actor=view.caller.name, uses_held=True
     )
     return done(_("The order is completed."))

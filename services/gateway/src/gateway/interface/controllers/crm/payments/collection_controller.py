@@ -216,9 +216,7 @@ async def hand_over_order(
     Returns 409 `already_paid` for a repeated request, and 409 `illegal_order_transition` for any
     other kind of order.
     """
-    return await get_container(request).cash_orders.deliver_for_cash(
-        tenant, order_id, actor=caller.name
-    )
+    return await get_container(request).cash_orders.hand_over(tenant, order_id, actor=caller.name)
 
 
 @router.post("/orders/{order_id}/return", response_model=OrderResponse, responses=errors(409))
