@@ -1,7 +1,11 @@
 """Two addresses turn out to be one person: one conversation, nothing lost, nothing twice."""
 
+import re
 from functools import partial
 
+from sqlalchemy import event
+
+from commerce_agent.application.services.customers.merge import merge_customers
 from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.domain.entities.ticket import TicketDraft, TicketLinks
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
@@ -155,3 +159,74 @@ async def test_tickets_follow_their_customer_and_conversation(chat_env: ChatEnv)
     conversation = await chat_env.conversation()
     about = await chat_env.db.fetch("SELECT conversation_id, customer_id FROM tickets")
     assert [tuple(row) for row in about] == [(conversation["id"], conversation["customer_id"])] * 2
+
+
+async def test_the_priority_and_team_of_the_second_chat_stay(chat_env: ChatEnv) -> None:
+    await _two_conversations(chat_env)
+    await chat_env.db.execute(
+        "UPDATE conversations SET priority = 'high', team = 'Gudang' WHERE address = $1", LID
+    )
+    await _now_known(chat_env)
+
+    conversation = await chat_env.conversation()
+    assert (conversation["priority"], conversation["team"]) == ("high", "Gudang")
+
+
+async def test_what_only_the_tables_hold_stays(chat_env: ChatEnv) -> None:
+    await _two_conversations(chat_env)
+    db = chat_env.db
+    second = await db.fetchval(
+        """UPDATE conversations SET handles = '[{"code": "p1"}]', forget_check_at = NULL"""
+        " WHERE address = $1 RETURNING customer_id",
+        LID,
+    )
+    await db.execute(
+        "UPDATE customers SET former_addresses = '{1@c.us}', moved_at = now() WHERE id = $1", second
+    )
+    await db.execute(
+        "INSERT INTO voucher_misses (tenant_id, customer_id, checksum, tried_at)"
+        " SELECT tenant_id, id, 1, now() FROM customers"
+        " UNION SELECT tenant_id, id, 2, now() FROM customers WHERE id = $1",
+        second,
+    )
+    await _now_known(chat_env)
+
+    assert await chat_env.count("conversations", "handles <> '[]' AND forget_check_at IS NULL") == 1
+    assert (
+        await chat_env.count("customers", "former_addresses = '{1@c.us}' AND moved_at IS NOT NULL")
+        == 1
+    )
+    assert await chat_env.count("voucher_misses") == 2
+
+
+async def test_earlier_messages_that_were_asked_for_are_still_loaded(chat_env: ChatEnv) -> None:
+    await _two_conversations(chat_env)
+    await chat_env.db.execute(
+        "UPDATE conversations SET earlier_requested_at = now() WHERE address = $1", LID
+    )
+    await _now_known(chat_env)
+
+    task = await chat_env.claim("conversation.earlier")
+    assert task.key == str(await chat_env.conversation_id())
+
+
+async def test_every_table_that_refers_to_a_chat_or_customer_is_merged(chat_env: ChatEnv) -> None:
+    """A table that the merge ignores loses its rows by a cascade, or makes the merge fail."""
+    await _two_conversations(chat_env)
+    referring = await chat_env.db.fetch(
+        "SELECT conrelid::regclass::text AS name FROM pg_constraint"
+        " WHERE confrelid IN ('conversations'::regclass, 'customers'::regclass)"
+    )
+    statements = []
+
+    def record(_connection, _cursor, statement, *_rest):
+        statements.append(statement)
+
+    async with SqlUnitOfWork(chat_env.work.database, chat_env.tenant) as uow:
+        both = await uow.customers.find_by_addresses([CUSTOMER, LID])
+        event.listen(uow.tx.connection.sync_connection, "before_cursor_execute", record)
+        await merge_customers(uow, *both)
+
+    tables = {row["name"] for row in referring}
+    assert "notes" in tables
+    assert tables - set(re.findall(r"\w+", " ".join(statements))) == set()

@@ -406,13 +406,14 @@ class Customer(Aggregate):
         duplicate.addresses = ()
 
     def fill_profile_from(self, duplicate: Customer) -> None:
-        """Fill the empty fields from a customer who is merged into this one."""
+        """Fill the empty fields from a customer who is merged into this one. Both notes stay."""
         self.name = self.name or duplicate.name
         self.phone = self.phone or duplicate.phone
         self.address = self.address or duplicate.address
         self.language = self.language or duplicate.language
         self.written_language = self.written_language or duplicate.written_language
-        self.note = self.note or duplicate.note
+        notes = dict.fromkeys(filter(None, (self.note, duplicate.note)))
+        self.note = "\n\n".join(notes) or None
         self.opted_out = self.opted_out or duplicate.opted_out
         self.blocked = self.blocked or duplicate.blocked
         self.is_from_chat = self.is_from_chat and duplicate.is_from_chat

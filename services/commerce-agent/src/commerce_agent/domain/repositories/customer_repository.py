@@ -48,7 +48,7 @@ class CustomerRepository(Protocol):
         ...
 
     async def move_addresses(self, *, source: Customer, target: Customer) -> None:
-        """Move all WhatsApp addresses from ``source`` to ``target``, for a merge."""
+        """Move all WhatsApp addresses, former ones too, from ``source`` to ``target``."""
         ...
 
     async def remove(self, customer: Customer) -> None:

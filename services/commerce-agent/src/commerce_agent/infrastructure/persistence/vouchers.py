@@ -19,6 +19,7 @@ from sqlalchemy import (
     Uuid,
     delete,
     func,
+    literal,
     select,
 )
 from sqlalchemy.dialects.postgresql import JSONB
@@ -147,6 +148,15 @@ class SqlVoucherRepository(OneRowRepository[Voucher]):
             tried_at=at,
         )
         await self._connection.execute(miss.on_conflict_do_nothing())
+
+    async def follow_customer(self, *, source: CustomerId, target: CustomerId) -> None:
+        miss = voucher_misses.c
+        misses = select(miss.tenant_id, literal(target, Uuid), miss.checksum, miss.tried_at).where(
+            miss.tenant_id == self._tenant_id, miss.customer_id == source
+        )
+        columns = ["tenant_id", "customer_id", "checksum", "tried_at"]
+        copy = upsert(voucher_misses).from_select(columns, misses)
+        await self._connection.execute(copy.on_conflict_do_nothing())
 
 
 def _to_row(voucher: Voucher) -> Row:

@@ -154,7 +154,7 @@ class CustomerService:
         """Merge the other customer into the first.
 
         The first takes over the other's addresses, conversations, orders and tickets, and the
-        profile fields that it lacks. Of two open baskets, the older remains.
+        profile fields that it lacks. Both notes remain. Of two open baskets, the older remains.
 
         Raises:
             CustomerNotFound: there is no such customer.

@@ -1,7 +1,7 @@
 """Merges two customers who are one person. Callers commit."""
 
 from commerce_agent.application.services.customers.private_contacts import close_private_chats
-from commerce_agent.application.tasks import follow_up_task, reading_task, turn_task
+from commerce_agent.application.tasks import earlier_task, follow_up_task, reading_task, turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
@@ -32,6 +32,7 @@ async def merge_customers(uow: UnitOfWork, target: Customer, source: Customer) -
     await uow.customers.move_addresses(source=source, target=target)
     await uow.flush()
     await uow.price_lists.follow_customer(source=source.id, target=target.id)
+    await uow.vouchers.follow_customer(source=source.id, target=target.id)
     await uow.unmatched_proofs.follow_customer(source=source.id, target=target.id)
     await uow.supplier_debts.follow_customer(source=source.id, target=target.id)
     await uow.tickets.follow_customer(source=source.id, target=target.id)
@@ -50,13 +51,12 @@ async def _merge_conversations(uow: UnitOfWork, target: Conversation, source: Co
     if target.owner is Owner.AI and target.first_unanswered_at is not None:
         await uow.tx.enqueue(turn_task(target.id))
     if source.reading_due_at is not None:
-        target.await_reading(
-            at=min(source.reading_due_at, target.reading_due_at or source.reading_due_at)
-        )
         await uow.tx.enqueue(reading_task(target.id, target.reading_due_at))
     elif target.is_assisted and await uow.reading_facts.have_both_written(target.id):
         target.await_reading(at=await uow.now())  # a one-sided part had no reading scheduled
         await uow.tx.enqueue(reading_task(target.id, drafts_reply=False))
+    if source.is_loading_earlier:
+        await uow.tx.enqueue(earlier_task(target.id))
     merged = ConversationsMerged(
         tenant_id=uow.tx.tenant_id,
         conversation_id=target.id,

@@ -4,8 +4,6 @@ from sqlalchemy import delete, text, update
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.conversation import Conversation
-from commerce_agent.domain.entities.ticket import PLATFORM
-from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
 from commerce_agent.infrastructure.persistence.tables import conversations
 from shared.kernel.ids import TenantId
 from shared.persistence.database import database_now
@@ -148,6 +146,17 @@ _DRAFTS = text(
         DO UPDATE SET body = drafts.body || E'\\n' || excluded.body
     """
 )
+# The columns that `Conversation` has no field for. Both chats number their products from "p1", so
+# only one set of handles can stay. A chat without ``forget_check_at`` is never forgotten.
+_OTHER_COLUMNS = text(
+    """
+    UPDATE conversations k SET
+        handles = CASE WHEN k.handles = '[]' THEN g.handles ELSE k.handles END,
+        forget_check_at = CASE WHEN g.forget_check_at IS NOT NULL THEN k.forget_check_at END
+    FROM conversations g
+    WHERE k.tenant_id = :tenant AND k.id = :kept AND g.tenant_id = :tenant AND g.id = :gone
+    """
+)
 _FIRST = (_KEPT_SENDS, _STEPS, _CLOSE_SECOND, _TURNS)
 
 
@@ -180,17 +189,13 @@ async def merge_conversations(
         _FOLLOW_UPS,
         _PARTICIPANTS,
         _DRAFTS,
+        _OTHER_COLUMNS,
     ):
         await connection.execute(statement, params)
     sends = (await connection.execute(_SENDS, params)).scalar_one()
     messages = (await connection.execute(_MESSAGES, params)).scalar_one()
-    kept.absorb(gone, owner_epoch=new_epoch, sends=sends, messages=messages)
-
-    is_waiting = gone.waiting_since or gone.attention or gone.promised_at
-    if gone.status is ConversationStatus.OPEN and is_waiting:
-        kept.move(ConversationStatus.OPEN, actor=PLATFORM, at=await database_now(connection))
-    if gone.last_message_at is not None:
-        kept.record_activity(gone.last_message_at)
+    now = await database_now(connection)
+    kept.absorb(gone, owner_epoch=new_epoch, sends=sends, messages=messages, at=now)
     await _remove(connection, tenant_id, kept, gone)
 
 

@@ -102,6 +102,15 @@ _COUNT_ORDERS = text(
 """A customer has spent what their paid orders hold, and what couriers kept of it. A replacement
 counts before it is paid in full, because its money has left the original. An order that a program
 marked as paid without a payment counts with its total."""
+_TAKE_FORMER_ADDRESSES = text(
+    """
+    UPDATE customers t SET former_addresses = t.former_addresses || s.former_addresses,
+                           moved_at = greatest(t.moved_at, s.moved_at)
+    FROM customers s
+    WHERE t.tenant_id = :tenant AND t.id = :target
+      AND s.tenant_id = :tenant AND s.id = :source AND s.moved_at IS NOT NULL
+    """
+)
 
 
 class SqlCustomerRepository(TenantStore):
@@ -166,6 +175,8 @@ class SqlCustomerRepository(TenantStore):
             .filter_by(tenant_id=self._tenant_id, customer_id=source.id)
             .values(customer_id=target.id)
         )
+        values = {"tenant": self._tenant_id, "source": source.id, "target": target.id}
+        await self._connection.execute(_TAKE_FORMER_ADDRESSES, values)
         target.take_addresses_of(source)
 
     async def remove(self, customer: Customer) -> None:
