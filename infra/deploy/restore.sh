@@ -1,5 +1,5 @@
 #!/bin/sh
-# `make restore`: bring an installation back from its bucket. See docs/backup.md.
+# `make restore`: bring an installation back from its bucket. See docs/operations/restore.md.
 # The database is restored last, so a run that stopped before it is simply started again.
 set -eu
 cd "$(dirname "$0")/../.."
@@ -140,7 +140,7 @@ from_bucket platform ${REHEARSAL:+--rehearsal} ||
 
 exec 9<&- # deploy.sh takes the lock itself
 RESTORED=true sh infra/deploy/deploy.sh || fail "The data is restored, but the shop is not running yet." \
-    "Solve the problem above, and run 'make deploy'. Then see docs/backup.md#after-a-restore."
+    "Solve the problem above, and run 'make deploy'. Then see docs/operations/restore.md#after-a-restore."
 if [ -n "${REHEARSAL:-}" ]; then
     step "The backup works. This copy sends, uploads and connects nothing"
     echo "Sign in and look around. Then delete it: docker compose down --volumes"

@@ -88,6 +88,11 @@ class Number:
         await self.channels.update(shop.id, shop.channel, active=on)
         await self.wait()
 
+    async def assert_clean(self):
+        """Audit after the check that a late `STARTING` puts off, for which no worker waits here."""
+        await self.wait(MINUTE)
+        await self.path.assert_clean()
+
     async def problems(self):
         health = await read_health(self.path.work.database, None)
         kinds = {each.kind.value for each in health.of_all_shops()}
@@ -190,7 +195,7 @@ async def test_an_outage_with_a_restart_of_waha_is_repaired_at_once(number, path
     await number.wait(5 * MINUTE)
     assert (await texts(path), path.said()) == (expected, said)
     await path.db.execute("DELETE FROM heartbeats")
-    await path.assert_clean()
+    await number.assert_clean()
 
 
 async def test_a_restart_of_waha_alone_has_the_history_read(number, path):
@@ -229,7 +234,7 @@ async def test_a_number_is_switched_off_and_on_again(number, path):
     await number.wait(MINUTE)
     assert (number.session.status, await number.state()) == ("WORKING", "working")
     assert path.said() == ["Jawaban untuk: masih buka?"]
-    await path.assert_clean()
+    await number.assert_clean()
 
 
 async def test_a_stop_that_fails_is_shown_and_tried_again(number, path):
@@ -304,7 +309,7 @@ async def test_a_deleted_number_is_unlinked_and_its_chats_stay(number, path):
     assert path.waha.unlinked == [number.name]
     assert await number.channels.list(path.shop.id) == ()
     assert await path.conversation(CUSTOMER)
-    await path.assert_clean()
+    await number.assert_clean()
 
 
 async def test_a_shop_that_is_deleted_while_waha_is_away_is_unlinked_later(

@@ -1,7 +1,7 @@
 """Run this folder's checks against real providers, and write a report.
 
-docs/development/testing.md lists the accounts' variables. Only this module hands real accounts to
-the checks: no option or variable makes pytest do so. Otherwise they run against the fakes.
+docs/development/live-checks.md lists the accounts' variables. Only this module hands real accounts
+to the checks: no option or variable makes pytest do so. Otherwise they run against the fakes.
 
 The checks close, cancel or delete what they create, also after Ctrl-C. A failed clean-up is a
 failure in the report. Each provider also gets a made-up key, which its client must see as refused.
@@ -59,7 +59,7 @@ class LiveRun:
         if self.counts:
             return "No request was made. Correct or unset what was refused.", 1
         if not self.accounts:
-            return "No provider was checked. docs/development/testing.md has the variables.", 0
+            return "No provider was checked. docs/development/live-checks.md has the variables.", 0
         os.environ.pop("PYTEST_ADDOPTS", None)
         # pytest's own output shows requests and keys, so it is dropped
         with redirect_stdout(StringIO()), redirect_stderr(StringIO()):

@@ -1,7 +1,8 @@
 """WAHA with GOWS: the assumptions about a linked phone. They only read, except for the presence.
 
-docs/development/testing.md lists what to do on the phones first. A check whose message is missing
-is reported as untried. Every assertion has a fixed text, so that no chat reaches the report.
+docs/development/live-checks.md lists what to do on the phones first. A check whose message is
+missing is reported as untried. Every assertion has a fixed text, so that no chat reaches the
+report.
 """
 
 from datetime import UTC, datetime, timedelta

@@ -1,4 +1,4 @@
-# Model-labelled replies for ten shops. See docs/architecture/agent.md.
+# Model-labelled replies for ten shops. See docs/architecture/reply-check.md.
 - customer: ["kak gamis aluna ada warna apa aja?", "120rb boleh ga kak", "ambil 3 deh"]
   shop: ["Butik Rania, Jl. Melati No. 18 Bandung 40123. Buka 09.00-17.00. WA admin 0812-3456-7890. Transfer BCA 1234567890 a.n. Rania Putri. Katalog https://rania.id/katalog", "Gratis ongkir untuk belanja di atas Rp300.000. Tukar ukuran maksimal 3 hari. Voucher HEMAT10 diskon 10% minimal belanja Rp200.000."]
   knowledge: ["Size chart gamis: S LD 92 PB 135, M LD 96 PB 137, L LD 100 PB 138, XL LD 106 PB 140, XXL LD 112", "Harga grosir Kaos Basic | Jumlah | Harga per pcs\n12-23 pcs | 42.000\n24 pcs ke atas | 38.000", "Jasa permak potong panjang Rp15.000. Bungkus kado 5rb."]

@@ -1,4 +1,4 @@
-# See docs/operations/scaling.md#run-on-kubernetes.
+# See docs/operations/kubernetes.md.
 
 image:
   # Registry and account, with a trailing slash. Images are named <prefix>ai-platform-<service>.

@@ -76,7 +76,7 @@ def play(
     """Run the scenarios in a folder on a temporary database, and print pass^k and the cost.
 
     Exits with 0 if all pass, otherwise with 1. The format is described in
-    docs/development/testing.md.
+    docs/development/scenarios.md.
 
     With --exam, grade a model on built-in selling chats and readings. That exits with 0 if no
     ending is harmful, with 3 if one is, and with 1 if the exam could not be finished.

@@ -9,7 +9,7 @@ from commerce_agent.application.ports.imports.list_reader import (
 )
 from commerce_agent.application.services.imports.reading.columns import FoundColumns
 from commerce_agent.application.services.imports.reading.prices import add_proposal, with_omissions
-from commerce_agent.application.services.imports.reading.rows import Reading, Stage
+from commerce_agent.application.services.imports.reading.rows import ListProgress, ListStage
 from commerce_agent.domain.services.imports.price_lines import ProposedRow
 
 
@@ -18,7 +18,7 @@ def read(text, *rows, thousands=False, currency="IDR"):
     lines = dict(enumerate(text.splitlines(), 1))
     proposed = tuple(ProposedRow(name=name, price=price, line=line) for name, price, line in rows)
     proposal = ProposedList(rows=proposed, thousands=thousands)
-    reading = add_proposal(Reading(stage=Stage.ROWS), proposal, currency, lines)
+    reading = add_proposal(ListProgress(stage=ListStage.ROWS), proposal, currency, lines)
     prices = [row.price and row.price.amount for row in reading.found.rows.values()]
     reading = with_omissions(reading, text, currency)
     skipped = [row.source for row in reading.found.rows.values() if row.is_skipped]
@@ -111,7 +111,7 @@ def test_sizes_whose_toppings_cost_differently_become_products():
     )
 
     reading = add_proposal(
-        Reading(stage=Stage.ROWS), ProposedList(rows=rows, groups=groups), "IDR", None
+        ListProgress(stage=ListStage.ROWS), ProposedList(rows=rows, groups=groups), "IDR", None
     )
 
     found = [(row.name, row.groups) for row in reading.found.rows.values()]

@@ -50,7 +50,11 @@ STAFF_NOTIFIED = Fact(FactKind.PROMISE, "staff_notified")
 
 
 class AmountRole(StrEnum):
-    """What an amount that code computed is for."""
+    """What an amount that code computed is for.
+
+    A reply may state the amount of any `ChargeKind`. To tie a new kind to its own words, add a role
+    of the same name and a line to ``ROLE_WORDS``.
+    """
 
     TOTAL = "total"
     SUBTOTAL = "subtotal"

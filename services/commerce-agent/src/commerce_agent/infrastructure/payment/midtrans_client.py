@@ -175,6 +175,8 @@ class MidtransClient:
 
     async def _charge(self, page: PaymentPage, method: PaymentMethod) -> Transaction:
         response = await self._create(f"{self._core_url}/v2/charge", _charge_request(page, method))
+        # Midtrans answers 402 until it has activated the Core API and this method:
+        # https://github.com/Midtrans/midtrans-nodejs-client/issues/93
         if _core_status(response) == 402:
             raise MethodNotActivated(
                 "The key works. Ask Midtrans to activate the Core API and this payment method.",

@@ -8,7 +8,11 @@ from typing import Any, Final, Protocol
 from uuid import UUID
 
 from commerce_agent.application.services.imports.options import ImportOptions, ListKind
-from commerce_agent.application.services.imports.reading.rows import Reading, ReadList, Stage
+from commerce_agent.application.services.imports.reading.rows import (
+    ListProgress,
+    ListStage,
+    ReadList,
+)
 from commerce_agent.application.services.imports.runner import ImportReport
 from shared.kernel.errors import Detail, DomainError, NotFound
 from shared.kernel.ids import TenantId
@@ -63,11 +67,11 @@ class ImportRun:
     failure: ImportFailure | None = None
     attempt: int = 1
     """Counts the passes. Only the latest may save its progress."""
-    reading: Reading | None = None
+    reading: ListProgress | None = None
 
     @property
     def needs_reading(self) -> bool:
-        return self.reading is not None and self.reading.stage is not Stage.FINISHED
+        return self.reading is not None and self.reading.stage is not ListStage.FINISHED
 
     @property
     def is_being_read(self) -> bool:
@@ -82,7 +86,9 @@ class ImportRun:
         """End a pass. The rows of a text become editable, as the model's are."""
         reading = self.reading
         if report.read_list:
-            reading = replace(reading or Reading(stage=Stage.FINISHED), found=report.read_list)
+            reading = replace(
+                reading or ListProgress(stage=ListStage.FINISHED), found=report.read_list
+            )
         state = ImportState.DONE if report.applied else ImportState.PREVIEWED
         return replace(self, state=state, report=replace(report, read_list=None), reading=reading)
 

@@ -29,7 +29,11 @@ from commerce_agent.application.services.imports.reading.models import (
     PicturesNeedModel,
     ReadingModelSource,
 )
-from commerce_agent.application.services.imports.reading.rows import Reading, ReadList, Stage
+from commerce_agent.application.services.imports.reading.rows import (
+    ListProgress,
+    ListStage,
+    ReadList,
+)
 from commerce_agent.application.services.imports.runner import ImportReport
 from shared.kernel.errors import Conflict, DomainError, TooMany, Unavailable
 from shared.kernel.ids import TenantId, new_id
@@ -74,7 +78,7 @@ class ImportWizard:
         self._require_capacity(tenant_id)
         run = _new_run(tenant_id, kind, file_name)
         if self._models and kind is ListKind.PRODUCTS and b"%PDF-" in file[:1024]:
-            run = replace(run, reading=Reading(stage=Stage.PDF))
+            run = replace(run, reading=ListProgress(stage=ListStage.PDF))
 
         await self._store.add(run, file)
         if not run.is_being_read:
@@ -93,7 +97,7 @@ class ImportWizard:
         models = await self._models.of(tenant_id)
         models.require_vision()
 
-        reading = Reading(stage=Stage.ROWS, pictures=len(pictures))
+        reading = ListProgress(stage=ListStage.ROWS, pictures=len(pictures))
         run = replace(_new_run(tenant_id, ListKind.PRODUCTS, name), reading=reading)
         await self._store.add(run, b"", pictures)
         return run
@@ -111,7 +115,7 @@ class ImportWizard:
 
         A failed reading of rows resumes.
         """
-        if run.reading and run.reading.stage is Stage.COLUMNS:
+        if run.reading and run.reading.stage is ListStage.COLUMNS:
             run = replace(run, reading=None)
         if run.state in (ImportState.PREVIEWED, ImportState.FAILED):
             await self._begin(replace(run, state=ImportState.CHECKING, options=options))
@@ -120,7 +124,7 @@ class ImportWizard:
         """End a slow or failed reading, and preview the file as a shop without a model would."""
         if run.reading and run.reading.can_skip_model:
             skipped = run.reading.pages_skipped + run.reading.pictures
-            reading = Reading(stage=Stage.FINISHED, pages_skipped=skipped)
+            reading = ListProgress(stage=ListStage.FINISHED, pages_skipped=skipped)
             await self._begin(replace(run, state=ImportState.CHECKING, reading=reading))
 
     async def edit(self, run: ImportRun, edited: ReadList) -> None:
@@ -215,7 +219,7 @@ class ImportWizard:
         if not models.for_text:
             return False
 
-        run = replace(run, state=ImportState.CHECKING, attempt=2, reading=Reading(stage=stage))
+        run = replace(run, state=ImportState.CHECKING, attempt=2, reading=ListProgress(stage=stage))
         await self._store.begin(run)
         return True
 

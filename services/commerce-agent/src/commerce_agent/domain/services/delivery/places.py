@@ -45,7 +45,7 @@ class Place:
 
 
 @dataclass(frozen=True, slots=True)
-class Reading:
+class AddressPlace:
     """What the text of an address says about its place."""
 
     places: tuple[Place, ...]
@@ -83,10 +83,10 @@ def places_of(delivery: Delivery) -> tuple[Place, ...]:
 
 
 @lru_cache(maxsize=256)
-def read_places(address: str) -> Reading:
+def read_places(address: str) -> AddressPlace:
     """Find the places that fit an address, and whether its words prove them."""
     if official := official_regions().get(address.lower()):
-        return Reading((Place(official),), is_certain=True)
+        return AddressPlace((Place(official),), is_certain=True)
 
     words = read_address(address)
     paths = _candidate_paths(words)
@@ -101,7 +101,7 @@ def read_places(address: str) -> Reading:
     is_certain = bool(best) and all(_is_certain(path, words, unexplained) for path in best)
     namesakes = [Place(region) for path in best for region in _namesakes(path, words)]
     local_namesakes = [Place(region) for path in best for region in _smaller_namesakes(path)]
-    return Reading(
+    return AddressPlace(
         _outermost_places(regions, words.postal_code),
         is_certain=is_certain,
         has_district_and_city=any(path.has_district_and_city for path in best),

@@ -6,8 +6,8 @@ from typing import Final
 
 from commerce_agent.domain.services.delivery.address_words import has_street, read_address
 from commerce_agent.domain.services.delivery.places import (
+    AddressPlace,
     Place,
-    Reading,
     find_places,
     may_be_street,
     overlap,
@@ -269,7 +269,7 @@ class RegionChooser:
             pass
         return True
 
-    def _namesakes(self, reading: Reading) -> list[Place]:
+    def _namesakes(self, reading: AddressPlace) -> list[Place]:
         """List what else an address may mean in this shop. Its own city's name means that city."""
         if any(place in self._homes() for place in reading.places):
             return []
@@ -339,7 +339,7 @@ class RegionChooser:
         return any(each.region.contains(region) for each in self._homes())
 
 
-def _misspelt_cities(reading: Reading) -> list[Place]:
+def _misspelt_cities(reading: AddressPlace) -> list[Place]:
     keys = map(name_key, reading.unexplained)
     return [Place(city) for key in keys for city in cities_spelt_like(key)]
 

@@ -25,6 +25,9 @@ class SaleKind(StrEnum):
     """The origin of an order, which `Order.kind` derives from its stored fields.
 
     Selling at the counter is no kind: it is a `Checkout` of a staff order or a recorded sale.
+
+    A new kind is also derived in SQL, in ``persistence/orders/sale_kinds.py``. One that does not
+    expire needs a migration of the constraint ``hold_ends``.
     """
 
     CHAT = "chat"

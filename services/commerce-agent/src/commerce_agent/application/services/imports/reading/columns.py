@@ -9,7 +9,7 @@ from commerce_agent.application.services.imports.columns import match_columns
 from commerce_agent.application.services.imports.header import MissingColumn
 from commerce_agent.application.services.imports.layouts import PRODUCTS, UNIT_PRICE
 from commerce_agent.application.services.imports.options import IGNORE, ParseRequest
-from commerce_agent.application.services.imports.reading.rows import Stage
+from commerce_agent.application.services.imports.reading.rows import ListStage
 from commerce_agent.application.services.imports.table import PLAIN_TEXT
 
 _FIELDS: Final = ("sku", "name", "category", "description", "price", "cost", "on_hand", "unit")
@@ -51,7 +51,7 @@ class FoundColumns:
         return mapping
 
 
-def stage_after_preview(run: ImportRun) -> Stage | None:
+def stage_after_preview(run: ImportRun) -> ListStage | None:
     """Return what a model can add to the first preview of a file; ``None`` if nothing."""
     if run.failure and run.failure.code != MissingColumn.code:
         return None
@@ -59,7 +59,9 @@ def stage_after_preview(run: ImportRun) -> Stage | None:
     layout = run.report.layout if run.report and not run.failure else PRODUCTS.name
     columns = FoundColumns.of(run)
     if layout == PLAIN_TEXT or (run.failure and len(columns.cells) < 2):
-        return Stage.ROWS
+        return ListStage.ROWS
     return (
-        Stage.COLUMNS if layout == PRODUCTS.name and (run.failure or columns.has_unknown) else None
+        ListStage.COLUMNS
+        if layout == PRODUCTS.name and (run.failure or columns.has_unknown)
+        else None
     )

@@ -14,8 +14,8 @@ from commerce_agent.application.ports.imports.list_reader import ProposedGroup, 
 from commerce_agent.application.services.imports.reading.rows import (
     ListChoice,
     ListGroup,
+    ListProgress,
     ListRow,
-    Reading,
     ReadList,
 )
 from commerce_agent.domain.services.catalogue.price_warnings import PriceWarning, price_warning
@@ -44,8 +44,8 @@ _MAX_SPREAD: Final = 10
 
 
 def add_proposal(
-    reading: Reading, proposal: ProposedList, currency: str, lines: Mapping[int, str] | None
-) -> Reading:
+    reading: ListProgress, proposal: ProposedList, currency: str, lines: Mapping[int, str] | None
+) -> ListProgress:
     """Add the rows of a text's ``lines`` or, without any, of the next picture."""
     check = _Check(proposal, currency, lines)
     found = reading.found or ReadList()
@@ -103,7 +103,7 @@ def _may_lack_thousands(price: str, currency: str) -> bool:
     return currency == "IDR" and price_warning(amount) is PriceWarning.TINY
 
 
-def with_omissions(reading: Reading, text: str, currency: str) -> Reading:
+def with_omissions(reading: ListProgress, text: str, currency: str) -> ListProgress:
     """Compare the model's rows with a reading line by line, and add what it has left out."""
     found = reading.found or ReadList()
     plain = read_without_model(text, currency, judges_list=True).rows

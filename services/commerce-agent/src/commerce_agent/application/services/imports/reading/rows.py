@@ -175,7 +175,7 @@ class ReadList:
         }
 
 
-class Stage(StrEnum):
+class ListStage(StrEnum):
     """The worker's next step."""
 
     PDF = "pdf"
@@ -185,10 +185,10 @@ class Stage(StrEnum):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Reading:
+class ListProgress:
     """The worker's progress with an upload, from which it resumes, and the result."""
 
-    stage: Stage
+    stage: ListStage
     pictures: int = 0
     pictures_read: int = 0
     pages_skipped: int = 0
@@ -207,7 +207,9 @@ class Reading:
     @property
     def can_skip_model(self) -> bool:
         """True if the upload has cells or text that the pipeline can read by itself."""
-        return self.stage in (Stage.COLUMNS, Stage.ROWS) and (not self.pictures or self.lines > 0)
+        return self.stage in (ListStage.COLUMNS, ListStage.ROWS) and (
+            not self.pictures or self.lines > 0
+        )
 
 
 def _group_json(group: ListGroup) -> dict[str, object]:

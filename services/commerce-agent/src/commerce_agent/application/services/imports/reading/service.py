@@ -34,7 +34,7 @@ from commerce_agent.application.services.imports.reading.models import (
     ReadingModelSource,
 )
 from commerce_agent.application.services.imports.reading.prices import add_proposal, with_omissions
-from commerce_agent.application.services.imports.reading.rows import Reading, Stage
+from commerce_agent.application.services.imports.reading.rows import ListProgress, ListStage
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.kernel import limits
 from shared.kernel.errors import Detail, Invalid
@@ -88,14 +88,14 @@ class ListReading:
             return run if run.is_being_read else None
         return None
 
-    async def _step(self, run: ImportRun, reading: Reading) -> ImportRun:
+    async def _step(self, run: ImportRun, reading: ListProgress) -> ImportRun:
         models = await self.models.of(run.tenant_id)
         file = await self.store.file(run)
-        if reading.stage is Stage.PDF:
+        if reading.stage is ListStage.PDF:
             return await self._open_pdf(run, models, file)
 
         text = await asyncio.to_thread(self.sheets.files.text_of, file)
-        if reading.stage is Stage.COLUMNS:
+        if reading.stage is ListStage.COLUMNS:
             return await self._read_columns(run, models, file, is_text=text is not None)
         if text is None or not (models.for_text or reading.pictures):
             return await self._preview(run, replace(reading, found=None), file)
@@ -126,7 +126,7 @@ class ListReading:
 
         pictures = content.pictures if models.for_pictures else ()
         skipped = content.pages_skipped + len(content.pictures) - len(pictures)
-        reading = Reading(stage=Stage.ROWS, pictures=len(pictures), pages_skipped=skipped)
+        reading = ListProgress(stage=ListStage.ROWS, pictures=len(pictures), pages_skipped=skipped)
         run = replace(run, reading=reading)
         await self.store.replace_upload(run, content.text.encode(), pictures)
         return run
@@ -142,11 +142,13 @@ class ListReading:
             log.warning("import_columns_not_proposed", tenant=str(run.tenant_id), code=error.code)
             proposed = {}
         if proposed is None and is_text:
-            return replace(run, reading=Reading(stage=Stage.ROWS), report=None, failure=None)
+            return replace(
+                run, reading=ListProgress(stage=ListStage.ROWS), report=None, failure=None
+            )
 
         if mapping := columns.mapping(proposed or {}):
             mapped = replace(run, options=replace(run.options, columns=mapping))
-            reading = Reading(stage=Stage.COLUMNS, proposed_columns=mapping)
+            reading = ListProgress(stage=ListStage.COLUMNS, proposed_columns=mapping)
             mapped = await self._preview(mapped, reading, file)
             if mapped.report and mapped.report.failed < mapped.report.rows:
                 return mapped
@@ -156,11 +158,11 @@ class ListReading:
 
     async def _read_part(
         self,
-        reading: Reading,
+        reading: ListProgress,
         models: ReadingModels,
         lines: Mapping[int, str],
         size: int = PART_LINES,
-    ) -> Reading:
+    ) -> ListProgress:
         """Read the next lines. If the answer is cut off, read half as many."""
         part = range(reading.lines_read + 1, min(reading.lines_read + size, len(lines)) + 1)
         shown = _with_context(lines, part)
@@ -178,8 +180,8 @@ class ListReading:
         return replace(reading, lines_read=part[-1])
 
     async def _read_picture(
-        self, run: ImportRun, reading: Reading, models: ReadingModels
-    ) -> Reading:
+        self, run: ImportRun, reading: ListProgress, models: ReadingModels
+    ) -> ListProgress:
         models.require_vision()
         picture = await self.store.picture(run, reading.pictures_read)
         context = await self._context(reading, models)
@@ -187,14 +189,14 @@ class ListReading:
         reading = add_proposal(reading, proposal, models.tenant.currency, None)
         return replace(reading, pictures_read=reading.pictures_read + 1)
 
-    async def _context(self, reading: Reading, models: ReadingModels) -> ListContext:
+    async def _context(self, reading: ListProgress, models: ReadingModels) -> ListContext:
         rows = list(reading.found.rows.values()) if reading.found else []
         shop = await self.sheets.variants(models.tenant.id, limit=_MAX_NAMES)
         names = [(known.product, known.row.name) for known in shop if known.is_on_sale]
         return ListContext(rows[-1].category if rows else "", names[:_MAX_NAMES])
 
-    async def _preview(self, run: ImportRun, reading: Reading, file: bytes) -> ImportRun:
-        finished = replace(reading, stage=Stage.FINISHED)
+    async def _preview(self, run: ImportRun, reading: ListProgress, file: bytes) -> ImportRun:
+        finished = replace(reading, stage=ListStage.FINISHED)
         run = replace(run, reading=finished, report=None, failure=None)
         try:
             report = await self.sheets.import_file(
