@@ -275,7 +275,7 @@ SENDING = (
     Mutant(
         name="online-without-duty",
         breaks="a crash during the nightly presence leaves the owner's phone without notifications",
-        file="services/commerce-agent/src/commerce_agent/domain/entities/channels/channel.py",
+        file=f"{AGENT}/domain/entities/channels/session_upkeep.py",
         old="self.online_since = at",
         new="self.online_since = None",
         tests=(

@@ -254,7 +254,7 @@ class ChannelService:
 
 async def _follow_switch(uow: UnitOfWork, channel: Channel) -> None:
     """Follow a number that was switched on or off."""
-    if not channel.active and channel.heard_until is not None:
+    if not channel.active and channel.catch_up.heard_until is not None:
         await end_wait(uow, channel, at=await uow.now())
     if channel.capabilities.pairing:
         await uow.tx.enqueue(session_check_task(channel.id))

@@ -31,17 +31,21 @@ _MAX_UNUSED_RETRY_TIME: Final = timedelta(days=1)
 
 def begin_presence_if_due(tenant: Tenant, channel: Channel, now: datetime) -> bool:
     """Note on the channel that it goes online now, if that is due. The caller commits."""
-    if channel.ai_mode is None or channel.state is not ChannelState.WORKING or channel.online_since:
+    if (
+        channel.ai_mode is None
+        or channel.state is not ChannelState.WORKING
+        or channel.presence.online_since
+    ):
         return False
-    due_at = channel.presence_due_at or now
-    if channel.presence_due_at is None:
-        channel.plan_presence(due_at)
+    due_at = channel.presence.due_at or now
+    if channel.presence.due_at is None:
+        channel.presence.plan(due_at)
 
     # A server that is switched off every night must keep its link too.
-    is_overdue = now - (channel.presence_tried_since or due_at) > MAX_PRESENCE_DELAY
+    is_overdue = now - (channel.presence.tried_since or due_at) > MAX_PRESENCE_DELAY
     if now < due_at or not (is_overdue or _is_shops_time(tenant, now)):
         return False
-    channel.begin_presence(now)
+    channel.presence.begin(now)
     return True
 
 
@@ -76,9 +80,9 @@ class SessionPresence:
         async with self.uow(self.tenant.id) as uow:
             channel = await uow.channels.get(self.channel.id)
             now = await uow.now()
-            channel.plan_presence(end_of_night(self.tenant, now) or now)
+            channel.presence.plan(end_of_night(self.tenant, now) or now)
             if is_offline:
-                channel.end_presence()
+                channel.presence.end()
             await uow.commit()
 
     async def end(self) -> None:
@@ -89,9 +93,9 @@ class SessionPresence:
             channel = await uow.channels.get(self.channel.id)
             now = await uow.now()
             is_in_use = channel.active and self.tenant.is_active
-            waited = now - (channel.online_since or now)
+            waited = now - (channel.presence.online_since or now)
             if is_offline or (not is_in_use and waited > _MAX_UNUSED_RETRY_TIME):
-                channel.end_presence()
+                channel.presence.end()
             await uow.commit()
 
     async def _set(self, *, is_online: bool) -> bool:

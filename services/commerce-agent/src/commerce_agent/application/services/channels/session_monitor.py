@@ -65,14 +65,14 @@ class SessionMonitor:
     async def _look_after(self, tenant: Tenant, channel: Channel, server: ChannelServer) -> None:
         if _is_in_use(tenant, channel):
             await self._check(tenant, channel, server)
-        if channel.online_since:
+        if channel.presence.online_since:
             await SessionPresence(self.uow, tenant, channel, server).end()
-        if not _is_in_use(tenant, channel) and channel.shut_down_at is None:
+        if not _is_in_use(tenant, channel) and channel.shutdown.finished_at is None:
             await SessionShutdown(self.uow, channel, server).run()
 
     async def _check(self, tenant: Tenant, before: Channel, server: ChannelServer) -> None:
         # a stop that seemed to fail may have worked
-        if was_stopped := before.shut_down_at or before.shutdown_failing_since:
+        if was_stopped := before.shutdown.finished_at or before.shutdown.failing_since:
             with suppress(DomainError):  # it is then restarted like any session that has stopped
                 await server.start()
         reading = await _read(server)
@@ -85,7 +85,7 @@ class SessionMonitor:
             channel.observe(reading.session.status, at=now, phone=read_phone(reading.session.phone))
             channel.record_obstacle(reading.obstacle)
             if was_stopped:
-                channel.reset_shutdown()
+                channel.shutdown.reset()
                 channel.record_restart(now)  # so that it has time to connect
             is_behind = before.state is not ChannelState.WORKING or channel.is_catching_up
             if channel.state is ChannelState.WORKING and is_behind:
@@ -131,14 +131,14 @@ async def _ask(server: ChannelServer) -> _Reading:
 
 
 def _is_restart_due(channel: Channel, reading: _Reading, now: datetime) -> bool:
-    if reading.obstacle is not None or not channel.may_restart(now):
+    if reading.obstacle is not None or not channel.restarts.allows_another(now):
         return False
     is_working = channel.state is ChannelState.WORKING
     return (is_working and reading.session.needs_configuration) or channel.needs_restart(now)
 
 
 async def _restart(channel: Channel, server: ChannelServer) -> None:
-    log.info("session_restarting", channel_id=str(channel.id), restarts=channel.restarts)
+    log.info("session_restarting", channel_id=str(channel.id), restarts=channel.restarts.count)
     try:
         await server.restart()
     except DomainError as error:  # it is tried again after the backoff, and an outage is alerted

@@ -29,7 +29,7 @@ async def check_shop_sessions(uow: UnitOfWork, event: TenantSuspended | TenantRe
     for channel in await uow.channels.all():
         if channel.active and channel.capabilities.pairing:
             if isinstance(event, TenantSuspended):
-                channel.reset_shutdown()
+                channel.shutdown.reset()
             await uow.tx.enqueue(session_check_task(channel.id))
 
 
@@ -56,9 +56,9 @@ class SessionShutdown:
             if _wish(channel) != _wish(self.channel):
                 return  # that change has asked for another check
             now = await uow.now()
-            has_tried_enough = now - (channel.shutdown_failing_since or now) > _MAX_RETRY_TIME
+            has_tried_enough = now - (channel.shutdown.failing_since or now) > _MAX_RETRY_TIME
             if is_stopped is None and (self.server.is_platform_server or not has_tried_enough):
-                channel.fail_shutdown(now)
+                channel.shutdown.fail(now)
             else:
                 channel.record_shutdown(is_stopped=bool(is_stopped), at=now)
             await uow.commit()
@@ -69,7 +69,7 @@ class SessionShutdown:
         if any(_uses_session_of(other, channel) for other in numbers):
             return False
         session = await self.server.state()
-        if channel.keeps_session or session.serves_others:
+        if channel.shutdown.keeps_session or session.serves_others:
             await self.server.configure()
             return False
 
@@ -81,7 +81,7 @@ class SessionShutdown:
 
 
 def _wish(channel: Channel) -> tuple[object, ...]:
-    return channel.keeps_session, channel.deleted_at
+    return channel.shutdown.keeps_session, channel.deleted_at
 
 
 def _uses_session_of(other: Channel, unused: Channel) -> bool:

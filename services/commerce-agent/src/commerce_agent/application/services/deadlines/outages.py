@@ -54,12 +54,12 @@ async def may_say_unpaid(uow: UnitOfWork, order: Order, *, at: datetime) -> bool
 
 async def end_wait(uow: UnitOfWork, channel: Channel, *, at: datetime) -> None:
     """End the wait of a number that has caught up or is switched off. Locks its unpaid orders."""
-    if channel.heard_until is None:
+    if channel.catch_up.heard_until is None:
         return
 
     order_ids = await uow.orders.unpaid_on_channel(channel.id)
-    await _resume(uow, order_ids, since=channel.heard_until, at=at)
-    channel.end_wait()
+    await _resume(uow, order_ids, since=channel.catch_up.heard_until, at=at)
+    channel.catch_up.end_wait()
 
 
 async def end_feed_wait(uow: UnitOfWork, feed: BankFeed, *, at: datetime) -> None:

@@ -214,7 +214,7 @@ async def _advance(uow: UnitOfWork, conversation: Conversation, follow_up: Follo
 
 async def _may_have_missed_reply(uow: UnitOfWork, conversation: Conversation) -> bool:
     channel = await uow.channels.get(conversation.channel_id)
-    return channel.heard_until is not None
+    return channel.catch_up.heard_until is not None
 
 
 async def _awaits_review(uow: UnitOfWork, tenant: Tenant, follow_up: FollowUp) -> bool:

@@ -91,7 +91,7 @@ class HistoryBackfillService:
 
         sync = None
         if channel is not None and channel.active and tenant.is_active:
-            since = since or channel.heard_until
+            since = since or channel.catch_up.heard_until
             sync = await self._sync_channel(tenant, channel, since)
 
         try:
@@ -158,7 +158,11 @@ class HistoryBackfillService:
     ) -> list[datetime]:
         """Put what was missed into the inbox, and return the send times of the new messages."""
         # a message from before an outage may have been edited during it
-        start = min(since, channel.heard_until - EDIT_WINDOW) if channel.heard_until else since
+        start = (
+            min(since, channel.catch_up.heard_until - EDIT_WINDOW)
+            if channel.catch_up.heard_until
+            else since
+        )
         found = []
         for chat in await server.chats_since(start):
             if chat in me.values():
@@ -213,7 +217,8 @@ async def _record_sync(
     channel = await uow.channels.get(channel_id)
     if channel.is_catching_up:
         now = await uow.now()
-        complete_at = channel.record_catch_up(sync.found, at=now)
+        has_history = channel.capabilities.history
+        complete_at = channel.catch_up.record(sync.found, has_history=has_history, at=now)
         if complete_at <= started and await uow.history.is_processed(channel_id, until=complete_at):
             await end_wait(uow, channel, at=now)
 
@@ -226,7 +231,9 @@ async def _record_sync(
 def _next_start(channel: Channel, since: datetime | None, started: datetime) -> datetime:
     if since is None:  # on the first run nothing was missed: earlier messages get no answer
         return started
-    return since if channel.expects_missed_messages(started) else started - _WATERMARK_OVERLAP
+    return (
+        since if channel.catch_up.expects_missed_messages(started) else started - _WATERMARK_OVERLAP
+    )
 
 
 def _own_addresses(channel: Channel, state: SessionState) -> _Me:

@@ -61,7 +61,7 @@ async def _check_all(
 ) -> None:
     notices = await uow.order_notices.waiting(conversation.id)
     channel = await uow.channels.get(conversation.channel_id)
-    is_behind = is_waiting(channel.heard_until, await uow.now())
+    is_behind = is_waiting(channel.catch_up.heard_until, await uow.now())
     if is_behind and channel.unable_to_send_since is not None:
         return  # the messenger asks again
     await _move_deadlines(uow, notices, is_behind=is_behind)

@@ -7,6 +7,7 @@ from sqlalchemy import insert, select
 from sqlalchemy.exc import IntegrityError
 from sqlalchemy.ext.asyncio import AsyncConnection
 
+from commerce_agent.domain.entities.channels.catch_up import CatchUp
 from commerce_agent.domain.entities.channels.channel import (
     Channel,
     ChannelKind,
@@ -14,6 +15,7 @@ from commerce_agent.domain.entities.channels.channel import (
     ChannelNotFound,
     ChannelState,
 )
+from commerce_agent.domain.entities.channels.session_upkeep import Presence, Restarts, Shutdown
 from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
@@ -92,6 +94,17 @@ def _to_row(channel: Channel) -> Row:
         state=channel.state.value,
         ai_mode=channel.ai_mode and channel.ai_mode.value,
         lockout=channel.lockout and channel.lockout.value,
+        restarts=channel.restarts.count,
+        restarted_at=channel.restarts.last_at,
+        presence_due_at=channel.presence.due_at,
+        presence_tried_since=channel.presence.tried_since,
+        online_since=channel.presence.online_since,
+        keeps_session=channel.shutdown.keeps_session,
+        shut_down_at=channel.shutdown.finished_at,
+        shutdown_failing_since=channel.shutdown.failing_since,
+        heard_until=channel.catch_up.heard_until,
+        reconnected_at=channel.catch_up.reconnected_at,
+        history_grew_at=channel.catch_up.history_grew_at,
     )
 
 
@@ -110,4 +123,16 @@ def _to_channel(row: Mapping[Any, Any]) -> Channel:
         lockout=row["lockout"] and Lockout(row["lockout"]),
         state=ChannelState(row["state"]),
         verify_token_ciphertext=None if verify_token is None else bytes(verify_token),
+        restarts=Restarts(count=row["restarts"], last_at=row["restarted_at"]),
+        presence=Presence(
+            due_at=row["presence_due_at"],
+            tried_since=row["presence_tried_since"],
+            online_since=row["online_since"],
+        ),
+        shutdown=Shutdown(
+            keeps_session=row["keeps_session"],
+            finished_at=row["shut_down_at"],
+            failing_since=row["shutdown_failing_since"],
+        ),
+        catch_up=from_row(CatchUp, row),
     )
