@@ -58,7 +58,7 @@ async def test_an_order_whose_customer_asked_for_a_change_is_held(
     picks = await text_of(http, f"{PAGE}/pick-list", staff)
     shipped = await http.post(f"{PAGE}/ship", data=ids(moving, ready), headers=staff)
 
-    assert (page.count("data-held"), cause in page, HOSTILE in page + picks) == (1, True, False)
+    assert (page.count("data-blocked"), cause in page, HOSTILE in page + picks) == (1, True, False)
     assert (ready["number"] in picks, moving["number"] in picks) == (True, False)
     for text in ("1 dari 2 pesanan berhasil", moving["number"], cause):
         assert text in shipped.text

@@ -30,6 +30,9 @@ ADMITTED = {
     Decision.APPROVAL: {"cashier", "chat"},
     Decision.DEAL: set(),
     Decision.PAYMENT_QUESTION: {"cashier"},
+    Decision.CHANGE_APPROVAL: {"cashier", "chat"},
+    Decision.PROPOSAL: {"cashier", "chat"},
+    Decision.OTHER_PROOF: {"cashier", "chat"},
 }
 ANSWERS = [(decision, answer) for decision in Decision for answer in decision.rules.answers]
 

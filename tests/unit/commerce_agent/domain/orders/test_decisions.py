@@ -1,4 +1,4 @@
-"""The decisions for which an order waits, and the steps that they hold back."""
+"""The decisions for which an order waits, and the steps that they block."""
 
 from dataclasses import replace
 
@@ -42,11 +42,11 @@ def waiting_for(decision):
         (Decision.PAYMENT_QUESTION, {Hold.EXPIRY}),
     ],
 )
-def test_a_decision_holds_only_its_own_steps(decision, steps):
+def test_a_decision_blocks_only_its_own_steps(decision, steps):
     order = waiting_for(decision)
 
     assert order.decisions == (decision,)
-    assert {step for step in Hold if order.held_by(step)} == steps
+    assert {step for step in Hold if order.blocked_by(step)} == steps
 
 
 @pytest.mark.parametrize(
@@ -65,11 +65,11 @@ def test_nothing_waits_once_it_is_decided_or_the_order_has_moved_on(fields):
     assert replace(confirmed(), **fields).decisions == ()
 
 
-def test_two_decisions_each_hold_their_steps():
+def test_two_decisions_each_block_their_steps():
     order = replace(confirmed(), requested=CHANGE, payment_question_at=AT)
 
-    assert order.held_by(Hold.DISPATCH) is Decision.CORRECTION
-    assert order.held_by(Hold.EXPIRY) is Decision.PAYMENT_QUESTION
+    assert order.blocked_by(Hold.DISPATCH) is Decision.CORRECTION
+    assert order.blocked_by(Hold.EXPIRY) is Decision.PAYMENT_QUESTION
 
 
 @pytest.mark.parametrize(
@@ -80,8 +80,8 @@ def test_two_decisions_each_hold_their_steps():
         (Decision.DEAL, Hold.RECAP, "deal_waiting", "A deal on this basket"),
     ],
 )
-def test_a_held_step_is_refused_with_the_error_of_its_decision(decision, step, code, words):
+def test_a_blocked_step_is_refused_with_the_error_of_its_decision(decision, step, code, words):
     with pytest.raises(Conflict, match=words) as refused:
-        waiting_for(decision).require_not_held(step)
+        waiting_for(decision).require_not_blocked(step)
 
     assert refused.value.code == code

@@ -7,7 +7,7 @@ import pytest
 
 from commerce_agent.domain.entities.orders.errors import CorrectionWaiting, RestUnpaid
 from commerce_agent.domain.services.orders.progress import OrderFacts, progress_of
-from commerce_agent.domain.services.shipments.packing import is_packable, packing_hold
+from commerce_agent.domain.services.shipments.packing import is_packable, packing_blocker
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.orders.cancellation import CancellationRequest
@@ -171,7 +171,7 @@ def test_goods_wait_for_their_deposit(traits):
     with pytest.raises(RestUnpaid):
         order.ship(at=AT)
 
-    assert (is_packable(order), packing_hold(order, ()).data) == (False, {"due": 30_000})
+    assert (is_packable(order), packing_blocker(order, ()).data) == (False, {"due": 30_000})
     an_order(*traits, "deposit", "part-paid").ship(at=AT)
     order.ship(at=AT, has_left=True)
 

@@ -268,7 +268,7 @@ class OrderTools:
     ) -> ToolOutcome | None:
         """Cancel the basket or an order if the customer clearly wants that, or else ask them.
 
-        An order that only staff can cancel gets a request, which holds its goods.
+        An order that only staff can cancel gets a request, which blocks its dispatch.
 
         Raises:
             NoOrder, UnknownOrder, IllegalOrderTransition: there is nothing to cancel.

@@ -44,7 +44,7 @@ class PackingQueries(Protocol):
     """The orders that are still in the shop and are paid, cash, COD or on credit.
 
     Test orders and those that await their deposit are left out. An order with another
-    `packing_hold` is included, and so is one that is marked shipped although its booking came to
+    `packing_blocker` is included, and so is one that is marked shipped although its booking came to
     nothing, until another courier has it.
     """
 

@@ -261,7 +261,7 @@ class Order(Negotiation, Approval, UnconfirmedDelivery, OpeningBalance, RefundBo
 
         Raises `NoRequestWaiting`, `CorrectionWaiting`.
         """
-        self.require_not_held(Hold.CHANGE)
+        self.require_not_blocked(Hold.CHANGE)
         self._decide_request(RequestStatus.APPROVED)
 
     def decline_request(self, reason: str, *, actor: str, at: datetime) -> None:

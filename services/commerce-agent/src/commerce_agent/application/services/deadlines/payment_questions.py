@@ -1,8 +1,7 @@
-"""The question to staff whether an order was paid, which comes before its customer is chased.
+"""The waits of the decisions that block an order's expiry, and the question whether it was paid.
 
 Staff who write in a chat may have taken the money there without recording it. Code does not read
-their words: any message raises the question. An order also waits for staff to approve its change,
-to record a proposal about it, or to check an unread proof of its customer.
+their words: any message raises the question, before the customer is chased.
 """
 
 from dataclasses import dataclass, replace
@@ -13,15 +12,14 @@ from commerce_agent.application.tasks import expiry_task, notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.activity.orders import AnsweredUnpaid
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.orders.decisions import Hold
+from commerce_agent.domain.entities.orders.decisions import Decision, Hold
 from commerce_agent.domain.services.ai_modes import chat_mode
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.services.payments.deadlines import hold_for
 from commerce_agent.domain.value_objects.ids import OrderId
 from shared.kernel.ids import TenantId
 
-MAX_WAIT: Final = timedelta(days=1)
-_MAX_CARD_WAIT: Final = timedelta(days=7)
+_CARD_RECHECK: Final = timedelta(days=1)
 _LAST_NOTICE: Final = timedelta(hours=1)
 """The time to pay after a reminder that waited for an approval or a card."""
 
@@ -29,12 +27,81 @@ _LAST_NOTICE: Final = timedelta(hours=1)
 async def wait_for_staff(uow: UnitOfWork, order: Order, *, at: datetime) -> datetime | None:
     """Return until when a due reminder, expiry or request for the rest waits, if it does.
 
-    The caller holds the order's lock and commits.
+    Decisions are checked in the order of `Decision`, and the first that waits ends the search. The
+    caller holds the order's lock and commits.
     """
-    for wait in (_wait_for_answer, _wait_for_approval, _wait_for_card, _wait_for_proof):
-        if until := await wait(uow, order, at=at):
-            return until
+    for decision in Decision:
+        if Hold.EXPIRY in decision.rules.blocks:
+            wait = _WAITS[decision]
+            if until := await wait(uow, order, at=at):
+                return until
     return None
+
+
+async def _wait_for_deal(uow: UnitOfWork, order: Order, *, at: datetime) -> datetime | None:
+    """Wait for staff to decide a deal, or as long as a later payment question waits."""
+    deal = order.waiting_deal
+    if deal is None:
+        return None
+    until = deal.proposed_at + Decision.DEAL.rules.max_wait
+    if order.payment_question_at:
+        until = max(until, order.payment_question_at + Decision.PAYMENT_QUESTION.rules.max_wait)
+    return until if until > at else None
+
+
+async def _wait_for_answer(uow: UnitOfWork, order: Order, *, at: datetime) -> datetime | None:
+    """Wait for staff who have written to say whether the order was paid.
+
+    The first wait opens the question and extends the reservation. An unanswered question stays
+    open, so that nothing waits a second day.
+    """
+    max_wait = Decision.PAYMENT_QUESTION.rules.max_wait
+    if Decision.PAYMENT_QUESTION in order.decisions:
+        assert order.payment_question_at is not None
+        until = order.payment_question_at + max_wait
+        return until if until > at else None
+
+    since = order.payment_known_at or order.confirmed_at
+    is_chased = order.awaits_payment and order.notifies()
+    if not is_chased or not await has_staff_written(uow, order, since=since):
+        return None
+    order.open_payment_question(at=at)
+    if order.holds_stock and order.expires_at is not None:
+        order.hold_until(max(order.expires_at, at) + max_wait, at=at)
+        await uow.tx.enqueue(expiry_task(order))
+    return at + max_wait
+
+
+async def _wait_for_approval(uow: UnitOfWork, order: Order, *, at: datetime) -> datetime | None:
+    """Keep an order, counted from the yes to a change that staff have yet to approve."""
+    if not order.holds_stock or order.expires_at is None:
+        return None
+    requested_at = await uow.orders.change_awaits_approval_since(order)
+    if requested_at is None:
+        return None
+    deadline = requested_at + Decision.CHANGE_APPROVAL.rules.max_wait
+    remind_at = deadline - _LAST_NOTICE
+    if remind_at <= at:
+        return None
+    if order.expires_at < deadline:
+        order.hold_until(deadline, at=at)
+        await uow.tx.enqueue(expiry_task(order))
+    return remind_at
+
+
+async def _wait_for_card(uow: UnitOfWork, order: Order, *, at: datetime) -> datetime | None:
+    """Wait, a day at a time, while staff have yet to record what they agreed about an order."""
+    since = await uow.proposals.open_since(order.id)
+    if since is None:
+        return None
+    ends_at = since + Decision.PROPOSAL.rules.max_wait
+    if ends_at <= at:
+        return None
+    until = min(at + _CARD_RECHECK, ends_at)
+    if order.holds_stock and order.expires_at and order.expires_at < until + _LAST_NOTICE:
+        order.hold_until(until + _LAST_NOTICE, at=at)
+        await uow.tx.enqueue(expiry_task(order))
+    return until
 
 
 async def _wait_for_proof(uow: UnitOfWork, order: Order, *, at: datetime) -> datetime | None:
@@ -59,58 +126,14 @@ async def _wait_for_proof(uow: UnitOfWork, order: Order, *, at: datetime) -> dat
     return at if is_extended else None
 
 
-async def _wait_for_card(uow: UnitOfWork, order: Order, *, at: datetime) -> datetime | None:
-    """Wait, a day at a time, while staff have yet to record what they agreed about an order."""
-    since = await uow.proposals.open_since(order.id)
-    if since is None or since + _MAX_CARD_WAIT <= at:
-        return None
-    until = min(at + MAX_WAIT, since + _MAX_CARD_WAIT)
-    if order.holds_stock and order.expires_at and order.expires_at < until + _LAST_NOTICE:
-        order.hold_until(until + _LAST_NOTICE, at=at)
-        await uow.tx.enqueue(expiry_task(order))
-    return until
-
-
-async def _wait_for_approval(uow: UnitOfWork, order: Order, *, at: datetime) -> datetime | None:
-    """Keep an order for a day from the yes to a change that staff have yet to approve."""
-    if not order.holds_stock or order.expires_at is None:
-        return None
-    requested_at = await uow.orders.change_awaits_approval_since(order)
-    if requested_at is None:
-        return None
-    deadline = requested_at + MAX_WAIT
-    remind_at = deadline - _LAST_NOTICE
-    if remind_at <= at:
-        return None
-    if order.expires_at < deadline:
-        order.hold_until(deadline, at=at)
-        await uow.tx.enqueue(expiry_task(order))
-    return remind_at
-
-
-async def _wait_for_answer(uow: UnitOfWork, order: Order, *, at: datetime) -> datetime | None:
-    """Wait for staff who have written to say whether the order was paid.
-
-    The first wait opens the question and extends the reservation. An unanswered question stays
-    open, so that nothing waits a second day. A waiting deal has its own day before that.
-    """
-    if order.held_by(Hold.EXPIRY):
-        deal = order.waiting_deal
-        asked_at = (deal.proposed_at if deal else None, order.payment_question_at)
-        until = max(each for each in asked_at if each) + MAX_WAIT
-        if until > at:
-            return until
-        if order.payment_question_at:
-            return None
-    since = order.payment_known_at or order.confirmed_at
-    is_chased = order.awaits_payment and order.notifies()
-    if not is_chased or not await has_staff_written(uow, order, since=since):
-        return None
-    order.open_payment_question(at=at)
-    if order.holds_stock and order.expires_at is not None:
-        order.hold_until(max(order.expires_at, at) + MAX_WAIT, at=at)
-        await uow.tx.enqueue(expiry_task(order))
-    return at + MAX_WAIT
+_WAITS: Final = {
+    Decision.DEAL: _wait_for_deal,
+    Decision.PAYMENT_QUESTION: _wait_for_answer,
+    Decision.CHANGE_APPROVAL: _wait_for_approval,
+    Decision.PROPOSAL: _wait_for_card,
+    Decision.OTHER_PROOF: _wait_for_proof,
+}
+"""One for each decision that blocks `Hold.EXPIRY`."""
 
 
 async def has_staff_written(uow: UnitOfWork, order: Order, *, since: datetime | None) -> bool:

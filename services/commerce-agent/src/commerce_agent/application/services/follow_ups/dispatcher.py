@@ -248,6 +248,6 @@ async def _earliest_time(
         at = max(at, written_at + tenant.follow_ups[follow_up.kind].delay)
     if follow_up.kind is FollowUpKind.ABANDONED_BASKET and follow_up.order_id is not None:
         basket = await uow.orders.get(follow_up.order_id)
-        if basket.held_by(Hold.BASKET_REMINDER):
+        if basket.blocked_by(Hold.BASKET_REMINDER):
             at += tenant.follow_ups[follow_up.kind].delay
     return after_quiet_hours(tenant, at)

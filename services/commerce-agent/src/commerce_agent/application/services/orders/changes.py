@@ -127,7 +127,7 @@ class OrderChanges:
                 return order.customer_id
             require_changeable(order)
             if fence is None:  # the customer's own change, in a turn, withdraws the request
-                order.require_not_held(Hold.CHANGE)
+                order.require_not_blocked(Hold.CHANGE)
             payments = [each for each in await _unpaid_attempts(uow, order) if each.status.is_open]
             for payment in payments:
                 payment.close(at=await uow.now())

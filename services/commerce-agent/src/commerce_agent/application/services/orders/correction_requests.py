@@ -50,7 +50,7 @@ class CorrectionRequests:
 
         It is added to a request that is still waiting. Stock, the time and the fee are checked when
         staff approve it. With ``customer_id``, it takes the place of her change that became void,
-        which could otherwise hold again when a payment is undone.
+        which could otherwise become valid again when a payment is undone.
 
         Raises:
             OrderNotFound, OrderNotCorrectable: there is no order to correct.
@@ -95,7 +95,7 @@ class CorrectionRequests:
         return order
 
     async def withdraw(self, tenant_id: TenantId, order_id: OrderId, effect: Effect[Order]) -> None:
-        """End the waiting request with its ticket and its hold. Raises `NoRequestWaiting`."""
+        """End the waiting request and its ticket. Raises `NoRequestWaiting`."""
         async with self.uow(tenant_id, effect) as uow:
             order = await uow.orders.get(order_id)
             at = await uow.now()

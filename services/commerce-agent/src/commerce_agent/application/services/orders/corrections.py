@@ -279,7 +279,7 @@ def _request_for(order: Order, wanted: Correction) -> CorrectionRequest:
         return wanted.request
     if order.waiting_request is None:
         raise NoRequestWaiting
-    order.require_not_held(Hold.CHANGE)
+    order.require_not_blocked(Hold.CHANGE)
     if not order.waiting_request.names_a_change:
         raise NothingToCorrect("The request has only the customer's words. Enter the change.")
     return order.waiting_request

@@ -76,7 +76,7 @@ async def price(uow: UnitOfWork, basket: Order, order: Order) -> None:
     """
     if not basket.lines:
         raise OrderIncomplete("the order is empty", missing="lines")
-    basket.require_not_held(Hold.RECAP)
+    basket.require_not_blocked(Hold.RECAP)
     for line in basket.catalogue_lines:
         if basket.units_of(line.variant_id) > order.units_of(line.variant_id):
             product = await uow.products.get(line.product_id)
@@ -131,7 +131,7 @@ async def correct(uow: UnitOfWork, basket: Order, order: Order, *, notify: bool)
     With ``notify``, the customer is sent the new summary.
     Raises `CancellationWaiting`, and as `take_voucher_use` and `correct_as_customer` do.
     """
-    order.require_not_held(Hold.CHANGE)
+    order.require_not_blocked(Hold.CHANGE)
     at = await uow.now()
     after = replace(order)
     after.take_content(replace(basket, adjustments=adjustments_after(basket, order)))

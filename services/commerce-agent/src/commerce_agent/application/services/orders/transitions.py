@@ -128,7 +128,7 @@ async def _require_confirmable(
 ) -> None:
     """Check the rules that need more than the order itself."""
     if replaced is not None and not in_chat:
-        replaced.require_not_held(Hold.CHANGE)
+        replaced.require_not_blocked(Hold.CHANGE)
     # A customer who changes a recorded sale in the chat does so on the chat's terms.
     takes_charges = in_chat or order.takes_charges
     adds_hold = takes_charges and replaced is None

@@ -20,7 +20,7 @@ from commerce_agent.application.services.delivery.terms import weigh, with_weigh
 from commerce_agent.application.services.shipments.packing import (
     StepOutcome,
     apply_step,
-    require_no_hold,
+    require_no_blocker,
 )
 from commerce_agent.application.services.shipments.problems import report_end, resolve
 from commerce_agent.application.tasks import shipment_task
@@ -301,7 +301,7 @@ async def _require_bookable(uow: UnitOfWork, order: Order, account: CourierAccou
         raise NotBookable("The customer picks this order up.")
     if order.is_test and account.provider is not RateProvider.SANDBOX:
         raise NotBookable("A test order cannot book a real courier.")
-    await require_no_hold(uow, order)
+    await require_no_blocker(uow, order)
     if not (may_leave(order) and units_to_send(order)):
         raise NotBookable("This order is not paid, or has ended.")
     if not needs_courier(order, earlier):

@@ -7,7 +7,7 @@ from commerce_agent.application.services.delivery.terms import has_weights, weig
 from commerce_agent.application.services.shipments.packing import (
     PackingService,
     StepOutcome,
-    require_no_hold,
+    require_no_blocker,
 )
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.services.shipments.labels import Party, ShippingLabel, shipping_label
@@ -41,7 +41,7 @@ class ShippingLabelService:
                 parcel = latest.get(order.id)
                 grams = await weigh(uow, lines)
                 try:
-                    await require_no_hold(uow, order)
+                    await require_no_blocker(uow, order)
                     label = shipping_label(order, parcel, shop=shop, customer=customer, grams=grams)
                     is_known = (parcel and parcel.status.is_live) or await has_weights(uow, lines)
                     labels.append(replace(label, is_weight_known=is_known))

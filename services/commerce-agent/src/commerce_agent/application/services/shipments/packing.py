@@ -21,7 +21,7 @@ from commerce_agent.domain.entities.activity.orders import GoodsShipped, Packing
 from commerce_agent.domain.entities.order import Order, OrderNotFound
 from commerce_agent.domain.entities.orders.errors import IllegalOrderTransition, RestUnpaid
 from commerce_agent.domain.entities.shipment import UNCONFIRMED_STATUSES, Shipment
-from commerce_agent.domain.services.shipments.packing import is_packable, packing_hold
+from commerce_agent.domain.services.shipments.packing import is_packable, packing_blocker
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from shared.kernel.errors import Conflict, DomainError, Invalid, NotFound
@@ -65,7 +65,7 @@ class PackingService:
     overviews: OrderOverviews
 
     async def ready(self, tenant_id: TenantId) -> Page[OrderOverview]:
-        """Return the first page of the parcels to send now, held or not."""
+        """Return the first page of the parcels to send now, blocked or not."""
         which = PACKING_GROUPS[PackingGroup.READY]
         return await self.queries.list(tenant_id, which, limit=MAX_ORDERS)
 
@@ -91,7 +91,7 @@ class PackingService:
             page = await self.ready(tenant_id)
             if page.next_cursor:
                 raise TooManyOrders
-            return [each for each in page.data if not packing_hold(each.order, each.payments)]
+            return [each for each in page.data if not packing_blocker(each.order, each.payments)]
         wanted = _distinct(order_ids)
         found = await self.overviews.get_many(tenant_id, wanted)
         if missing := [str(each) for each in wanted if each not in found]:
@@ -142,7 +142,7 @@ async def apply_step(
 
 async def _prepare(uow: UnitOfWork, order: Order) -> None:
     with suppress(RestUnpaid):
-        await require_no_hold(uow, order)
+        await require_no_blocker(uow, order)
     _require_packable(order)
     if not _has_reached(order, FulfilmentStatus.PROCESSING):
         async with noting(uow, order, PackingStarted):
@@ -158,7 +158,7 @@ async def ship_once(uow: UnitOfWork, order: Order, new_tracking: str = "") -> No
         and not is_stranded
     ):
         return
-    await require_no_hold(uow, order)
+    await require_no_blocker(uow, order)
     _require_packable(order)
     if shipment is not None and _is_unsettled(shipment, order):
         raise CourierNotBooked(shipment_id=str(shipment.id))
@@ -170,11 +170,11 @@ async def ship_once(uow: UnitOfWork, order: Order, new_tracking: str = "") -> No
     await process_rest(uow, order, at=at)
 
 
-async def require_no_hold(uow: UnitOfWork, order: Order) -> None:
-    """Raise the order's `packing_hold`. Its refund may come from another order's payment."""
+async def require_no_blocker(uow: UnitOfWork, order: Order) -> None:
+    """Raise the order's `packing_blocker`. Its refund may come from another order's payment."""
     payments = await uow.payments.receipts_of(order.id) if order.refunds.asked else ()
-    if hold := packing_hold(order, payments):
-        raise hold
+    if blocker := packing_blocker(order, payments):
+        raise blocker
 
 
 def _require_packable(order: Order) -> None:

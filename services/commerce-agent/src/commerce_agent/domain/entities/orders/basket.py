@@ -306,7 +306,7 @@ class Basket(OrderState):
         """
         self._require_open()
         bill = self.bill(rule, terms)
-        self.require_not_held(Hold.RECAP)
+        self.require_not_blocked(Hold.RECAP)
         assert self.delivery is not None
         self.take_bill(
             bill, replace(terms.under(rule, self.delivery, self.adjustments), ready=None)

@@ -1,6 +1,7 @@
 """The decisions for which an order waits for staff, and the one table of their rules."""
 
 from dataclasses import dataclass
+from datetime import timedelta
 from enum import Flag, StrEnum, auto
 from typing import Final
 
@@ -11,7 +12,7 @@ from shared.kernel.errors import Conflict
 
 
 class Hold(Flag):
-    """A step of an order that a decision can hold back."""
+    """A step of an order that a decision can block. Release 0.7.0 promises this class name."""
 
     RECAP = auto()
     """Showing the recap, without which a basket cannot be placed."""
@@ -21,7 +22,7 @@ class Hold(Flag):
     CHANGE = auto()
     """Replacing the order, and approving a correction."""
     EXPIRY = auto()
-    """The expiry and the payment reminders, which are held for only a day."""
+    """The expiry, the payment reminders and the request for the rest. See `wait_for_staff`."""
 
 
 class Answer(StrEnum):
@@ -31,15 +32,22 @@ class Answer(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class DecisionRules:
-    holds: Hold
+    blocks: Hold
     refusal: type[Conflict] = Conflict
-    """The error of a step that is held. Reminders and the expiry are postponed instead."""
+    """The error of a blocked step. Reminders and the expiry are postponed instead."""
     right: Right = Right.MANAGE_ORDERS
     answers: tuple[Answer, ...] = (Answer.APPROVE, Answer.DECLINE)
+    """Empty if staff answer on another record than the order."""
+    max_wait: timedelta = timedelta.max
+    """How long it blocks the expiry if nobody answers."""
 
 
 class Decision(StrEnum):
-    """A question to staff about an order, which `Order.decisions` derives from its fields."""
+    """A question to staff about an order.
+
+    `Order.decisions` derives the first five from the order's fields. The others are open on another
+    record, so `wait_for_staff` finds them with a query.
+    """
 
     CORRECTION = "correction"
     CANCELLATION = "cancellation"
@@ -49,12 +57,19 @@ class Decision(StrEnum):
     DEAL = "deal"
     PAYMENT_QUESTION = "payment_question"
     """Was it paid? Approving records the money."""
+    CHANGE_APPROVAL = "change_approval"
+    """The `APPROVAL` of a basket that changes this order."""
+    PROPOSAL = "proposal"
+    """Is a card about this order to be recorded?"""
+    OTHER_PROOF = "other_proof"
+    """Does an unread proof on another of the customer's orders pay this one too?"""
 
     @property
     def rules(self) -> DecisionRules:
         return _RULES[self]
 
 
+_DAY: Final = timedelta(days=1)
 _RULES: Final = {
     Decision.CORRECTION: DecisionRules(Hold.DISPATCH, CorrectionWaiting),
     Decision.CANCELLATION: DecisionRules(
@@ -62,7 +77,10 @@ _RULES: Final = {
     ),
     Decision.APPROVAL: DecisionRules(Hold.BASKET_REMINDER),
     Decision.DEAL: DecisionRules(
-        Hold.RECAP | Hold.BASKET_REMINDER | Hold.EXPIRY, DealWaiting, Right.DISCOUNT
+        Hold.RECAP | Hold.BASKET_REMINDER | Hold.EXPIRY, DealWaiting, Right.DISCOUNT, max_wait=_DAY
     ),
-    Decision.PAYMENT_QUESTION: DecisionRules(Hold.EXPIRY, right=Right.TAKE_CASH),
+    Decision.PAYMENT_QUESTION: DecisionRules(Hold.EXPIRY, right=Right.TAKE_CASH, max_wait=_DAY),
+    Decision.CHANGE_APPROVAL: DecisionRules(Hold.EXPIRY, answers=(), max_wait=_DAY),
+    Decision.PROPOSAL: DecisionRules(Hold.EXPIRY, answers=(), max_wait=7 * _DAY),
+    Decision.OTHER_PROOF: DecisionRules(Hold.EXPIRY, answers=()),
 }

@@ -81,7 +81,7 @@ class Fulfilment(Settlement):
     def ship(self, *, tracking: str = "", at: datetime, has_left: bool = False) -> None:
         """Mark the order as shipped. Without ``tracking``, it keeps the number that it has.
 
-        Nothing holds a parcel that ``has_left`` with a booked courier.
+        Nothing blocks a parcel that ``has_left`` with a booked courier.
 
         Raises `IllegalOrderTransition`, `CorrectionWaiting`, `BadText`.
         """
@@ -142,7 +142,7 @@ class Fulfilment(Settlement):
         if self.is_in_shop and not has_left:
             self.require_paid_for(target)
             if target in (FulfilmentStatus.SHIPPED, FulfilmentStatus.DELIVERED):
-                self.require_not_held(Hold.DISPATCH)
+                self.require_not_blocked(Hold.DISPATCH)
         self._move_to(self.status if keeps_status else OrderStatus(target.value))
         self.fulfilment_status = target
         self.expires_at = None

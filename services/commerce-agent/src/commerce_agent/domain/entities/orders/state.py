@@ -171,7 +171,7 @@ class OrderState(Aggregate):
 
     @property
     def decisions(self) -> tuple[Decision, ...]:
-        """The decisions that wait for staff. Indexes repeat these conditions in SQL."""
+        """The decisions that wait for staff on this order. Indexes repeat the conditions in SQL."""
         request = self.waiting_request
         is_confirmed = self.status is OrderStatus.CONFIRMED
         is_waiting = {
@@ -181,14 +181,16 @@ class OrderState(Aggregate):
             Decision.DEAL: self.waiting_deal,
             Decision.PAYMENT_QUESTION: is_confirmed and self.payment_question_at,
         }
-        return tuple(decision for decision in Decision if is_waiting[decision])
+        return tuple(decision for decision in is_waiting if is_waiting[decision])
 
-    def held_by(self, step: Hold) -> Decision | None:
-        return next((decision for decision in self.decisions if step in decision.rules.holds), None)
+    def blocked_by(self, step: Hold) -> Decision | None:
+        """Return the first of `decisions` that blocks a step."""
+        blocking = (decision for decision in self.decisions if step in decision.rules.blocks)
+        return next(blocking, None)
 
-    def require_not_held(self, step: Hold) -> None:
-        """Raise the `refusal` of the decision that holds a step back."""
-        if decision := self.held_by(step):
+    def require_not_blocked(self, step: Hold) -> None:
+        """Raise the `refusal` of the decision that blocks a step."""
+        if decision := self.blocked_by(step):
             raise decision.rules.refusal
 
     @property

@@ -71,7 +71,7 @@ def require_cash_due(order: Order) -> None:
             "only an open cash or COD order is paid at hand-over", status=order.status.value
         )
     if order.is_in_shop:
-        order.require_not_held(Hold.DISPATCH)
+        order.require_not_blocked(Hold.DISPATCH)
 
 
 def require_settled(order: Order, payments: Iterable[Payment]) -> None:

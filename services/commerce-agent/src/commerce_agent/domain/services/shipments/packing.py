@@ -38,18 +38,18 @@ def is_to_make(order: Order) -> bool:
     return is_packable(order) or (awaits_money and is_firm)
 
 
-def packing_hold(order: Order, payments: Collection[Payment]) -> Conflict | None:
+def packing_blocker(order: Order, payments: Collection[Payment]) -> Conflict | None:
     """Return the reason why an order that is in the shop should not be packed yet."""
     if stage_of(order) is Stage.CANCELLING:
         return CancellationUnderWay()
     try:
         if not order.status.is_final:
-            order.require_not_held(Hold.DISPATCH)
+            order.require_not_blocked(Hold.DISPATCH)
         if is_refunding(order, payments):
             return RefundInProgress(Detail("A refund is under way. Wait before you pack."))
         order.require_paid_for(FulfilmentStatus.SHIPPED)
-    except Conflict as hold:
-        return hold
+    except Conflict as blocker:
+        return blocker
     return None
 
 

@@ -209,7 +209,7 @@ async def _order_to_change(view: View, order_id: OrderId | None) -> Order | None
     order = await _find_order(view, order_id)
     if order is not None:
         require_changeable(order)
-        order.require_not_held(Hold.CHANGE)
+        order.require_not_blocked(Hold.CHANGE)
     return order
 
 

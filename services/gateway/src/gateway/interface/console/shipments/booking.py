@@ -23,7 +23,7 @@ from commerce_agent.domain.entities.shipment import (
     quoted_service,
 )
 from commerce_agent.domain.services.delivery.couriers import CollectionMethod, NoShippingRate, Rate
-from commerce_agent.domain.services.shipments.packing import packing_hold
+from commerce_agent.domain.services.shipments.packing import packing_blocker
 from commerce_agent.domain.value_objects.ids import OrderId, ShipmentId
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
@@ -63,7 +63,8 @@ async def booking_dialog(
     earlier = await latest_shipments(view, order_ids)
     booked = {key for key, each in earlier.items() if each.status.is_live}
     orders = [each.order for each in rows if each.order.id not in booked]
-    free = [e.order for e in rows if may_leave(e.order) and not packing_hold(e.order, e.payments)]
+    leaving = [row for row in rows if may_leave(row.order)]
+    free = [row.order for row in leaving if not packing_blocker(row.order, row.payments)]
     unquoted = [each for each in orders if not quoted_service(each)]
     # A rate lookup is charged, so services are offered only where one may have to be chosen.
     undecided = unquoted or [each for each in orders if each.id in earlier]

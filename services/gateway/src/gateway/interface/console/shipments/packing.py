@@ -20,8 +20,8 @@ from commerce_agent.domain.services.orders.due_date import needs_label
 from commerce_agent.domain.services.shipments.packing import (
     is_packable,
     is_to_make,
+    packing_blocker,
     packing_days,
-    packing_hold,
     pick_list,
 )
 from commerce_agent.domain.value_objects.ids import OrderId
@@ -79,7 +79,7 @@ async def packing_page(
         to_pack=await count_packing_tabs(packing_queries, view.shop),
         shipments=shipments,
         parcel_ids=parcel_ids,
-        hold_of=packing_hold,
+        blocker_of=packing_blocker,
         is_packable=is_packable,
         uses_preparing=await order_overviews.uses_preparing(view.tenant_id),
     )
@@ -104,7 +104,7 @@ async def items_page(
         rows={each.order.id: each for each in in_shop.data},
         is_partial=in_shop.next_cursor is not None,
         unrecorded=await proposals.count_unrecorded(view.tenant_id),
-        hold_of=packing_hold,
+        blocker_of=packing_blocker,
     )
 
 
@@ -124,7 +124,7 @@ async def pick_list_page(
         left_out=[each.order for each in chosen if not is_to_make(each.order)],
         picks=picks,
         group=group,
-        hold_of=packing_hold,
+        blocker_of=packing_blocker,
     )
 
 

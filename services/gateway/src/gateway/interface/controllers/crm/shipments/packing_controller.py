@@ -18,7 +18,7 @@ from commerce_agent.application.services.shipments.packing import (
     PackingService,
     StepOutcome,
 )
-from commerce_agent.domain.services.shipments.packing import packing_hold, pick_list
+from commerce_agent.domain.services.shipments.packing import packing_blocker, pick_list
 from commerce_agent.domain.value_objects.ids import OrderId, VariantId
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
@@ -163,13 +163,13 @@ async def list_orders_to_pack(
     """
     which = replace(_GROUPS[group], with_unpaid_sales=include_unpaid_sales)
     page = await queries.list(tenant, which, limit=limit, cursor=cursor)
-    holds = [(each.order, packing_hold(each.order, each.payments)) for each in page.data]
+    checked = [(row.order, packing_blocker(row.order, row.payments)) for row in page.data]
     return PackingPage(
-        data=await order_responses([order for order, hold in holds if not hold]),
+        data=await order_responses([order for order, blocker in checked if not blocker]),
         held=[
-            OrderOutcome.model_validate(StepOutcome(order.id, order.number, hold))
-            for order, hold in holds
-            if hold
+            OrderOutcome.model_validate(StepOutcome(order.id, order.number, blocker))
+            for order, blocker in checked
+            if blocker
         ],
         next_cursor=page.next_cursor,
     )

@@ -15,7 +15,7 @@ function show() {
   ticked = new Set(boxes(":checked").map((box) => box.value));
   sessionStorage.setItem(KEY, JSON.stringify([...ticked]));
   const all = document.getElementById("select-all");
-  if (all) all.checked = ticked.size > 0 && !boxes(":not([data-held], :checked)").length;
+  if (all) all.checked = ticked.size > 0 && !boxes(":not([data-blocked], :checked)").length;
   document.getElementById("packing-actions").hidden = !ticked.size;
   document.getElementById("parcel-steps").hidden = !boxes("[data-parcel]:checked").length;
   document.getElementById("ticked").textContent = t("%(count)s selected", { count: ticked.size });
@@ -24,12 +24,12 @@ function show() {
 region.addEventListener("input", (event) => {
   const { id, checked, value } = event.target;
   if (id !== "select-all") ticked[checked ? "add" : "delete"](value);
-  else ticked = new Set(checked ? boxes(":not([data-held])").map((box) => box.value) : []);
+  else ticked = new Set(checked ? boxes(":not([data-blocked])").map((box) => box.value) : []);
   show();
 });
 region.addEventListener("region:refreshed", show);
 
 // On a slow connection a box can be ticked before this script runs.
-const early = document.getElementById("select-all")?.checked ? ":not([data-held])" : ":checked";
+const early = document.getElementById("select-all")?.checked ? ":not([data-blocked])" : ":checked";
 for (const box of boxes(early)) ticked.add(box.value);
 show();
