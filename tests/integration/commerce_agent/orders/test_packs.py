@@ -98,7 +98,7 @@ async def test_a_count_of_pieces_includes_the_cartons_that_earlier_orders_hold(s
         shelves = await work.stock.shelves([shop.product.id])
 
     shelf = shelves[shop.product.variants[1].id]
-    assert (shelf.available, shelf.held) == (58, 12)
+    assert (shelf.available, shelf.set_aside) == (58, 12)
 
 
 @pytest.mark.parametrize("has_ended", [False, True])

@@ -105,7 +105,7 @@ async def test_a_receipt_for_a_recap_places_nothing_and_follows_its_order(shop, 
 
     order = await confirm(shop, preview)
 
-    assert (order.is_held_for_proof, order.was_placed_with_proof, order.paid) == (True, True, 0)
+    assert (order.is_reserved_for_proof, order.was_placed_with_proof, order.paid) == (True, True, 0)
     assert (await queued(shop), await unmatched(shop)) == ([order.id], [])
 
 

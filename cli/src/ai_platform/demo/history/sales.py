@@ -43,8 +43,8 @@ MINUTES_UNTIL: Final = {
     _S.REFUNDED: 30, _S.DELIVERED: 55, _S.EXPIRED: 63,
 }  # fmt: skip
 """Time from the customer's first message to each status."""
-_OPEN_HOLD: Final = timedelta(days=7)
-"""The longest hold that a shop may set, for the order that still waits for payment."""
+_OPEN_RESERVATION: Final = timedelta(days=7)
+"""The longest reservation that a shop may set, for the order that still waits for payment."""
 _UNPAID_SKU: Final = "PK-GFT-250"
 """A gift card, so that the one open reservation takes nothing from the shelves."""
 _SURPLUS: Final = 20_000
@@ -137,8 +137,8 @@ class Sales:
     async def _confirm(self, order: Order, *, stays_open: bool, at: datetime) -> None:
         tenant = self._tenant
         number = tenant.order_number(await self._orders.next_number(tenant.month(at)), at=at)
-        hold = _OPEN_HOLD if stays_open else timedelta(hours=1)
-        order.confirm(order.recap, number=number, hold=hold, at=at)
+        reserve_for = _OPEN_RESERVATION if stays_open else timedelta(hours=1)
+        order.confirm(order.recap, number=number, hold=reserve_for, at=at)
         if stays_open:
             await self._uow.stock.reserve(order)
 

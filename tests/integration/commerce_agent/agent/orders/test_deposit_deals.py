@@ -306,7 +306,7 @@ async def test_an_undo_that_takes_the_deposit_off_asks_for_it_again(shop, has_da
     order = await shop.order()
 
     order.withdraw(30_000)
-    order.owe_again(hold=timedelta(hours=1), actor="Ani", at=utc_now())
+    order.owe_again(reserve_for=timedelta(hours=1), actor="Ani", at=utc_now())
 
     assert (order.payment_method, order.collect_later) == ("bank_transfer", False)
     assert order.can_expire

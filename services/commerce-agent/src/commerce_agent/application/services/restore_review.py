@@ -52,7 +52,8 @@ async def _restart_timers(uow: UnitOfWork, tenant: Tenant, order: Order, *, at: 
     if not order.holds_stock or order.expires_at is None or order.called_off is not None:
         await uow.tx.enqueue(expiry_task(order))  # which also follows a rest, or a waiting proof
         return
-    hold = tenant.hold(order.payment_method)
-    deadline = max(order.expires_at, payment_deadline(tenant, order.reservation_start(at), hold))
+    reserve_for = tenant.hold(order.payment_method)
+    start = order.reservation_start(at)
+    deadline = max(order.expires_at, payment_deadline(tenant, start, reserve_for))
     order.hold_until(deadline, at=at)
     await schedule_expiry(uow, tenant, order, deadline=deadline)

@@ -47,7 +47,7 @@ from commerce_agent.domain.entities.order_return import ReturnStatus
 from commerce_agent.domain.entities.orders.write_off import WriteOffKind
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.orders.return_credits import rebook_credits
-from commerce_agent.domain.services.payments.deadlines import hold_for
+from commerce_agent.domain.services.payments.deadlines import reservation_time
 from commerce_agent.domain.services.payments.near_amounts import undo_rounding
 from commerce_agent.domain.value_objects.ids import OrderId, ReturnId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
@@ -71,7 +71,8 @@ async def restore_standing(uow: UnitOfWork, step: StandingChanged, undoing: Undo
     before = replace(order)
     at = await uow.now()
     earlier = await _without_undone_packing(uow, step)
-    order.go_back(earlier, after, hold=await _hold(uow, order), actor=undoing.actor, at=at)
+    reserve_for = await _reservation_time(uow, order)
+    order.go_back(earlier, after, reserve_for=reserve_for, actor=undoing.actor, at=at)
     if before.awaits_remittance and not order.awaits_remittance:
         # She has not paid the courier after all, so what she returned comes off her bill.
         rebook_credits(order, await uow.returns.of_order(order.id), at=at)
@@ -122,8 +123,8 @@ async def owe_again(uow: UnitOfWork, order: Order, undoing: Undoing, *, waived: 
     if not order.can_reopen:
         return
     before = replace(order)
-    hold = await _hold(uow, order)
-    order.owe_again(waived=waived, hold=hold, actor=undoing.actor, at=await uow.now())
+    reserve_for = await _reservation_time(uow, order)
+    order.owe_again(waived=waived, reserve_for=reserve_for, actor=undoing.actor, at=await uow.now())
     if not waived:
         undo_rounding(order)
     await close_outdated_links(uow, order, at=await uow.now())
@@ -163,7 +164,8 @@ async def take_back_deal(uow: UnitOfWork, step: DealApproved, undoing: Undoing) 
 
     before = replace(order)
     at = await uow.now()
-    order.take_back_deal(earlier, hold=await _hold(uow, earlier), actor=undoing.actor, at=at)
+    reserve_for = await _reservation_time(uow, earlier)
+    order.take_back_deal(earlier, reserve_for=reserve_for, actor=undoing.actor, at=at)
     if order.due_at != before.due_at:
         await resolve_overdue(uow, before, at=at)
     if (order.due_now, order.needs_link) != (before.due_now, before.needs_link):
@@ -185,7 +187,7 @@ async def reinstate(uow: UnitOfWork, step: SaleCancelled, undoing: Undoing) -> N
     order.reinstate(
         step.before,
         refund_count=step.refund_count,
-        hold=await _hold(uow, order),
+        reserve_for=await _reservation_time(uow, order),
         actor=undoing.actor,
         at=at,
     )
@@ -351,8 +353,8 @@ async def _give_money_back(
         await book_applied(uow, order, applied, at=at, is_carried=True)
 
 
-async def _hold(uow: UnitOfWork, order: Order) -> timedelta:
-    return hold_for(await uow.tenants.get(order.tenant_id), order, await uow.now())
+async def _reservation_time(uow: UnitOfWork, order: Order) -> timedelta:
+    return reservation_time(await uow.tenants.get(order.tenant_id), order, await uow.now())
 
 
 async def _follow(uow: UnitOfWork, before: Order, order: Order) -> None:

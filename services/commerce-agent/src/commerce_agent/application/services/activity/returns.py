@@ -50,7 +50,7 @@ from commerce_agent.domain.entities.activity.step import CannotUndo
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return, ReturnStatus
 from commerce_agent.domain.services.orders.return_credits import rebook_credits
-from commerce_agent.domain.services.payments.deadlines import hold_for
+from commerce_agent.domain.services.payments.deadlines import reservation_time
 from commerce_agent.domain.services.returns import credit_of, kept_units, shows_delivery
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from shared.kernel.errors import Detail
@@ -196,9 +196,11 @@ async def _restore_order(
     at = await uow.now()
     actor = undoing.actor
     if effect.has_settled and order.status is OrderStatus.CANCELLED:
-        hold = hold_for(await uow.tenants.get(order.tenant_id), order, at)
+        reserve_for = reservation_time(await uow.tenants.get(order.tenant_id), order, at)
         count = effect.refund_count
-        order.reinstate(effect.before, refund_count=count, hold=hold, actor=actor, at=at)
+        order.reinstate(
+            effect.before, refund_count=count, reserve_for=reserve_for, actor=actor, at=at
+        )
         await retake_voucher_use(uow, order, honour=True)
         await reopen_returns(uow, order, effect.ended_return_ids, undoing)
     elif effect.has_settled and order.status.is_paid:
@@ -217,8 +219,10 @@ async def _take_back_delivery(uow: UnitOfWork, order: Order, undoing: Undoing) -
     is_shown = shows_delivery(in_transit, await uow.returns.of_order(order.id))
     if not (is_shown or await find_courier_money(uow, order, replace(undoing, since=since))):
         at = await uow.now()
-        hold = hold_for(await uow.tenants.get(order.tenant_id), order, at)
-        order.go_back(effect.before, effect.after, hold=hold, actor=undoing.actor, at=at)
+        reserve_for = reservation_time(await uow.tenants.get(order.tenant_id), order, at)
+        order.go_back(
+            effect.before, effect.after, reserve_for=reserve_for, actor=undoing.actor, at=at
+        )
 
 
 async def _find_undone_delivery(

@@ -15,7 +15,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.decisions import Decision, Hold
 from commerce_agent.domain.services.ai_modes import chat_mode
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
-from commerce_agent.domain.services.payments.deadlines import hold_for
+from commerce_agent.domain.services.payments.deadlines import reservation_time
 from commerce_agent.domain.value_objects.ids import OrderId
 from shared.kernel.ids import TenantId
 
@@ -115,7 +115,7 @@ async def _wait_for_proof(uow: UnitOfWork, order: Order, *, at: datetime) -> dat
         return None
     tenant = await uow.tenants.get(order.tenant_id)
     start = max(proof.decided_at or at for proof in proofs)
-    deadline = order.reservation_start(start) + hold_for(tenant, order, start)
+    deadline = order.reservation_start(start) + reservation_time(tenant, order, start)
     is_extended = order.can_expire and order.is_overdue(deadline) and deadline > at
     if is_extended:
         order.hold_until(deadline, at=at)
@@ -184,7 +184,7 @@ async def _restart_time_to_pay(
     """
     assert order.expires_at is not None
     tenant = await uow.tenants.get(order.tenant_id)
-    deadline = order.reservation_start(at) + hold_for(tenant, order, at)
+    deadline = order.reservation_start(at) + reservation_time(tenant, order, at)
     payments = await uow.payments.of_order(order.id)
     has_later_link = any(each.status.is_open and each.closes_at > deadline for each in payments)
     if may_know_deadline or has_later_link:

@@ -62,7 +62,7 @@ from commerce_agent.domain.services.orders.corrections import (
     require_repriceable,
 )
 from commerce_agent.domain.services.orders.weighing import KeepOffer, find_keep_offer
-from commerce_agent.domain.services.payments.deadlines import hold_for
+from commerce_agent.domain.services.payments.deadlines import reservation_time
 from commerce_agent.domain.services.refund_shares import refit_refunds
 from commerce_agent.domain.value_objects.catalogue.prices import Offer, offer
 from commerce_agent.domain.value_objects.delivery import ShippingQuote
@@ -366,7 +366,7 @@ async def _apply(
     if order.is_part_paid and not order.outstanding.amount:
         await complete_sale(uow, order, at=at)
     elif order.expires_at and order.reservation_start(at) > before.reservation_start(at):
-        order.hold_until(order.reservation_start(at) + hold_for(tenant, order, at), at=at)
+        order.hold_until(order.reservation_start(at) + reservation_time(tenant, order, at), at=at)
     if order.is_part_paid and order.total.amount > before.total.amount:
         await _use_surplus(uow, order, actor=actor, at=at)
     await process_rest(uow, order, at=at)

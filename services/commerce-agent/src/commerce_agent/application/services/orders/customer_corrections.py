@@ -46,7 +46,7 @@ from commerce_agent.domain.services.orders.corrections import (
     is_asked_anew,
     is_correctable,
 )
-from commerce_agent.domain.services.payments.deadlines import hold_for, hold_until_pick_up
+from commerce_agent.domain.services.payments.deadlines import reservation_time, time_until_pick_up
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.payments import PaymentMethod
@@ -221,9 +221,10 @@ async def _await_payment(uow: UnitOfWork, order: Order, before: Order, *, at: da
     if order.is_on_credit:
         await process_rest(uow, order, at=at)
     elif order.expires_at is not None:
-        deadline = at + hold_until_pick_up(tenant, order, at, None)
+        deadline = at + time_until_pick_up(tenant, order, at, None)
         if is_asked_anew(order, before):
-            deadline = max(deadline, order.reservation_start(at) + hold_for(tenant, order, at))
+            reserve_for = reservation_time(tenant, order, at)
+            deadline = max(deadline, order.reservation_start(at) + reserve_for)
         if order.payment_method is not before.payment_method or deadline > order.expires_at:
             order.hold_until(deadline, at=at)
             await schedule_expiry(uow, tenant, order, deadline=deadline)

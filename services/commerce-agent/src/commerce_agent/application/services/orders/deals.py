@@ -20,7 +20,7 @@ from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.customer_texts.deals import approval_reason
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.services.orders.changes import require_not_void
-from commerce_agent.domain.services.payments.deadlines import hold_for
+from commerce_agent.domain.services.payments.deadlines import reservation_time
 from commerce_agent.domain.services.pricing import price_on
 from commerce_agent.domain.services.staff_adjustments import approve_deal, with_payment_deal
 from commerce_agent.domain.value_objects.ids import OrderId
@@ -139,7 +139,7 @@ async def _approve_for_placed(
         await resolve_overdue(uow, before, at=at)
     if (order.due_now, order.needs_link) != (before.due_now, before.needs_link):
         await close_outdated_links(uow, order, at=at)
-    deadline = order.reservation_start(at) + hold_for(tenant, order, at)
+    deadline = order.reservation_start(at) + reservation_time(tenant, order, at)
     if order.can_expire and order.is_overdue(deadline):  # she has waited for this decision
         order.hold_until(deadline, at=at)
         await uow.tx.enqueue(expiry_task(order))

@@ -22,8 +22,8 @@ from commerce_agent.application.services.payments.escalations import (
     resolve_failed_expiry,
 )
 from commerce_agent.application.services.payments.proof_filing import (
-    hold_for_unmatched,
     report_unfiled,
+    reserve_for_unmatched,
 )
 from commerce_agent.application.services.payments.proof_placement import watch_proof
 from commerce_agent.application.services.payments.rest import is_met_by_held, process_rest
@@ -91,7 +91,7 @@ class ReservationExpiry:
                 await follow_collection(uow, order)  # an earlier release may have changed it
                 await _wait_for_restore_review(uow, order)
                 waits_for_number = is_waiting(await unheard_since(uow, order), at)
-                await hold_for_unmatched(uow, order, at=at)
+                await reserve_for_unmatched(uow, order, at=at)
 
                 if order.is_overdue(at) and not waits_for_number:
                     payment = await open_payment(uow, order)
@@ -117,7 +117,7 @@ async def _wait_for_restore_review(uow: UnitOfWork, order: Order) -> None:
 async def _end_or_extend(
     uow: UnitOfWork, order: Order, payment: Payment | None, *, is_answered: bool, at: datetime
 ) -> None:
-    """Cancel or expire an overdue order, or hold it longer for its open payment or for staff."""
+    """Cancel or expire an overdue order, or keep it longer for its open payment or for staff."""
     cancellation = order.called_off
     if cancellation is not None and is_answered:
         payment = None  # an unused payment page does not block a cancellation

@@ -29,7 +29,7 @@ from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.services.orders.approvals import needs_approval
-from commerce_agent.domain.services.payments.deadlines import hold_for, hold_until_pick_up
+from commerce_agent.domain.services.payments.deadlines import reservation_time, time_until_pick_up
 from commerce_agent.domain.value_objects.deposits import DUE_TIME
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.orders.ready_day import not_before
@@ -77,9 +77,9 @@ async def confirm_order(
     if in_chat and needs_approval(order, tenant.payment_settings.deposits, replaced):
         order.request_approval(agreed, at=at, note=note, scheduled_for=scheduled_for)
         return
-    hold = hold_for(tenant, order, at, scheduled_for)
+    reserve_for = reservation_time(tenant, order, at, scheduled_for)
     if in_chat:
-        hold = max(hold, hold_until_pick_up(tenant, order, at, scheduled_for))
+        reserve_for = max(reserve_for, time_until_pick_up(tenant, order, at, scheduled_for))
     number = await allocate_number(uow, tenant, order, at=placed_at or at)
 
     carried: list[tuple[Payment, int]] = []
@@ -88,7 +88,7 @@ async def confirm_order(
     order.confirm(
         agreed,
         number=number,
-        hold=hold,
+        hold=reserve_for,
         at=at,
         in_chat=in_chat,
         note=note,
@@ -101,7 +101,7 @@ async def confirm_order(
     await take_voucher_use(uow, order, at=placed_at or at)
 
     if replaced is not None:
-        await _carry_proof(uow, replaced, order, hold=hold, at=at)
+        await _carry_proof(uow, replaced, order, reserve_for=reserve_for, at=at)
     if order.replaces and notify and not (in_chat or order.is_quiet_change):
         await uow.tx.enqueue(notification_task(NotificationKind.CHANGED, order.id))
     if replaced is not None:
@@ -112,7 +112,7 @@ async def confirm_order(
     if order.status.is_paid or order.at_counter:
         return
     await take_waiting_proofs(uow, order, basket_id=basket_id or order.id, at=at)
-    await _await_payment(uow, tenant, order, hold=hold, at=at)
+    await _await_payment(uow, tenant, order, reserve_for=reserve_for, at=at)
 
 
 async def allocate_number(uow: UnitOfWork, tenant: Tenant, order: Order, *, at: datetime) -> str:
@@ -131,9 +131,10 @@ async def _require_confirmable(
         replaced.require_not_blocked(Hold.CHANGE)
     # A customer who changes a recorded sale in the chat does so on the chat's terms.
     takes_charges = in_chat or order.takes_charges
-    adds_hold = takes_charges and replaced is None
-    if adds_hold and await uow.orders.count_holds(order.customer_id) >= tenant.selling.most_holds:
-        raise TooManyUnpaidOrders(most=tenant.selling.most_holds)
+    adds_reservation = takes_charges and replaced is None
+    max_unpaid = tenant.selling.most_holds
+    if adds_reservation and await uow.orders.count_holds(order.customer_id) >= max_unpaid:
+        raise TooManyUnpaidOrders(most=max_unpaid)
     if order.is_open and order.adjustments.carried > (replaced.paid if replaced else 0):
         raise RecapOutdated  # it names money that the original no longer has
     if takes_charges:
@@ -157,18 +158,18 @@ async def _cancel_replaced(
 
 
 async def _carry_proof(
-    uow: UnitOfWork, replaced: Order, order: Order, *, hold: timedelta, at: datetime
+    uow: UnitOfWork, replaced: Order, order: Order, *, reserve_for: timedelta, at: datetime
 ) -> None:
     """Move a payment proof that waits for staff to the replacement."""
     if replaced.proof_at is None:
         return
     await uow.payment_proofs.move(replaced.id, order.id)
-    replaced.close_proof(hold=hold, at=at)
+    replaced.close_proof(reserve_for=reserve_for, at=at)
     order.receive_proof(at=at)
 
 
 async def _await_payment(
-    uow: UnitOfWork, tenant: Tenant, order: Order, *, hold: timedelta, at: datetime
+    uow: UnitOfWork, tenant: Tenant, order: Order, *, reserve_for: timedelta, at: datetime
 ) -> None:
     """Start the wait for a confirmed order's money, or complete the sale if it costs nothing."""
     # Free items in a shop that offers only links stay confirmed, as they always have.
@@ -180,7 +181,7 @@ async def _await_payment(
     if order.is_on_credit:
         await process_rest(uow, order, at=at)
     elif order.kind.rules.expires:
-        await schedule_expiry(uow, tenant, order, deadline=at + hold)
+        await schedule_expiry(uow, tenant, order, deadline=at + reserve_for)
 
 
 def grant_credit(tenant: Tenant, order: Order, credit: StaffCredit, *, at: datetime) -> None:
@@ -209,9 +210,9 @@ async def ship_order(
     Raises as `Order.ship` does.
     """
     await uow.stock.give_counted(order)
-    held = order.holds_stock
+    was_reserved = order.holds_stock
     order.ship(tracking=tracking, at=at, has_left=has_left)
-    if held:
+    if was_reserved:
         await uow.stock.consume(order)
 
 

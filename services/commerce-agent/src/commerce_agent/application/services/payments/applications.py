@@ -19,7 +19,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.payments.proof import ProofStatus
 from commerce_agent.domain.services.orders.return_credits import renew_credits
-from commerce_agent.domain.services.payments.deadlines import hold_for
+from commerce_agent.domain.services.payments.deadlines import reservation_time
 from commerce_agent.domain.services.payments.near_amounts import undo_rounding
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
@@ -205,7 +205,7 @@ async def reopen_order(uow: UnitOfWork, order: Order, uncollected: int, *, at: d
     await uow.flush()  # the database reopens an order only after its money has left
     was_paid = order.status.is_paid
     tenant = await uow.tenants.get(order.tenant_id)
-    order.reopen(hold=hold_for(tenant, order, at), at=at, uncollected=uncollected)
+    order.reopen(hold=reservation_time(tenant, order, at), at=at, uncollected=uncollected)
     undo_rounding(order)
     if order.fulfilment_status.is_dispatched:
         renew_credits(order, await uow.returns.of_order(order.id), at=at)

@@ -123,9 +123,9 @@ async def cancel_order(
     No payment may be open, unless its provider was just checked. Money that arrives later has to be
     refunded. Raises `IllegalOrderTransition`, `BadText`.
     """
-    held = order.holds_stock
+    was_reserved = order.holds_stock
     order.cancel(actor=wish.actor, reason=wish.reason, at=at)
-    if held:
+    if was_reserved:
         await uow.stock.release(order)
     await resolve_overdue(uow, order, at=at)
     if order.paid and not wish.keep_deposit:

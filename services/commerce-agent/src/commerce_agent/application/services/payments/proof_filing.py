@@ -41,7 +41,7 @@ from commerce_agent.domain.entities.payments.proof import (
 from commerce_agent.domain.services.bank_lines.linking import is_same_transfer
 from commerce_agent.domain.services.customer_texts.proofs import checking_line
 from commerce_agent.domain.services.orders.changes import is_void
-from commerce_agent.domain.services.payments.deadlines import hold_for
+from commerce_agent.domain.services.payments.deadlines import reservation_time
 from commerce_agent.domain.services.payments.proof_matching import Candidate
 from commerce_agent.domain.services.text.message_text import (
     FILE_TYPES,
@@ -114,7 +114,7 @@ async def take_proof(
     return await _file(uow, file, attachment.proof_from, chat, words=words, is_claim=is_claim)
 
 
-async def hold_for_unmatched(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
+async def reserve_for_unmatched(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
     """Keep an overdue order reserved until a day after a proof that staff may yet put on it.
 
     It also waits for a file that an outage keeps from being stored, which may be a proof.
@@ -259,19 +259,19 @@ async def close_proofs(
     """
     tenant = await uow.tenants.get(order.tenant_id)
     at = await uow.now()
-    held = order.holds_stock
-    hold = hold_for(tenant, order, at)
+    was_reserved = order.holds_stock
+    reserve_for = reservation_time(tenant, order, at)
     if status is not ProofStatus.APPROVED:  # its receipt has noted them
         await note_waiting_proofs(uow, order)
     if status is ProofStatus.REJECTED:
-        order.reject_proof(actor=actor, hold=hold, at=at)
+        order.reject_proof(actor=actor, hold=reserve_for, at=at)
     else:
-        order.close_proof(hold=hold, at=at)
+        order.close_proof(reserve_for=reserve_for, at=at)
     await uow.payment_proofs.decide(order.id, status, at=at, actor=actor, reason=reason)
     await resolve_sold_out_proof(uow, order, at=at)
     if order.holds_stock:
         await uow.tx.enqueue(expiry_task(order))
-    elif held:
+    elif was_reserved:
         await uow.stock.release(order)
 
 

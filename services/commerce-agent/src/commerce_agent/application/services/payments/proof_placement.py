@@ -159,7 +159,7 @@ async def dismiss_unmatched(uow: UnitOfWork, proof: UnmatchedProof, *, actor: st
 
 async def watch_proof(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
     """Tell staff if only an unchecked proof has kept an order reserved for a day, or look again."""
-    if order.proof_at is None or not order.is_held_for_proof:
+    if order.proof_at is None or not order.is_reserved_for_proof:
         return
     if at >= (due := order.proof_at + _UNCHECKED_AFTER):
         await escalate_unchecked_proof(uow, order)

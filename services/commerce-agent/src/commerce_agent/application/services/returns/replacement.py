@@ -25,7 +25,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return
 from commerce_agent.domain.entities.payment import RefundInProgress
 from commerce_agent.domain.services.orders.return_credits import book_credit, paid_part
-from commerce_agent.domain.services.payments.deadlines import hold_for
+from commerce_agent.domain.services.payments.deadlines import reservation_time
 from commerce_agent.domain.services.refund_shares import record_exchange
 from commerce_agent.domain.value_objects.ids import PaymentId
 from commerce_agent.domain.value_objects.payments import PaymentStatus
@@ -68,7 +68,7 @@ async def place_replacement(
     uow.orders.add(draft)
     await uow.flush()  # its stock movements refer to its row
     number = await allocate_number(uow, tenant, draft, at=at)
-    draft.confirm(draft.recap, number=number, hold=hold_for(tenant, draft, at), at=at)
+    draft.confirm(draft.recap, number=number, hold=reservation_time(tenant, draft, at), at=at)
     await uow.activity.note(SaleEntered(order_id=draft.id, amount=draft.total))
     await uow.stock.release_wanted(order, order_return)
     await uow.stock.reserve(draft)

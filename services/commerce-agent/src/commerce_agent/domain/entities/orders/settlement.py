@@ -119,8 +119,8 @@ class Settlement(OrderState):
         """True for a placed order that its customer owes by `due_at`, and that does not expire."""
         # An order that is ready for pick-up stays ready when its only payment is reversed.
         is_ready = self.fulfilment_status.is_dispatched and not self.is_paid_at_hand_over
-        is_held = self.paid > 0 or self.collect_later or is_ready or self.uncollected > 0
-        return self.status is OrderStatus.CONFIRMED and is_held and not self.awaits_remittance
+        is_owed_later = self.paid > 0 or self.collect_later or is_ready or self.uncollected > 0
+        return self.status is OrderStatus.CONFIRMED and is_owed_later and not self.awaits_remittance
 
     @property
     def is_covered(self) -> bool:
@@ -164,7 +164,7 @@ class Settlement(OrderState):
         return self.is_on_credit or not self.kind.rules.expires
 
     @property
-    def is_held_for_proof(self) -> bool:
+    def is_reserved_for_proof(self) -> bool:
         """True if only a waiting proof keeps the reservation from ending."""
         is_kept = self._has_no_deadline or self.unpaid_progress is not None
         has_no_end = self.holds_stock and self.expires_at is None
@@ -319,21 +319,21 @@ class Settlement(OrderState):
             self.expires_at = None
         self._record(OrderProofReceived(**self._event_fields(at), number=self.number or ""))
 
-    def close_proof(self, *, hold: timedelta, at: datetime) -> None:
+    def close_proof(self, *, reserve_for: timedelta, at: datetime) -> None:
         """Wait for payment again, with a new reservation time. Raises `NoProofWaiting`.
 
         An expired order gets none: the reservation for its late proof ends now.
         """
         if self.proof_at is None:
             raise NoProofWaiting
-        if self.is_held_for_proof:
+        if self.is_reserved_for_proof:
             is_expired = self.status is OrderStatus.EXPIRED
-            self.expires_at = at if is_expired else self.reservation_start(at) + hold
+            self.expires_at = at if is_expired else self.reservation_start(at) + reserve_for
         self.proof_at = None
 
     def reject_proof(self, *, actor: str, hold: timedelta, at: datetime) -> None:
         """Do as `close_proof`, because the money has not arrived."""
-        self.close_proof(hold=hold, at=at)
+        self.close_proof(reserve_for=hold, at=at)
         self.close_payment_question(at=at)
         self._record(
             OrderProofRejected(**self._event_fields(at), number=self.number or "", actor=actor)
@@ -565,7 +565,7 @@ class Settlement(OrderState):
         self._take_back(WriteOffKind.WAIVED, self.written_off_as(WriteOffKind.WAIVED), at)
         if self.is_sent_cod:
             self.uncollected += uncollected
-        self._await_payment(hold=hold, at=at)
+        self._await_payment(reserve_for=hold, at=at)
         self._record(
             OrderReopened(
                 **self._event_fields(at), number=self.number or "", expires_at=self.expires_at
@@ -655,7 +655,7 @@ class Settlement(OrderState):
     def _change_deposit_deal(self, deal: DepositDeal) -> None:
         self.adjustments = replace(self.adjustments, deposit_deal=deal)
 
-    def _await_payment(self, *, hold: timedelta, at: datetime) -> None:
+    def _await_payment(self, *, reserve_for: timedelta, at: datetime) -> None:
         """Give an order that is unpaid again its due date, or its time to pay."""
         self._follow_deposit_deal(at)
         if not (self.is_in_shop or self.is_paid_at_hand_over):
@@ -669,7 +669,7 @@ class Settlement(OrderState):
             if self.called_off is None or self.expires_at is None:
                 is_begun = self.fulfilment_status is not FulfilmentStatus.UNFULFILLED
                 expires = self.kind.rules.expires and not is_begun
-                self.expires_at = self.reservation_start(at) + hold if expires else None
+                self.expires_at = self.reservation_start(at) + reserve_for if expires else None
 
     def _take_back(self, kind: WriteOffKind, amount: int, at: datetime, actor: str = "") -> None:
         if amount:

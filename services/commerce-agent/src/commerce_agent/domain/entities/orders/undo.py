@@ -20,7 +20,7 @@ _COPIED: Final = tuple(field.name for field in fields(Standing) if field.name !=
 class Undo(Settlement):
     """The part of `Order` that goes back. The caller lets the stock follow.
 
-    ``hold`` is the new time to pay of an order that can expire again.
+    ``reserve_for`` is the new time to pay of an order that can expire again.
     """
 
     @property
@@ -29,7 +29,7 @@ class Undo(Settlement):
         return Standing(has_tracking=bool(self.tracking), **copied)
 
     def go_back(
-        self, before: Standing, after: Standing, *, hold: timedelta, actor: str, at: datetime
+        self, before: Standing, after: Standing, *, reserve_for: timedelta, actor: str, at: datetime
     ) -> None:
         """Take back what one step has changed, and keep what other steps have changed since."""
         self._begin_undo(self.status)
@@ -44,28 +44,32 @@ class Undo(Settlement):
         if self.status.is_paid:
             self.status = self._paid_status
         else:
-            self._wait_again(hold, at)
+            self._wait_again(reserve_for, at)
         self._record_restored(actor, at)
 
-    def take_back_deal(self, earlier: Self, *, hold: timedelta, actor: str, at: datetime) -> None:
+    def take_back_deal(
+        self, earlier: Self, *, reserve_for: timedelta, actor: str, at: datetime
+    ) -> None:
         """Return to the terms of payment from before a deal's approval, with the deal waiting."""
         self.deal = earlier.deal
         self.adjustments = earlier.adjustments
         self.deposit = earlier.deposit
         self.corrected_at = at  # a change that has copied the deal's terms becomes void
-        self.go_back(earlier.standing, self.standing, hold=hold, actor=actor, at=at)
+        self.go_back(earlier.standing, self.standing, reserve_for=reserve_for, actor=actor, at=at)
 
     def take_back_kept_deal(self, earlier: Self) -> None:
         """Drop the approved deal that came with a customer's change, which is being undone."""
         if self.deal and self.deal.status is DealStatus.APPROVED and not earlier.waiting_deal:
             self.deal = earlier.deal
 
-    def owe_again(self, *, waived: int = 0, hold: timedelta, actor: str, at: datetime) -> None:
+    def owe_again(
+        self, *, waived: int = 0, reserve_for: timedelta, actor: str, at: datetime
+    ) -> None:
         """Wait for payment again, after money was taken off or without this much of a waiver."""
         self._begin_undo(OrderStatus.CONFIRMED)
         self._take_back(WriteOffKind.WAIVED, waived, at, actor)
         self.close_payment_question(at=at)
-        self._wait_again(hold, at)
+        self._wait_again(reserve_for, at)
         self._record_restored(actor, at)
 
     def restore_uncollected(self, amount: int) -> None:
@@ -85,7 +89,13 @@ class Undo(Settlement):
         self.terms = replace(self.terms, sheets=sheets)
 
     def reinstate(
-        self, before: Standing, *, refund_count: int, hold: timedelta, actor: str, at: datetime
+        self,
+        before: Standing,
+        *,
+        refund_count: int,
+        reserve_for: timedelta,
+        actor: str,
+        at: datetime,
     ) -> None:
         """Undo a cancellation. The order is unpaid until the caller gives it its money back."""
         self._begin_undo(OrderStatus.CONFIRMED)
@@ -93,7 +103,7 @@ class Undo(Settlement):
         self.refunds = replace(self.refunds, done=self.refunds.done[:refund_count])
         for name in _COPIED:
             setattr(self, name, getattr(before, name))
-        self._wait_again(hold, at)
+        self._wait_again(reserve_for, at)
         self._record_restored(actor, at)
 
     def void(self, *, actor: str, at: datetime) -> None:
@@ -112,10 +122,10 @@ class Undo(Settlement):
         self._move_to(status)
         self.undo_count += 1
 
-    def _wait_again(self, hold: timedelta, at: datetime) -> None:
+    def _wait_again(self, reserve_for: timedelta, at: datetime) -> None:
         """Wait as after a reversed payment, but keep a recorded sale's agreed day."""
         agreed_day = self.due_at
-        self._await_payment(hold=hold, at=at)
+        self._await_payment(reserve_for=reserve_for, at=at)
         if not self.kind.rules.expires:
             self.due_at = self.due_at or agreed_day
 

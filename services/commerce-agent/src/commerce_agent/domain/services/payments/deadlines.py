@@ -28,18 +28,18 @@ def next_daytime(tenant: Tenant, at: datetime) -> datetime:
     return first
 
 
-def payment_deadline(tenant: Tenant, start: datetime, hold: timedelta) -> datetime:
-    """Return the end of ``hold``, or a time after the next opening if it ends outside daytime."""
-    due = start + hold
+def payment_deadline(tenant: Tenant, start: datetime, reserve_for: timedelta) -> datetime:
+    """Return the reservation's end, or a time after the next opening if that is outside daytime."""
+    due = start + reserve_for
     opens = next_daytime(tenant, due)
     if opens == due:
         return due
-    moved = tenant.business_hours.after(opens, min(hold, _TIME_AFTER_OPENING))
+    moved = tenant.business_hours.after(opens, min(reserve_for, _TIME_AFTER_OPENING))
     last_minute = moved - timedelta(minutes=1)  # closing time itself is a good deadline
     return moved if next_daytime(tenant, last_minute) == last_minute else opens
 
 
-def hold_for(
+def reservation_time(
     tenant: Tenant, order: Order, at: datetime, scheduled_for: datetime | None = None
 ) -> timedelta:
     """Return the reservation time that makes an unpaid order end at its payment deadline.
@@ -50,7 +50,7 @@ def hold_for(
     return payment_deadline(tenant, start, tenant.hold(order.payment_method)) - start
 
 
-def hold_until_pick_up(
+def time_until_pick_up(
     tenant: Tenant, order: Order, at: datetime, scheduled_for: datetime | None
 ) -> timedelta:
     """Return the time until an agreed pick-up within a day, if the customer could pay cash then.

@@ -121,13 +121,13 @@ class Shelf:
     """Those of paid orders that have not been shipped. They are no longer on hand."""
 
     @property
-    def held(self) -> Exact:
+    def set_aside(self) -> Exact:
         return self.reserved + self.paid
 
     @property
     def units(self) -> Exact:
-        return self.available + self.held
+        return self.available + self.set_aside
 
     def available_after(self, count: Exact) -> Exact:
         """Return the units that a count leaves for sale. Orders keep theirs."""
-        return max(count - self.held, 0)
+        return max(count - self.set_aside, 0)

@@ -133,7 +133,7 @@ class CostHistory(TenantStore):
         if (at := await self._connection.scalar(first_counted)) and at < since.at:
             since = Place(at)
 
-        while (at := await self._first_held(variant_id, since)) and at < since.at:
+        while (at := await self._first_reserved(variant_id, since)) and at < since.at:
             since = Place(at)
 
         opening = select(cost_changes.c.created_at).where(
@@ -143,7 +143,7 @@ class CostHistory(TenantStore):
         opened_at = await self._connection.scalar(opening)
         return Place(opened_at) if opened_at else since
 
-    async def _first_held(self, variant_id: VariantId, since: Place) -> datetime | None:
+    async def _first_reserved(self, variant_id: VariantId, since: Place) -> datetime | None:
         """Return when the orders that take units since, or the exchanges that free some, began."""
         later = self._since(stock_movements, variant_id, since)
         taking = select(MOVEMENT.order_id).where(*later, MOVEMENT.kind.in_(_TAKES))

@@ -114,7 +114,7 @@ class CountedSales(TenantStore):
         self, order: Order, variant_id: VariantId, *where: Any
     ) -> list[Row[Any]]:
         """Read a variant's movements that no order made, oldest first."""
-        held_since = select(func.min(_OTHER.created_at)).where(
+        reserved_since = select(func.min(_OTHER.created_at)).where(
             _OTHER.tenant_id == self._tenant_id, _OTHER.order_id == order.id
         )
         query = (
@@ -123,7 +123,7 @@ class CountedSales(TenantStore):
                 (SETS_COUNT & ~IS_UNDONE).label("sets_count"),
                 (IS_UNDONE | MOVEMENT.undoes.is_not(None)).label("is_void"),
                 _IS_FIRST.label("is_first"),
-                (MOVEMENT.created_at > held_since.scalar_subquery()).label("was_held"),
+                (MOVEMENT.created_at > reserved_since.scalar_subquery()).label("was_reserved"),
                 products.c.created_at.label("entered_at"),
                 (VARIANT.on_hand - VARIANT.reserved).label("available"),
             )
@@ -170,7 +170,7 @@ def _to_count(row: Row[Any], rows: Sequence[Row[Any]], sale_ids: Container[Order
     explaining = [other for other in rows if other.explains == row.id]
     explained = sum(other.on_hand for other in explaining)
     covered = [other.on_hand for other in explaining if other.corrected_for in sale_ids]
-    set_aside = (row.set_aside or 0) - explained if row.was_held else None
+    set_aside = (row.set_aside or 0) - explained if row.was_reserved else None
     return Count(
         id=row.id,
         at=row.created_at,

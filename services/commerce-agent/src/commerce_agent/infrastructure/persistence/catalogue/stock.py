@@ -131,7 +131,7 @@ LOCK_SUPPLY = SUPPLY.with_for_update(key_share=True)
 _IDS = select(variants.c.sku, variants.c.id).where(
     variants.c.tenant_id == bindparam("tenant"), variants.c.sku == func.any(bindparam("skus"))
 )
-_HELD_BY_RETURN = select(
+_RESERVED_BY_RETURN = select(
     func.sum(MOVEMENT.reserved),
     func.sum(MOVEMENT.reserved * MOVEMENT.cost),
     func.min(MOVEMENT.created_at),
@@ -290,11 +290,12 @@ class SqlStock(TenantStore):
     async def release_wanted(self, order: Order, order_return: Return) -> None:
         for (_, variant_id), _ in await self._moves(_wanted(order_return)):
             values = self._key(order, variant_id) | {"return": order_return.id}
-            held, value, since = (await self._connection.execute(_HELD_BY_RETURN, values)).one()
-            if held:
+            found = await self._connection.execute(_RESERVED_BY_RETURN, values)
+            reserved, value, since = found.one()
+            if reserved:
                 kind = MovementKind.RELEASED
-                cost = None if value is None else exact(Decimal(value) / held)
-                await self._shift(order, order_return, variant_id, kind, 0, -held, cost)
+                cost = None if value is None else exact(Decimal(value) / reserved)
+                await self._shift(order, order_return, variant_id, kind, 0, -reserved, cost)
                 self._costs.replay_later(variant_id, Place(since))  # ``cost`` may be outdated
 
     async def restock(self, order: Order, order_return: Return) -> None:

@@ -202,8 +202,8 @@ def _order_moves(on_hand: Exact, reserved: Exact) -> Iterator[tuple[MovementKind
     """Express a change in the kinds of movement that an order has."""
     if on_hand > 0:
         yield MovementKind.RETURNED, on_hand, 0
-    if held := reserved - min(on_hand, 0):
-        yield MovementKind.RESERVED if held > 0 else MovementKind.RELEASED, 0, held
+    if change := reserved - min(on_hand, 0):
+        yield MovementKind.RESERVED if change > 0 else MovementKind.RELEASED, 0, change
     if on_hand < 0:
         yield MovementKind.CONSUMED, on_hand, on_hand
 
@@ -231,7 +231,7 @@ def _counted_since(
     counted: Tally[UUID] = Tally()
     reserved = reserved_now - sum(row.reserved for row in history)
     extra: Exact = 0
-    held: Exact = 0
+    undone_reserved: Exact = 0
     given_later = sum(row.on_hand for row in history if row.explains in ids and row.corrected_for)
     for row in history:
         reserved += row.reserved
@@ -239,7 +239,7 @@ def _counted_since(
             given_later -= row.on_hand
         if row.id in ids and row.explains not in ids:
             extra += row.on_hand + explained[row.id]
-            held += row.reserved
+            undone_reserved += row.reserved
         elif row.id in void or row.explains:
             continue
         elif row.sets_count:
@@ -252,8 +252,8 @@ def _counted_since(
             is_in_shop = undone[0].order_id and not has_left
             if not (extra < 0 and has_paid_units and is_in_shop):
                 counted[row.id] = extra
-        elif row.corrected_for and not row.order_id and held > extra:
-            counted[row.id] = -min(row.on_hand + explained[row.id], held - extra)
+        elif row.corrected_for and not row.order_id and undone_reserved > extra:
+            counted[row.id] = -min(row.on_hand + explained[row.id], undone_reserved - extra)
         extra -= counted.get(row.id, 0)
     return counted
 

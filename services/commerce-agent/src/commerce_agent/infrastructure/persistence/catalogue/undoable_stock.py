@@ -184,9 +184,9 @@ def _last_that_cancel_out(movements: Sequence[Row[Any]]) -> list[Row[Any]]:
 
 def _moved_by_last_step(order_return: Return, movements: Sequence[Row[Any]]) -> list[Row[Any]]:
     """Choose among a return's movements of one variant."""
-    holds = [row for row in movements if row.reserved]
+    reservations = [row for row in movements if row.reserved]
     if order_return.status is ReturnStatus.APPROVED:
-        return holds
+        return reservations
     if order_return.status is ReturnStatus.RECEIVED:
         return [row for row in movements if row.on_hand]
-    return [row for row in holds[-1:] if row.reserved < 0]
+    return [row for row in reservations[-1:] if row.reserved < 0]

@@ -116,7 +116,7 @@ class SqlChannelHistory(TenantStore):
         return channels.c.tenant_id == self._tenant_id, channels.c.id == channel_id
 
 
-_HOLD_ENDED = text(
+_RESERVATION_ENDED = text(
     """
     SELECT EXISTS (
         SELECT FROM orders o JOIN channels c ON c.tenant_id = o.tenant_id
@@ -136,8 +136,8 @@ _MONEY_MOVED = text(
     """
 )
 _QUERIES: Final = {
-    NotificationKind.EXPIRED: _HOLD_ENDED,
-    NotificationKind.CANCELLED: _HOLD_ENDED,
+    NotificationKind.EXPIRED: _RESERVATION_ENDED,
+    NotificationKind.CANCELLED: _RESERVATION_ENDED,
     NotificationKind.PAID: _MONEY_MOVED,
     NotificationKind.UNMATCHED: _MONEY_MOVED,
     NotificationKind.REFUNDED: _MONEY_MOVED,

@@ -18,14 +18,14 @@ def shortfall_warnings(
     name: str, shelf: Shelf, count: Exact | None, unit: Unit = NO_UNIT
 ) -> list[str]:
     """Warn of a count that is lower than what orders hold."""
-    if count is None or count >= shelf.held:
+    if count is None or count >= shelf.set_aside:
         return []
     warning = _(
         "You counted %(count)s of %(name)s, but orders hold %(held)s. It will be sold out."
         " Change those orders, then count again.",
         name=name,
         count=quantity(count, unit),
-        held=quantity(shelf.held, unit),
+        held=quantity(shelf.set_aside, unit),
     )
     return [warning]
 

@@ -525,8 +525,8 @@ def _lines(
             quantities.add(product.id, variant.unit, steps)
             wanted.append(Goods(variant.sku, variant.pack, steps))
 
-    held = replaced.catalogue_lines if replaced and not replaced.is_test else ()
-    released = [Goods(line.sku, line.pack, -line.quantity) for line in held]
+    reserved = replaced.catalogue_lines if replaced and not replaced.is_test else ()
+    released = [Goods(line.sku, line.pack, -line.quantity) for line in reserved]
 
     lines: list[Line | OrderItem] = []
     for item in items:
