@@ -1,6 +1,6 @@
 """The wait of a basket for the approval of staff, after its customer's yes."""
 
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from commerce_agent.domain.entities.orders.basket import Basket
@@ -9,8 +9,12 @@ from commerce_agent.domain.events.order_events import OrderApprovalDecided, Orde
 from commerce_agent.domain.value_objects.orders.selling import Recap
 
 
+@dataclass(eq=False, kw_only=True)
 class Approval(Basket):
     """The part of `Order` that keeps a yes until staff decide. It reserves no stock."""
+
+    needs_prepayment: bool = False
+    """Staff have declined to take this basket without prepayment."""
 
     @property
     def exceeds_credit(self) -> bool:

@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from commerce_agent.domain.entities.orders.decisions import Hold
@@ -62,8 +62,16 @@ RECAP_TTL = timedelta(minutes=30)
 """Time during which a recap can be confirmed without being priced again."""
 
 
+@dataclass(eq=False, kw_only=True)
 class Basket(OrderState):
     """The part of `Order` that fills, prices and confirms a draft."""
+
+    open_lines: tuple[OpenLine, ...] = ()
+    """What the customer has asked for and the basket lacks. The chat shows no recap meanwhile."""
+    shown: Recap | None = None
+    shown_at: datetime | None = None
+    recap_due_since: datetime | None = None
+    """When staff set a price or decided a deal, until a recap has told the customer."""
 
     @property
     def has_unique_amount(self) -> bool:

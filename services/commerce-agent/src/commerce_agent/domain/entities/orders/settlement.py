@@ -1,6 +1,6 @@
 """The money of an order: what is due, and how it is paid, given up or taken back."""
 
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from commerce_agent.domain.entities.orders.errors import (
@@ -44,8 +44,30 @@ REST_TERM = timedelta(days=DEFAULT_DUE_DAYS)
 """Time to pay the rest of an order that has no due date and no agreed time."""
 
 
+@dataclass(eq=False, kw_only=True)
 class Settlement(OrderState):
     """The part of `Order` that waits for payment and counts it."""
+
+    write_offs: tuple[WriteOff, ...] = ()
+    is_reversed: bool = False
+    """True if a refunded order's payment was reversed by the provider, not refunded by staff."""
+    due_at: datetime | None = None
+    """When the rest is due. An order that is part-paid or collected later always has one."""
+    rest_asked_at: datetime | None = None
+    payment_known_at: datetime | None = None
+    """When money last came, or staff last dealt with what is unpaid."""
+    lost_time_added_at: datetime | None = None
+    """When an outage last moved ``expires_at``. No time before this is added again."""
+    collected_at: datetime | None = None
+    """When a COD parcel was delivered, so that its courier took the money."""
+    courier_account_id: MoneyAccountId | None = None
+    courier_holds: int = 0
+    """What that account has been charged for this order. It follows `held_by_courier`."""
+    uncollected: int = 0
+    """The part of a COD order's debt that arose after dispatch, so that no courier collects it."""
+    advanced: int = 0
+    """The shop's own money that was refunded, or passed to a replacement, before the order's money
+    came. The next receipts repay it."""
 
     @property
     def needs_proof(self) -> bool:

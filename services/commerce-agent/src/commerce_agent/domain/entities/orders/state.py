@@ -1,22 +1,19 @@
-"""The fields of an order, and what its basket, settlement and fulfilment all read."""
+"""The fields and rules of an order that its basket, settlement and fulfilment share."""
 
 from copy import copy
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Self, TypedDict
-from uuid import UUID
 
 from commerce_agent.domain.entities.orders.decisions import Decision, Hold
 from commerce_agent.domain.entities.orders.errors import illegal_transition
 from commerce_agent.domain.entities.orders.line import OrderLine
-from commerce_agent.domain.entities.orders.write_off import WriteOff
 from commerce_agent.domain.events.order_events import OrderCancelled, OrderLineSet
 from commerce_agent.domain.services.pricing import NO_TERMS, Charge, PriceTerms, total
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.ids import (
     WALK_IN,
     CustomerId,
-    MoneyAccountId,
     OrderId,
     ReplyId,
 )
@@ -29,10 +26,8 @@ from commerce_agent.domain.value_objects.orders.corrections import (
 )
 from commerce_agent.domain.value_objects.orders.deals import Deal, DealStatus
 from commerce_agent.domain.value_objects.orders.due_date import DueDate
-from commerce_agent.domain.value_objects.orders.open_line import OpenLine
 from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay, not_before
 from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
-from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import Adjustments, Refunds
 from shared.kernel.events import Aggregate, DomainEvent
@@ -44,7 +39,7 @@ _BASKET_EVENTS = (OrderLineSet, OrderCancelled)
 
 @dataclass(eq=False, kw_only=True)
 class OrderState(Aggregate):
-    """The stored part of `Order`."""
+    """The base of every part of `Order`. A field that one part owns is declared in that part."""
 
     id: OrderId
     tenant_id: TenantId
@@ -60,8 +55,6 @@ class OrderState(Aggregate):
     note: str = ""
     is_test: bool = False
     """Placed through a test channel: it moves no stock or real money and stays out of reports."""
-    shown: Recap | None = None
-    shown_at: datetime | None = None
     asked_in: ReplyId | None = None
     """The reply that delivers the recap to the customer; ``None`` if staff showed it."""
     confirmed_at: datetime | None = None
@@ -69,8 +62,6 @@ class OrderState(Aggregate):
     """End of the stock reservation of a confirmed order."""
     called_off: CancellationRequest | None = None
     tracking: str = ""
-    is_reversed: bool = False
-    """True if a refunded order's payment was reversed by the provider, not refunded by staff."""
     version: int = 1
     payment_method: PaymentMethod | None = None
     """``None`` if the shop offers only payment links, or staff placed the order without one."""
@@ -90,24 +81,10 @@ class OrderState(Aggregate):
     refunds: Refunds = field(default_factory=Refunds)
     paid: int = 0
     """The money applied to the order, less what was refunded, reversed or taken off again."""
-    write_offs: tuple[WriteOff, ...] = ()
     deposit: int = 0
     """The part of the total that is asked for first; zero if all of it is."""
-    due_at: datetime | None = None
-    """When the rest is due. An order that is part-paid or collected later always has one."""
     collect_later: bool = False
     """The goods may leave the shop before they are paid."""
-    rest_asked_at: datetime | None = None
-    collected_at: datetime | None = None
-    """When a COD parcel was delivered, so that its courier took the money."""
-    courier_account_id: MoneyAccountId | None = None
-    courier_holds: int = 0
-    """What that account has been charged for this order. It follows `held_by_courier`."""
-    uncollected: int = 0
-    """The part of a COD order's debt that arose after dispatch, so that no courier collects it."""
-    advanced: int = 0
-    """The shop's own money that was refunded, or passed to a replacement, before the order's money
-    came. The next receipts repay it."""
     ready: ReadyDay | None = None
     due_date: DueDate | None = None
     """When the goods are due. Saving the order sets it, by `due_date_of`."""
@@ -116,11 +93,7 @@ class OrderState(Aggregate):
     requested: RequestedCorrection | None = None
     terms: PriceTerms = NO_TERMS
     """The terms that it was priced on. An order of release 0.3.0 or earlier has none."""
-    open_lines: tuple[OpenLine, ...] = ()
-    """What the customer has asked for and the basket lacks. The chat shows no recap meanwhile."""
     deal: Deal | None = None
-    recap_due_since: datetime | None = None
-    """When staff set a price or decided a deal, until a recap has told the customer."""
     is_recorded: bool = False
     """The mark of `SaleKind.RECORDED`. An opening balance has it too."""
     is_silent: bool = False
@@ -129,28 +102,10 @@ class OrderState(Aggregate):
     """The mark of `SaleKind.OPENING_BALANCE`."""
     approval_requested_at: datetime | None = None
     """Since when the customer's yes waits for staff. A change to the recap ends the wait."""
-    needs_prepayment: bool = False
-    """Staff have declined to take this basket without prepayment."""
     payment_question_at: datetime | None = None
     """Since when staff are asked whether it was paid."""
-    payment_known_at: datetime | None = None
-    """When money last came, or staff last dealt with what is unpaid."""
-    lost_time_added_at: datetime | None = None
-    """When an outage last moved ``expires_at``. No time before this is added again."""
-    hand_over_proposed_at: datetime | None = None
-    """The time of a message which shows that the customer has the goods of a recorded sale."""
-    hand_over_message_id: UUID | None = None
-    """That message. It stays when staff decline, so that it is not proposed again."""
-    hand_over_declined_at: datetime | None = None
-    """When staff last said that they still have the goods."""
-    undo_count: int = 0
-    """How often an undo has changed it. The database lets each take it to any status."""
-    is_voided: bool = False
-    """True for a cancelled order that was entered by mistake."""
     at_counter: bool = field(default=False, init=False)
     """True while it is placed and handed over in one step. Only its events store this."""
-    left_by: datetime | None = field(default=None, init=False)
-    """While staff record that the goods have left: by when they had. It is not stored."""
     is_beside_basket: bool = field(default=False, init=False)
     """True while it is placed for a customer who may keep another draft. It is not stored."""
     _steps: tuple[Self, ...] = field(default_factory=tuple, init=False, repr=False)

@@ -1,5 +1,6 @@
 """A recorded sale whose goods leave without packing, so that staff say so afterwards."""
 
+from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta, tzinfo
 from uuid import UUID
 
@@ -8,8 +9,18 @@ from commerce_agent.domain.value_objects.order_status import IN_PROGRESS_STATUSE
 from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
 
 
+@dataclass(eq=False, kw_only=True)
 class UnconfirmedDelivery(Fulfilment):
     """The part of `Order` that holds what is known of a delivery before staff confirm it."""
+
+    hand_over_proposed_at: datetime | None = None
+    """The time of a message which shows that the customer has the goods of a recorded sale."""
+    hand_over_message_id: UUID | None = None
+    """That message. It stays when staff decline, so that it is not proposed again."""
+    hand_over_declined_at: datetime | None = None
+    """When staff last said that they still have the goods."""
+    left_by: datetime | None = field(default=None, init=False)
+    """While staff record that the goods have left: by when they had. It is not stored."""
 
     @property
     def is_packed(self) -> bool:

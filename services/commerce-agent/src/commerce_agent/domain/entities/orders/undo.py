@@ -1,6 +1,6 @@
 """The ways in which an undo takes an order back. They are outside the `OrderStatus` transitions."""
 
-from dataclasses import fields, replace
+from dataclasses import dataclass, fields, replace
 from datetime import datetime, timedelta
 from typing import Final, Self
 
@@ -17,11 +17,17 @@ from shared.kernel.money import Price
 _COPIED: Final = tuple(field.name for field in fields(Standing) if field.name != "has_tracking")
 
 
+@dataclass(eq=False, kw_only=True)
 class Undo(Settlement):
     """The part of `Order` that goes back. The caller lets the stock follow.
 
     ``reserve_for`` is the new time to pay of an order that can expire again.
     """
+
+    undo_count: int = 0
+    """How often an undo has changed it. The database lets each take it to any status."""
+    is_voided: bool = False
+    """True for a cancelled order that was entered by mistake."""
 
     @property
     def standing(self) -> Standing:
