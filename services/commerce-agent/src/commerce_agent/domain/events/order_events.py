@@ -258,6 +258,11 @@ class OrderDelivered(OrderEvent):
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
+class OrderDeliveredSilently(OrderDelivered):
+    """A delivery that causes no message. It is a subclass, because a field would be published."""
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderRefunded(OrderEvent):
     name: ClassVar[str] = "order.refunded"
 

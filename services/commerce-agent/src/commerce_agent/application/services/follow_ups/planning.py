@@ -7,7 +7,12 @@ from uuid import UUID, uuid5
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.follow_up import FollowUp
 from commerce_agent.domain.events.conversation_events import ConversationMoved
-from commerce_agent.domain.events.order_events import OrderDelivered, OrderEvent, OrderLineSet
+from commerce_agent.domain.events.order_events import (
+    OrderDelivered,
+    OrderDeliveredSilently,
+    OrderEvent,
+    OrderLineSet,
+)
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import FollowUpId, OrderId
@@ -27,7 +32,8 @@ async def plan_basket_reminder(uow: UnitOfWork, event: OrderLineSet) -> None:
 
 
 async def plan_order_rating(uow: UnitOfWork, event: OrderDelivered) -> None:
-    if event.at_counter or not await _is_enabled(uow, event, FollowUpKind.ORDER_RATING):
+    is_silent = event.at_counter or isinstance(event, OrderDeliveredSilently)
+    if is_silent or not await _is_enabled(uow, event, FollowUpKind.ORDER_RATING):
         return
     if (await uow.orders.get(event.order_id)).notifies():
         await _plan_for_order(uow, FollowUpKind.ORDER_RATING, event)

@@ -55,8 +55,8 @@ async def pay_at_counter(
         await complete_sale(uow, order, at=at)
 
 
-async def deliver_in_person(uow: UnitOfWork, order: Order) -> None:
+async def deliver_in_person(uow: UnitOfWork, order: Order, *, notify: bool = True) -> None:
     """Mark the goods of an order that is paid, or collected later, as delivered."""
     at = await uow.now()  # read again, so that the history has the payment first
     await ship_order(uow, order, at=at)
-    order.deliver(at=at)
+    order.deliver(at=at, notify=notify)

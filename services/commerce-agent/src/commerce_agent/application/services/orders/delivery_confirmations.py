@@ -94,8 +94,6 @@ async def _deliver(uow: UnitOfWork, order: Order, *, actor: str) -> bool:
     at = await uow.now()
     order.note_goods_left(by=at)
     was_counted = await uow.stock.give_counted(order)
-    was_silent = order.is_silent
-    order.set_silent(True)  # until the handlers of its events have run
 
     if order.is_in_shop and not await _has_courier(uow, order):
         order.note_no_courier()
@@ -104,12 +102,11 @@ async def _deliver(uow: UnitOfWork, order: Order, *, actor: str) -> bool:
     elif not (order.status.is_paid or order.total.amount):
         await complete_sale(uow, order, at=at)
     if order.fulfilment_status.is_dispatched:
-        await deliver_order(uow, order, at=at)
+        await deliver_order(uow, order, at=at, notify=False)
     else:
-        await deliver_in_person(uow, order)
-    await uow.flush()
+        await deliver_in_person(uow, order, notify=False)
+    await uow.flush()  # the handlers of its events can change what is owed
 
-    order.set_silent(was_silent)
     await process_rest(uow, order, at=at)
     return was_counted
 

@@ -222,11 +222,16 @@ async def open_payment(uow: UnitOfWork, order: Order) -> Payment | None:
     return next((each for each in attempts if each.status.is_open), None)
 
 
-async def deliver_order(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
-    """Mark an order delivered. A customer who has paid the courier is no longer overdue."""
+async def deliver_order(
+    uow: UnitOfWork, order: Order, *, at: datetime, notify: bool = True
+) -> None:
+    """Mark an order delivered. A customer who has paid the courier is no longer overdue.
+
+    Without ``notify``, she is asked neither for a rating nor for the rest.
+    """
     was_not_due = order.owes_on_delivery
-    order.deliver(at=at)
+    order.deliver(at=at, notify=notify)
     if order.awaits_remittance:
         await resolve_overdue(uow, order, at=at)
     elif was_not_due:  # its timer may have ended while it waited
-        await process_rest(uow, order, at=at)
+        await process_rest(uow, order, at=at, notify=notify)

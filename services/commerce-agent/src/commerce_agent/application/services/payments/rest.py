@@ -18,17 +18,18 @@ _PROOF_RECHECK: Final = timedelta(hours=1)
 _COVERED_RECHECK: Final = timedelta(days=1)
 
 
-async def process_rest(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
+async def process_rest(uow: UnitOfWork, order: Order, *, at: datetime, notify: bool = True) -> None:
     """Ask for the rest or report it as overdue if it is time, and schedule the next step.
 
-    An order on credit does not expire, so its ``order.expire`` task serves as the timer.
+    An order on credit does not expire, so its ``order.expire`` task serves as the timer. Without
+    ``notify``, the request to the customer is neither made nor scheduled.
     """
     if not order.owes_rest or order.due_at is None or order.called_off is not None:
         return
     tenant = await uow.tenants.get(order.tenant_id)
     if tenant.awaits_review(order.confirmed_at):
         return  # the end of the review starts the timer again
-    ask_at = rest_request_time(tenant, order, at)
+    ask_at = rest_request_time(tenant, order, at) if notify else None
     overdue_at = payment_deadlines.next_daytime(
         tenant, start_of_day(order.due_at, tenant.timezone, days_later=1)
     )

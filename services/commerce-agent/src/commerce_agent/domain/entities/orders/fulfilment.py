@@ -11,6 +11,7 @@ from commerce_agent.domain.entities.orders.errors import (
 from commerce_agent.domain.entities.orders.settlement import Settlement
 from commerce_agent.domain.events.order_events import (
     OrderDelivered,
+    OrderDeliveredSilently,
     OrderPrepared,
     OrderReturned,
     OrderShipped,
@@ -107,15 +108,14 @@ class Fulfilment(Settlement):
                 )
             )
 
-    def deliver(self, *, at: datetime) -> None:
+    def deliver(self, *, at: datetime, notify: bool = True) -> None:
         """Mark the order as delivered. Raises `IllegalOrderTransition`, `CorrectionWaiting`."""
         self._fulfil(FulfilmentStatus.DELIVERED)
         if self.is_sent_cod:
             self.collected_at = at
+        event = OrderDelivered if notify else OrderDeliveredSilently
         self._record(
-            OrderDelivered(
-                **self._event_fields(at), number=self.number or "", at_counter=self.at_counter
-            )
+            event(**self._event_fields(at), number=self.number or "", at_counter=self.at_counter)
         )
 
     def take_back(self, *, at: datetime) -> None:
