@@ -195,6 +195,7 @@ class CatalogueTools:
         own = [image_of(row.axes, each.attributes) for each in row.variants if each.id == wanted]
         image = first_image(context.tenant_id, (*filter(None, own), *row.images))
         note = ""
+        is_general_photo = False
         if image is None:
             note = _NO_PHOTO
         elif not context.has_room_for(image):
@@ -202,11 +203,12 @@ class CatalogueTools:
             note = NO_ROOM_FOR_IMAGE
         elif own and image not in own and any(axis.images for axis in row.axes):
             note = _GENERAL_PHOTO
+            is_general_photo = True
         shows = {image: row.shown_in(image)} if image else {}
         name = shows[image].name if image else row.name
         data = {"product": code, "name": name, "sent_with_reply": image is not None}
         outcome = _outcome(context, data | ({"note": note} if note else {}), [row])
-        if note == _GENERAL_PHOTO:
+        if is_general_photo:
             outcome = replace(outcome, details={UNEXPECTED: True})
         return replace(outcome, images=tuple(shows), shows=shows, kind=CallOutcome.done_if(image))
 

@@ -215,6 +215,8 @@ class OrderExpired(OrderEvent):
 @dataclass(frozen=True, kw_only=True, slots=True)
 class OrderCancelled(OrderEvent):
     name: ClassVar[str] = "order.cancelled"
+    REPLACED_BY: ClassVar[str] = "Replaced by "
+    """How the platform's ``reason`` begins if an order's number follows. Stored events have it."""
 
     actor: str
     reason: str

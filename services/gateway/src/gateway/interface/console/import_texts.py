@@ -13,10 +13,10 @@ from commerce_agent.application.services.imports.columns import JOINED
 from commerce_agent.application.services.imports.layouts import GENERIC, UNIT_PRICE
 from commerce_agent.application.services.imports.options import IGNORE, ListKind, Repair
 from commerce_agent.application.services.imports.report import (
-    EMPTY_COLUMN,
     ROWS_PER_SHEET,
     FileReport,
     FileWarning,
+    NotReadCause,
     RepairOffer,
     RowError,
 )
@@ -311,7 +311,9 @@ def _price_text(change: Change) -> str:
 
 
 def unused_columns(report: FileReport) -> list[str]:
-    return [column.name for column in report.columns_not_read if column.reason != EMPTY_COLUMN]
+    return [
+        column.name for column in report.columns_not_read if column.reason != NotReadCause.EMPTY
+    ]
 
 
 def uncounted_rows(report: FileReport) -> int:

@@ -19,7 +19,7 @@ from commerce_agent.application.services.imports.layouts import (
     split_aliases,
 )
 from commerce_agent.application.services.imports.options import IGNORE, ListKind, ParseRequest
-from commerce_agent.application.services.imports.report import Warnings
+from commerce_agent.application.services.imports.report import NotReadCause, Warnings
 from commerce_agent.domain.services.imports.cells import bare_number
 
 JOINED: Final = frozenset({"variant", AXIS, "attributes", "text", UNIT_PRICE})
@@ -50,9 +50,6 @@ _ABBREVIATIONS: Final = {
     "stk": "stok", "jl$": "jual", "prod$|prdk?$": "produk", "^ktg": "kategori",
 }  # fmt: skip
 _EXPLICIT: Final = -1
-_UNKNOWN: Final = "no field has this name"
-_IGNORED: Final = "ignored as requested"
-_NO_HEADER: Final = "it has no header"
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,7 +62,7 @@ class Column:
     """Empty if the column is not read."""
     rank: int = 0
     """Of two columns for one field, the lower rank is read."""
-    reason: str = _UNKNOWN
+    reason: str = NotReadCause.UNKNOWN_HEADER
     """The reason for which it is not read."""
     is_axis: bool = False
     """It is a variant column whose header names an attribute."""
@@ -85,11 +82,12 @@ class Column:
     @property
     def is_unread(self) -> bool:
         """Whether its header means nothing to the import, and the caller has not left it out."""
-        return not self.field and self.reason in (_UNKNOWN, _NO_HEADER)
+        is_unknown = self.reason in (NotReadCause.UNKNOWN_HEADER, NotReadCause.NO_HEADER)
+        return is_unknown and not self.field
 
     @property
     def is_ignored(self) -> bool:
-        return self.reason == _IGNORED
+        return self.reason == NotReadCause.IGNORED
 
     def matches_key(self, header: str) -> bool:
         """Check whether the key of a column mapping refers to this column."""
@@ -184,7 +182,7 @@ def _as_requested(column: Column, request: ParseRequest) -> Column:
         if not column.matches_key(header):
             continue
         if field == IGNORE:
-            return replace(column, field="", reason=_IGNORED)
+            return replace(column, field="", reason=NotReadCause.IGNORED)
         if field == "variant" and column.title:
             is_known = column.field == "variant" or column.field.startswith("option")
             return replace(column, field=column.field if is_known else AXIS, rank=_EXPLICIT)
@@ -210,7 +208,7 @@ def _without_sale(column: Column) -> Column:
 
 def _detect(column: Column, layout: Layout, request: ParseRequest) -> Column:
     if not column.title:
-        return replace(column, reason=_NO_HEADER)
+        return replace(column, reason=NotReadCause.NO_HEADER)
     if _METAFIELD.search(column.title):
         return replace(column, reason="it is a metafield")
     title = unicodedata.normalize("NFKC", column.title)

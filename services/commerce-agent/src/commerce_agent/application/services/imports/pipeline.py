@@ -26,11 +26,11 @@ from commerce_agent.application.services.imports.options import (
 from commerce_agent.application.services.imports.products import ProductRows
 from commerce_agent.application.services.imports.repairs.consent import Repairs
 from commerce_agent.application.services.imports.report import (
-    EMPTY_COLUMN,
     ROWS_PER_SHEET,
     ColumnRead,
     FileReport,
     NotRead,
+    NotReadCause,
     RowError,
     Warnings,
 )
@@ -230,5 +230,5 @@ def _report_columns(report: FileReport, rows: Rows | Entries, *, has_images: boo
             if column.is_suggested:
                 report.suggestions.append(report.columns_read[-1])
         elif is_filled or column.title:
-            reason = column.reason if is_filled else EMPTY_COLUMN
+            reason = column.reason if is_filled else NotReadCause.EMPTY
             report.columns_not_read.append(NotRead(column.name, reason))

@@ -2,12 +2,12 @@
 
 from collections import defaultdict
 from dataclasses import dataclass, field
+from enum import StrEnum
 from typing import Any, Final
 
 from shared.kernel.errors import Detail, DomainError
 
 MAX_WARNING_ROWS: Final = 20
-EMPTY_COLUMN: Final = "it is empty"
 ROWS_PER_SHEET: Final = 10_000_000
 """If several sheets are read, the row numbers of each start this much higher than the last's."""
 
@@ -64,6 +64,15 @@ class ColumnRead:
 
     column: str
     field: str
+
+
+class NotReadCause(StrEnum):
+    """The reasons for not reading a column that a rule depends on. The report shows the value."""
+
+    UNKNOWN_HEADER = "no field has this name"
+    NO_HEADER = "it has no header"
+    IGNORED = "ignored as requested"
+    EMPTY = "it is empty"
 
 
 @dataclass(frozen=True, slots=True)

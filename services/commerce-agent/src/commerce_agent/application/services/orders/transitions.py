@@ -27,6 +27,7 @@ from commerce_agent.domain.entities.order import CancellationRequest, Order, Rec
 from commerce_agent.domain.entities.orders.decisions import Hold
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.events.order_events import OrderCancelled
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.services.orders.approvals import needs_approval
 from commerce_agent.domain.services.payments.deadlines import reservation_time, time_until_pick_up
@@ -151,7 +152,8 @@ async def _cancel_replaced(
     carried = [(receipt, receipt.applied.get(replaced.id, 0)) for receipt in receipts]
     await release_receipts(uow, replaced, actor=PLATFORM, at=at)
 
-    request = CancellationRequest(actor=PLATFORM, reason=f"Replaced by {number}", at=at)
+    reason = OrderCancelled.REPLACED_BY + number
+    request = CancellationRequest(actor=PLATFORM, reason=reason, at=at)
     await cancel_order(uow, replaced, request, at=at)
     await uow.flush()  # what it held, such as a voucher use, is free for the replacement
     return carried
