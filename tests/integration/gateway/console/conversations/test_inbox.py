@@ -143,6 +143,26 @@ async def test_a_customer_is_edited_and_blocked(http, agent, chat, rest):
     assert "Blocked" not in (await http.get(f"{chat}/about", headers=agent)).text
 
 
+async def test_notes_that_a_merge_made_too_long_do_not_stop_an_edit(http, owner, chat, rest):
+    [customer] = (await rest("GET", "/customers"))["data"]
+    path = f"/customers/{customer['id']}"
+    await rest("PATCH", path, {"note": "a" * 1500})
+    other = await rest("POST", "/customers", {"name": "Bud", "note": "b" * 1500})
+    note = (await rest("POST", f"{path}/merge", {"customer_id": other["id"]}))["note"]
+    assert len(note) == 3002
+    assert (await rest("PATCH", path, {"address": "Dago"}))["note"] == note
+    assert "b" * 1500 in (await http.get(f"/console{path}", headers=owner)).text
+
+    form = {"phone": customer["phone"], "note": note.replace("\n", "\r\n")}
+    for name, url in {"Budi S": f"/console{path}/edit", "Budi T": f"{chat}/customer"}.items():
+        await http.post(url, data=form | {"name": name}, headers=owner)
+        saved = await rest("GET", path)
+        assert (saved["name"], saved["note"]) == (name, note)
+
+        longer = await http.post(url, data=form | {"note": note + "c"}, headers=owner)
+        assert "note" in field_errors(longer)
+
+
 async def test_a_quick_reply_says_what_it_lacks(http, owner, chat, rest):
     await rest("POST", "/quick-replies", {"shortcut": "/ke", "content": "{{customer.address}}"})
     refused = await http.post(f"{chat}/messages", data={"text": "/ke"}, headers=owner)

@@ -63,6 +63,7 @@ LATEST = stronger_wins(EARLY, LATE) + stronger_wins(None, EARLY)
 EITHER = stronger_wins(False, True)
 WITH_STAFF = {"owner": Owner.PERSON}
 PAUSED = {"owner": Owner.PAUSED}
+ON_PHONE = PAUSED | {"owner_reason": "typed on the phone"}
 SNOOZED = {"status": Status.SNOOZED}
 
 CHAT_RULES = {
@@ -81,6 +82,8 @@ CHAT_RULES = {
         *owner_decides(LATE, EARLY),
         Example(EARLY, LATE, LATE, WITH_STAFF, WITH_STAFF),
         Example(EARLY, None, None, WITH_STAFF, WITH_STAFF),
+        Example(EARLY, LATE, LATE, ON_PHONE, ON_PHONE),
+        Example(EARLY, LATE, LATE, WITH_STAFF, ON_PHONE),
     ],
     "is_assisted": EITHER,
     "handover": owner_decides(QUESTION, COMPLAINT) + filled_if_empty(QUESTION, COMPLAINT),

@@ -275,7 +275,7 @@ class Customer(Aggregate):
             "phone": phone if phone == self.phone else phone and parse_phone(phone),
             "address": None if address is None else _address(address),
             "language": language and Language.of(language),
-            "note": None if note is None else _note(note),
+            "note": None if note is None else _note(note, stored=self.note),
         }
         changes = {
             field: value or None
@@ -458,8 +458,10 @@ def _address(text: str) -> str:
     return paragraph(text, field="address", longest=limits.ADDRESS)
 
 
-def _note(text: str) -> str:
-    return paragraph(text, field="note", longest=limits.CUSTOMER_NOTE)
+def _note(text: str, *, stored: str | None = None) -> str:
+    """Validate a note. One that a merge made longer than the limit may stay, but not grow."""
+    longest = max(limits.CUSTOMER_NOTE, len(stored or ""))
+    return paragraph(text, field="note", longest=longest)
 
 
 def _is_whatsapp_address(text: str) -> bool:

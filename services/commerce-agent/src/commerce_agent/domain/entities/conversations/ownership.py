@@ -225,7 +225,8 @@ class Ownership(InboxEntry, TurnState):
             # A reply in the other chat does not answer this hand-over.
             owner_since = latest(owner_since, weaker.attended_at + timedelta.resolution)
         returns_at = stronger.ai_returns_at
-        if weaker.owner is Owner.PERSON:  # staff have both, so the AI waits for both
+        if weaker.owner is Owner.PERSON or weaker.is_paused_by_phone:
+            # Staff have both chats, so the AI waits for both.
             returns_at = (
                 returns_at and weaker.ai_returns_at and max(returns_at, weaker.ai_returns_at)
             )

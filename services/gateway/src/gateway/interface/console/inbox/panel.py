@@ -37,7 +37,7 @@ class CustomerForm(FormModel):
     phone: str | None = Field(default=None, max_length=limits.PHONE)
     address: str = Field(default="", max_length=limits.ADDRESS)
     language: str = ""
-    note: str = Field(default="", max_length=limits.CUSTOMER_NOTE)
+    note: str = ""  # the customer checks its length, which a merge can raise
     version: int | None = None
 
 
