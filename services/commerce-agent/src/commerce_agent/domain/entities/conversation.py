@@ -20,9 +20,7 @@ from commerce_agent.domain.events.conversation_events import (
     ConversationReplied,
     StayedSilent,
 )
-from commerce_agent.domain.value_objects.conversation_state import (
-    ConversationStatus,
-)
+from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
 from commerce_agent.domain.value_objects.ids import ReplyId, TurnId
 from shared.kernel.errors import NotFound
 

@@ -157,12 +157,9 @@ class HistoryBackfillService:
         self, channel: Channel, server: ChannelServer, since: datetime, me: _Me
     ) -> list[datetime]:
         """Put what was missed into the inbox, and return the send times of the new messages."""
+        heard_until = channel.catch_up.heard_until
         # a message from before an outage may have been edited during it
-        start = (
-            min(since, channel.catch_up.heard_until - EDIT_WINDOW)
-            if channel.catch_up.heard_until
-            else since
-        )
+        start = min(since, heard_until - EDIT_WINDOW) if heard_until else since
         found = []
         for chat in await server.chats_since(start):
             if chat in me.values():
@@ -231,9 +228,9 @@ async def _record_sync(
 def _next_start(channel: Channel, since: datetime | None, started: datetime) -> datetime:
     if since is None:  # on the first run nothing was missed: earlier messages get no answer
         return started
-    return (
-        since if channel.catch_up.expects_missed_messages(started) else started - _WATERMARK_OVERLAP
-    )
+    if channel.catch_up.expects_missed_messages(started):
+        return since
+    return started - _WATERMARK_OVERLAP
 
 
 def _own_addresses(channel: Channel, state: SessionState) -> _Me:

@@ -11,9 +11,7 @@ from commerce_agent.domain.events.conversation_events import (
     ConversationAssigned,
     ConversationMoved,
 )
-from commerce_agent.domain.value_objects.conversation_state import (
-    ConversationStatus,
-)
+from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.text import optional_line
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority

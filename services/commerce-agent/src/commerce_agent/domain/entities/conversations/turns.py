@@ -4,12 +4,8 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from commerce_agent.domain.entities.conversations.base import ChatBase, earliest
-from commerce_agent.domain.events.conversation_events import (
-    AnswerDelayed,
-)
-from commerce_agent.domain.value_objects.conversation_state import (
-    ConversationState,
-)
+from commerce_agent.domain.events.conversation_events import AnswerDelayed
+from commerce_agent.domain.value_objects.conversation_state import ConversationState
 
 
 @dataclass(eq=False, kw_only=True)
