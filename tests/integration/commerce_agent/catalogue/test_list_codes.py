@@ -210,6 +210,28 @@ async def test_a_column_of_many_kinds_is_no_remark(lists, header, questions):
     assert asked(await update(lists, "\n".join([f"Nama,Harga,{header}", *rows]))) == questions
 
 
+@pytest.mark.parametrize("prefix", ["08", "628", "08-"])
+async def test_a_column_of_phones_identifies_no_goods(lists, prefix):
+    header = "Nama,Stok,Harga,Kontak\n"
+    phones = [f"{prefix}{rest}" for rest in ("1234567890", "1298765432", "5711112222")]
+    rows = ["Beras,5,60000", "Gula,7,15000", "Kopi,9,8000"]
+    await update(lists, header + "\n".join(map(",".join, zip(rows, phones, strict=True))))
+    before = await shelf(lists)
+    rows[0] = "Tepung Beras,1,11000"
+    await update(lists, header + "\n".join(map(",".join, zip(rows, phones, strict=True))))
+
+    assert before.keys().isdisjoint(phones)
+    assert before.items() <= (await shelf(lists)).items()
+
+
+async def test_a_name_with_brackets_is_found_beside_its_namesakes(lists):
+    rows = "Rantai Set,100000,KW610\nRantai Set,120000,KW733\nRantai Set (besar),400000,KX905"
+    await update(lists, f"Nama,Harga,Part\n{rows}")
+    await update(lists, "Rantai Set (besar) 410rb")
+
+    assert 410_000 in (await shelf(lists))["KX905"]
+
+
 async def test_a_time_in_an_unused_column_is_no_remark(lists):
     text = "Nama,Harga,createdAt\nAki,5000,2019-08-02 08:08:05\nOli,6000,\nBusi,7000,"
 

@@ -105,7 +105,8 @@ class ListCodes:
                 if not rest:
                     return {"name": known.product, "variant": known.row.name, FOUND: known.row.sku}
         unmarked = Name(without_notes(name.text), name.unit)
-        if unmarked.key in self._shared_names and not self._shop.find(unmarked):
+        is_known = self._shop.find(name) or self._shop.find(unmarked)
+        if unmarked.key in self._shared_names and not is_known:
             detail = Detail("several products are %(name)s: add the code", name=repr(unmarked.text))
             raise RowWaits(detail)
         is_code = looks_like_code(name.text) and (self._names_are_codes or name.text.isdecimal())
