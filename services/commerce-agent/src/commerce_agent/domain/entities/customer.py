@@ -406,13 +406,18 @@ class Customer(Aggregate):
         duplicate.addresses = ()
 
     def fill_profile_from(self, duplicate: Customer) -> None:
-        """Fill the empty fields from a customer who is merged into this one. Both notes stay."""
+        """Fill the empty fields from a customer who is merged into this one.
+
+        Both notes stay. A second address has no field, so it is added to them.
+        """
         self.name = self.name or duplicate.name
         self.phone = self.phone or duplicate.phone
         self.address = self.address or duplicate.address
         self.language = self.language or duplicate.language
         self.written_language = self.written_language or duplicate.written_language
-        notes = dict.fromkeys(filter(None, (self.note, duplicate.note)))
+        has_two_addresses = duplicate.address not in (None, "", self.address)
+        second_address = f"📍 {duplicate.address}" if has_two_addresses else None
+        notes = dict.fromkeys(filter(None, (self.note, duplicate.note, second_address)))
         self.note = "\n\n".join(notes) or None
         self.opted_out = self.opted_out or duplicate.opted_out
         self.blocked = self.blocked or duplicate.blocked
