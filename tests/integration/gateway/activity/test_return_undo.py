@@ -256,6 +256,21 @@ async def test_the_shipping_of_a_replacement_for_a_cod_parcel_is_undone(shirts):
     assert await books(shirts) == before
 
 
+async def test_credit_for_a_cod_parcel_is_undone_after_the_payment_that_followed(shirts):
+    order = await shirts.sent_cod(M=2)
+    await shirts.do(order, "collect-later")
+    credit = await shirts.last_activity()
+    await shirts.pay(order, 200_000)
+    payment = await shirts.last_activity()
+
+    assert await step_in_the_way(shirts, credit) == payment
+    await shirts.undo(payment)
+    await shirts.undo(credit)
+
+    debts = "SELECT outstanding, uncollected, collect_later FROM orders WHERE id = $1"
+    assert tuple((await shirts.db.fetch(debts, order["id"]))[0]) == (200_000, 0, False)
+
+
 async def test_goods_that_came_back_lower_the_debt_again_without_the_delivery(shirts):
     order = await shirts.sent_cod(M=2)
     await shirts.received(order, "M", None, quantity=2)

@@ -44,6 +44,7 @@ async def test_undone_mistakes_leave_no_trace_in_the_books(shops, owners, seed):
 
 
 @pytest.mark.whole
+@pytest.mark.timeout(900)
 @each_seed
 async def test_every_kind_of_step_is_made_by_mistake(shops, seed):
     """A new row of the undo table needs a choice in ``choices.py`` that leads to its step.

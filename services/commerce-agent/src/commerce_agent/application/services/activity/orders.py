@@ -106,7 +106,25 @@ async def take_back_payday(uow: UnitOfWork, step: PaydaySet, undoing: Undoing) -
         due_at=first.due_at,
         rest_asked_at=first.rest_asked_at,
     )
+    if not before.collect_later:
+        await _require_no_money_for_parcel(uow, step.order_id, undoing)
     await restore_standing(uow, replace(step, before=before), undoing)
+
+
+async def _require_no_money_for_parcel(
+    uow: UnitOfWork, order_id: OrderId, undoing: Undoing
+) -> None:
+    """Raise `LaterStep` for money that was booked as the customer's only because of the credit.
+
+    Without the credit, a sent COD parcel's money is its courier's debt.
+    """
+    order = await uow.orders.get(order_id)
+    if not replace(order, collect_later=False).is_sent_cod:
+        return
+    for receipt in reversed(await uow.payments.receipts_of(order_id)):
+        if order_id in receipt.applied and undoing.is_since(receipt.created_at):
+            message = Detail("A payment for this parcel was recorded since. Undo that first.")
+            raise await undoing.later_step(receipt.id, message=message)
 
 
 async def take_back_waiver(uow: UnitOfWork, step: RestWaived, undoing: Undoing) -> None:
