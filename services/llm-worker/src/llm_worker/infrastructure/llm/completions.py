@@ -25,6 +25,8 @@ if TYPE_CHECKING:
 
 MAX_COMPLETION_CHARACTERS = 100_000
 _MAX_JSON_VALUES = 64
+_MAX_WASTED_CHARACTERS: Final = 1_000_000
+"""Limits the failed attempts together, because each may read to the end of the text."""
 _MAX_DEPTH = 32
 """Maximum JSON nesting. No tool needs more than three levels."""
 
@@ -352,13 +354,17 @@ def _embedded_json(text: str) -> Iterator[tuple[int, int, Any]]:
     decoder = json.JSONDecoder(strict=False)
     straight = text.translate(_CURLY)  # same length, so positions agree
     position = 0
-    tries = 0
-    while tries < _MAX_JSON_VALUES and (match := re.compile(r"[\[{]").search(text, position)):
-        tries += 1
+    wasted = 0
+    for _ in range(_MAX_JSON_VALUES):
+        match = re.compile(r"[\[{]").search(text, position)
+        if match is None or wasted > _MAX_WASTED_CHARACTERS:
+            return
         for source in (text, straight):
             try:
                 value, end = decoder.raw_decode(source, match.start())
-            except ValueError, RecursionError:
+            except (ValueError, RecursionError) as error:
+                stopped_at = error.pos if isinstance(error, json.JSONDecodeError) else len(source)
+                wasted += stopped_at - match.start()
                 continue
             yield match.start(), end, value
             position = end
