@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
 MAX_COMPLETION_CHARACTERS = 100_000
 _MAX_JSON_VALUES = 64
-_MAX_WASTED_CHARACTERS: Final = 1_000_000
+_MAX_WASTED_CHARACTERS = 1_000_000
 """Limits the failed attempts together, because each may read to the end of the text."""
 _MAX_DEPTH = 32
 """Maximum JSON nesting. No tool needs more than three levels."""
