@@ -210,10 +210,12 @@ async def test_a_column_of_many_kinds_is_no_remark(lists, header, questions):
     assert asked(await update(lists, "\n".join([f"Nama,Harga,{header}", *rows]))) == questions
 
 
-@pytest.mark.parametrize("prefix", ["08", "628", "08-"])
+@pytest.mark.parametrize("prefix", ["08", "628", "08-", "8", "08.", "wa.me/628", "021-"])
 async def test_a_column_of_phones_identifies_no_goods(lists, prefix):
     header = "Nama,Stok,Harga,Kontak\n"
-    phones = [f"{prefix}{rest}" for rest in ("1234567890", "1298765432", "5711112222")]
+    digits = ("1234567890", "1298765432", "5711112222")
+    digits = ("5551234", "7654321", "8812345") if prefix == "021-" else digits
+    phones = [prefix + rest for rest in digits]
     rows = ["Beras,5,60000", "Gula,7,15000", "Kopi,9,8000"]
     await update(lists, header + "\n".join(map(",".join, zip(rows, phones, strict=True))))
     before = await shelf(lists)

@@ -256,12 +256,26 @@ async def test_the_shipping_of_a_replacement_for_a_cod_parcel_is_undone(shirts):
     assert await books(shirts) == before
 
 
-async def test_credit_for_a_cod_parcel_is_undone_after_the_payment_that_followed(shirts):
+async def last_payment_id(shirts):
+    newest = "SELECT id FROM payments WHERE tenant_id = $1 ORDER BY id DESC"
+    return (await shirts.db.fetch(newest, shirts.shop.id))[0]["id"]
+
+
+@pytest.mark.parametrize("money", ["paid", "corrected", "applied"])
+async def test_credit_for_a_cod_parcel_is_undone_after_the_money_that_followed(shirts, money):
     order = await shirts.sent_cod(M=2)
+    await shirts.pay(await shirts.placed("cash", L=1), 130_000, allow_overpayment=True)
+    surplus_id = await last_payment_id(shirts)
     await shirts.do(order, "collect-later")
     credit = await shirts.last_activity()
-    await shirts.pay(order, 200_000)
+    if money == "applied":
+        await shirts.must("POST", f"/payments/{surplus_id}/apply", {"order_id": order["id"]})
+    else:
+        await shirts.pay(order, 200_000)
     payment = await shirts.last_activity()
+    if money == "corrected":
+        path = f"/payments/{await last_payment_id(shirts)}/correct"
+        await shirts.must("POST", path, {"method": "qris"})
 
     assert await step_in_the_way(shirts, credit) == payment
     await shirts.undo(payment)

@@ -35,6 +35,7 @@ from commerce_agent.domain.entities.activity.orders import (
     SaleEntered,
     StandingChanged,
 )
+from commerce_agent.domain.entities.activity.payments import MoneyApplied, MoneyRecorded
 from commerce_agent.domain.entities.activity.returns import (
     RefundPaid,
     ReturnCancelled,
@@ -121,10 +122,10 @@ async def _require_no_money_for_parcel(
     order = await uow.orders.get(order_id)
     if not replace(order, collect_later=False).is_sent_cod:
         return
-    for receipt in reversed(await uow.payments.receipts_of(order_id)):
-        if order_id in receipt.applied and undoing.is_since(receipt.created_at):
+    for stored in reversed(await uow.activity.standing(order_id, MoneyRecorded, MoneyApplied)):
+        if stored.done and undoing.is_since(stored.done.created_at):
             message = Detail("A payment for this parcel was recorded since. Undo that first.")
-            raise await undoing.later_step(receipt.id, message=message)
+            raise await undoing.later_step(order_id, type(stored.step), message=message)
 
 
 async def take_back_waiver(uow: UnitOfWork, step: RestWaived, undoing: Undoing) -> None:

@@ -21,6 +21,7 @@ from commerce_agent.application.services.imports.suggestions.titles import menti
 from commerce_agent.application.services.imports.suggestions.units import holds_units, suggest_unit
 from commerce_agent.application.services.imports.table import Record
 from commerce_agent.domain.services.imports.cells import looks_like_code
+from commerce_agent.domain.services.imports.phones import is_indonesian_phone
 from commerce_agent.domain.services.imports.unit_cells import split_unit
 
 _FEW_ROWS: Final = 5
@@ -100,18 +101,11 @@ def _find_codes(samples: Sequence[Sample]) -> Sample | None:
         if sample.column.is_unread and not mentions(sample.title, "price", "cost", "on_hand")
         if len({str(cell) for cell in sample.cells.values() if looks_like_code(str(cell))})
         >= max(MOST * rows, 1)
-        if not (_holds_figures(sample, samples) or share(sample.texts, _is_phone) >= 1 / 2)
+        if not (
+            _holds_figures(sample, samples) or share(sample.texts, is_indonesian_phone) >= 1 / 2
+        )
     ]
     return max(columns, key=lambda sample: median(map(len, sample.texts)), default=None)
-
-
-def _is_phone(text: str) -> bool:
-    """Check for a mobile number. A barcode can begin like one, but its check digit is right."""
-    digits = re.sub(r"[ -]", "", text)
-    if not re.fullmatch(r"(?:0|62)8\d{8,11}", digits):
-        return False
-    weighted = (int(digit) * (3 if place % 2 else 1) for place, digit in enumerate(digits[::-1]))
-    return sum(weighted) % 10 != 0
 
 
 def _holds_figures(sample: Sample, samples: Sequence[Sample]) -> bool:
