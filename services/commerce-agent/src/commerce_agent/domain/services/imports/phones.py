@@ -65,20 +65,16 @@ def read_phone(text: str) -> Phone:
 
 
 def is_indonesian_phone(text: str) -> bool:
-    """Tell whether a text is such a number, and not a barcode that begins like one."""
+    """Tell whether a text is such a number.
+
+    Only a mobile one may lack its 0, because many codes, such as "73383683", would be landlines.
+    """
     try:
         phone = read_phone(text)
     except BadPhone:
         return False
-    return phone.startswith("+62") and _is_valid(phone) and not _is_barcode(text)
-
-
-def _is_barcode(text: str) -> bool:
-    """Check for 12 or 13 digits that end in their check digit, as "089686010947" does."""
-    if not re.fullmatch(r"\d{12,13}", text):
-        return False
-    weighted = (int(digit) * (3 if place % 2 else 1) for place, digit in enumerate(text[::-1]))
-    return sum(weighted) % 10 == 0
+    has_prefix = re.sub(r"\D", "", text).startswith("0") or "+" in text
+    return phone.startswith("+62") and _is_valid(phone) and (has_prefix or is_mobile(phone))
 
 
 def is_mobile(phone: str) -> bool:

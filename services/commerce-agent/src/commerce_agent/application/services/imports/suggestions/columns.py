@@ -101,11 +101,23 @@ def _find_codes(samples: Sequence[Sample]) -> Sample | None:
         if sample.column.is_unread and not mentions(sample.title, "price", "cost", "on_hand")
         if len({str(cell) for cell in sample.cells.values() if looks_like_code(str(cell))})
         >= max(MOST * rows, 1)
-        if not (
-            _holds_figures(sample, samples) or share(sample.texts, is_indonesian_phone) >= 1 / 2
-        )
+        if not (_holds_figures(sample, samples) or _holds_phones(sample))
     ]
     return max(columns, key=lambda sample: median(map(len, sample.texts)), default=None)
+
+
+def _holds_phones(sample: Sample) -> bool:
+    """Check for phones. Barcodes can begin like them, but only one phone in ten ends like one."""
+    are_barcodes = share(sample.texts, _is_barcode) > 1 / 2
+    return not are_barcodes and share(sample.texts, is_indonesian_phone) >= MOST
+
+
+def _is_barcode(text: str) -> bool:
+    """Check for 12 or 13 digits that end in their check digit, as "089686010947" does."""
+    if not re.fullmatch(r"\d{12,13}", text):
+        return False
+    weighted = (int(digit) * (3 if place % 2 else 1) for place, digit in enumerate(text[::-1]))
+    return sum(weighted) % 10 == 0
 
 
 def _holds_figures(sample: Sample, samples: Sequence[Sample]) -> bool:
