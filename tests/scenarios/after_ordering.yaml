@@ -79,4 +79,3 @@ chat:
 ends:
   orders:
     - {status: paid, lines: {RP-DON: 2}}
-    - {status: draft}
