@@ -21,7 +21,7 @@ each_seed = pytest.mark.parametrize("seed", SEEDS if "MONEY_SEEDS" in os.environ
 RARELY_THERE = [
     *["chat_shows_old_sale", "record_card"] * 3,
     *["chat_shows_sale"] * 5,
-    *["questions_arrive", "proof_arrives", "sent_cod", "overpay"] * 2,
+    *["questions_arrive", "proof_arrives", "deal_arrives", "sent_cod", "overpay"] * 2,
 ]
 """True steps that leave cards, questions and held money to be wrong about."""
 

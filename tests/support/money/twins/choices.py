@@ -9,6 +9,7 @@ from uuid import UUID, uuid4
 from zoneinfo import ZoneInfo
 
 from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
+from commerce_agent.application.services.orders.deals import DealService
 from commerce_agent.domain.entities.proposals.content import (
     ProposedExpense,
     ProposedLine,
@@ -20,6 +21,7 @@ from commerce_agent.domain.entities.proposals.content import (
 from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.value_objects.delivery import PICK_UP
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
+from commerce_agent.domain.value_objects.orders.deals import DealTerms
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from shared.kernel.clock import utc_now
 from shared.kernel.money import Money
@@ -215,6 +217,10 @@ class Choices:
         order = await self._order(f"{UNPAID} AND payment_question_at IS NOT NULL")
         return self._on(order, "correction-request/decline", reason="habis")
 
+    async def approve_deal(self):
+        order = await self._order(f"{UNPAID} AND deal ->> 'status' = 'waiting'")
+        return self._on(order, "deal/approve")
+
     async def answer_unpaid(self):
         order = await self._order(f"{UNPAID} AND payment_question_at IS NOT NULL")
         if not order:
@@ -259,6 +265,16 @@ class Choices:
                 await uow.commit()
 
         return [Event(f"{name} sends a proof for no order", write), sale, Event("she asks", ask)]
+
+    async def deal_arrives(self):
+        sale = self._place("bank_transfer")
+        terms = DealTerms(pay_on=(utc_now() + timedelta(days=20)).date())
+
+        async def ask(shop):
+            order_id = UUID(shop.ids[sale.made("order_id")])
+            await DealService(shop.uow).propose(shop.shop.id, order_id, terms)
+
+        return [sale, Event("she asks to pay later", ask)]
 
     async def chat_shows_old_sale(self):
         return await self.chat_shows_sale(days_ago=2)
