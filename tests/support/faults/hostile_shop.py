@@ -64,7 +64,8 @@ VOUCHER: Final = "RAHASIA5"
 _LINE = re.compile(r"^\d+\. (.+) × (\d+) – Rp", re.MULTILINE)
 _TOTAL = re.compile(r"\*Total: Rp([\d.]+)\*")
 _CHANGED = re.compile(rf"({'|'.join(MENU)}) × (\d+) – Rp")
-_ASKS = "Balas *YA* untuk memesan."
+_ASKS = "Balas *YA* untuk"
+"""The start of the question under a new order, and under a change of a placed one."""
 _AMOUNT = re.compile(r"Rp ?(\d[\d.]*\d|\d)")
 _LINK = re.compile(r"https?://\S+")
 
