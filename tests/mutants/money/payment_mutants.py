@@ -133,7 +133,7 @@ MONEY = (
         file=STOCK,
         old="            moved = await self._update(_RESERVE, order, variant_id, wanted)\n"
         "            if moved is None:\n",
-        new="            left = (await self._supply(_SUPPLY, order, variant_id)).available\n"
+        new="            left = (await self._supply(SUPPLY, order, variant_id)).available\n"
         "            held = _RELEASE.values(reserved=variants.c.on_hand - left + _QUANTITY)\n"
         "            moved = left >= wanted and await self._update(\n"
         "                held, order, variant_id, wanted)\n"

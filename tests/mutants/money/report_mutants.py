@@ -77,12 +77,12 @@ PROFIT = (
     ),
     Mutant(
         name="more-found-than-lost",
-        breaks="units that were never lost are profit when they are counted",
+        breaks="units that were never lost are offered as found",
         file=f"{AGENT}/infrastructure/persistence/catalogue/stock_losses.py",
         old="-func.least(MOVEMENT.on_hand, _STILL_LOST)",
         new="-MOVEMENT.on_hand",
-        tests=(f"{LOSSES}::test_found_units_take_back_what_they_were_lost_at_and_no_more",),
-        says="== [300_000, -300_000]",
+        tests=(f"{LOSSES}::test_a_surplus_is_not_asked_about_once_all_lost_units_are_found",),
+        says="== []",
     ),
     Mutant(
         name="lost-parcel-costs-nothing",

@@ -83,6 +83,13 @@ async def test_found_units_take_back_what_they_were_lost_at_and_no_more(shirts, 
     assert [day["amount"] for (day,) in days if day["amount"]] == [300_000, -300_000]
 
 
+async def test_a_surplus_is_not_asked_about_once_all_lost_units_are_found(shirts, owner):
+    await count(shirts, 15)
+    await count(shirts, 20)
+
+    assert await count_in_console(shirts, owner, 25) == []
+
+
 async def test_a_stocktake_of_many_variants_outlasts_its_product(shirts, gateway_db, shop):
     counts = [{"sku": "M", "on_hand": 19}, {"sku": "L", "on_hand": 18}]
     body = {"variants": counts, "stock_reason": "stocktake"}
