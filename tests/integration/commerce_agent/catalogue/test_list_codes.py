@@ -210,9 +210,24 @@ async def test_a_column_of_many_kinds_is_no_remark(lists, header, questions):
     assert asked(await update(lists, "\n".join([f"Nama,Harga,{header}", *rows]))) == questions
 
 
-@pytest.mark.parametrize("prefix", ["08", "628", "08-", "8", "08.", "wa.me/628", "021-"])
-async def test_a_column_of_phones_identifies_no_goods(lists, prefix):
-    header = "Nama,Stok,Harga,Kontak\n"
+@pytest.mark.parametrize("title", ["Nomor Part", "Number"])
+async def test_part_numbers_that_could_be_landlines_identify_goods(lists, title):
+    rows = "Busi,60000,0242235666\nKampas,15000,0242236544\nFilter,8000,0241235755"
+    await update(lists, f"Nama,Harga,{title}\n{rows}")
+
+    assert (await shelf(lists)).keys() == {"0242235666", "0242236544", "0241235755"}
+
+
+@pytest.mark.parametrize(
+    ("title", "prefix"),
+    [
+        *(("Pemasok", prefix) for prefix in ("08", "628", "08-", "08.", "wa.me/628")),
+        ("No HP", "8"),
+        ("Telepon", "021-"),
+    ],
+)
+async def test_a_column_of_phones_identifies_no_goods(lists, title, prefix):
+    header = f"Nama,Stok,Harga,{title}\n"
     digits = ("1234567890", "1298765432", "5711112222")
     digits = ("5551234", "7654321", "8812345") if prefix == "021-" else digits
     phones = [prefix + rest for rest in digits]

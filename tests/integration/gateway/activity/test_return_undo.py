@@ -1,9 +1,11 @@
 """Undoing the steps of a return, and a refund. A shirt costs Rp60.000 and sells for Rp100.000."""
 
 import re
+from datetime import timedelta
 
 import pytest
 
+from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
 from tests.support.gateway.app import is_problem
 from tests.support.gateway.console import agent as agent
@@ -283,6 +285,23 @@ async def test_credit_for_a_cod_parcel_is_undone_after_the_money_that_followed(s
 
     debts = "SELECT outstanding, uncollected, collect_later FROM orders WHERE id = $1"
     assert tuple((await shirts.db.fetch(debts, order["id"]))[0]) == (200_000, 0, False)
+
+
+async def test_credit_for_a_cod_parcel_waits_for_money_that_came_before_its_day_moved(shirts):
+    order = await shirts.sent_cod(M=2)
+    await shirts.do(order, "collect-later")
+    credit = await shirts.last_activity()
+    await shirts.pay(order, 50_000, allow_partial=True)
+    payment = await shirts.last_activity()
+    await shirts.do(order, "collect-later", due_at=(utc_now() + timedelta(days=30)).isoformat())
+    moved = await shirts.last_activity()
+
+    assert await step_in_the_way(shirts, credit) == payment
+    for activity_id in (payment, credit, moved):
+        await shirts.undo(activity_id)
+
+    debts = "SELECT outstanding, uncollected, due_at FROM orders WHERE id = $1"
+    assert tuple((await shirts.db.fetch(debts, order["id"]))[0]) == (200_000, 0, None)
 
 
 async def test_goods_that_came_back_lower_the_debt_again_without_the_delivery(shirts):

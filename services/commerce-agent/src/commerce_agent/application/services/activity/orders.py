@@ -97,18 +97,19 @@ async def take_back_packing(uow: UnitOfWork, step: PackingStarted, undoing: Undo
 
 async def take_back_payday(uow: UnitOfWork, step: PaydaySet, undoing: Undoing) -> None:
     """Change nothing if another day has been agreed since."""
+    first = (await undoing.first_of_run(step, PaydaySet)).before
+    if not first.collect_later:
+        await _require_no_money_for_parcel(uow, step.order_id, undoing)
     for stored in await uow.activity.standing(step.order_id, PaydaySet):
         if stored.done and undoing.is_since(stored.done.created_at):
             return
-    first = (await undoing.first_of_run(step, PaydaySet)).before
+
     before = replace(
         step.before,
         collect_later=first.collect_later,
         due_at=first.due_at,
         rest_asked_at=first.rest_asked_at,
     )
-    if not before.collect_later:
-        await _require_no_money_for_parcel(uow, step.order_id, undoing)
     await restore_standing(uow, replace(step, before=before), undoing)
 
 

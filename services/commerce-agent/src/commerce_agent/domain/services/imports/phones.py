@@ -64,17 +64,16 @@ def read_phone(text: str) -> Phone:
     raise BadPhone(detail)
 
 
-def is_indonesian_phone(text: str) -> bool:
-    """Tell whether a text is such a number.
+def is_written_as_mobile(text: str) -> bool:
+    """Tell whether a text is an Indonesian mobile number with its 0 or 62.
 
-    Only a mobile one may lack its 0, because many codes, such as "73383683", would be landlines.
+    Other forms prove nothing: the part number "0242235666" would be a landline.
     """
     try:
         phone = read_phone(text)
     except BadPhone:
         return False
-    has_prefix = re.sub(r"\D", "", text).startswith("0") or "+" in text
-    return phone.startswith("+62") and _is_valid(phone) and (has_prefix or is_mobile(phone))
+    return re.sub(r"\D", "", text).startswith(("08", "628")) and is_mobile(phone)
 
 
 def is_mobile(phone: str) -> bool:

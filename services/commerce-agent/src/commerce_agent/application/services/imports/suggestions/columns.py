@@ -17,11 +17,11 @@ from commerce_agent.application.services.imports.suggestions.samples import (
     share,
     with_field,
 )
-from commerce_agent.application.services.imports.suggestions.titles import mentions
+from commerce_agent.application.services.imports.suggestions.titles import mentions, names_phone
 from commerce_agent.application.services.imports.suggestions.units import holds_units, suggest_unit
 from commerce_agent.application.services.imports.table import Record
 from commerce_agent.domain.services.imports.cells import looks_like_code
-from commerce_agent.domain.services.imports.phones import is_indonesian_phone
+from commerce_agent.domain.services.imports.phones import is_written_as_mobile
 from commerce_agent.domain.services.imports.unit_cells import split_unit
 
 _FEW_ROWS: Final = 5
@@ -108,8 +108,10 @@ def _find_codes(samples: Sequence[Sample]) -> Sample | None:
 
 def _holds_phones(sample: Sample) -> bool:
     """Check for phones. Barcodes can begin like them, but only one phone in ten ends like one."""
+    if names_phone(sample.title):
+        return True
     are_barcodes = share(sample.texts, _is_barcode) > 1 / 2
-    return not are_barcodes and share(sample.texts, is_indonesian_phone) >= MOST
+    return not are_barcodes and share(sample.texts, is_written_as_mobile) >= MOST
 
 
 def _is_barcode(text: str) -> bool:

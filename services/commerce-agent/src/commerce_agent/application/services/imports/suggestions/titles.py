@@ -4,7 +4,7 @@ import re
 from functools import cache
 
 from commerce_agent.application.services.imports.columns import header_words, qualifiers
-from commerce_agent.application.services.imports.layouts import PRODUCTS, split_aliases
+from commerce_agent.application.services.imports.layouts import CUSTOMERS, PRODUCTS, split_aliases
 from commerce_agent.domain.services.imports.cells import is_piece
 from commerce_agent.domain.services.imports.unit_cells import split_unit
 
@@ -17,6 +17,12 @@ def mentions(title: str, *fields: str) -> bool:
         for field in fields
         for alias in split_aliases(PRODUCTS.aliases[field])
     )
+
+
+def names_phone(title: str) -> bool:
+    """Check for the header of a customer list's phones, such as "No HP"."""
+    aliases = set(split_aliases(CUSTOMERS.aliases["phone"])) - {"number"}  # may be a part's
+    return header_words(title) in map(header_words, aliases)
 
 
 def says_selling(title: str) -> bool:
