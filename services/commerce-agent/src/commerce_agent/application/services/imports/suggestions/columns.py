@@ -107,7 +107,10 @@ def _find_codes(samples: Sequence[Sample]) -> Sample | None:
 
 
 def _holds_phones(sample: Sample) -> bool:
-    """Check for phones. Barcodes can begin like them, but only one phone in ten ends like one."""
+    """Check for a column of phone numbers, by its header or its cells.
+
+    A barcode can also begin with 08. A column counts as barcodes if most check digits are right.
+    """
     if names_phone(sample.title):
         return True
     are_barcodes = share(sample.texts, _is_barcode) > 1 / 2
