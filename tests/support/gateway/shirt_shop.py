@@ -5,7 +5,7 @@ import pytest_asyncio
 from ai_platform.audit import books
 from ai_platform.audit.audit import audit_database
 from shared.kernel.ids import new_id
-from tests.support.gateway.app import a_customer, a_key
+from tests.support.gateway.app import a_customer, a_key, is_problem
 from tests.support.gateway.orders import SELLING
 from tests.support.gateway.returns import ReturnsApi, idr
 
@@ -60,6 +60,12 @@ class Shop(ReturnsApi):
 
     async def undo(self, activity_id):
         return await self.must("POST", f"/activity/{activity_id}/undo")
+
+    async def step_in_the_way(self, activity_id):
+        """Return the activity that the refusal of an undo leads to."""
+        refusal = await self.http.post(f"{self.base}/activity/{activity_id}/undo", headers=self.key)
+        assert is_problem(refusal, 409, "later_step")
+        return refusal.json()["data"]["activity_id"]
 
     async def level(self):
         levels = (await self.must("GET", "/stock"))["data"]

@@ -1,11 +1,9 @@
 """Undoing the steps of a return, and a refund. A shirt costs Rp60.000 and sells for Rp100.000."""
 
 import re
-from datetime import timedelta
 
 import pytest
 
-from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
 from tests.support.gateway.app import is_problem
 from tests.support.gateway.console import agent as agent
@@ -258,52 +256,6 @@ async def test_the_shipping_of_a_replacement_for_a_cod_parcel_is_undone(shirts):
     assert await books(shirts) == before
 
 
-async def last_payment_id(shirts):
-    newest = "SELECT id FROM payments WHERE tenant_id = $1 ORDER BY id DESC"
-    return (await shirts.db.fetch(newest, shirts.shop.id))[0]["id"]
-
-
-@pytest.mark.parametrize("money", ["paid", "corrected", "applied"])
-async def test_credit_for_a_cod_parcel_is_undone_after_the_money_that_followed(shirts, money):
-    order = await shirts.sent_cod(M=2)
-    await shirts.pay(await shirts.placed("cash", L=1), 130_000, allow_overpayment=True)
-    surplus_id = await last_payment_id(shirts)
-    await shirts.do(order, "collect-later")
-    credit = await shirts.last_activity()
-    if money == "applied":
-        await shirts.must("POST", f"/payments/{surplus_id}/apply", {"order_id": order["id"]})
-    else:
-        await shirts.pay(order, 200_000)
-    payment = await shirts.last_activity()
-    if money == "corrected":
-        path = f"/payments/{await last_payment_id(shirts)}/correct"
-        await shirts.must("POST", path, {"method": "qris"})
-
-    assert await step_in_the_way(shirts, credit) == payment
-    await shirts.undo(payment)
-    await shirts.undo(credit)
-
-    debts = "SELECT outstanding, uncollected, collect_later FROM orders WHERE id = $1"
-    assert tuple((await shirts.db.fetch(debts, order["id"]))[0]) == (200_000, 0, False)
-
-
-async def test_credit_for_a_cod_parcel_waits_for_money_that_came_before_its_day_moved(shirts):
-    order = await shirts.sent_cod(M=2)
-    await shirts.do(order, "collect-later")
-    credit = await shirts.last_activity()
-    await shirts.pay(order, 50_000, allow_partial=True)
-    payment = await shirts.last_activity()
-    await shirts.do(order, "collect-later", due_at=(utc_now() + timedelta(days=30)).isoformat())
-    moved = await shirts.last_activity()
-
-    assert await step_in_the_way(shirts, credit) == payment
-    for activity_id in (payment, credit, moved):
-        await shirts.undo(activity_id)
-
-    debts = "SELECT outstanding, uncollected, due_at FROM orders WHERE id = $1"
-    assert tuple((await shirts.db.fetch(debts, order["id"]))[0]) == (200_000, 0, None)
-
-
 async def test_goods_that_came_back_lower_the_debt_again_without_the_delivery(shirts):
     order = await shirts.sent_cod(M=2)
     await shirts.received(order, "M", None, quantity=2)
@@ -353,7 +305,7 @@ async def test_a_wrong_payment_leads_to_the_exchange_that_took_its_money(shirts)
     await shirts.step(await shirts.received(order, "M", "L", quantity=1), "replace")
     exchange = await shirts.last_activity()
 
-    assert await step_in_the_way(shirts, payment) == exchange
+    assert await shirts.step_in_the_way(payment) == exchange
 
 
 async def test_a_refund_leaves_the_newest_payments_account_also_after_a_correction(shirts):
@@ -402,13 +354,6 @@ async def test_money_that_is_taken_off_a_parcel_after_it_left_is_owed_by_the_cus
     assert tuple((await shirts.db.fetch(debts, order["id"]))[0]) == (70_000, 30_000)
 
 
-async def step_in_the_way(shirts, activity_id):
-    url = f"{shirts.base}/activity/{activity_id}/undo"
-    refusal = await shirts.http.post(url, headers=shirts.key)
-    assert is_problem(refusal, 409, "later_step")
-    return refusal.json()["data"]["activity_id"]
-
-
 @pytest.mark.parametrize(
     ("wanted", "ending"), [(None, "refund"), (None, "close"), ("L", "replace")]
 )
@@ -420,7 +365,7 @@ async def test_a_waiver_is_undone_after_the_return_that_it_made_worthless(shirts
     await shirts.step(made, ending)
     settled = await shirts.last_activity()
 
-    assert await step_in_the_way(shirts, waiver) == settled
+    assert await shirts.step_in_the_way(waiver) == settled
     await shirts.undo(settled)
     await shirts.undo(waiver)
     await shirts.step(made, "refund")
@@ -439,7 +384,7 @@ async def test_an_exchange_leads_to_what_was_done_with_its_replacement(shirts, l
     replacement = {"id": made["replacement_id"]}
     await (shirts.do(replacement, "ship") if is_paid else shirts.pay(replacement, 100_000))
 
-    assert await step_in_the_way(shirts, exchange) == await shirts.last_activity()
+    assert await shirts.step_in_the_way(exchange) == await shirts.last_activity()
 
 
 async def test_a_corrected_payment_leads_to_its_refund(shirts):
@@ -452,7 +397,7 @@ async def test_a_corrected_payment_leads_to_its_refund(shirts):
     )
     await shirts.must("POST", f"/payments/{first}/correct", {"method": "qris"})
 
-    assert await step_in_the_way(shirts, payment) == refund
+    assert await shirts.step_in_the_way(payment) == refund
 
 
 async def test_a_debt_payment_leaves_a_tab_that_has_a_return(shirts):

@@ -42,7 +42,7 @@ from commerce_agent.domain.entities.activity.returns import (
     ReturnRefunded,
     ReturnReplaced,
 )
-from commerce_agent.domain.entities.activity.step import CannotUndo
+from commerce_agent.domain.entities.activity.step import CannotUndo, Step
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import ReturnStatus
 from commerce_agent.domain.entities.orders.write_off import WriteOffKind
@@ -66,8 +66,6 @@ async def restore_standing(uow: UnitOfWork, step: StandingChanged, undoing: Undo
         if order.collect_later and not await uow.activity.standing(order.id, PaydaySet):
             # A payment that was undone since made it a debt, only because its goods were gone.
             after = replace(after, collect_later=True)
-    elif step.after.collect_later > step.before.collect_later and _has_left_unpaid(order, step):
-        raise await undoing.later_step(order.id, StandingChanged)
 
     before = replace(order)
     at = await uow.now()
@@ -97,36 +95,55 @@ async def take_back_packing(uow: UnitOfWork, step: PackingStarted, undoing: Undo
 
 async def take_back_payday(uow: UnitOfWork, step: PaydaySet, undoing: Undoing) -> None:
     """Change nothing if another day has been agreed since."""
-    first = (await undoing.first_of_run(step, PaydaySet)).before
-    if not first.collect_later:
-        await _require_no_money_for_parcel(uow, step.order_id, undoing)
     for stored in await uow.activity.standing(step.order_id, PaydaySet):
         if stored.done and undoing.is_since(stored.done.created_at):
             return
 
+    first = await undoing.first_of_run(step, PaydaySet)
+    if step.after.collect_later > first.before.collect_later:
+        await _require_credit_unused(uow, first, undoing)
     before = replace(
         step.before,
-        collect_later=first.collect_later,
-        due_at=first.due_at,
-        rest_asked_at=first.rest_asked_at,
+        collect_later=first.before.collect_later,
+        due_at=first.before.due_at,
+        rest_asked_at=first.before.rest_asked_at,
     )
     await restore_standing(uow, replace(step, before=before), undoing)
 
 
-async def _require_no_money_for_parcel(
-    uow: UnitOfWork, order_id: OrderId, undoing: Undoing
-) -> None:
-    """Raise `LaterStep` for money that was booked as the customer's only because of the credit.
+async def _require_credit_unused(uow: UnitOfWork, credit: PaydaySet, undoing: Undoing) -> None:
+    """Raise `LaterStep` for goods that left on a credit, or for money that rests on it.
 
-    Without the credit, a sent COD parcel's money is its courier's debt.
+    Without the credit, a sent COD parcel's money is its courier's debt and not the customer's.
     """
-    order = await uow.orders.get(order_id)
+    order = await _get_standing(uow, credit.order_id, undoing)
+    # The step that is being undone may only have moved the day of this earlier one.
+    history = await uow.activity.history(order.id, PaydaySet)
+    given = next(stored.done for stored in reversed(history) if stored.step == credit)
+    undoing = replace(undoing, since=given.created_at if given else None)
+
+    if _has_left_unpaid(order, credit):
+        raise await undoing.later_step(order.id, StandingChanged)
     if not replace(order, collect_later=False).is_sent_cod:
         return
-    for stored in reversed(await uow.activity.standing(order_id, MoneyRecorded, MoneyApplied)):
-        if stored.done and undoing.is_since(stored.done.created_at):
-            message = Detail("A payment for this parcel was recorded since. Undo that first.")
-            raise await undoing.later_step(order_id, type(stored.step), message=message)
+    message = Detail("A payment for this parcel was recorded since. Undo that first.")
+    for subject_id, kind in await _sources_of_money(uow, order.id):
+        for stored in await uow.activity.standing(subject_id, kind):
+            if stored.done and undoing.is_since(stored.done.created_at):
+                raise await undoing.later_step(subject_id, kind, message=message)
+
+
+async def _sources_of_money(uow: UnitOfWork, order_id: OrderId) -> list[tuple[UUID, type[Step]]]:
+    """List the records and kinds of step that can have paid an order.
+
+    The undo of another sale can move a payment to it, so a payment's step may not name the order.
+    """
+    sources: list[tuple[UUID, type[Step]]] = [(order_id, MoneyApplied)]
+    for receipt in reversed(await uow.payments.receipts_of(order_id)):
+        if order_id in receipt.applied:
+            first, *_ = await entries_of(uow, receipt.id)
+            sources.append((first.id, MoneyRecorded))
+    return sources
 
 
 async def take_back_waiver(uow: UnitOfWork, step: RestWaived, undoing: Undoing) -> None:
@@ -323,6 +340,8 @@ async def _without_undone_packing(uow: UnitOfWork, step: StandingChanged) -> Sta
 
 def _has_left_unpaid(order: Order, step: StandingChanged) -> bool:
     """Check whether goods have left on the credit that a step gave."""
+    if step.after.fulfilment_status is FulfilmentStatus.DELIVERED:
+        return False  # they can only have gone back since
     has_moved = order.fulfilment_status is not step.after.fulfilment_status
     return has_moved and not (order.is_in_shop or order.status.is_paid)
 
