@@ -85,13 +85,24 @@ def without_waiting() -> Iterator[None]:
         _is_waiting.reset(token)
 
 
+async def _wait_until_attached(target: Locator, timeout_ms: float | None) -> None:
+    """Add what the page shows to a failure, because it may be an error page or the login."""
+    try:
+        await target.wait_for(state="attached", timeout=timeout_ms)
+    except Error as error:
+        with suppress(Error):
+            text = await target.page.inner_text("body", timeout=1000)
+            error.add_note(f"{target.page.url} shows {text[:400]!r}")
+        raise
+
+
 def _waiting(method, *, is_action):
     @functools.wraps(method)
     async def act(self, *args, **kwargs):
         page = self if isinstance(self, Page) else self.page
         if isinstance(self, Locator) and _is_waiting.get():
             # It may come with a reload, whose end restores the scroll position under the tap.
-            await self.wait_for(state="attached", timeout=kwargs.get("timeout"))
+            await _wait_until_attached(self, kwargs.get("timeout"))
         if is_action:
             await ready(page)
         result = await method(self, *args, **kwargs)
