@@ -655,8 +655,8 @@ def greengrocer(day):
 @pytest.mark.parametrize(
     ("with_model", "expected_taps"),
     [
-        ("-----", [6, 4, 5, 4, 4]),
-        ("MMMMM", [5, 4, 5, 4, 4]),
+        pytest.param("-----", [6, 4, 5, 4, 4], marks=pytest.mark.whole),
+        pytest.param("MMMMM", [5, 4, 5, 4, 4], marks=pytest.mark.whole),
         ("M-M-M", [5, 5, 5, 4, 4]),
     ],
 )
