@@ -142,3 +142,42 @@ async def test_it_is_undone_after_the_delivery_that_came_before_it(parcel):
     await parcel.undo(delivery, credit)
 
     assert await parcel.debts() == COURIER_OWES_ALL
+
+
+async def test_it_waits_for_money_that_an_undo_can_bring_back_to_the_parcel(shirts, parcel):
+    customer = f"/customers/{shirts.customer}"
+    debt = await shirts.must("POST", f"{customer}/opening-balances", {"amount": idr(50_000)})
+    old_debt = await shirts.last_activity()
+    await parcel.do("ship")
+    credit = await parcel.give_credit()
+    await shirts.pay(debt, 50_000)
+    wrong = await shirts.last_activity()
+    body = {"method": "cash", "amount": idr(50_000)}
+    payment = await parcel.post(f"{customer}/record-payment", body)
+    await parcel.undo(wrong)
+    assert await parcel.debts() == {"customer": 200_000, "courier": 0}
+
+    assert await shirts.step_in_the_way(credit) == payment
+    await parcel.undo(payment, credit, old_debt)
+
+    assert await parcel.debts() == COURIER_OWES_ALL
+
+
+@pytest.mark.parametrize("actions", [["ship"], ["ship", "deliver"]])
+async def test_it_waits_for_goods_that_were_sent_again_on_it(shirts, parcel, actions):
+    wrong = [await parcel.do(action) for action in actions]
+    credit = await parcel.give_credit()
+    await parcel.undo(*reversed(wrong))
+    shipping = await parcel.do("ship")
+
+    assert await shirts.step_in_the_way(credit) == shipping
+
+
+async def test_it_does_not_wait_for_goods_that_were_paid_before_they_left(parcel):
+    credit = await parcel.give_credit()
+    payment = await parcel.pay(200_000)
+    await parcel.do("ship")
+
+    await parcel.undo(credit, payment)
+
+    assert await parcel.debts() == {"customer": 200_000, "courier": 0}

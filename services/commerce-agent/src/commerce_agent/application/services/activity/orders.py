@@ -100,7 +100,7 @@ async def take_back_payday(uow: UnitOfWork, step: PaydaySet, undoing: Undoing) -
             return
 
     first = await undoing.first_of_run(step, PaydaySet)
-    if step.after.collect_later > first.before.collect_later:
+    if step.after.collect_later and not first.before.collect_later:
         await _require_credit_unused(uow, first, undoing)
     before = replace(
         step.before,
@@ -112,38 +112,50 @@ async def take_back_payday(uow: UnitOfWork, step: PaydaySet, undoing: Undoing) -
 
 
 async def _require_credit_unused(uow: UnitOfWork, credit: PaydaySet, undoing: Undoing) -> None:
-    """Raise `LaterStep` for goods that left on a credit, or for money that rests on it.
-
-    Without the credit, a sent COD parcel's money is its courier's debt and not the customer's.
-    """
+    """Raise `LaterStep` for goods that left unpaid on a credit, or for money that rests on it."""
     order = await _get_standing(uow, credit.order_id, undoing)
-    # The step that is being undone may only have moved the day of this earlier one.
+    # Steps count from when the credit was given, although the undone one may only move its day.
     history = await uow.activity.history(order.id, PaydaySet)
     given = next(stored.done for stored in reversed(history) if stored.step == credit)
     undoing = replace(undoing, since=given.created_at if given else None)
 
-    if _has_left_unpaid(order, credit):
+    left_at = await _find_dispatch_time(uow, order.id, undoing)
+    was = credit.after.fulfilment_status
+    has_moved_on = was not in (order.fulfilment_status, FulfilmentStatus.DELIVERED)
+    if (left_at or has_moved_on) and not (order.is_in_shop or order.status.is_paid):
         raise await undoing.later_step(order.id, StandingChanged)
-    if not replace(order, collect_later=False).is_sent_cod:
-        return
-    message = Detail("A payment for this parcel was recorded since. Undo that first.")
-    for subject_id, kind in await _sources_of_money(uow, order.id):
+    if replace(order, collect_later=False).is_sent_cod:
+        await _require_no_money(uow, order.id, replace(undoing, since=left_at or undoing.since))
+
+
+async def _find_dispatch_time(
+    uow: UnitOfWork, order_id: OrderId, undoing: Undoing
+) -> datetime | None:
+    """Find when staff sent the goods, unless that was before the steps that are taken back."""
+    for stored in await uow.activity.standing(order_id, StandingChanged):
+        has_dispatched = isinstance(stored.step, StandingChanged) and stored.step.has_dispatched
+        if has_dispatched and stored.done and undoing.is_since(stored.done.created_at):
+            return stored.done.created_at
+    return None
+
+
+async def _require_no_money(uow: UnitOfWork, order_id: OrderId, undoing: Undoing) -> None:
+    """Raise `LaterStep` for money that is the customer's only while a sent parcel is on credit.
+
+    Without the credit, it is the courier's debt. Other undos move payments to and from the order,
+    so each one that has ever paid it counts, and its step may not name the order.
+    """
+    subjects: list[tuple[UUID, type[Step]]] = [(order_id, MoneyApplied)]
+    for receipt in reversed(await uow.payments.receipts_of(order_id)):
+        if receipt.status.has_money:
+            first, *_ = await entries_of(uow, receipt.id)
+            subjects.append((first.id, MoneyRecorded))
+
+    for subject_id, kind in subjects:
         for stored in await uow.activity.standing(subject_id, kind):
             if stored.done and undoing.is_since(stored.done.created_at):
+                message = Detail("A payment for this parcel was recorded since. Undo that first.")
                 raise await undoing.later_step(subject_id, kind, message=message)
-
-
-async def _sources_of_money(uow: UnitOfWork, order_id: OrderId) -> list[tuple[UUID, type[Step]]]:
-    """List the records and kinds of step that can have paid an order.
-
-    The undo of another sale can move a payment to it, so a payment's step may not name the order.
-    """
-    sources: list[tuple[UUID, type[Step]]] = [(order_id, MoneyApplied)]
-    for receipt in reversed(await uow.payments.receipts_of(order_id)):
-        if order_id in receipt.applied:
-            first, *_ = await entries_of(uow, receipt.id)
-            sources.append((first.id, MoneyRecorded))
-    return sources
 
 
 async def take_back_waiver(uow: UnitOfWork, step: RestWaived, undoing: Undoing) -> None:
@@ -336,14 +348,6 @@ async def _without_undone_packing(uow: UnitOfWork, step: StandingChanged) -> Sta
         if packings and packings[-1].undone:
             return replace(step.before, fulfilment_status=FulfilmentStatus.UNFULFILLED)
     return step.before
-
-
-def _has_left_unpaid(order: Order, step: StandingChanged) -> bool:
-    """Check whether goods have left on the credit that a step gave."""
-    if step.after.fulfilment_status is FulfilmentStatus.DELIVERED:
-        return False  # they can only have gone back since
-    has_moved = order.fulfilment_status is not step.after.fulfilment_status
-    return has_moved and not (order.is_in_shop or order.status.is_paid)
 
 
 async def _waive_again(uow: UnitOfWork, order: Order, earlier: Order, undoing: Undoing) -> None:
