@@ -35,14 +35,13 @@ from commerce_agent.domain.entities.activity.orders import (
     SaleEntered,
     StandingChanged,
 )
-from commerce_agent.domain.entities.activity.payments import MoneyApplied, MoneyRecorded
 from commerce_agent.domain.entities.activity.returns import (
     RefundPaid,
     ReturnCancelled,
     ReturnRefunded,
     ReturnReplaced,
 )
-from commerce_agent.domain.entities.activity.step import CannotUndo, Step
+from commerce_agent.domain.entities.activity.step import CannotUndo
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import ReturnStatus
 from commerce_agent.domain.entities.orders.write_off import WriteOffKind
@@ -59,7 +58,7 @@ from shared.kernel.errors import Detail
 
 async def restore_standing(uow: UnitOfWork, step: StandingChanged, undoing: Undoing) -> None:
     """Put the goods back where they were, and the day to pay. Money that came since stays."""
-    order = await _get_standing(uow, step.order_id, undoing)
+    order = await get_standing(uow, step.order_id, undoing)
     after = step.after
     if step.before.fulfilment_status is not after.fulfilment_status:
         await _require_goods_unmoved(uow, order, step, undoing)
@@ -93,74 +92,9 @@ async def take_back_packing(uow: UnitOfWork, step: PackingStarted, undoing: Undo
         await restore_standing(uow, step, undoing)
 
 
-async def take_back_payday(uow: UnitOfWork, step: PaydaySet, undoing: Undoing) -> None:
-    """Change nothing if another day has been agreed since."""
-    for stored in await uow.activity.standing(step.order_id, PaydaySet):
-        if stored.done and undoing.is_since(stored.done.created_at):
-            return
-
-    first = await undoing.first_of_run(step, PaydaySet)
-    if step.after.collect_later and not first.before.collect_later:
-        await _require_credit_unused(uow, first, undoing)
-    before = replace(
-        step.before,
-        collect_later=first.before.collect_later,
-        due_at=first.before.due_at,
-        rest_asked_at=first.before.rest_asked_at,
-    )
-    await restore_standing(uow, replace(step, before=before), undoing)
-
-
-async def _require_credit_unused(uow: UnitOfWork, credit: PaydaySet, undoing: Undoing) -> None:
-    """Raise `LaterStep` for goods that left unpaid on a credit, or for money that rests on it."""
-    order = await _get_standing(uow, credit.order_id, undoing)
-    # Steps count from when the credit was given, although the undone one may only move its day.
-    history = await uow.activity.history(order.id, PaydaySet)
-    given = next(stored.done for stored in reversed(history) if stored.step == credit)
-    undoing = replace(undoing, since=given.created_at if given else None)
-
-    left_at = await _find_dispatch_time(uow, order.id, undoing)
-    was = credit.after.fulfilment_status
-    has_moved_on = was not in (order.fulfilment_status, FulfilmentStatus.DELIVERED)
-    if (left_at or has_moved_on) and not (order.is_in_shop or order.status.is_paid):
-        raise await undoing.later_step(order.id, StandingChanged)
-    if replace(order, collect_later=False).is_sent_cod:
-        await _require_no_money(uow, order.id, replace(undoing, since=left_at or undoing.since))
-
-
-async def _find_dispatch_time(
-    uow: UnitOfWork, order_id: OrderId, undoing: Undoing
-) -> datetime | None:
-    """Find when staff sent the goods, unless that was before the steps that are taken back."""
-    for stored in await uow.activity.standing(order_id, StandingChanged):
-        has_dispatched = isinstance(stored.step, StandingChanged) and stored.step.has_dispatched
-        if has_dispatched and stored.done and undoing.is_since(stored.done.created_at):
-            return stored.done.created_at
-    return None
-
-
-async def _require_no_money(uow: UnitOfWork, order_id: OrderId, undoing: Undoing) -> None:
-    """Raise `LaterStep` for money that is the customer's only while a sent parcel is on credit.
-
-    Without the credit, it is the courier's debt. Other undos move payments to and from the order,
-    so each one that has ever paid it counts, and its step may not name the order.
-    """
-    subjects: list[tuple[UUID, type[Step]]] = [(order_id, MoneyApplied)]
-    for receipt in reversed(await uow.payments.receipts_of(order_id)):
-        if receipt.status.has_money:
-            first, *_ = await entries_of(uow, receipt.id)
-            subjects.append((first.id, MoneyRecorded))
-
-    for subject_id, kind in subjects:
-        for stored in await uow.activity.standing(subject_id, kind):
-            if stored.done and undoing.is_since(stored.done.created_at):
-                message = Detail("A payment for this parcel was recorded since. Undo that first.")
-                raise await undoing.later_step(subject_id, kind, message=message)
-
-
 async def take_back_waiver(uow: UnitOfWork, step: RestWaived, undoing: Undoing) -> None:
     assert step.amount is not None
-    order = await _get_standing(uow, step.order_id, undoing)
+    order = await get_standing(uow, step.order_id, undoing)
     await _require_none_settled(uow, order, undoing)
     if waived := min(step.amount.amount, order.written_off_as(WriteOffKind.WAIVED)):
         await owe_again(uow, order, undoing, waived=waived)
@@ -182,7 +116,7 @@ async def owe_again(uow: UnitOfWork, order: Order, undoing: Undoing, *, waived: 
 
 async def restore_content(uow: UnitOfWork, step: SaleCorrected, undoing: Undoing) -> None:
     """Correct the order to what it was, at the prices that it had."""
-    order = await _get_standing(uow, step.order_id, undoing)
+    order = await get_standing(uow, step.order_id, undoing)
     earlier = await _get_version(uow, order, step.version_id)
     if len(order.refunds.done) != len(earlier.refunds.done):
         raise await undoing.later_step(order.id)
@@ -203,7 +137,7 @@ async def restore_content(uow: UnitOfWork, step: SaleCorrected, undoing: Undoing
 
 async def take_back_deal(uow: UnitOfWork, step: DealApproved, undoing: Undoing) -> None:
     """Give the order its earlier terms of payment, and let the deal wait for staff again."""
-    order = await _get_standing(uow, step.order_id, undoing)
+    order = await get_standing(uow, step.order_id, undoing)
     earlier = await _get_version(uow, order, step.version_id)
     has_moved = order.fulfilment_status is not earlier.fulfilment_status
     if has_moved or order.settled != earlier.settled or order.waiting_deal:
@@ -305,7 +239,7 @@ async def _require_none_settled(uow: UnitOfWork, order: Order, undoing: Undoing)
             raise await undoing.later_step(step.subject_ids[0], type(step), message=message)
 
 
-async def _get_standing(uow: UnitOfWork, order_id: OrderId, undoing: Undoing) -> Order:
+async def get_standing(uow: UnitOfWork, order_id: OrderId, undoing: Undoing) -> Order:
     """Return an order that has not ended. Raises `LaterStep`."""
     order = await uow.orders.get(order_id)
     if order.has_expired:

@@ -8,6 +8,7 @@ from commerce_agent.application.services.activity import (
     bank,
     cards,
     orders,
+    paydays,
     payments,
     questions,
     returns,
@@ -64,7 +65,7 @@ REVERSALS: Final[Mapping[type[Step], Reversal]] = {
     order_steps.GoodsShipped: Reversal(orders.restore_standing),
     order_steps.GoodsDelivered: Reversal(orders.restore_standing),
     order_steps.GoodsKept: Reversal(orders.restore_standing),
-    order_steps.PaydaySet: Reversal(orders.take_back_payday, (order_steps.DealApproved,)),
+    order_steps.PaydaySet: Reversal(paydays.take_back_payday, (order_steps.DealApproved,)),
     order_steps.RestWaived: Reversal(orders.take_back_waiver),
     # Questions
     order_steps.ProofsDecided: Reversal(questions.reopen_proofs),
