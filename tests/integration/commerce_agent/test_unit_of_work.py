@@ -114,22 +114,3 @@ async def test_what_a_handler_changes_is_written_and_its_events_are_handled(
     assert await names(test_database, "customers") == ["Pak Budi"]
     assert await names(test_database, "domain_events") == ["customer.created", "customer.updated"]
     assert updates == [("name",)]
-
-
-@pytest.mark.filterwarnings("ignore::DeprecationWarning")
-async def test_the_released_methods_still_merge_and_forget(database, test_database, tenant):
-    first = await rows.a_customer(test_database, tenant)
-    second = await rows.a_customer(test_database, tenant, address="77@lid", name="Budi")
-
-    async with SqlUnitOfWork(database, tenant) as uow:
-        kept = await uow.customers.get(first)
-        gone = await uow.customers.get(second)
-        await uow.merge_customers(kept=kept, gone=gone)
-        await uow.commit()
-    merged = await test_database.fetch("SELECT id, name FROM customers")
-    async with SqlUnitOfWork(database, tenant) as uow:
-        await uow.forget_customer(await uow.customers.get(first))
-        await uow.commit()
-
-    assert [tuple(row) for row in merged] == [(first, "Budi")]
-    assert await names(test_database, "customers") == []

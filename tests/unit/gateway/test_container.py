@@ -68,23 +68,6 @@ async def test_helpdesk_services_are_those_of_the_caller():
     assert await _services_of_a_request({}) == ["orders", "labels of Sari"]
 
 
-@pytest.mark.filterwarnings("ignore::DeprecationWarning")
-async def test_overriding_an_original_or_released_getter_replaces_the_service():
-    overrides = {
-        dependencies.get_order_service: lambda: "other orders",
-        dependencies.get_label_service: lambda: "other labels",
-    }
-    assert await _services_of_a_request(overrides) == ["other orders", "other labels"]
-
-
-@pytest.mark.filterwarnings("ignore::DeprecationWarning")
-def test_a_released_constructor_accepts_the_call_of_the_first_release():
-    from gateway.container import AuthServices
-
-    auth = AuthServices(authentication="keys", login="login", staff="staff")
-
-    assert auth.login == "login"
-    with pytest.raises(AttributeError, match="lacks the service"):
-        _ = auth.two_factor.reset
-    assert isinstance(auth, container.AuthServices)
-    assert isinstance(container.AuthServices(**vars(auth)), AuthServices)
+async def test_overriding_a_getter_of_the_guide_replaces_the_service():
+    overrides = {dependencies.get_order_service: lambda: "other orders"}
+    assert await _services_of_a_request(overrides) == ["other orders", "labels of Sari"]

@@ -1,6 +1,4 @@
 """The shop's domain, and the worker that runs its sales agent.
 
-Names added after 0.2.0 are internal unless docs/public-interface.md lists them.
+Its names are internal unless docs/public-interface.md lists them.
 """
-
-import shared.compat  # noqa: F401 - keeps the names of earlier releases working

@@ -1,6 +1,4 @@
 """The HTTP service: webhooks, the REST API and the console.
 
-Names added after 0.2.0 are internal unless docs/public-interface.md lists them.
+Its names are internal unless docs/public-interface.md lists them.
 """
-
-import shared.compat  # noqa: F401 - keeps the names of earlier releases working

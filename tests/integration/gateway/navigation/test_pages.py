@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from gateway.interface.console import navigation, shop_status
+from gateway.interface.console import shop_status
 from gateway.interface.console.navigation import MENU, SETTINGS_PAGES
 from tests.support.gateway.app import a_key
 from tests.support.gateway.console import INDONESIAN, console_member, text_of
@@ -92,11 +92,3 @@ async def test_a_step_of_the_checklist_has_no_tabs_and_leads_back_to_it(http, ow
     html = await text_of(http, "/console/settings/alerts?from=setup", owner | INDONESIAN)
     assert frame(html) == ("Notifikasi saya", [], [])
     assert 'href="/console/setup" aria-label="Kembali"' in html
-
-
-def test_the_released_menu_and_settings_are_still_links():
-    with pytest.warns(DeprecationWarning, match="navigation"):
-        sections, settings = navigation.SECTIONS, navigation.SETTINGS
-    links = [*sections, *(link for group in settings.values() for link in group)]
-    assert {type(link) for link in links} == {navigation.Link}
-    assert {"/console/inbox", "/console/settings/tax"} <= {link.url for link in links}

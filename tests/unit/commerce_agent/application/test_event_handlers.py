@@ -1,11 +1,8 @@
 """The table of events and their handlers."""
 
 from datetime import UTC, datetime
-from importlib import import_module
 from typing import get_args, get_type_hints
 from unittest.mock import AsyncMock
-
-import pytest
 
 from commerce_agent.application.event_handlers import EVENT_HANDLERS, Batch, handle_events
 from commerce_agent.domain.events.order_events import (
@@ -58,10 +55,3 @@ async def test_a_batch_handler_gets_its_events_in_one_call():
 
 async def test_no_events_need_no_second_flush():
     assert await handle_events(AsyncMock(), []) is False
-
-
-@pytest.mark.filterwarnings("ignore::DeprecationWarning")
-def test_the_released_function_reads_the_table():
-    [task] = import_module("commerce_agent.application.tasks").notification_tasks_for(SHIPPED)
-
-    assert task.key == f"order.shipped {ORDER['order_id']}"
