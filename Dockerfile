@@ -1,8 +1,8 @@
 # The image of one service, on amd64 and arm64:
 #   docker build --build-arg SERVICE=messenger --tag ai-platform-messenger .
-# BASE_IMAGE is any Debian 13 or newer with Python 3.15 or newer, its venv module and CA
-# certificates. Debian 12 is too old: orjson's wheels need glibc 2.39. To use a private package
-# index, pass pip.conf and uv.toml as build secrets. They are not stored in the image.
+# BASE_IMAGE is any Debian 12 or newer with Python 3.15 or newer, its venv module and CA
+# certificates. To use a private package index, pass pip.conf and uv.toml as build secrets. They
+# are not stored in the image.
 ARG BASE_IMAGE=python:3.15.1-slim-trixie
 
 FROM ${BASE_IMAGE} AS builder

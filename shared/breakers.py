@@ -10,9 +10,8 @@ from datetime import timedelta
 from typing import Any, Final
 from uuid import uuid4
 
-import orjson
-
 from shared.cache.port import Cache
+from shared.kernel.json_codec import decode_json, encode_json
 
 PUBLISH_INTERVAL: Final = timedelta(seconds=5)
 SNAPSHOT_TTL: Final = timedelta(seconds=15)
@@ -57,7 +56,7 @@ class ResetRequest:
 
 async def publish_snapshot(cache: Cache, picture: WorkerSnapshot) -> None:
     """Store a worker's snapshot for `read_snapshots`."""
-    payload = orjson.dumps([asdict(breaker) for breaker in picture.breakers])
+    payload = encode_json([asdict(breaker) for breaker in picture.breakers])
     await cache.set(_PREFIX + picture.worker, payload, SNAPSHOT_TTL)
 
 
@@ -66,7 +65,7 @@ async def read_snapshots(cache: Cache) -> list[WorkerSnapshot]:
     found = await cache.entries(_PREFIX)
     return [
         WorkerSnapshot(
-            key.removeprefix(_PREFIX), [BreakerSnapshot(**each) for each in orjson.loads(payload)]
+            key.removeprefix(_PREFIX), [BreakerSnapshot(**each) for each in decode_json(payload)]
         )
         for key, payload in sorted(found.items())
     ]
@@ -84,11 +83,11 @@ async def request_reset(
     request = ResetRequest(uuid4().hex, name)
     counts: dict[str, int] = {}
     async with cache.subscribe(_reply_topic(request.id)) as subscription:
-        await cache.publish(RESETS, orjson.dumps(asdict(request)))
+        await cache.publish(RESETS, encode_json(asdict(request)))
         try:
             async with asyncio.timeout(patience.total_seconds()):
                 async for message in subscription:
-                    reply = orjson.loads(message)
+                    reply = decode_json(message)
                     counts[reply["worker"]] = reply["reset"]
         except TimeoutError:
             pass
@@ -98,13 +97,13 @@ async def request_reset(
 async def acknowledge_reset(cache: Cache, request: ResetRequest, worker: str, reset: int) -> None:
     """Reply to a reset request with the number of breakers that this worker reset."""
     reply = {"worker": worker, "reset": reset}
-    await cache.publish(_reply_topic(request.id), orjson.dumps(reply))
+    await cache.publish(_reply_topic(request.id), encode_json(reply))
 
 
 def read_request(message: bytes) -> ResetRequest | None:
     """Parse a reset request. Return ``None`` if it is malformed."""
     try:
-        body: dict[str, Any] = orjson.loads(message)
+        body: dict[str, Any] = decode_json(message)
         name = body["name"]
         return ResetRequest(str(body["id"]), None if name is None else str(name))
     except ValueError, KeyError, TypeError:

@@ -18,11 +18,11 @@ from typing import Any, NamedTuple, Self, TypeAlias
 from uuid import UUID
 
 import asyncpg
-import orjson
 import structlog
 
 from shared.kernel.errors import Unavailable
 from shared.kernel.ids import TenantId, new_id, new_id_texts
+from shared.kernel.json_codec import encode_json
 from shared.messaging.port import Queue
 from shared.observability import tracing
 from shared.observability.meters import Counter, Histogram
@@ -332,7 +332,7 @@ def _arguments(batch: list[_PendingEvent]) -> tuple[str, bytes]:
         row["id"] = row_id
         row["begins"] = begins
         begins += row["size"]
-    payload = orjson.dumps(sorted(rows, key=_LOCK_ORDER), default=str).decode()
+    payload = encode_json(sorted(rows, key=_LOCK_ORDER)).decode()
     if "\\u0000" in payload:
         payload = _NUL.sub(r"\1", payload)
     return payload, b"".join(bodies)

@@ -6,9 +6,8 @@ from enum import StrEnum
 from typing import Any, Final
 from uuid import UUID
 
-import orjson
-
 from shared.kernel.ids import TenantId
+from shared.kernel.json_codec import encode_json
 from shared.kernel.tasks import Queue, Task
 
 STAFF_ASSISTANT_TEMPLATE = "staff-assistant"
@@ -130,14 +129,14 @@ def status_notification(status: str, run: int, ended: Mapping[str, Any] | None =
     ``ended`` holds the `ENDED` columns. Without it, subscribers read the job's row.
     """
     body = {"type": "status", "status": status, "run": run}
-    return orjson.dumps(body if ended is None else body | {"ended": ended})
+    return encode_json(body if ended is None else body | {"ended": ended})
 
 
 def reset_notification(run: int, attempt: int) -> bytes:
     """Encode the start of a new model call, which discards the text streamed so far."""
-    return orjson.dumps({"type": "reset", "run": run, "attempt": attempt})
+    return encode_json({"type": "reset", "run": run, "attempt": attempt})
 
 
 def delta_notification(run: int, attempt: int, text: str) -> bytes:
     """Encode the next chunk of streamed text."""
-    return orjson.dumps({"type": "delta", "run": run, "attempt": attempt, "text": text})
+    return encode_json({"type": "delta", "run": run, "attempt": attempt, "text": text})

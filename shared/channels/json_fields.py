@@ -10,9 +10,8 @@ import re
 from datetime import UTC, datetime
 from typing import Any
 
-import orjson
-
 from shared.kernel.errors import Invalid
+from shared.kernel.json_codec import decode_json
 
 MAX_TEXT_LENGTH = 65_536
 """WhatsApp's own limit for a message, in characters."""
@@ -31,8 +30,8 @@ def read_json(body: bytes) -> dict[str, Any]:
         Unreadable: it is invalid JSON (including NaN), too deeply nested, or not an object.
     """
     try:
-        value = orjson.loads(body)
-    except orjson.JSONDecodeError:
+        value = decode_json(body)
+    except ValueError:
         value = _read_leniently(body)
     if not isinstance(value, dict):
         raise Unreadable("the body is not an object")
@@ -40,7 +39,7 @@ def read_json(body: bytes) -> dict[str, Any]:
 
 
 def _read_leniently(body: bytes) -> Any:
-    """Parse JSON that orjson rejects: lone surrogates from phones, huge numbers from engines."""
+    """Parse JSON with lone surrogates from phones, or with huge numbers from engines."""
     try:
         return json.loads(body.decode(), parse_constant=_reject)
     except (ValueError, RecursionError) as error:

@@ -11,13 +11,13 @@ from datetime import timedelta
 from typing import Any
 from uuid import UUID
 
-import orjson
 import structlog
 from asyncpg import Record
 from sqlalchemy import text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from shared.kernel.ids import TenantId, new_id
+from shared.kernel.json_codec import decode_json
 from shared.messaging.fair_pick import CLOCK, DUE, FOREGROUND, NEXT_DUE, UNHELD, fair_pick
 from shared.messaging.heartbeats import BEAT, WORKERS
 from shared.messaging.port import Claim, ClaimLost, GiveUp, Queue
@@ -364,7 +364,7 @@ def _lease_params(claim: Claim) -> dict[str, UUID]:
 
 
 def _claim(queue: Queue, row: Record) -> Claim:
-    payload = orjson.loads(row["payload"])
+    payload = decode_json(row["payload"])
     traceparent = payload.pop(TRACEPARENT, None) if isinstance(payload, dict) else None
     return Claim(
         id=row["id"],

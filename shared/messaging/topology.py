@@ -9,12 +9,12 @@ from dataclasses import dataclass
 from datetime import timedelta
 from uuid import UUID
 
-import orjson
 from aio_pika import DeliveryMode, Message
 from aio_pika.abc import AbstractChannel, AbstractQueue, HeadersType
 
 from shared.config.settings import QueueSettings
 from shared.kernel.ids import TenantId
+from shared.kernel.json_codec import decode_json, encode_json
 from shared.messaging.delays import DELAY_TIERS
 from shared.messaging.port import Queue
 
@@ -91,7 +91,7 @@ class WakeUpMessage:
         """Build the AMQP message. ``expires_in`` shortens its stay in a delay queue."""
         ids = {"tenant_id": str(self.tenant_id), "id": str(self.id)}
         return Message(
-            orjson.dumps({"v": self.v, "kind": self.kind} | ids),
+            encode_json({"v": self.v, "kind": self.kind} | ids),
             content_type="application/json",
             delivery_mode=DeliveryMode.PERSISTENT,
             expiration=expires_in,
@@ -101,6 +101,6 @@ class WakeUpMessage:
 def row_id(body: bytes) -> UUID | None:
     """Return the task id in a message, or ``None`` if it is not a wake-up message."""
     try:
-        return UUID(orjson.loads(body)["id"])
-    except orjson.JSONDecodeError, KeyError, TypeError, ValueError, AttributeError:
+        return UUID(decode_json(body)["id"])
+    except KeyError, TypeError, ValueError, AttributeError:
         return None

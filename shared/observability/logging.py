@@ -16,7 +16,7 @@ from traceback import walk_tb
 from typing import Any
 from uuid import UUID
 
-import orjson
+import msgspec
 import structlog
 
 from shared.config.settings import ObservabilitySettings
@@ -90,8 +90,8 @@ def _cause(record: logging.LogRecord) -> Hashable:
 
 def _json(event: Any, *, default: Callable[[Any], Any]) -> str:
     try:
-        return orjson.dumps(event, default=default).decode()
-    except TypeError:  # a lone surrogate, a huge integer or a non-string key
+        return msgspec.json.encode(event, enc_hook=default).decode()
+    except TypeError, ValueError:  # a lone surrogate, or a key that JSON cannot have
         return json.dumps(event, default=default, separators=(",", ":"))
 
 

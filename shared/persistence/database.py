@@ -4,13 +4,10 @@ import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from contextlib import asynccontextmanager
 from datetime import timedelta
-from decimal import Decimal
 from enum import StrEnum
 from typing import Any, Final
-from uuid import UUID
 
 import asyncpg
-import orjson
 from sqlalchemy import event, text
 from sqlalchemy.dialects.postgresql.asyncpg import AsyncAdapt_asyncpg_dbapi
 from sqlalchemy.exc import DBAPIError, InterfaceError, OperationalError
@@ -20,7 +17,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection, AsyncEngine
 from shared.config.settings import DatabaseSettings
 from shared.kernel.audit_actor import AUDIT_ACTOR
 from shared.kernel.errors import Unavailable
-from shared.kernel.exact import json_number
+from shared.kernel.json_codec import decode_json, encode_json
 from shared.kernel.tasks import Queue, Waker
 from shared.persistence.connect import (
     UnusableDatabaseUrl,
@@ -170,7 +167,7 @@ def make_engine(url: str, **pool: Any) -> AsyncEngine:
             "max_cacheable_statement_size": 0,
         },
         json_serializer=to_json,
-        json_deserializer=orjson.loads,
+        json_deserializer=decode_json,
         hide_parameters=True,
         poolclass=FairPool,
         pool_use_lifo=True,  # the most recently used server process has warm caches
@@ -182,16 +179,7 @@ def make_engine(url: str, **pool: Any) -> AsyncEngine:
 
 def to_json(value: Any) -> str:
     """Serialize a value for a JSON column."""
-    # asyncpg's UUID is a subclass, which orjson does not serialize itself
-    return orjson.dumps(value, default=_json_default).decode()
-
-
-def _json_default(value: Any) -> Any:
-    if isinstance(value, UUID | StrEnum):
-        return str(value)
-    if isinstance(value, Decimal):
-        return json_number(value)
-    raise TypeError(f"{type(value).__name__} is not JSON serializable")
+    return encode_json(value).decode()
 
 
 _SETUP_HINT = (

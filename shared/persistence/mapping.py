@@ -62,7 +62,7 @@ def _fields_to_read(cls: type, *given: str) -> tuple[str, ...]:
 def _columns_to_write(
     cls: type, table: Table, but: tuple[str, ...], *given: str
 ) -> tuple[str, ...]:
-    names = [str(column.name) for column in table.c]  # orjson rejects SQLAlchemy's str subclass
+    names = [str(column.name) for column in table.c]
     return _copyable(cls, names, (*_SET_BY_REPOSITORY, *but, *given))
 
 

@@ -13,11 +13,11 @@ from typing import Any
 from urllib.parse import quote
 
 import httpx2
-import orjson
 
 from shared.channels.addresses import ChatAddress, is_chat, normalise, phone_of
 from shared.channels.json_fields import Unreadable, as_dict, dig, name, read_json, read_timestamp
 from shared.kernel.errors import Detail
+from shared.kernel.json_codec import decode_json
 from shared.waha.errors import (
     FIRST_COMPLETE_VERSION,
     WahaRefused,
@@ -379,8 +379,8 @@ class WahaClient:
     ) -> Any:
         body = await self._bytes(method, path, _MAX_RESPONSE_BYTES, query=query, json=json)
         try:
-            return orjson.loads(body) if body.strip() else None
-        except orjson.JSONDecodeError as error:
+            return decode_json(body) if body.strip() else None
+        except ValueError as error:
             raise WahaUnavailable("WAHA's response is not JSON") from error
 
     async def _bytes(

@@ -7,12 +7,12 @@ from typing import Any
 from urllib.parse import quote
 
 import httpx2
-import orjson
 
 from shared.channels.errors import NotSent, SendRefused, SendUnknown, SessionNotReady
 from shared.channels.json_fields import dig, name
 from shared.kernel.clock import utc_now
 from shared.kernel.errors import Forbidden
+from shared.kernel.json_codec import decode_json, encode_json
 from shared.kernel.retry_after import read_retry_after
 from shared.waha.client import read_at_most
 from shared.waha.errors import (
@@ -169,7 +169,7 @@ class WahaSender:
         self, method: str, path: str, body: Mapping[str, Any] | None, timeout: timedelta
     ) -> Any:
         """Make one request, with ``timeout`` as the limit for the whole call."""
-        content = orjson.dumps(body) if body is not None else None
+        content = encode_json(body) if body is not None else None
         headers = {"content-type": "application/json"} if body is not None else None
         try:
             async with (
@@ -202,8 +202,8 @@ def _optional(**fields: Any) -> dict[str, Any]:
 
 def _parsed(raw: bytes) -> Any:
     try:
-        return orjson.loads(raw) if raw.strip() else None
-    except orjson.JSONDecodeError:
+        return decode_json(raw) if raw.strip() else None
+    except ValueError:
         return None
 
 

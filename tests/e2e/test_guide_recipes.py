@@ -17,13 +17,13 @@ A_JOB_OF_THE_NEW_PROVIDER = """
 import asyncio
 import re
 
-import orjson
+from shared.kernel.json_codec import decode_json, encode_json
 
 from gateway.interface.schemas.llm.models import LLMConfigBody
 from llm_worker.domain.value_objects.provider import ProviderType
 from tests.support.llm.job_path import JobPath
 
-ANSWER = orjson.dumps(
+ANSWER = encode_json(
     {
         "message": {"role": "assistant", "content": "Buka jam delapan."},
         "done_reason": "stop",

@@ -6,13 +6,13 @@ from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
 from typing import Any
 
-import orjson
 from fastapi import FastAPI, Request
 from pydantic import BaseModel, Field
 
 from bench.peers.least_jobs import connect
 from shared.kernel.batcher import Batcher
 from shared.kernel.ids import new_id
+from shared.kernel.json_codec import decode_json
 
 _SUBMIT = """
     WITH made AS (
@@ -50,7 +50,7 @@ async def _lifespan(_: FastAPI) -> AsyncIterator[dict[str, Any]]:
 
 
 def _completed(connection: object, pid: int, channel: str, results: str) -> None:
-    for job_id, result in orjson.loads(results).items():
+    for job_id, result in decode_json(results).items():
         _waiting.pop(job_id).set_result(result)
 
 

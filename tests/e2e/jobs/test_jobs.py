@@ -4,11 +4,11 @@ import re
 from collections.abc import AsyncIterator
 from uuid import UUID, uuid4
 
-import orjson
 import pytest
 import pytest_asyncio
 
 from shared.kernel.ids import TenantId
+from shared.kernel.json_codec import decode_json
 from tests.support.llm.recipes import run_recipes
 from tests.support.servers.postgres import PostgresForTests
 from tests.support.servers.stack import Json, Stack
@@ -48,7 +48,7 @@ async def events(stack: Stack, key: str, job_id: str) -> list[tuple[str, Json]]:
             if field == "event":
                 name = value
             elif field == "data":
-                told.append((name, orjson.loads(value)))
+                told.append((name, decode_json(value)))
     return told
 
 
@@ -133,7 +133,7 @@ async def test_the_guides_pipeline_uses_the_agent_that_it_configures(
         stack, key, "Add moderation and routing", page="api/pipeline.md"
     )
 
-    job = orjson.loads(submitted)
+    job = decode_json(submitted)
     assert (job["agent_type"], job["template_name"]) == ("followup", "support-followup")
     assert job["moderation"]["verdict"] == "allowed"
 
@@ -143,13 +143,13 @@ async def test_the_guides_recipes_work_as_they_are_written(stack: Stack, key: st
     made, rendered, used, changed, back = await run_recipes(
         stack, key, "Add a prompt template", page="api/prompt-templates.md"
     )
-    assert orjson.loads(waited)["status"] == "COMPLETED"
+    assert decode_json(waited)["status"] == "COMPLETED"
     assert re.fullmatch(r"[0-9a-f-]{36}\n", submitted)
     assert "event: status\n" in watched
     assert '"status":"COMPLETED"' in watched
-    assert orjson.loads(made)["published"] is True
-    assert orjson.loads(rendered) == {"text": "You are the cashier of Kopi Braga. Be brief."}
-    answered = orjson.loads(used)
+    assert decode_json(made)["published"] is True
+    assert decode_json(rendered) == {"text": "You are the cashier of Kopi Braga. Be brief."}
+    answered = decode_json(used)
     assert (answered["status"], answered["template_version"]) == ("COMPLETED", 1)
-    assert orjson.loads(changed)["version"] == 2
-    assert orjson.loads(back)["version"] == 1
+    assert decode_json(changed)["version"] == 2
+    assert decode_json(back)["version"] == 1

@@ -7,13 +7,13 @@ import asyncio
 import random
 from collections.abc import Sequence
 
-import orjson
 import pytest
 from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 
 from shared.channels.events import ChannelEvent
 from shared.channels.json_fields import Unreadable
+from shared.kernel.json_codec import decode_json
 from shared.waha.parsing import parse_event
 from tests.support.fakes.waha_webhooks import ENGINES, Webhooks, file
 from tests.support.faults.attacked_platform import AttackedPlatform, as_json
@@ -106,7 +106,7 @@ def mutated(draw: st.DrawFn) -> bytes:
 @st.composite
 def replaced(draw: st.DrawFn) -> bytes:
     """A delivery in which some value is any other."""
-    event = orjson.loads(draw(st.sampled_from(DELIVERIES)))
+    event = decode_json(draw(st.sampled_from(DELIVERIES)))
     for _ in range(draw(st.integers(1, 4))):
         place = event
         while True:

@@ -9,10 +9,10 @@ from collections.abc import AsyncIterator
 from datetime import UTC, datetime
 from typing import Any
 
-import orjson
 import pytest
 
 from shared.channels.json_fields import Unreadable
+from shared.kernel.json_codec import decode_json, encode_json
 from shared.waha.parsing import parse_event
 from tests.support.fakes.waha_webhooks import CUSTOMER, signed
 from tests.support.faults.attacked_platform import (
@@ -191,7 +191,7 @@ async def test_06_wrong_content_type_is_refused_by_the_api_but_not_by_the_webhoo
 async def test_06_a_charset_that_is_not_the_bodys_changes_nothing(
     platform: AttackedPlatform, charset: str
 ) -> None:
-    body = orjson.dumps(a_product(name="Kopi +AOk- é 咖啡"))
+    body = encode_json(a_product(name="Kopi +AOk- é 咖啡"))
     async with platform.visit() as visit:
         answer = await visit.as_owner(
             "POST",
@@ -231,7 +231,7 @@ async def test_07_other_encodings_are_read_right_or_not_at_all(
         answer = await visit.as_owner(
             "POST",
             platform.tenant.products,
-            body=orjson.dumps(a_product(name="咖啡 é")).decode().encode(encoding),
+            body=encode_json(a_product(name="咖啡 é")).decode().encode(encoding),
         )
         assert answer.status_code == 201, answer.text
         assert answer.json()["name"] == "咖啡 é"
@@ -388,7 +388,7 @@ async def test_12_nan_and_infinity_are_invalid_json(platform: AttackedPlatform) 
     (message,) = await stored_messages(
         platform, an_event(platform, payload.replace(b'"@"', b"1e999"))
     )
-    assert (message["content_type"], orjson.loads(message["content"])) == ("location", {})
+    assert (message["content_type"], decode_json(message["content"])) == ("location", {})
 
 
 async def test_13_numbers_at_the_edge(platform: AttackedPlatform) -> None:
@@ -425,7 +425,7 @@ async def test_13_numbers_at_the_edge(platform: AttackedPlatform) -> None:
         )
     ]
     _, *messages = await stored_messages(platform, *events)
-    sizes = [orjson.loads(message["content"])["media"]["size"] for message in messages]
+    sizes = [decode_json(message["content"])["media"]["size"] for message in messages]
     assert sizes == [None, None, None, None, None, 0]
     assert {message["sent_at"].year for message in messages} == {datetime.now(UTC).year}
     await refused_everywhere_but_stored(
@@ -576,13 +576,13 @@ async def test_16_fields_that_nobody_asked_for(platform: AttackedPlatform) -> No
     assert await platform.belongings() == before
 
     theirs = await platform.belongings(platform.neighbour, "messages", "customers", "conversations")
-    event = orjson.loads(a_body(platform))
+    event = decode_json(a_body(platform))
     event |= {
         "tenant_id": str(platform.neighbour.id),
         "channel_id": str(platform.neighbour.shop.channel),
     }
     event["payload"] |= {"tenant_id": str(platform.neighbour.id), "price": 1, "answered_how": "ai"}
-    (message,) = await stored_messages(platform, orjson.dumps(event))
+    (message,) = await stored_messages(platform, encode_json(event))
     assert message["tenant_id"] == platform.tenant.id
     assert (
         await platform.belongings(platform.neighbour, "messages", "customers", "conversations")
@@ -613,7 +613,7 @@ async def test_17_a_hundred_thousand_entries(platform: AttackedPlatform) -> None
             assert len(answer.content) < 50_000
     assert await platform.belongings() == before
     (message,) = await stored_messages(platform, a_body(platform, vCards=["x"] * many, body=None))
-    assert len(orjson.loads(message["content"])["contacts"]) == 20
+    assert len(decode_json(message["content"])["contacts"]) == 20
     await refused_everywhere_but_stored(platform, b"[" + b"1," * many + b"1]")
 
 
@@ -679,9 +679,9 @@ async def test_19_keys_that_only_look_right(platform: AttackedPlatform) -> None:
             is_refused(answer, *NOT_VALID)
     assert await platform.belongings() == before
     for key in ("Event", "EVENT", "еvent", "event\u200b", "ｅvent"):
-        event = orjson.loads(a_body(platform))
+        event = decode_json(a_body(platform))
         event[key] = event.pop("event")
-        await refused_everywhere_but_stored(platform, orjson.dumps(event))
+        await refused_everywhere_but_stored(platform, encode_json(event))
     (message,) = await stored_messages(
         platform, a_body(platform, Body="palsu", FROM="62899@c.us", FromMe=True)
     )
@@ -749,4 +749,4 @@ async def test_20_times_that_never_were(platform: AttackedPlatform) -> None:
 def a_cursor(**position: str) -> str:
     import base64
 
-    return base64.urlsafe_b64encode(orjson.dumps(position)).rstrip(b"=").decode()
+    return base64.urlsafe_b64encode(encode_json(position)).rstrip(b"=").decode()

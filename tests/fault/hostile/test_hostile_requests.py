@@ -8,8 +8,8 @@ import hashlib
 import hmac
 
 import httpx2
-import orjson
 
+from shared.kernel.json_codec import decode_json, encode_json
 from tests.support import rows
 from tests.support.fakes.waha_webhooks import SECRET, new_native_id, sign
 from tests.support.faults.attacked_platform import AttackedPlatform, a_number, is_refused
@@ -192,8 +192,8 @@ async def test_25_the_same_message_under_other_webhook_ids_is_stored_once(
     hooks = platform.tenant.hooks
     bodies = [hooks.message("halo", chat=chat, native_id=native_id, at=1.7e9).body]
     for number in range(4):
-        envelope = orjson.loads(bodies[0]) | {"id": f"evt_{number}", "timestamp": number}
-        bodies.append(orjson.dumps(envelope))
+        envelope = decode_json(bodies[0]) | {"id": f"evt_{number}", "timestamp": number}
+        bodies.append(encode_json(envelope))
     async with platform.visit() as visit:
         answers = await asyncio.gather(*(visit.as_waha(body) for body in bodies))
     assert {answer.status_code for answer in answers} == {200}

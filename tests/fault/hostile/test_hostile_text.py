@@ -18,7 +18,6 @@ from typing import Any
 from urllib.parse import quote
 
 import httpx2
-import orjson
 import pytest
 import pytest_asyncio
 from langchain_core.messages import AIMessage, HumanMessage, SystemMessage
@@ -41,6 +40,7 @@ from llm_worker.infrastructure.llm.offline_model import OfflineChatModel
 from llm_worker.infrastructure.llm.response_validator import validate_response
 from shared.channels.json_fields import MAX_TEXT_LENGTH, Unreadable
 from shared.config.settings import PlatformSettings, SecuritySettings
+from shared.kernel.json_codec import decode_json
 from shared.observability.logging import redact
 from shared.security.outbound import open_client
 from shared.waha.client import WahaClient
@@ -430,7 +430,7 @@ async def test_57_a_file_name_is_a_name_and_no_way(platform: AttackedPlatform) -
         }
         await platform.deliver(platform.tenant.hooks.message(None, chat=number, media=media))
     await platform.settle()
-    kept = [orjson.loads(row["content"])["media"] for row in await platform.messages()]
+    kept = [decode_json(row["content"])["media"] for row in await platform.messages()]
     assert len(kept) == len(FILE_NAMES)
     for media in kept:
         path = media["path"]
@@ -681,7 +681,7 @@ async def test_59_a_forged_media_address_never_gets_the_key(
         media = file(host=host)
         await platform.deliver(platform.tenant.hooks.message("foto", chat=number, media=media))
     await platform.settle()
-    kept = [orjson.loads(row["content"])["media"]["path"] for row in await platform.messages()]
+    kept = [decode_json(row["content"])["media"]["path"] for row in await platform.messages()]
     assert evil.host not in str(kept)
     async with open_client(
         ["127.0.0.1"],

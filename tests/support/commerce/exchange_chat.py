@@ -3,13 +3,13 @@
 from functools import partial
 from types import SimpleNamespace
 
-import orjson
 import pytest_asyncio
 
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.domain.value_objects.payment_settings import CodRule
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from shared.kernel.json_codec import decode_json
 from tests.support.commerce.clothes_shop import DRESS, add_clothes
 from tests.support.commerce.consent import Chat
 from tests.support.commerce.payments.method_sales import Photos
@@ -66,7 +66,7 @@ class ShopChat(Chat):
     def shop_data(self):
         text = [each.text for each in self.model.calls[-1] if "</shop_data>" in each.text][-1]
         lines = [line for line in text.rpartition("<shop_data>")[2].split("\n") if line[:1] == "{"]
-        return {key: value for line in lines for key, value in orjson.loads(line).items()}
+        return {key: value for line in lines for key, value in decode_json(line).items()}
 
 
 @pytest_asyncio.fixture(loop_scope="session")

@@ -22,8 +22,8 @@ from typing import Any
 from uuid import uuid4
 
 import httpx2
-import orjson
 
+from shared.kernel.json_codec import encode_json
 from tests.support.fakes.fake_provider import FakeProvider, Json, Moved, ProviderCall, Refusal
 from tests.support.waiting import TIMEOUT_SECONDS
 
@@ -133,7 +133,7 @@ class FakeMidtrans(FakeProvider):
         body = self._told(page) | {"status_message": "midtrans payment notification"} | changes
         signed = "".join(str(body.get(n, "")) for n in ("order_id", "status_code", "gross_amount"))
         body.setdefault("signature_key", sha512((signed + self.key).encode()).hexdigest())
-        return {"content-type": "application/json", "user-agent": "Veritrans"}, orjson.dumps(body)
+        return {"content-type": "application/json", "user-agent": "Veritrans"}, encode_json(body)
 
     async def notify(self, reference: str, /, **changes: Any) -> list[int]:
         """POST the notification to the payment's URLs. Returns the status of each response."""

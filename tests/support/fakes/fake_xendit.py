@@ -14,8 +14,7 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 from uuid import uuid4
 
-import orjson
-
+from shared.kernel.json_codec import encode_json
 from tests.support.fakes.fake_provider import FakeProvider, Json, Moved, ProviderCall, Refusal
 
 SECRET_KEY = "xnd_development_kunci_uji"
@@ -98,7 +97,7 @@ class FakeXendit(FakeProvider):
 
     def _signed(self, body: Json) -> tuple[dict[str, str], bytes]:
         headers = {"content-type": "application/json", "x-callback-token": self.token}
-        return headers, orjson.dumps(body)
+        return headers, encode_json(body)
 
     # -- what the server does -------------------------------------------------------------------
 

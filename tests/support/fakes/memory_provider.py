@@ -11,8 +11,6 @@ import asyncio
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 
-import orjson
-
 from commerce_agent.application.ports.payments.gateway import (
     AccountRefused,
     Notification,
@@ -27,6 +25,7 @@ from commerce_agent.application.ports.payments.gateway import (
 from commerce_agent.domain.entities.payments.account import PaymentAccount, PaymentAccountNotFound
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from shared.kernel.ids import TenantId
+from shared.kernel.json_codec import decode_json
 from shared.kernel.money import Money
 
 _S = TransactionState
@@ -133,7 +132,7 @@ class MemoryProvider:
         return self.statuses[reference]
 
     def parse_notification(self, headers: Mapping[str, str], body: bytes) -> Notification:
-        reference = orjson.loads(body).get("order_id")
+        reference = decode_json(body).get("order_id")
         if not reference:
             raise ProviderRefused(reason="it names no payment")
         return Notification(reference)

@@ -15,8 +15,7 @@ from dataclasses import dataclass, field
 from types import TracebackType
 from typing import Any, Self
 
-import orjson
-
+from shared.kernel.json_codec import decode_json
 from tests.support.servers.ports import free_port
 
 
@@ -41,7 +40,7 @@ class Got:
 
     @property
     def json(self) -> Any:
-        return orjson.loads(self.body)
+        return decode_json(self.body)
 
     @property
     def message_id(self) -> str:

@@ -15,7 +15,6 @@ from unittest.mock import patch
 from uuid import UUID, uuid4
 
 import httpx2
-import orjson
 from asgi_lifespan import LifespanManager
 from pydantic import SecretStr
 
@@ -23,6 +22,7 @@ from commerce_agent.domain.value_objects.tenants.role import MemberPreset
 from gateway.main import create_api, create_app, serve
 from shared.config.settings import HttpSettings, PlatformSettings, SecuritySettings
 from shared.kernel.ids import ChannelId, TenantId, new_id
+from shared.kernel.json_codec import encode_json
 from shared.security import api_keys
 from shared.security.crypto import KeyRing, read_secret_key
 from shared.security.signatures import hmac_sha512
@@ -166,7 +166,7 @@ async def a_key(database: TestDatabase, shop: Shop | None, *scopes: str) -> dict
 
 
 def an_event(text: str = "halo", **payload: object) -> bytes:
-    return orjson.dumps(
+    return encode_json(
         {
             "id": "evt_01",
             "event": "message",

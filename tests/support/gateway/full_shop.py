@@ -5,7 +5,6 @@ import json
 from typing import Any
 
 import httpx2
-import orjson
 
 from commerce_agent.domain.services.custom_tools import parse_schema
 from commerce_agent.domain.value_objects.custom_tool import CustomTool, ToolDefinition
@@ -13,6 +12,7 @@ from commerce_agent.domain.value_objects.pricing import Discount
 from commerce_agent.infrastructure.persistence.orders.pricing_rows import discount_row
 from commerce_agent.infrastructure.persistence.tenants.settings import custom_tools_row
 from shared.kernel.ids import new_id
+from shared.kernel.json_codec import encode_json
 from tests.support.bank.rows import a_stored_line
 from tests.support.gateway.app import Shop, a_shop
 from tests.support.rows import a_payment
@@ -329,7 +329,7 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
     ids["tool"] = str(tool.id)
     await gateway_db.execute(
         "UPDATE tenants SET custom_tools = $2 WHERE id = $1",
-        *(shop.id, orjson.dumps(custom_tools_row([tool])).decode()),
+        *(shop.id, encode_json(custom_tools_row([tool])).decode()),
     )
     ids["whatsapp_template"] = str(new_id())
     await gateway_db.execute(

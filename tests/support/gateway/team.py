@@ -7,10 +7,10 @@ from dataclasses import dataclass, field
 from uuid import uuid4
 
 import http_ece
-import orjson
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
+from shared.kernel.json_codec import decode_json
 from tests.support.gateway.app import a_member
 
 AGENT_SCOPES = [
@@ -57,7 +57,7 @@ class Browser:
     @property
     def alerts(self):
         return [
-            orjson.loads(http_ece.decrypt(got.body, private_key=self.key, auth_secret=self.auth))
+            decode_json(http_ece.decrypt(got.body, private_key=self.key, auth_secret=self.auth))
             for got in self.requests
         ]
 

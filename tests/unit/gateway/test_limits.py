@@ -5,7 +5,6 @@ from collections.abc import AsyncIterator
 from datetime import timedelta
 from typing import Any
 
-import orjson
 import pytest
 from starlette.requests import Request
 from starlette.responses import Response
@@ -18,6 +17,7 @@ from gateway.interface.http.limits import (
     MAX_CHAT_FILE_BYTES,
     RequestLimits,
 )
+from shared.kernel.json_codec import decode_json
 
 
 async def reading(scope: Scope, receive: Receive, send: Send) -> None:
@@ -108,12 +108,12 @@ async def test_a_body_that_never_ends_is_not_waited_for() -> None:
 @pytest.mark.parametrize(("path", "query"), [("/a\0b", b""), ("/a", b"q=%00"), ("/a", b"q=\0")])
 async def test_nul_in_an_address_is_refused(path: str, query: bytes) -> None:
     status, body = await ask(limited(), path=path, query=query)
-    assert (status, orjson.loads(body)["code"]) == (400, "bad_request")
+    assert (status, decode_json(body)["code"]) == (400, "bad_request")
 
 
 async def test_unexpected_error_response_leaks_no_details() -> None:
     status, body = await ask(RequestContext(failing))
-    assert (status, orjson.loads(body)["code"]) == (500, "internal_error")
+    assert (status, decode_json(body)["code"]) == (500, "internal_error")
     assert b"secret story" not in body
 
 

@@ -6,7 +6,6 @@ from datetime import timedelta
 from types import SimpleNamespace
 from uuid import UUID, uuid4
 
-import orjson
 import pytest
 from starlette.types import Message
 
@@ -16,6 +15,7 @@ from gateway.interface.controllers.crm.webhook_controller import WhatsAppWebhook
 from gateway.interface.http.webhook_endpoint import MAX_IN_FLIGHT, TenantBulkhead, TooBusy
 from shared.inbox import InboxEvent
 from shared.kernel.ids import ChannelId, TenantId
+from shared.kernel.json_codec import decode_json
 from shared.security.signatures import hmac_sha512
 
 TENANT = UUID(int=1)
@@ -78,7 +78,7 @@ def body(part: bytes, *, more: bool = False) -> Message:
 
 
 def code(sent: list[Message]) -> tuple[int, str]:
-    return sent[0]["status"], orjson.loads(sent[1]["body"]).get("code", "")
+    return sent[0]["status"], decode_json(sent[1]["body"]).get("code", "")
 
 
 async def test_a_body_in_pieces_is_one_body() -> None:

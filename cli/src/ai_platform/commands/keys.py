@@ -56,12 +56,12 @@ def list_keys(
     data_dir: DataDirOption = None,
 ) -> None:
     """List keys, including revoked ones. Their secrets are not stored."""
-    import orjson
+    from shared.kernel.json_codec import encode_json
 
     found = run(_list(tenant, platform, data_dir))
     if as_json:
         rows = [asdict(key) | {"tenant": slug} for slug, key in found]
-        typer.echo(orjson.dumps(rows, default=str).decode())
+        typer.echo(encode_json(rows).decode())
         return
     typer.echo(f"{'PREFIX':12}  {'TENANT':20}  {'STATE':7}  {'LAST USED':10}  {'NAME':20}  SCOPES")
     for slug, key in found:

@@ -2,7 +2,6 @@
 
 from functools import partial
 
-import orjson
 import pytest
 
 from commerce_agent.application.services.custom_tools import CustomToolService
@@ -11,6 +10,7 @@ from commerce_agent.domain.services.custom_tools import parse_schema
 from commerce_agent.domain.value_objects.custom_tool import PREFIX, ToolDefinition
 from commerce_agent.infrastructure.custom_tools import HttpToolEndpoints
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from shared.kernel.json_codec import decode_json, encode_json
 from shared.security.crypto import KeyRing
 from tests.support import rows
 from tests.support.commerce.agent import ask
@@ -39,11 +39,11 @@ async def add_tool(chat_env, receiver, *, auth_value=None, **fields):
 
 
 def answer(**data):
-    return Reply(200, body=orjson.dumps(data))
+    return Reply(200, body=encode_json(data))
 
 
 def results(model):
-    return [orjson.loads(each.content) for each in model.calls[-1] if each.type == "tool"]
+    return [decode_json(each.content) for each in model.calls[-1] if each.type == "tool"]
 
 
 @pytest.mark.quick
@@ -77,7 +77,7 @@ async def test_a_call_is_signed_names_the_customer_and_feeds_the_reply(open_shop
         assert (got.json["tool"], got.json["arguments"]) == ("book", {"guests": 4})
         assert transactions == [0]
         journaled = await chat_env.db.fetchval("SELECT result FROM turn_steps WHERE kind = 'tool'")
-        assert orjson.loads(journaled)["untrusted_data"] == {"code": "BK-2041", "balance": 50_000}
+        assert decode_json(journaled)["untrusted_data"] == {"code": "BK-2041", "balance": 50_000}
 
         model.script(says(reply))
         assert (await ask(chat_env, "kodenya tadi apa?"))[-1] == reply

@@ -7,7 +7,6 @@ from datetime import timedelta
 from itertools import pairwise
 from typing import Any
 
-import orjson
 import pytest
 import pytest_asyncio
 from pydantic import SecretStr
@@ -26,6 +25,7 @@ from commerce_agent.domain.value_objects.custom_tool import CustomTool, ToolDefi
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from shared.config.settings import LlmSettings
 from shared.kernel.ids import new_id
+from shared.kernel.json_codec import encode_json
 from shared.security.addresses import AllowedHosts
 from shared.security.outbound import safe_transport
 from shared.security.transport import CheckedTransport
@@ -80,7 +80,7 @@ async def test_a_custom_tools_schema_is_sent_last_and_unchanged(
     without, with_tool = (request.body for request in provider.llm.requests)
     *built_in, custom = with_tool["tools"]
     assert with_tool | {"tools": built_in} == without
-    assert schema in orjson.dumps(custom).decode()
+    assert schema in encode_json(custom).decode()
 
 
 async def test_a_whole_turn_with_tools_and_a_repair(provider: Provider, shop: AgentShop) -> None:
@@ -158,11 +158,11 @@ class _OwnHosts(CheckedTransport):
 
 def _beginning(api: str, body: dict[str, Any]) -> bytes:
     """What a provider can know again: for Anthropic up to the mark that it is given."""
-    tools = orjson.dumps(body["tools"])
+    tools = encode_json(body["tools"])
     if api == "anthropic":
         [lasting] = body["system"]
         assert lasting["cache_control"] == body["cache_control"] == {"type": "ephemeral"}
-        return tools + orjson.dumps(lasting)
+        return tools + encode_json(lasting)
     return tools + body["messages"][0]["content"].encode()
 
 

@@ -3,7 +3,6 @@
 from datetime import timedelta
 from functools import partial
 
-import orjson
 import pytest
 
 from commerce_agent.application.services.knowledge.knowledge_service import KnowledgeService
@@ -12,6 +11,7 @@ from commerce_agent.domain.entities.voucher import VoucherTerms
 from commerce_agent.domain.value_objects.pricing import Discount, Percent
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now
+from shared.kernel.json_codec import decode_json
 from tests.support.commerce.clothes_shop import DRESS, UNIFORM, add_clothes
 from tests.support.commerce.consent import chat as chat
 from tests.support.commerce.sales import ADD, SEARCH, order, results
@@ -27,7 +27,7 @@ def uow(chat):
 def shop_data(chat):
     text = [each.text for each in chat.model.calls[-1] if "</shop_data>" in each.text][-1]
     lines = [line for line in text.rpartition("<shop_data>")[2].split("\n") if line[:1] == "{"]
-    return {key: value for line in lines for key, value in orjson.loads(line).items()}
+    return {key: value for line in lines for key, value in decode_json(line).items()}
 
 
 async def teach(chat, text):
@@ -72,7 +72,7 @@ async def test_the_name_does_not_take_the_place_of_the_previous_message(chat):
     for text in ("buat arisan", "bisa dipasang?"):
         await chat.say(text, OK)
 
-    checked = orjson.loads(chat.model.checks[-1][-1].content)
+    checked = decode_json(chat.model.checks[-1][-1].content)
     assert checked["customer"] == ["halo", "buat arisan", "bisa dipasang?"]
 
 
@@ -100,7 +100,7 @@ async def test_both_checks_know_the_blocks_that_were_sent_but_not_the_models_wor
 
     await chat.say("tadi gimana?", says("Sudah kami catat, ada bonus stiker."))
 
-    facts = orjson.loads(chat.model.checks[-1][-1].content)["facts"]
+    facts = decode_json(chat.model.checks[-1][-1].content)["facts"]
     assert "sudah kami catat" in facts["sent_earlier"][-1]
     assert "stiker" not in str(facts)
 

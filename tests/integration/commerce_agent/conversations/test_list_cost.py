@@ -3,7 +3,6 @@
 from collections.abc import Iterator
 from typing import Any
 
-import orjson
 import pytest
 
 from commerce_agent.application.queries.conversation_queries import ConversationFilter
@@ -16,6 +15,7 @@ from commerce_agent.infrastructure.persistence.conversations.queries import (
     list_statement,
 )
 from shared.kernel.ids import new_id
+from shared.kernel.json_codec import decode_json
 from shared.persistence.database import Database
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.unit_of_work import Transaction
@@ -75,7 +75,7 @@ async def test_a_page_is_read_from_the_index_in_its_order(
         explain = f"EXPLAIN (ANALYZE, FORMAT JSON) {prepared.sql}"
         arguments = tuple(prepared.arguments(values))
         (found,) = (await tx.connection.exec_driver_sql(explain, arguments)).one()
-    plan = (found if isinstance(found, list) else orjson.loads(found))[0]["Plan"]
+    plan = (found if isinstance(found, list) else decode_json(found))[0]["Plan"]
 
     executed = [node for node in nodes(plan) if node["Actual Loops"]]
     (read,) = [node for node in executed if node.get("Relation Name") == "conversations"]

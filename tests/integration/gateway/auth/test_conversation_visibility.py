@@ -6,7 +6,6 @@ from typing import Any
 from uuid import UUID
 
 import httpx2
-import orjson
 import pytest
 import pytest_asyncio
 
@@ -15,6 +14,7 @@ from commerce_agent.domain.value_objects.tenants.role import Viewer, Visibility
 from gateway.application.ports.event_stream import StreamCursor
 from gateway.infrastructure.persistence.event_stream import SqlEventStream
 from shared.kernel.ids import new_id
+from shared.kernel.json_codec import encode_json
 from shared.persistence.database import open_database
 from tests.support.gateway.app import Shop, a_member, is_problem
 from tests.support.gateway.full_shop import a_full_shop, body_for, digest, operations
@@ -251,7 +251,7 @@ async def test_the_stream_tells_nothing_of_what_one_does_not_see(
         await gateway_db.execute(
             "INSERT INTO domain_events (id, tenant_id, name, version, body, occurred_at)"
             " VALUES ($1, $2, $3, 1, $4, now())",
-            *(new_id(), shop.id, name, orjson.dumps(body).decode()),
+            *(new_id(), shop.id, name, encode_json(body).decode()),
         )
     viewer = Viewer(tenant_id=shop.id, id=UserId(me), team="", sees=Visibility.OWN)
     async with open_database(gateway_db.settings) as database:

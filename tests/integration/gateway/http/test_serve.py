@@ -9,7 +9,6 @@ from pathlib import Path
 from typing import Any
 
 import httpx2
-import orjson
 import pytest
 from pydantic import SecretStr
 
@@ -22,6 +21,7 @@ from shared.config.settings import (
     ObservabilitySettings,
     SecuritySettings,
 )
+from shared.kernel.json_codec import decode_json
 from shared.observability.heartbeat import is_alive
 from tests.support.gateway.app import Shop, serving, settings_for
 from tests.support.servers.ports import free_port
@@ -43,7 +43,7 @@ async def stream_of(
                 if line.startswith("event:"):
                     name = line[6:].strip()
                 elif line.startswith("data:"):
-                    yield name, orjson.loads(line[5:])
+                    yield name, decode_json(line[5:])
 
         yield read()
 

@@ -1,11 +1,11 @@
 from datetime import timedelta
 
-import orjson
 import pytest
 from structlog.testing import capture_logs
 
 from gateway.domain.value_objects.job_id import JobId
 from gateway.infrastructure.messaging.delayed_publisher import DelayedTaskPublisher
+from shared.kernel.json_codec import decode_json
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 from tests.support import rows
@@ -30,7 +30,7 @@ async def test_a_retry_is_due_after_a_rung_of_the_ladder(
         "SELECT queue, kind, key, payload, available_at - created_at AS delay FROM queue_messages"
     )
     assert (row["queue"], row["kind"], row["key"]) == ("ai_tasks", "job.run", str(job_id))
-    assert (orjson.loads(row["payload"]), row["delay"]) == (
+    assert (decode_json(row["payload"]), row["delay"]) == (
         {"job_id": str(job_id), "run": 2},
         delay,
     )

@@ -9,7 +9,6 @@ from typing import Any
 from uuid import UUID
 
 import httpx2
-import orjson
 import pytest
 import pytest_asyncio
 
@@ -41,6 +40,7 @@ from shared.jobs import (
     topic,
 )
 from shared.kernel.ids import TenantId
+from shared.kernel.json_codec import decode_json
 from tests.support.gateway.app import Shop, a_key, serving, settings_for
 from tests.support.gateway.jobs import ASKED, move, submit
 from tests.support.servers.ports import free_port
@@ -322,7 +322,7 @@ async def events_of(
                     name, _, value = line.partition(": ")
                     event[name] = value
                 elif "event" in event:
-                    yield event["event"], event.get("id"), orjson.loads(event["data"])
+                    yield event["event"], event.get("id"), decode_json(event["data"])
                     event = {}
 
         yield read()

@@ -11,7 +11,6 @@ from datetime import UTC, datetime, timedelta
 from itertools import pairwise
 from typing import Any
 
-import orjson
 import pytest
 import pytest_asyncio
 
@@ -27,6 +26,7 @@ from llm_worker.infrastructure.persistence.jobs import SqlJobStore
 from llm_worker.infrastructure.persistence.overdue_jobs import recover_overdue_job
 from shared.kernel.errors import Unavailable
 from shared.kernel.ids import TenantId, new_id
+from shared.kernel.json_codec import decode_json
 from shared.messaging.port import Claim, ClaimLost, Queue
 from shared.messaging.rows import QueueRows
 from shared.persistence.database import Database
@@ -120,7 +120,7 @@ class Lifecycle:
         events = await self.test_database.fetch(
             "SELECT name, occurred_at, body FROM domain_events ORDER BY occurred_at"
         )
-        assert [(name, at, orjson.loads(body)) for name, at, body in events] == self.events
+        assert [(name, at, decode_json(body)) for name, at, body in events] == self.events
 
     def apply(self, method: str, *args: Any, **kwargs: Any) -> None:
         getattr(self.job, method)(*args, at=self.now, **kwargs)

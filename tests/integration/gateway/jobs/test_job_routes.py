@@ -7,7 +7,6 @@ from typing import Any
 from uuid import UUID, uuid4
 
 import httpx2
-import orjson
 import pytest
 import pytest_asyncio
 
@@ -15,6 +14,7 @@ from gateway.interface.schemas.common import Cost
 from shared.cache.open import open_cache
 from shared.config.settings import CacheSettings
 from shared.jobs import status_notification, topic
+from shared.kernel.json_codec import decode_json
 from tests.support.gateway.app import Shop, a_key, a_shop, is_problem, running, settings_for
 from tests.support.gateway.jobs import ASKED, move, submit
 from tests.support.servers.postgres import TestDatabase
@@ -104,8 +104,8 @@ async def test_a_job_reads_as_it_was_asked_for(
 
     (row,) = await gateway_db.fetch("SELECT * FROM jobs WHERE tenant_id = $1", shop.id)
     assert (row["stream"], row["needs_moderation"], row["prompt"]) == (True, True, "Apa kabar?")
-    assert orjson.loads(row["context"]) == {"is_followup": True}
-    assert orjson.loads(row["variables"]) == {"nama": "Ani"}
+    assert decode_json(row["context"]) == {"is_followup": True}
+    assert decode_json(row["variables"]) == {"nama": "Ani"}
     assert row["callback_url"] == "https://toko.example/selesai"
     (task,) = await gateway_db.fetch(
         "SELECT kind, key, priority FROM queue_messages WHERE tenant_id = $1", shop.id

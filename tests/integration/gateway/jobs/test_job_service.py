@@ -8,7 +8,6 @@ from functools import partial
 from typing import Any
 from uuid import UUID, uuid4
 
-import orjson
 import pytest
 import pytest_asyncio
 
@@ -39,6 +38,7 @@ from llm_worker.infrastructure.persistence.llm_settings import load_setting_name
 from shared.cache.memory import MemoryCache
 from shared.jobs import topic
 from shared.kernel.ids import TenantId, new_id
+from shared.kernel.json_codec import decode_json
 from shared.persistence.database import Database, make_engine
 from shared.persistence.unit_of_work import Transaction
 from tests.support import rows
@@ -123,10 +123,10 @@ async def test_a_job_its_work_and_its_event_are_there_together(
         str(accepted.job_id),
         4,
     )
-    assert orjson.loads(task["payload"]) == {"job_id": str(accepted.job_id)}
+    assert decode_json(task["payload"]) == {"job_id": str(accepted.job_id)}
     (event,) = found["domain_events"]
     assert (event["name"], event["version"], event["tenant_id"]) == ("job.created", 1, tenant)
-    assert orjson.loads(event["body"]) == {
+    assert decode_json(event["body"]) == {
         "job_id": str(accepted.job_id),
         "config_name": "offline",
         "retry_of": None,
@@ -314,7 +314,7 @@ async def test_unfinished_job_can_be_cancelled(
         async with work() as unit:
             cancelled = await unit.jobs.cancel_job(accepted.job_id)
             await unit.commit()
-        message = orjson.loads(await anext(told))
+        message = decode_json(await anext(told))
 
     assert cancelled.status is JobStatus.CANCELLED
     assert cancelled.finished_at is not None

@@ -5,7 +5,6 @@ from collections.abc import AsyncIterator
 from typing import Any
 
 import httpx2
-import orjson
 import pytest
 import pytest_asyncio
 
@@ -13,6 +12,7 @@ from gateway.application.services.llm import configs as llm_configs
 from llm_worker.interface.handlers import probe_handler
 from shared.cache.open import open_cache
 from shared.config.settings import CacheSettings
+from shared.kernel.json_codec import decode_json, encode_json
 from tests.support.gateway.app import Shop, a_key, a_shop, is_problem, running, settings_for
 from tests.support.gateway.jobs import key as key
 from tests.support.servers.postgres import TestDatabase
@@ -273,7 +273,7 @@ async def the_probe(db: TestDatabase, shop: Shop) -> dict[str, Any]:
     query = "SELECT queue, kind, payload FROM queue_messages WHERE tenant_id = $1"
     [row] = await until(lambda: db.fetch(query, shop.id))
     assert (row["queue"], row["kind"]) == ("ai_tasks", "llm.probe")
-    return orjson.loads(row["payload"])
+    return decode_json(row["payload"])
 
 
 @pytest.mark.parametrize("told", [True, False])
@@ -303,9 +303,9 @@ async def test_a_worker_tries_a_model_out(
     }
     topic = probe_handler.topic(payload["id"])
     if told:
-        await cache.publish(topic, orjson.dumps(outcome))
+        await cache.publish(topic, encode_json(outcome))
     else:
-        await cache.set(topic, orjson.dumps(outcome), llm_configs.PROBE_TIMEOUT)
+        await cache.set(topic, encode_json(outcome), llm_configs.PROBE_TIMEOUT)
     async with asyncio.timeout(20):  # less than PROBE_TIMEOUT
         answer = await asking
     assert answer.status_code == 200

@@ -4,10 +4,10 @@ from uuid import UUID
 
 import asyncpg
 import httpx2
-import orjson
 import pytest
 
 from shared.kernel.ids import new_id
+from shared.kernel.json_codec import decode_json
 from tests.support import rows
 from tests.support.fakes.fake_midtrans import FakeMidtrans, SnapPage
 from tests.support.gateway.app import KEYS, Shop, a_shop, is_problem
@@ -95,7 +95,7 @@ async def test_valid_token_is_accepted_and_not_stored(
     assert answer.status_code == 200
     (row,) = await stored(gateway_db, shop)
     assert (row["source"], row["endpoint_id"]) == ("xendit", account_id)
-    kept = orjson.loads(row["headers"])
+    kept = decode_json(row["headers"])
     assert kept["user-agent"] == "Xendit"
     assert not {"x-callback-token", "authorization"} & kept.keys()
 

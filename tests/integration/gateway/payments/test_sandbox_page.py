@@ -4,9 +4,9 @@ import re
 from uuid import UUID
 
 import httpx2
-import orjson
 import pytest
 
+from shared.kernel.json_codec import decode_json
 from tests.support.gateway.app import Shop, is_problem
 from tests.support.gateway.payments import a_link
 from tests.support.servers.postgres import TestDatabase
@@ -18,7 +18,7 @@ async def told(database: TestDatabase, shop: Shop) -> list[tuple[str, str]]:
         "SELECT body FROM inbox_events WHERE tenant_id = $1 AND source = 'sandbox'"
         " ORDER BY sequence"
     )
-    bodies = [orjson.loads(row["body"]) for row in await database.fetch(query, shop.id)]
+    bodies = [decode_json(row["body"]) for row in await database.fetch(query, shop.id)]
     return [(body["transaction_status"], body["gross_amount"]) for body in bodies]
 
 

@@ -5,7 +5,6 @@ from base64 import urlsafe_b64decode
 from datetime import timedelta
 from functools import partial
 
-import orjson
 import pytest
 import pytest_asyncio
 from py_vapid import Vapid
@@ -26,6 +25,7 @@ from commerce_agent.domain.events.order_events import (
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
+from shared.kernel.json_codec import decode_json
 from shared.kernel.money import Money
 from tests.support.commerce.payments.settings import send_proof
 from tests.support.fakes.receiver import Reply
@@ -101,7 +101,7 @@ async def test_a_hand_over_alerts_once_those_who_may_see_the_chat(platform, shop
     ]
     assert not any(each.alerts for each in (limited, resting, muted, gone, stranger))
     authorization = owner.requests[0].headers["authorization"]
-    claims = orjson.loads(urlsafe_b64decode(authorization.split(".")[1] + "=="))
+    claims = decode_json(urlsafe_b64decode(authorization.split(".")[1] + "=="))
     assert Vapid.verify(authorization)
     assert authorization.endswith((await owner.call("GET")).json()["public_key"])
     assert claims["aud"] == f"http://127.0.0.1:{platform.push.port}"
@@ -117,7 +117,7 @@ async def test_the_push_contact_is_real_or_the_error_names_the_setting(platform,
         await owner.call("POST", "/test", {})
         await platform.work()
         token = owner.requests[-1].headers["authorization"].split(".")[1]
-        return orjson.loads(urlsafe_b64decode(token + "=="))["sub"]
+        return decode_json(urlsafe_b64decode(token + "=="))["sub"]
 
     assert await contact_with("rina@butikrina.id") == "mailto:rina@butikrina.id"
 

@@ -4,11 +4,11 @@ import asyncio
 from collections.abc import AsyncIterator
 
 import httpx2
-import orjson
 import pytest
 
 from gateway.interface.http.webhook_endpoint import MAX_IN_FLIGHT
 from shared.kernel.ids import ChannelId, new_id
+from shared.kernel.json_codec import decode_json
 from shared.security.signatures import hmac_sha512
 from tests.support.gateway.app import Shop, a_channel, a_shop, an_event, is_problem
 from tests.support.gateway.webhooks import FORGED, HOSTILE, stored, work
@@ -31,7 +31,7 @@ async def test_a_signed_event_is_stored_byte_for_byte_with_its_work(
     assert bytes(row["body"]) == body
     assert (row["tenant_id"], row["source"]) == (shop.id, "waha")
     assert row["endpoint_id"] == shop.channel_id
-    assert orjson.loads(row["headers"])["user-agent"] == "WAHA/1"
+    assert decode_json(row["headers"])["user-agent"] == "WAHA/1"
     assert "hmac" not in row["headers"]
     (task,) = await work(gateway_db, shop)
     assert (task["queue"], task["kind"], task["key"]) == ("crm_tasks", "inbox.waha", str(row["id"]))

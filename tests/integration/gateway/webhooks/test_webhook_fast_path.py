@@ -4,13 +4,13 @@ import asyncio
 from dataclasses import dataclass
 
 import httpx2
-import orjson
 import pytest
 import pytest_asyncio
 
 from gateway.interface.fast_path.whatsapp_webhook import WhatsAppFastPath
 from gateway.interface.http.webhook_endpoint import MAX_IN_FLIGHT
 from shared.kernel.ids import new_id
+from shared.kernel.json_codec import decode_json
 from tests.support.fakes.waha_webhooks import Webhooks
 from tests.support.gateway.app import Shop, a_shop, is_problem
 from tests.support.gateway.webhooks import FORGED, stored, work
@@ -60,7 +60,7 @@ async def test_rows_and_answer_are_those_of_the_route(
     assert (short.status_code, short.content) == (200, long.content)
     assert {**short.headers, "date": ""} == {**long.headers, "date": ""}
     assert [
-        (row["body"], row["source"], row["endpoint_id"], orjson.loads(row["headers"]))
+        (row["body"], row["source"], row["endpoint_id"], decode_json(row["headers"]))
         for row in sorted(await stored(gateway_db, shop), key=lambda row: row["sequence"])
     ] == [
         (body, "waha", shop.channel_id, {"user-agent": "WAHA/1"}) for body in (b"\xff1", b"\xff2")

@@ -4,11 +4,11 @@ import base64
 from typing import Any
 
 import httpx2
-import orjson
 import pytest
 
 from shared.channels.events import AckEvent, ContentType, MessageEvent
 from shared.kernel.ids import new_id
+from shared.kernel.json_codec import encode_json
 from shared.waha.parsing import parse_event
 from tests.support.gateway.app import Shop, a_key, a_shop, is_problem, running, settings_for
 from tests.support.servers.postgres import TestDatabase
@@ -470,7 +470,7 @@ async def test_a_body_is_json_or_refused(http: httpx2.AsyncClient, shop: Shop) -
     for content_type in ("text/plain", "application/x-www-form-urlencoded"):
         answer = await http.post(
             customers(shop),
-            content=orjson.dumps({"name": "X"}),
+            content=encode_json({"name": "X"}),
             headers={"content-type": content_type},
         )
         is_problem(answer, 422, "validation_failed")

@@ -3,7 +3,6 @@
 from datetime import UTC, datetime
 from uuid import UUID
 
-import orjson
 import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
@@ -27,6 +26,7 @@ from commerce_agent.infrastructure.persistence.turns.journal_codec import (
     kind_of,
     to_json,
 )
+from shared.kernel.json_codec import decode_json, encode_json
 
 TEXT = st.text(st.characters(exclude_categories=["Cs"]), max_size=30)
 JSON = st.recursive(
@@ -89,7 +89,7 @@ STEPS: st.SearchStrategy[JournalStep] = st.one_of(
 @settings(deadline=None, suppress_health_check=[HealthCheck.too_slow])
 @given(STEPS)
 def test_every_step_comes_back_as_it_went_in(step: JournalStep) -> None:
-    stored = orjson.loads(orjson.dumps(to_json(step)))
+    stored = decode_json(encode_json(to_json(step)))
     assert from_json(kind_of(step), stored) == step
 
 

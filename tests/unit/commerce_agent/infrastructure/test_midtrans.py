@@ -4,7 +4,6 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from typing import Any, cast
 
-import orjson
 import pytest
 
 from commerce_agent.application.ports.payments.accounts import AccountKeys
@@ -21,6 +20,7 @@ from commerce_agent.infrastructure.payment.payment_gateways import PaymentProvid
 from commerce_agent.infrastructure.payment.provider_http import ProviderHttp, ProviderResponse
 from commerce_agent.infrastructure.payment.wire import read_money
 from shared.kernel.ids import new_id
+from shared.kernel.json_codec import encode_json
 from shared.kernel.money import Money
 
 AT = datetime(2026, 1, 2, 3, 0, 30, tzinfo=UTC)
@@ -70,7 +70,7 @@ async def asked_for(page: PaymentPage, **account: Any) -> tuple[str, Any]:
 
 def a_body(**changes: str) -> bytes:
     said = {"order_id": "1111", "status_code": "200", "gross_amount": "100000.00"}
-    return orjson.dumps(said | {"signature_key": SIGNED} | changes)
+    return encode_json(said | {"signature_key": SIGNED} | changes)
 
 
 def test_the_signature_is_the_published_one() -> None:

@@ -4,7 +4,6 @@ import asyncio
 from dataclasses import replace
 from datetime import timedelta
 
-import orjson
 import pytest
 
 from commerce_agent.application.agent_tools.context import (
@@ -28,6 +27,7 @@ from commerce_agent.infrastructure.llm.draft_check import read_verdict
 from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitOpenError
 from llm_worker.infrastructure.llm.errors import ModelUnavailable
+from shared.kernel.json_codec import decode_json
 from tests.support.commerce.agent_shop import (
     CONFIG,
     AgentShop,
@@ -243,7 +243,7 @@ async def test_the_prompt_shows_every_product_by_its_axes_and_what_tools_did() -
     shop = checked_shop(search, "Gamis Aluna lebih adem daripada Zahra.", catalogue=catalogue)
     await shop.run(shop.journal("ada gamis?"))
     [[_, data]] = shop.model.checks
-    facts = orjson.loads(data.content)["facts"]
+    facts = decode_json(data.content)["facts"]
     assert list(facts["products"]) == ["Gamis Aluna", "Gamis Kirana", "Gamis Zahra"]
     aluna = facts["products"]["Gamis Aluna"]
     assert [len(each) for each in aluna["axes"].values()] == [5, 5]
@@ -259,7 +259,7 @@ async def test_the_prompt_has_each_variant_that_the_agent_saw_whatever_the_draft
 
     await shop.run(shop.journal("anti gores?"))
 
-    glass = orjson.loads(shop.model.checks[0][1].content)["facts"]["products"]["Tempered Glass"]
+    glass = decode_json(shop.model.checks[0][1].content)["facts"]["products"]["Tempered Glass"]
     assert glass["price"] == "Rp25.000"
     assert "Oppo A29" in glass["codes"]
 
@@ -274,7 +274,7 @@ async def test_the_prompt_has_all_earlier_lookups() -> None:
 
     shop = checked_shop("Bisa tukar dalam tiga hari.", replaced={SALE_OVERVIEW: overview})
     await shop.run(shop.journal("berapa lama tadi?"))
-    facts = orjson.loads(shop.model.checks[0][1].content)["facts"]
+    facts = decode_json(shop.model.checks[0][1].content)["facts"]
     assert (facts["knowledge"], facts["done"]) == (list(passages), "nothing")
     assert facts["lookups"] == [{"categories": ["Gamis"], "looked_up_earlier": [rates]}]
 

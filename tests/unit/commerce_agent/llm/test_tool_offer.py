@@ -3,7 +3,6 @@
 from dataclasses import replace
 from typing import Any
 
-import orjson
 import pytest
 
 from commerce_agent.application.ports.turns.shop_agent import ShopFeatures
@@ -22,6 +21,7 @@ from commerce_agent.infrastructure.llm.tools.tool_registry import (
     ToolRegistry,
     get_tools_for_conversation_state,
 )
+from shared.kernel.json_codec import encode_json
 from tests.support.commerce.agent_shop import AgentShop, a_turn
 from tests.support.fakes.scripted_model import ScriptedModel, says
 
@@ -126,7 +126,7 @@ def test_shops_of_one_shape_share_their_schemas() -> None:
 def test_the_fixed_part_of_the_prompt_does_not_grow() -> None:
     schemas = schemas_with(REGISTRY, (), ToolSettings.of(SHOP))
 
-    assert len(orjson.dumps(schemas)) + len(instructions(SHOP, "id")) <= 13_500
+    assert len(encode_json(schemas)) + len(instructions(SHOP, "id")) <= 13_500
 
 
 def test_the_checking_models_instructions_do_not_grow() -> None:

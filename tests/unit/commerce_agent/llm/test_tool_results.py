@@ -3,13 +3,13 @@
 import asyncio
 
 import httpx2
-import orjson
 import pytest
 
 from commerce_agent.application.ports.delivery import CouriersUnavailable
 from commerce_agent.application.ports.knowledge import EmbeddingFailed
 from commerce_agent.infrastructure.llm import tool_calls
 from shared.kernel.errors import Unavailable
+from shared.kernel.json_codec import decode_json
 from tests.support.commerce.agent_shop import AgentShop
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 
@@ -19,7 +19,7 @@ async def run(executor, reply):
     model = ScriptedModel(asks(("search_products", {"query": "gamis"})), says(reply))
     shop = AgentShop(model, replaced={"search_products": executor})
     outcome = await shop.run(shop.journal("gamis saya sudah jadi?"))
-    return outcome.text, orjson.loads(model.calls[-1][-1].content)
+    return outcome.text, decode_json(model.calls[-1][-1].content)
 
 
 @pytest.mark.parametrize(

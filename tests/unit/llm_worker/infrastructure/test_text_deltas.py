@@ -2,7 +2,6 @@
 
 from collections.abc import AsyncIterator
 
-import orjson
 import pytest
 
 from llm_worker.infrastructure.cache import text_deltas as module
@@ -10,6 +9,7 @@ from llm_worker.infrastructure.cache.text_deltas import TextDeltas, text_deltas
 from llm_worker.infrastructure.llm.completions import MAX_COMPLETION_CHARACTERS
 from shared.cache.memory import MemoryCache
 from shared.jobs import progress_topic
+from shared.kernel.json_codec import decode_json
 from tests.support.llm.jobs import a_job
 
 
@@ -24,7 +24,7 @@ class Listener:
         """The next messages: a delta's text, or the attempt that a reset begins."""
         received: list[object] = []
         for _ in range(count):
-            told = orjson.loads(await anext(self._news))
+            told = decode_json(await anext(self._news))
             assert told["run"] == 3
             received.append(told["text"] if told["type"] == "delta" else told["attempt"])
         return received

@@ -1,11 +1,11 @@
 from uuid import UUID
 
-import orjson
 import pytest
 from aio_pika import DeliveryMode
 
 from shared.config.settings import QueueSettings
 from shared.kernel.ids import TenantId, new_id
+from shared.kernel.json_codec import decode_json, encode_json
 from shared.messaging.port import Queue
 from shared.messaging.topology import WakeUpMessage, queue_name, row_id
 from tests.support.servers.rabbitmq import all_names
@@ -42,7 +42,7 @@ def test_a_hint_says_version_kind_tenant_and_id() -> None:
     body = message.body
 
     assert message.delivery_mode is DeliveryMode.PERSISTENT, "else a confirm is worth nothing"
-    assert orjson.loads(body) == {"v": 1, "kind": "send", "tenant_id": str(tenant), "id": str(row)}
+    assert decode_json(body) == {"v": 1, "kind": "send", "tenant_id": str(tenant), "id": str(row)}
     assert row_id(body) == row
 
 
@@ -54,4 +54,4 @@ def test_malformed_hint_has_no_row_id(body: bytes) -> None:
 def test_a_hint_of_a_later_version_still_names_its_row() -> None:
     row = UUID(int=7)
 
-    assert row_id(orjson.dumps({"v": 2, "id": str(row), "news": [1]})) == row
+    assert row_id(encode_json({"v": 2, "id": str(row), "news": [1]})) == row

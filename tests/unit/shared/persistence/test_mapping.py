@@ -3,12 +3,12 @@
 from dataclasses import dataclass, make_dataclass
 from enum import StrEnum
 
-import orjson
 import pytest
 from sqlalchemy import Column, MetaData, Table
 
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId, new_id
+from shared.kernel.json_codec import decode_json, encode_json
 from shared.kernel.money import Money
 from shared.persistence.mapping import from_row, to_row
 
@@ -54,7 +54,7 @@ def test_columns_are_written_by_name_unless_given_or_left_out():
     row = to_row(CUP, table, but=("sold",), size="S")
 
     assert row == {"name": "Mug", "size": "S", "note": "blue"}
-    assert orjson.loads(orjson.dumps(row)) == row  # bulk writes send rows as JSON
+    assert decode_json(encode_json(row)) == row  # bulk writes send rows as JSON
 
 
 def test_a_column_without_a_field_is_an_error():

@@ -10,8 +10,6 @@ from datetime import date, datetime, timedelta
 from typing import Any, Final, Protocol
 from uuid import UUID
 
-import orjson
-
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.events.order_events import (
     OrderEvent,
@@ -27,6 +25,7 @@ from commerce_agent.domain.value_objects.ids import BroadcastId, KnowledgeId, Me
 from shared.channels.attention import Attention
 from shared.channels.quotes import QUOTED_MEDIA
 from shared.kernel.ids import ChannelId, ConversationId, new_id
+from shared.kernel.json_codec import decode_json, encode_json
 from shared.kernel.money import Money
 from shared.messaging.port import Claim, Queue, Task
 from shared.security.crypto import TenantCipher
@@ -538,7 +537,7 @@ class Email:
 
 def email_task(email: Email, cipher: TenantCipher) -> Task:
     key = new_id()
-    content = orjson.dumps(asdict(email)).decode()
+    content = encode_json(asdict(email)).decode()
     ciphertext = cipher.encrypt(content, table="queue_messages", column="payload", row=key)
     payload = {"sealed": b64encode(ciphertext).decode()}
     return Task(queue=Queue.CRM_TASKS, kind=EMAIL_TASK, key=str(key), payload=payload)
@@ -549,4 +548,4 @@ def email_of(claim: Claim, cipher: TenantCipher) -> Email:
     content = cipher.decrypt(
         ciphertext, table="queue_messages", column="payload", row=UUID(claim.key)
     )
-    return Email(**orjson.loads(content))
+    return Email(**decode_json(content))

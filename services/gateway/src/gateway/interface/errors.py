@@ -7,7 +7,6 @@ from http import HTTPStatus
 from math import ceil
 from typing import Any, TypeAlias, get_args
 
-import orjson
 from fastapi import FastAPI, Request
 from fastapi.exceptions import RequestValidationError
 from starlette.exceptions import HTTPException
@@ -32,6 +31,7 @@ from shared.kernel.errors import (
     Unauthorized,
     Unavailable,
 )
+from shared.kernel.json_codec import encode_json
 
 MEDIA_TYPE = "application/problem+json"
 
@@ -78,7 +78,7 @@ def response(problem: Problem, scope: Scope) -> Response:
     """Build a problem response. It includes the request id, to find the matching log line."""
     if scope.get("path", "").startswith(OPENAI_PATHS):
         status, content = as_openai_error(problem)
-        return Response(orjson.dumps(content), status, dict(problem.headers), "application/json")
+        return Response(encode_json(content), status, dict(problem.headers), "application/json")
     body: dict[str, Any] = {
         "type": "about:blank",
         "title": HTTPStatus(problem.status).phrase,
@@ -93,7 +93,7 @@ def response(problem: Problem, scope: Scope) -> Response:
     if request_id:
         body["request_id"] = request_id
     return Response(
-        orjson.dumps(body),
+        encode_json(body),
         status_code=problem.status,
         media_type=MEDIA_TYPE,
         headers=dict(problem.headers),

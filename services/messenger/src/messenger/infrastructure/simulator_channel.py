@@ -4,7 +4,6 @@ from collections.abc import Collection
 from datetime import datetime
 from typing import Any
 
-import orjson
 from sqlalchemy import text
 from sqlalchemy.dialects.postgresql import insert
 
@@ -14,6 +13,7 @@ from shared.cache.port import Cache
 from shared.channels.errors import SendUnknown
 from shared.kernel.errors import Unavailable
 from shared.kernel.ids import ChannelId, TenantId, new_id
+from shared.kernel.json_codec import encode_json
 from shared.persistence.database import Database
 from shared.persistence.tables import simulator_messages
 from shared.persistence.unit_of_work import Transaction
@@ -118,7 +118,7 @@ class SimulatorChannel:
 
     async def _publish(self, send: OutgoingMessage, message: dict[str, Any]) -> None:
         topic = f"chat:{self._tenant_id}:{self._channel_id}:{send.chat}"
-        await self._cache.publish(topic, orjson.dumps(message))
+        await self._cache.publish(topic, encode_json(message))
 
 
 def _choices(send: OutgoingMessage) -> dict[str, Any]:

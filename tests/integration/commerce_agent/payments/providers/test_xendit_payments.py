@@ -2,10 +2,10 @@
 
 from collections.abc import AsyncIterator
 
-import orjson
 import pytest
 import pytest_asyncio
 
+from shared.kernel.json_codec import decode_json, encode_json
 from tests.support.commerce.payments.shop import PaymentEnv
 from tests.support.commerce.payments.wired_shop import WiredShop, wire
 from tests.support.fakes.fake_waha import Status
@@ -37,7 +37,7 @@ async def test_a_refund_with_its_own_reference_is_found_by_its_invoice(shop: Sho
     payment = await a_paid_payment(shop)
     headers, body = shop.fake.refund_in_dashboard(payment.reference, 64_000)
     if envelopes == 2:
-        body = orjson.dumps({"event": "refund.succeeded", "data": orjson.loads(body)})
+        body = encode_json({"event": "refund.succeeded", "data": decode_json(body)})
 
     await shop.receive((headers, body))
 

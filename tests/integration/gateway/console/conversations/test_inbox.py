@@ -5,10 +5,10 @@ from datetime import datetime, timedelta
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
-import orjson
 import pytest
 import pytest_asyncio
 
+from shared.kernel.json_codec import encode_json
 from tests.support import rows
 from tests.support.gateway.app import a_key
 from tests.support.gateway.console import INDONESIAN, console_member, field_errors
@@ -122,7 +122,7 @@ async def test_a_location_links_to_a_map(http, gateway_db, owner, chat):
         " sender, content_type, content, sent_at) SELECT tenant_id, gen_random_uuid(), channel_id,"
         " id, 'in', 'A', address, 'location', $2, now() FROM conversations WHERE id = $1",
         UUID(id_of(chat)),
-        orjson.dumps(place).decode(),
+        encode_json(place).decode(),
     )
     thread = (await http.get(f"{chat}/messages", headers=owner)).text
     for part in ("query=-6.9%2C107.6", "&lt;b&gt;Kos", "Jl. Dago 10"):

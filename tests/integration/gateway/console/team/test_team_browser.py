@@ -1,10 +1,10 @@
 """The scripts of the settings pages and the service worker, in Chromium on a phone's screen."""
 
 import httpx2
-import orjson
 import pytest
 from playwright.async_api import expect
 
+from shared.kernel.json_codec import encode_json
 from tests.support.browser import open_browser
 from tests.support.console import PHONE, page_problems
 from tests.support.gateway.console import console_member
@@ -34,9 +34,7 @@ async def test_an_owner_invites_rewords_and_turns_on_alerts(gateway_db, shop):
             context = await browser.new_context(viewport=PHONE, locale="en")
             cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
             await context.add_cookies([cookie])
-            await context.add_init_script(
-                f"({PUSH_MANAGER})({orjson.dumps(subscription).decode()})"
-            )
+            await context.add_init_script(f"({PUSH_MANAGER})({encode_json(subscription).decode()})")
             page = await context.new_page()
             errors = []
             page.on("pageerror", lambda error: errors.append(str(error)))

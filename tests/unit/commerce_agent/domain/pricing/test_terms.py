@@ -5,7 +5,6 @@ from datetime import UTC, datetime
 from decimal import Decimal
 from types import SimpleNamespace
 
-import orjson
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -33,6 +32,7 @@ from commerce_agent.domain.value_objects.pricing import (
 )
 from commerce_agent.infrastructure.persistence.orders.pricing_rows import terms_row, to_terms
 from shared.kernel.ids import new_id
+from shared.kernel.json_codec import decode_json, encode_json
 from shared.kernel.money import Money
 
 AT = datetime(2026, 3, 1, tzinfo=UTC)
@@ -119,7 +119,7 @@ def placed(basket, terms, rule, discount):
 
 
 def corrected(order, basket):
-    terms = to_terms(orjson.loads(orjson.dumps(terms_row(order.terms))))
+    terms = to_terms(decode_json(encode_json(terms_row(order.terms))))
     wanted = [(each.id, replace(each, quantity=0)) for each in order.lines]
     wanted += [(None, a_line(*each)) for each in basket.items()]
     after = replace(order)

@@ -7,8 +7,6 @@ from functools import partial
 from typing import Any, Final
 from zoneinfo import ZoneInfo
 
-import orjson
-
 from commerce_agent.application.agent_tools import order_results
 from commerce_agent.application.agent_tools.basket_lines import WantedChange
 from commerce_agent.application.agent_tools.basket_sources import BasketSources
@@ -32,6 +30,7 @@ from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.orders.stages import Action
 from shared.kernel.errors import Conflict, Invalid, NotFound
+from shared.kernel.json_codec import decode_json
 
 _LATELY: Final = timedelta(hours=12)
 
@@ -160,7 +159,7 @@ class BasketTool:
         if outcome is None:
             return None
         if not (is_whole or isinstance(outcome.result, ErrorResult)):
-            data = orjson.loads(opened.result) | orjson.loads(outcome.result)
+            data = decode_json(opened.result) | decode_json(outcome.result)
             outcome = replace(outcome, result=as_result(data))
         return replace(
             outcome,

@@ -6,8 +6,6 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any
 
-import orjson
-
 from commerce_agent.application.agent_tools import order_results
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
 from commerce_agent.application.agent_tools.customer_orders import (
@@ -28,6 +26,7 @@ from commerce_agent.domain.value_objects.replies import Block
 from commerce_agent.domain.value_objects.text import tidy_line
 from shared.kernel.cart import Cart
 from shared.kernel.errors import NotFound
+from shared.kernel.json_codec import decode_json
 
 _MAX_NAME_LENGTH = 60
 _WORD_OR_CLOCK = re.compile(r"[A-Za-z]|\b\d\d?[.:]\d\d\b")
@@ -145,7 +144,7 @@ def _filled(context: AgentContext, filled: FilledBasket) -> ToolOutcome:
     text = left_out_text([(each.name, each.reason) for each in left_out], context.language)
     block = Block(name=order_results.LEFT_OUT, text=text)
     outcome = order_results.basket(context, filled.order)
-    data = orjson.loads(outcome.result) | {"left_out": {"items": listed, "block": block.mark}}
+    data = decode_json(outcome.result) | {"left_out": {"items": listed, "block": block.mark}}
     return replace(outcome, result=as_result(data), blocks=(block, *outcome.blocks))
 
 

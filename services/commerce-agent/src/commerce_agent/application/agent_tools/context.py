@@ -6,8 +6,6 @@ from datetime import datetime
 from enum import StrEnum
 from typing import Any, Final, Protocol, TypeAlias
 
-import orjson
-
 from commerce_agent.application.agent_tools.handles import HandleRegistry
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.ports.turns.actions import CallOutcome
@@ -35,8 +33,8 @@ from commerce_agent.domain.value_objects.questions import OpenQuestion
 from commerce_agent.domain.value_objects.replies import NO_FACTS, Block, Fact, Question, TurnFacts
 from commerce_agent.domain.value_objects.tenants.service_rules import BusinessHours
 from shared.kernel.errors import DomainError
-from shared.kernel.exact import json_number
 from shared.kernel.ids import ConversationId, TenantId
+from shared.kernel.json_codec import encode_json
 
 NO_ROOM_FOR_IMAGE: Final = "This reply has no room for another image. Offer to send it next."
 _LIMIT_NOTE: Final = (
@@ -212,7 +210,7 @@ def as_result(data: Mapping[str, Any]) -> str:
     """Serialize a tool result as JSON with ``<`` escaped, so data cannot open or close a prompt
     tag.
     """
-    return orjson.dumps(data, default=json_number).decode().replace("<", "\\u003c")
+    return encode_json(data).decode().replace("<", "\\u003c")
 
 
 class ErrorResult(str):

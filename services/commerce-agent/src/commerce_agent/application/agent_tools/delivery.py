@@ -9,8 +9,6 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any, Final
 
-import orjson
-
 from commerce_agent.application.agent_tools.addresses.regions import (
     Destination,
     region_question,
@@ -83,6 +81,7 @@ from commerce_agent.domain.value_objects.replies import (
 )
 from shared.kernel.errors import DomainError
 from shared.kernel.exact import Exact
+from shared.kernel.json_codec import decode_json
 
 _MAX_NAMED_PLACES: Final = 10
 _ADVICE: Final = {
@@ -170,7 +169,7 @@ def tracked(context: AgentContext, lookup: ToolOutcome, tracking: Tracking | Non
     block = replace(first, text=f"{first.text}\n\n{report}", is_owed=True)
     parcel = {"parcel": tracking.status.value if tracking else "cannot be tracked now"}
     return replace(
-        lookup, result=as_result(orjson.loads(lookup.result) | parcel), blocks=(block, *others)
+        lookup, result=as_result(decode_json(lookup.result) | parcel), blocks=(block, *others)
     )
 
 

@@ -3,8 +3,6 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-import orjson
-
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
@@ -12,6 +10,7 @@ from commerce_agent.application.services.conversations.conversation_service impo
 from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.domain.value_objects.replies import STAFF_NOTIFIED, Fact, FactKind
+from shared.kernel.json_codec import decode_json
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,7 +70,7 @@ class HelpdeskTools:
     async def get_ticket_status(self, context: AgentContext) -> ToolOutcome:
         """List the current customer's tickets."""
         result = await self.tickets.status_for_chat(context.tenant_id, context.conversation_id)
-        numbers = [str(each["ticket"]) for each in orjson.loads(result)["tickets"]]
+        numbers = [str(each["ticket"]) for each in decode_json(result)["tickets"]]
         facts = tuple(Fact(FactKind.ORDER_NUMBER, number) for number in numbers)
         return ToolOutcome(result=result, facts=(*facts, STAFF_NOTIFIED) if facts else ())
 
@@ -86,5 +85,5 @@ class HelpdeskTools:
             description=description,
             effect=context.effect(),
         )
-        number = Fact(FactKind.ORDER_NUMBER, str(orjson.loads(result)["ticket"]))
+        number = Fact(FactKind.ORDER_NUMBER, str(decode_json(result)["ticket"]))
         return ToolOutcome(result=result, facts=(number, STAFF_NOTIFIED), committed=True)

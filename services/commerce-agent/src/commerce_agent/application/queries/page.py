@@ -6,10 +6,9 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any
 
-import orjson
-
 from shared.kernel import limits
 from shared.kernel.errors import Invalid
+from shared.kernel.json_codec import decode_json, encode_json
 
 MAX_PAGE_SIZE = 200
 
@@ -80,7 +79,7 @@ def page_of[T](rows: Sequence[T], limit: int, cursor_of: Callable[[T], str]) -> 
 
 def encode_cursor(**position: object) -> str:
     """Encode a row's sort key as a cursor: ``encode_cursor(id=row.id)``."""
-    body = orjson.dumps({name: str(value) for name, value in position.items()})
+    body = encode_json({name: str(value) for name, value in position.items()})
     return base64.urlsafe_b64encode(body).rstrip(b"=").decode()
 
 
@@ -94,7 +93,7 @@ def decode_cursor(cursor: str, **shape: Callable[[str], Any]) -> dict[str, Any]:
         if len(cursor) > limits.CURSOR:
             raise ValueError("too long")
         padded = cursor.encode("ascii") + b"=" * (-len(cursor) % 4)
-        parts = orjson.loads(base64.b64decode(padded, altchars=b"-_", validate=True))
+        parts = decode_json(base64.b64decode(padded, altchars=b"-_", validate=True))
         if not isinstance(parts, dict) or parts.keys() != shape.keys():
             raise ValueError("another list's")
         return {name: read(_text(parts[name])) for name, read in shape.items()}

@@ -11,8 +11,6 @@ from typing import Any, Final
 from urllib.parse import urlsplit
 from uuid import UUID, uuid5
 
-import orjson
-
 from commerce_agent.application.ports.custom_tools import ToolEndpoints, ToolResponse
 from commerce_agent.application.ports.turns.shop_agent import EffectKey
 from commerce_agent.application.ports.webhooks import ROTATION_OVERLAP
@@ -35,6 +33,7 @@ from shared.health.service_calls import (
 )
 from shared.kernel import limits
 from shared.kernel.ids import TenantId, new_id
+from shared.kernel.json_codec import encode_json
 from shared.security.addresses import is_plain_url
 from shared.security.crypto import KeyRing
 from shared.security.signatures import new_standard_secret, standard_signature
@@ -227,7 +226,7 @@ class CustomToolCaller:
         definition = tool.definition
         check_arguments(definition.parameters, arguments)
         call = {"id": str(call_id), "tool": definition.name, "tenant_id": str(tenant.id)}
-        body = orjson.dumps({**call, **context, "arguments": dict(arguments)})
+        body = encode_json({**call, **context, "arguments": dict(arguments)})
         headers = self._headers(tenant, tool, body, str(call_id), at)
         timeout = timedelta(seconds=definition.timeout_seconds)
         return await self.endpoints.post(definition.url, headers, body, timeout=timeout)

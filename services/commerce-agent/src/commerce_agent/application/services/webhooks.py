@@ -11,9 +11,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from decimal import Decimal
 from typing import Any, Final
-from uuid import UUID
 
-import orjson
 import structlog
 
 from commerce_agent.application.ports.webhooks import (
@@ -24,6 +22,7 @@ from commerce_agent.application.ports.webhooks import (
 )
 from commerce_agent.domain.services.callback_rules import retry_delay_after
 from shared.kernel.ids import TenantId
+from shared.kernel.json_codec import encode_json
 from shared.messaging.port import Claim, Postpone
 from shared.security.signatures import standard_signature
 
@@ -132,13 +131,13 @@ _COPIED_FIELDS: Final = (
 def callback_body(event: str, job: Mapping[str, Any]) -> bytes:
     """Serialize a job callback. ``job`` is the database row; the timestamp is its finish time."""
     payload = {"type": event, "timestamp": job["finished_at"], "data": serialize_job(job)}
-    return orjson.dumps(payload, default=_json_default, option=orjson.OPT_UTC_Z)
+    return encode_json(payload)
 
 
 def event_body(name: str, at: datetime, body: Mapping[str, Any]) -> bytes:
     """Serialize the webhook payload of a shop event."""
     payload = {"type": name, "timestamp": at, "data": body}
-    return orjson.dumps(payload, default=_json_default, option=orjson.OPT_UTC_Z)
+    return encode_json(payload)
 
 
 def serialize_job(job: Mapping[str, Any]) -> dict[str, Any]:
@@ -157,10 +156,3 @@ def serialize_job(job: Mapping[str, Any]) -> dict[str, Any]:
 def _dollars(nanos: int) -> str:
     text = f"{Decimal(nanos).scaleb(-9):f}"
     return text.rstrip("0").rstrip(".") if "." in text else text
-
-
-def _json_default(value: Any) -> Any:
-    # orjson does not serialize the database driver's UUID subclass.
-    if isinstance(value, UUID):
-        return str(value)
-    raise TypeError(f"{type(value).__name__} is no JSON value")

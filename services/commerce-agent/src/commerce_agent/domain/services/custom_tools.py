@@ -15,7 +15,6 @@ from typing import Any, Final
 from urllib.parse import urlsplit
 
 import jsonschema_rs
-import orjson
 
 from commerce_agent.domain.services.reply_check.links import link_fact
 from commerce_agent.domain.services.reply_check.scan import Scan, scan
@@ -23,6 +22,7 @@ from commerce_agent.domain.services.text.untrusted import neutralize
 from commerce_agent.domain.value_objects.custom_tool import ToolDefinition
 from commerce_agent.domain.value_objects.replies import Fact, FactKind, LabelledAmount, TurnFacts
 from shared.kernel.errors import Detail, Invalid
+from shared.kernel.json_codec import decode_json, encode_json
 
 MAX_SCHEMA_BYTES: Final = 4000
 MAX_ARGUMENT_BYTES: Final = 8000
@@ -86,7 +86,7 @@ def check_arguments(schema: str, arguments: Mapping[str, Any]) -> None:
 @lru_cache(maxsize=256)
 def _validator(schema: str) -> jsonschema_rs.Draft202012Validator:
     return jsonschema_rs.Draft202012Validator(
-        orjson.loads(schema),
+        decode_json(schema),
         validate_formats=True,
         pattern_options=jsonschema_rs.RegexOptions(),  # linear time: no pattern stalls a worker
         mask="the value",
@@ -143,8 +143,8 @@ def _check_subset(
 
 def _to_json(value: Mapping[str, Any], max_bytes: int) -> str | None:
     try:
-        data = orjson.dumps(dict(value))
-    except orjson.JSONEncodeError:  # too deep, or an integer beyond 64 bits
+        data = encode_json(dict(value))
+    except ValueError, RecursionError:  # half of a surrogate pair, or too deep
         return None
     return data.decode() if len(data) <= max_bytes else None
 
@@ -166,8 +166,8 @@ _MAX_CODE_DIGITS: Final = 7
 def read_result(body: bytes) -> Any:
     """Return a response's JSON, or else its text, with every string neutralized."""
     try:
-        return _neutralized(orjson.loads(body), _MAX_RESULT_DEPTH)
-    except orjson.JSONDecodeError:
+        return _neutralized(decode_json(body), _MAX_RESULT_DEPTH)
+    except ValueError:
         return neutralize(body.decode(errors="replace"))
 
 

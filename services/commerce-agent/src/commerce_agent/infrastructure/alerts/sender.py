@@ -6,7 +6,6 @@ from functools import partial
 from typing import Final
 from uuid import UUID
 
-import orjson
 from sqlalchemy import bindparam, delete, select, text, update
 
 from commerce_agent.application.ports.webhooks import CallbackResult, CallbackSender
@@ -51,6 +50,7 @@ from shared.health.service_calls import OutsideService, ServiceCall, cause_of_st
 from shared.health.service_failures import service_watch
 from shared.kernel.errors import Unavailable
 from shared.kernel.ids import TenantId
+from shared.kernel.json_codec import encode_json
 from shared.kernel.money import Money
 from shared.messaging.port import Claim
 from shared.persistence.database import Database
@@ -151,7 +151,7 @@ class AlertSender:
         headers, body = await asyncio.to_thread(
             push_request,
             subscription,
-            orjson.dumps(asdict(notification)),
+            encode_json(asdict(notification)),
             vapid_key=vapid_key,
             contact=contact,
         )

@@ -2,13 +2,12 @@
 
 from typing import Final
 
-import orjson
-
 from commerce_agent.application.ports.conversations.participants import shop_topic
 from shared.cache.port import Cache
 from shared.kernel.ids import ConversationId, TenantId
+from shared.kernel.json_codec import encode_json
 
-_CHANGED: Final = orjson.dumps({"type": "changed"})
+_CHANGED: Final = encode_json({"type": "changed"})
 
 
 class CacheChangeNotifier:

@@ -10,7 +10,6 @@ from datetime import timedelta
 from typing import Any, Final
 
 import httpx2
-import orjson
 import structlog
 
 from commerce_agent.application.ports.documents import Document
@@ -22,6 +21,7 @@ from commerce_agent.domain.value_objects.knowledge import (
     ReadFailure,
     UnreadableDocument,
 )
+from shared.kernel.json_codec import decode_json, encode_json
 from shared.security.addresses import AddressRefused
 from shared.security.outbound import open_client
 
@@ -86,7 +86,7 @@ class IsolatedDocumentReader:
 
     async def _result(self, content: bytes, options: dict[str, str]) -> Any:
         async with self._slots:
-            result = orjson.loads(await self._run(content, orjson.dumps(options).decode()))
+            result = decode_json(await self._run(content, encode_json(options).decode()))
         if "error" in result:
             raise UnreadableDocument(ReadFailure(result["error"]))
         return result

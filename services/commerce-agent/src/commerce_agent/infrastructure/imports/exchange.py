@@ -11,7 +11,7 @@ from decimal import Decimal
 from pathlib import Path
 from typing import Final
 
-import orjson
+import msgspec
 
 from commerce_agent.application.ports.imports.sheets import SheetRow, UnreadableFile
 from commerce_agent.application.services.imports.fields import PRODUCT_FIELDS
@@ -39,6 +39,7 @@ from commerce_agent.application.services.imports.statements.errors import (
 )
 from commerce_agent.domain.services.imports.number_format import NumberFormat
 from shared.kernel.errors import Detail, Invalid
+from shared.kernel.json_codec import decode_json, encode_json
 
 INPUT: Final = "input"
 TIMEOUT_SECONDS: Final = 300
@@ -65,11 +66,11 @@ def memory_limit(file_size: int) -> int:
 
 def write_request(folder: Path, request: ParseRequest) -> None:
     """Write the request without its password, which goes to the parser's standard input."""
-    (folder / _REQUEST).write_bytes(orjson.dumps(replace(request, password="")))
+    (folder / _REQUEST).write_bytes(encode_json(replace(request, password="")))
 
 
 def read_request(folder: Path) -> ParseRequest:
-    request = orjson.loads((folder / _REQUEST).read_bytes())
+    request = decode_json((folder / _REQUEST).read_bytes())
     options = request["options"]
     options["number_format"] = options["number_format"] and NumberFormat(options["number_format"])
     options["repairs"] = tuple(map(Repair, options["repairs"]))
@@ -81,29 +82,30 @@ def read_request(folder: Path) -> ParseRequest:
 @contextmanager
 def row_writer(folder: Path) -> Iterator[Callable[[SheetRow], object]]:
     with (folder / _ROWS).open("wb") as file:
-        yield lambda row: file.write(orjson.dumps(row, default=str) + b"\n")
+        # Decimals go as text, so that a cell keeps all of its digits.
+        yield lambda row: file.write(msgspec.json.encode(row, enc_hook=str) + b"\n")
 
 
 def read_rows(folder: Path) -> Iterator[SheetRow]:
     with (folder / _ROWS).open("rb") as file:
-        for row in map(orjson.loads, file):
+        for row in map(decode_json, file):
             cells = {k: Decimal(v) if k in _NUMBERS else v for k, v in row["cells"].items()}
             faults = [RowError(**fault) for fault in row["faults"]]
             yield SheetRow(row["number"], cells, faults, row["part"], row["names"])
 
 
 def write_report(folder: Path, report: FileReport) -> None:
-    (folder / _RESULT).write_bytes(orjson.dumps(report))
+    (folder / _RESULT).write_bytes(encode_json(report))
 
 
 def write_error(folder: Path, error: Invalid) -> None:
     result = {"error": error.code, "detail": Detail.of(error.detail).parts(), "data": error.data}
-    (folder / _RESULT).write_bytes(orjson.dumps(result))
+    (folder / _RESULT).write_bytes(encode_json(result))
 
 
 def read_report(folder: Path) -> FileReport:
     """Read the parser's report, or raise the error that the parser recorded."""
-    result = orjson.loads((folder / _RESULT).read_bytes())
+    result = decode_json((folder / _RESULT).read_bytes())
     if "error" in result:
         raise _ERRORS[result["error"]](Detail.restore(**result["detail"]), **result["data"])
     lists = {

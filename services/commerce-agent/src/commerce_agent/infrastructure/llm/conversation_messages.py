@@ -9,7 +9,6 @@ from dataclasses import replace
 from types import MappingProxyType
 from typing import Final, TypeAlias
 
-import orjson
 from langchain_core.messages import AIMessage, BaseMessage, HumanMessage, ToolMessage
 
 from commerce_agent.application.agent_tools.context import as_result, error_result
@@ -47,6 +46,7 @@ from commerce_agent.infrastructure.llm.small_catalogue import product_list
 from llm_worker.infrastructure.llm.prompts import system_message
 from llm_worker.infrastructure.llm.provider_data import carrying
 from shared.compat.tools import offered_call
+from shared.kernel.json_codec import decode_json
 
 _MAX_MESSAGE_LENGTH = 4000
 _MAX_HISTORY_LENGTH = 1500
@@ -189,7 +189,7 @@ def _with_block_text(done: ToolResultStep, current: Sequence[Block]) -> str:
     text = "\n\n".join(each.text for each in done.blocks if each.text and each in current)
     if not text or not done.result.startswith("{"):
         return done.result
-    return as_result(orjson.loads(done.result) | {"block_text": _without_middle(text)})
+    return as_result(decode_json(done.result) | {"block_text": _without_middle(text)})
 
 
 def _without_middle(block: str) -> str:

@@ -6,7 +6,6 @@ from dataclasses import replace
 from typing import Any, Final, cast
 
 import httpx2
-import orjson
 import structlog
 from langchain_core.tools import BaseTool, StructuredTool
 from pydantic import ValidationError
@@ -56,6 +55,7 @@ from commerce_agent.infrastructure.llm.tools.offer import ToolSettings
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry, arguments_of
 from shared.compat.tools import offered_call
 from shared.kernel.errors import DomainError, Invalid, Unavailable
+from shared.kernel.json_codec import decode_json
 from shared.persistence.database import Contended, DatabaseUnavailable
 
 log = structlog.get_logger()
@@ -223,7 +223,7 @@ class ToolCalls:
     def _decoded(self, request: ToolRequest) -> ToolRequest:
         """Return the request as it is run and stored. The model's step keeps the spelling."""
         if custom := self._find_custom(request.name):
-            schema = orjson.loads(custom.definition.parameters)
+            schema = decode_json(custom.definition.parameters)
             return replace(request, args=decode_arguments(request.args, schema))
         return replace(request, args=self._tools.decode(request.name, request.args))
 

@@ -7,7 +7,6 @@ from datetime import timedelta
 from typing import Any, Final
 from urllib.parse import quote, urlsplit
 
-import orjson
 import structlog
 
 from commerce_agent.application.ports.payments.gateway import (
@@ -42,6 +41,7 @@ from commerce_agent.infrastructure.payment.provider_http import (
     raise_for_provider_status,
 )
 from commerce_agent.infrastructure.payment.wire import read_id, read_text
+from shared.kernel.json_codec import encode_json
 from shared.kernel.money import Money
 
 log = structlog.get_logger()
@@ -267,7 +267,7 @@ def _request(page: PaymentPage, fields: dict[str, Any]) -> dict[str, Any]:
         REFERENCE_FIELD: page.reference,
         **fields,
     }
-    if len(orjson.dumps(body)) > _MAX_BODY_BYTES:
+    if len(encode_json(body)) > _MAX_BODY_BYTES:
         whole = PaymentItem(code=page.reference, name=page.description, unit_price=page.amount)
         body["item_details"] = [_line(whole)]
     return body

@@ -7,8 +7,6 @@ from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any, Final
 
-import orjson
-
 from commerce_agent.application.ports.payments.gateway import (
     Notification,
     PaymentPage,
@@ -36,6 +34,7 @@ from commerce_agent.infrastructure.payment.midtrans_wire import (
     signature,
 )
 from shared.kernel.ids import TenantId
+from shared.kernel.json_codec import encode_json
 from shared.kernel.money import Money
 
 PATH: Final = "/pay/"
@@ -129,7 +128,7 @@ def notification(payment: SandboxPayment, key: str) -> bytes:
     """Build a payment's notification, signed like Midtrans'."""
     body = _body(payment)
     signed = signature(body["order_id"], body["status_code"], body["gross_amount"], key)
-    return orjson.dumps(body | {"signature_key": signed})
+    return encode_json(body | {"signature_key": signed})
 
 
 def _body(payment: SandboxPayment) -> dict[str, Any]:

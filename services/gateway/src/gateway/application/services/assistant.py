@@ -10,7 +10,6 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any, Final
 
-import orjson
 from babel import Locale
 
 from commerce_agent.application.agent_tools.products.price_list import shown_variant
@@ -42,6 +41,7 @@ from llm_worker.domain.entities.llm_budget import LLMBudgetSpent, LLMCapReached
 from shared.jobs import STAFF_ASSISTANT_TEMPLATE
 from shared.kernel.errors import Conflict, Invalid, Unavailable
 from shared.kernel.ids import ConversationId, TenantId
+from shared.kernel.json_codec import encode_json
 
 _MAX_RESULTS: Final = 4
 """Of each search, and of the customer's orders."""
@@ -141,7 +141,7 @@ class AssistantJobs:
         job_id = self.watcher.new_id()
         request = JobDTO(
             job_id=job_id,
-            prompt=f"{task}\n\n{orjson.dumps(data).decode()}",
+            prompt=f"{task}\n\n{encode_json(data).decode()}",
             config_name=shop.llm_config_name,
             template_name=STAFF_ASSISTANT_TEMPLATE,
             metadata={"conversation_id": str(conversation_id)},

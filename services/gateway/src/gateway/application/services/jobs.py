@@ -14,8 +14,6 @@ from datetime import timedelta
 from typing import Any, NamedTuple, Protocol, TypeAlias
 from uuid import UUID
 
-import orjson
-
 from gateway.application.dto.job_dto import BatchDTO, JobDTO, JobStatusDTO
 from gateway.application.ports.cache_client import CacheClient
 from gateway.application.ports.idempotency import KeyRecord, KeyTaken
@@ -31,6 +29,7 @@ from shared.kernel.batcher import MAX_BATCH_SIZE, Batcher
 from shared.kernel.clock import Clock, utc_now
 from shared.kernel.errors import DomainError, Invalid, Unavailable
 from shared.kernel.ids import TenantId, new_id_numbers
+from shared.kernel.json_codec import decode_json
 from shared.kernel.ttl_cache import TtlCache
 from shared.persistence.database import CommitUnclear
 from shared.security.addresses import AllowedHosts
@@ -488,17 +487,17 @@ class JobWatcher:
 
 def _completed(job: JobStatusDTO, message: bytes | None) -> JobStatusDTO | None:
     """Return the completed job if a notification holds all that has changed."""
-    notification = {} if message is None else orjson.loads(message)
+    notification = {} if message is None else decode_json(message)
     is_whole = notification.get("ended", {}).keys() == ENDED
     return job.completed(notification["run"], notification["ended"]) if is_whole else None
 
 
 def _is_start(message: bytes | None) -> bool:
-    return message is not None and orjson.loads(message).get("status") == "PROCESSING"
+    return message is not None and decode_json(message).get("status") == "PROCESSING"
 
 
 def _parse_text_update(message: bytes) -> TextReset | TextDelta | None:
-    notification = orjson.loads(message)
+    notification = decode_json(message)
     if notification["type"] == "delta":
         return TextDelta(notification["run"], notification["attempt"], notification["text"])
     if notification["type"] == "reset":

@@ -5,8 +5,6 @@ from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID
 
-import orjson
-
 from gateway.application.dto.job_dto import JobStatusDTO
 from gateway.domain.entities.job import Pipeline
 from gateway.domain.value_objects.job_id import JobId
@@ -14,6 +12,7 @@ from gateway.domain.value_objects.job_status import JobStatus
 from shared.cache.port import Cache
 from shared.jobs import topic
 from shared.kernel.ids import TenantId
+from shared.kernel.json_codec import decode_json, encode_json
 
 _TIMESTAMP_FIELDS = (
     "next_retry_at",
@@ -37,10 +36,10 @@ class JobCache:
 
     async def get(self, job_id: JobId) -> JobStatusDTO | None:
         cached = await self._cache.get(self._key(job_id))
-        return None if cached is None else _read(orjson.loads(cached))
+        return None if cached is None else _read(decode_json(cached))
 
     async def set(self, job: JobStatusDTO) -> None:
-        await self._cache.set(self._key(job.job_id), orjson.dumps(job, default=str), self._ttl)
+        await self._cache.set(self._key(job.job_id), encode_json(job), self._ttl)
 
     async def publish(self, job: JobStatusDTO) -> None:
         self._pending.append(job)
@@ -51,7 +50,7 @@ class JobCache:
         self._pending = []
         for job in pending:
             message = {"type": "status", "status": job.status, "run": job.run}
-            await self._cache.publish(topic(self._tenant_id, job.job_id), orjson.dumps(message))
+            await self._cache.publish(topic(self._tenant_id, job.job_id), encode_json(message))
 
     def _key(self, job_id: JobId) -> str:
         return f"finished-{topic(self._tenant_id, job_id)}"

@@ -12,7 +12,6 @@ from functools import partial
 from typing import Any
 from uuid import NAMESPACE_URL, UUID, uuid5
 
-import orjson
 from pydantic import SecretStr
 from sqlalchemy import Row, TextClause, text
 
@@ -29,6 +28,7 @@ from gateway.application.ports.idempotency import (
 from gateway.infrastructure.persistence.tenant_ciphers import TenantCiphers
 from shared.kernel.batcher import MAX_BATCH_SIZE, Batcher
 from shared.kernel.ids import TenantId
+from shared.kernel.json_codec import decode_json, encode_json
 from shared.persistence.database import Database, DatabaseUnavailable
 from shared.persistence.unit_of_work import Transaction
 from shared.security.crypto import TenantCipher
@@ -208,7 +208,7 @@ class SqlIdempotencyStore:
             document = cipher.decrypt(
                 document, table="idempotency_keys", column="body", row=_row_id(attempt)
             )
-        stored = orjson.loads(document)
+        stored = decode_json(document)
         return StoredResponse(
             status=earlier.status, body=base64.b64decode(stored["body"]), headers=stored["headers"]
         )
@@ -237,7 +237,7 @@ async def _read_earlier(
 def _to_record(
     attempt: IdempotentRequest, cipher: TenantCipher | None, answer: StoredResponse
 ) -> KeyRecord:
-    document = orjson.dumps(
+    document = encode_json(
         {"headers": dict(answer.headers), "body": base64.b64encode(answer.body).decode()}
     )
     if cipher:

@@ -6,7 +6,6 @@ from functools import partial
 from typing import Annotated, Any
 from uuid import UUID
 
-import orjson
 from fastapi import APIRouter, Depends, Header, Query, Request, Response
 from fastapi.sse import EventSourceResponse, ServerSentEvent
 from pydantic import BeforeValidator
@@ -42,6 +41,7 @@ from gateway.interface.schemas.llm.jobs import (
 from gateway.wiring.container import Container
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
+from shared.kernel.json_codec import decode_json, encode_json
 
 router = APIRouter(tags=["jobs"], route_class=ApiRoute)
 
@@ -337,7 +337,7 @@ async def wait_for_submitted_job(
 
 def job_key(key: KeyRecordFactory, job_id: JobId) -> KeyRecord:
     """Build a job's key. It holds only the id, because a repeat reports the current state."""
-    return key(StoredResponse(status=202, body=orjson.dumps({"job_id": str(job_id)})))
+    return key(StoredResponse(status=202, body=encode_json({"job_id": str(job_id)})))
 
 
 def _batch_key(key: KeyRecordFactory, batch: BatchDTO) -> KeyRecord:
@@ -354,7 +354,7 @@ async def _original_job(
 
 
 def keyed_job_id(stored: StoredResponse) -> JobId:
-    return JobId.parse(orjson.loads(stored.body)["job_id"])
+    return JobId.parse(decode_json(stored.body)["job_id"])
 
 
 async def _wait_until_finished(
@@ -385,6 +385,6 @@ def _batch_url(batch: BatchDTO) -> str:
 
 def _json_or_text(raw: str) -> Any:
     try:
-        return orjson.loads(raw)
+        return decode_json(raw)
     except ValueError:
         return raw

@@ -6,7 +6,7 @@ from datetime import date, datetime, timedelta
 from decimal import Decimal
 from typing import Final
 
-import orjson
+import msgspec
 from babel.dates import format_date
 from babel.numbers import format_decimal
 from jinja2 import pass_context
@@ -21,6 +21,7 @@ from commerce_agent.domain.value_objects.delivery import has_hour
 from gateway.interface.i18n.errors import message_for_code
 from gateway.interface.i18n.translations import _, current_language, pgettext
 from shared.kernel.exact import Exact
+from shared.kernel.json_codec import decode_json, encode_json
 from shared.kernel.money import Money, Price
 
 _LINK: Final = re.compile(r"https?://[^\s<>\"']+[^\s<>\"'.,;:!?)\]]")
@@ -242,10 +243,10 @@ def name(row: ConversationRow) -> str:
 def pretty_json(value: object) -> str:
     """Pretty-print JSON, which most tool results are. Other text is returned unchanged."""
     try:
-        data = orjson.loads(value) if isinstance(value, str) else value
-    except orjson.JSONDecodeError:
+        data = decode_json(value) if isinstance(value, str) else value
+    except ValueError:
         return str(value)
-    return orjson.dumps(data, option=orjson.OPT_INDENT_2).decode()
+    return msgspec.json.format(encode_json(data)).decode()
 
 
 FILTERS: Final = {

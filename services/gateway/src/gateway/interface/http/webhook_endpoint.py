@@ -13,7 +13,6 @@ from time import perf_counter
 from typing import ClassVar, NamedTuple
 from uuid import UUID
 
-import orjson
 from starlette.exceptions import HTTPException
 from starlette.requests import HTTPConnection
 from starlette.responses import Response
@@ -27,6 +26,7 @@ from gateway.wiring.container import Container
 from shared.inbox import InboxEvent
 from shared.kernel.errors import DomainError, Unavailable
 from shared.kernel.ids import TenantId
+from shared.kernel.json_codec import encode_json
 from shared.standby.gate import OnStandby, is_on_standby
 
 UUID_PATTERN = r"[0-9a-fA-F]{8}(?:-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}"
@@ -91,7 +91,7 @@ class WebhookTarget(NamedTuple):
 
     @classmethod
     def of(cls, tenant_id: str, source: str, endpoint_id: str | None) -> WebhookTarget:
-        body = orjson.dumps({"status": "queued", "tenant_id": str(UUID(tenant_id))})
+        body = encode_json({"status": "queued", "tenant_id": str(UUID(tenant_id))})
         headers = [(b"content-type", b"application/json"), (b"content-length", b"%d" % len(body))]
         return cls(
             TenantId(UUID(tenant_id)),

@@ -4,7 +4,6 @@ from dataclasses import asdict
 from typing import Annotated, Any, Self
 from uuid import UUID
 
-import orjson
 from pydantic import BaseModel, Field
 
 from commerce_agent.application.ports.custom_tools import ToolFailure, ToolResponse
@@ -18,6 +17,7 @@ from commerce_agent.domain.value_objects.custom_tool import (
 from commerce_agent.domain.value_objects.text import line, lines
 from gateway.interface.schemas.common import RequestBody
 from shared.kernel import limits
+from shared.kernel.json_codec import decode_json
 
 TimeoutSeconds = Annotated[int, Field(ge=1, le=MAX_TIMEOUT_SECONDS)]
 
@@ -101,7 +101,7 @@ class CustomToolResponse(BaseModel):
 
     @classmethod
     def of(cls, tool: CustomTool, **more: str) -> Self:
-        parameters = {"parameters": orjson.loads(tool.definition.parameters)}
+        parameters = {"parameters": decode_json(tool.definition.parameters)}
         return cls(id=tool.id, **(asdict(tool.definition) | parameters | more))
 
 

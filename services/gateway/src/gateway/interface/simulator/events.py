@@ -8,7 +8,6 @@ import asyncio
 from collections.abc import AsyncIterator
 from datetime import timedelta
 
-import orjson
 from fastapi import APIRouter, Request
 from fastapi.sse import EventSourceResponse, ServerSentEvent
 
@@ -19,10 +18,11 @@ from gateway.interface.simulator.access import Shop
 from gateway.wiring.container import Container
 from shared.cache.port import SubscriptionBuffer
 from shared.kernel.errors import Unavailable
+from shared.kernel.json_codec import decode_json, encode_json
 
 router = APIRouter(tags=["simulator"])
 
-CHANGED = orjson.dumps({"type": "changed"})
+CHANGED = encode_json({"type": "changed"})
 _POLL_INTERVAL = timedelta(seconds=2)
 _MAX_STREAM_DURATION = timedelta(minutes=10)
 
@@ -77,7 +77,7 @@ async def _next_event(subscription: SubscriptionBuffer) -> ServerSentEvent | Non
     payload = await subscription.next(_POLL_INTERVAL)
     if payload is None:
         return None
-    message = orjson.loads(payload)
+    message = decode_json(payload)
     if message.get("type") == "typing":
         return ServerSentEvent(event="typing", data={"on": bool(message.get("on"))})
     return _changed()

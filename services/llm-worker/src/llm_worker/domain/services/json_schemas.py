@@ -8,7 +8,8 @@ from typing import Any, Final
 from urllib.parse import unquote
 
 import jsonschema_rs
-import orjson
+
+from shared.kernel.json_codec import decode_json, encode_json
 
 MAX_SCHEMA_BYTES: Final = 100_000
 MAX_SCHEMA_NODES: Final = 5000
@@ -32,15 +33,13 @@ class JsonSchema:
     def of(schema: Mapping[str, Any]) -> JsonSchema:
         """Compile a schema. Raises `ValueError` with a message for the user."""
         try:
-            return _compile(orjson.dumps(schema))
-        except (orjson.JSONEncodeError, RecursionError) as error:
-            raise ValueError(
-                "the schema is nested too deeply, or has too large a number"
-            ) from error
+            return _compile(encode_json(schema))
+        except RecursionError as error:
+            raise ValueError("the schema is nested too deeply") from error
 
     def check(self, text: str) -> None:
         """Raise `ValueError` unless the text is a JSON object that fits."""
-        value = orjson.loads(text)
+        value = decode_json(text)
         if not isinstance(value, dict):
             raise ValueError("it is not a JSON object")
         if self._validator.is_valid(value):
@@ -56,7 +55,7 @@ class JsonSchema:
 def _compile(text: bytes) -> JsonSchema:
     if len(text) > MAX_SCHEMA_BYTES:
         raise ValueError(f"the schema must have at most {MAX_SCHEMA_BYTES} bytes")
-    schema = orjson.loads(text)
+    schema = decode_json(text)
     if schema.get("type", "object") != "object":
         raise ValueError('the schema must have "type": "object"')
     size = _Size(schema)

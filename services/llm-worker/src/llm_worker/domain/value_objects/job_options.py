@@ -4,11 +4,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, Final, Self, TypeAlias
 
-import orjson
-
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.model_options import ReasoningEffort
 from llm_worker.domain.value_objects.temperature import Temperature
+from shared.kernel.json_codec import decode_json, encode_json
 
 Json: TypeAlias = Mapping[str, Any]
 
@@ -38,7 +37,7 @@ class JobOptions:
 
     @classmethod
     def from_json(cls, text: str | None) -> JobOptions:
-        return NO_OPTIONS if text is None else cls(**orjson.loads(text))
+        return NO_OPTIONS if text is None else cls(**decode_json(text))
 
     def to_json(self) -> str | None:
         """Return the stored form. It is text, because the order of a schema's keys matters."""
@@ -46,7 +45,7 @@ class JobOptions:
             return None
         values = ((name, getattr(self, name)) for name in self.__slots__)
         given = {name: value for name, value in values if value != getattr(NO_OPTIONS, name)}
-        return orjson.dumps(given).decode()
+        return encode_json(given).decode()
 
     def parts(self) -> Iterator[Json]:
         """Yield the parts of the messages whose content is a list."""

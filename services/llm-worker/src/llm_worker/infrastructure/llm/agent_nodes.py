@@ -8,7 +8,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby
 from typing import Any, Literal
 
-import orjson
 from langchain_core.messages import (
     AIMessage,
     BaseMessage,
@@ -30,6 +29,7 @@ from llm_worker.infrastructure.llm.structured import OutputSchema
 from shared.jobs import RouteReason
 from shared.kernel import limits
 from shared.kernel.errors import Invalid
+from shared.kernel.json_codec import encode_json
 
 _ROLES = {"human": "user", "ai": "assistant"}
 
@@ -240,4 +240,4 @@ def _pieces(messages: Sequence[BaseMessage]) -> Iterator[str | Json]:
 
 
 def _data_block(name: str, value: object) -> str:
-    return f"\n<{name}>{orjson.dumps(value).decode()}</{name}>" if value else ""
+    return f"\n<{name}>{encode_json(value).decode()}</{name}>" if value else ""

@@ -4,10 +4,9 @@ import re
 from dataclasses import dataclass
 from enum import Enum
 
-import orjson
-
 from llm_worker.infrastructure.llm.endings import Ending, ending_of
 from shared.kernel.errors import Invalid
+from shared.kernel.json_codec import decode_json
 
 
 class ResponseQuality(Enum):
@@ -120,8 +119,8 @@ def _is_error_envelope(text: str) -> bool:
     if not text.startswith("{"):
         return False
     try:
-        body = orjson.loads(text)
-    except orjson.JSONDecodeError:
+        body = decode_json(text)
+    except ValueError:
         return False
     error = body.get("error")
     is_described = isinstance(error, dict) and ("message" in error or "type" in error)

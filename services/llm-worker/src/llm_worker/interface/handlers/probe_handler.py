@@ -3,13 +3,12 @@
 from dataclasses import dataclass
 from datetime import timedelta
 
-import orjson
-
 from llm_worker.application.probe import Probe
 from llm_worker.infrastructure.persistence.llm_config_repository import save_doubt_test
 from shared.cache.port import Cache
 from shared.health.models import request_model_check
 from shared.kernel.errors import Invalid
+from shared.kernel.json_codec import encode_json
 from shared.messaging.port import Claim
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
@@ -56,7 +55,7 @@ class ProbeHandler:
                 )
                 await tx.commit()
 
-        body = orjson.dumps(outcome.body())
+        body = encode_json(outcome.body())
         await self.cache.set(topic(probe_id), body, _OUTCOME_TTL)
         await self.cache.publish(topic(probe_id), body)
         async with Transaction(self.database, claim.tenant_id) as tx:

@@ -4,8 +4,6 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
-import orjson
-
 from commerce_agent.application.ports.conversations.message_store import MessageResolution
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
@@ -40,8 +38,9 @@ from commerce_agent.domain.value_objects.ids import ReplyId, UserId
 from shared.channels.choices import Choices
 from shared.kernel import limits
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId, new_id
+from shared.kernel.json_codec import encode_json
 
-HANDED_OVER: Final = orjson.dumps({"handed_over": True}).decode()
+HANDED_OVER: Final = encode_json({"handed_over": True}).decode()
 """The hand-over tool's result, as returned to the model."""
 
 

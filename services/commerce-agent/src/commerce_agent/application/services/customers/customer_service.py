@@ -3,8 +3,6 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-import orjson
-
 from commerce_agent.application.ports.turns.shop_agent import Effect, EffectKey, ToolResultStep
 from commerce_agent.application.services.customers import erasure
 from commerce_agent.application.services.customers.addresses import apply_edited_phone
@@ -24,6 +22,7 @@ from commerce_agent.domain.value_objects.customers.contact import ConsentSource,
 from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId
 from shared.kernel.clock import Clock
 from shared.kernel.ids import TenantId
+from shared.kernel.json_codec import encode_json
 
 
 @dataclass(frozen=True, slots=True)
@@ -217,7 +216,7 @@ class CustomerService:
             fields = customer.change_profile(
                 name=name, language=language, address=address, note=note, at=self.now()
             )
-            result = orjson.dumps({"updated": fields}).decode()
+            result = encode_json({"updated": fields}).decode()
             done = None if effect is None else ToolResultStep(request=effect.request, result=result)
             await uow.commit(done)
         return result

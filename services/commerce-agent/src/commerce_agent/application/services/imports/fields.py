@@ -8,8 +8,6 @@ from decimal import Decimal
 from functools import partial
 from typing import TYPE_CHECKING, Any, Final
 
-import orjson
-
 from commerce_agent.domain.services.imports.cells import (
     BadCell,
     Cell,
@@ -26,6 +24,7 @@ from commerce_agent.domain.services.text.money_format import in_major_units
 from commerce_agent.domain.value_objects.customers.phone import parse_phone
 from commerce_agent.domain.value_objects.text import tidy_line
 from shared.kernel import limits
+from shared.kernel.json_codec import encode_json
 
 if TYPE_CHECKING:  # the parser process has a memory limit, and needs no entities
     from commerce_agent.domain.entities.catalogue.variant import Variant
@@ -60,7 +59,7 @@ def cell_text(cell: Cell) -> str:
 
 
 def as_json(value: Mapping[str, object]) -> str:
-    return orjson.dumps(value).decode() if value else ""
+    return encode_json(value).decode() if value else ""
 
 
 def _name(cell: Cell) -> str:

@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from typing import Any, Final, TypedDict
 from uuid import UUID
 
-import orjson
+import msgspec
 import structlog
 
 from commerce_agent.application.ports.channels import (
@@ -244,4 +244,4 @@ def _as_event(channel: Channel, event: str, payload: dict[str, Any], me: _Me) ->
     The bytes are deterministic, so the inbox deduplicates a message that is read twice.
     """
     envelope = {"event": event, "session": channel.session, "me": me, "payload": payload}
-    return orjson.dumps(envelope, option=orjson.OPT_SORT_KEYS)
+    return msgspec.json.encode(envelope, order="sorted")

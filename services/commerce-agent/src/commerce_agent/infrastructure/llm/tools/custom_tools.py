@@ -5,8 +5,6 @@ from functools import lru_cache
 from typing import Any, Final
 from uuid import UUID
 
-import orjson
-
 from commerce_agent.application.ports.turns.shop_agent import (
     JournalStep,
     ToolRequest,
@@ -15,6 +13,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
 from commerce_agent.domain.value_objects.custom_tool import PREFIX, CustomTool
 from commerce_agent.infrastructure.llm.tools.offer import ToolSettings, offered
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry
+from shared.kernel.json_codec import decode_json
 
 MAX_CUSTOM_CALLS: Final = 4
 """Per turn, so that slow endpoints leave time for the reply and results do not fill the prompt."""
@@ -53,6 +52,6 @@ def _schema(tool: CustomTool) -> dict[str, Any]:
     function = {
         "name": definition.prompt_name,
         "description": definition.description,
-        "parameters": orjson.loads(definition.parameters),
+        "parameters": decode_json(definition.parameters),
     }
     return {"type": "function", "function": function}

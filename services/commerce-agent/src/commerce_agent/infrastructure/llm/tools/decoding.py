@@ -9,9 +9,8 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 from typing import Any, Final
 
-import orjson
-
 from commerce_agent.application.ports.turns.tool_names import REPLY
+from shared.kernel.json_codec import decode_json, encode_json
 
 _NUMBER: Final = re.compile(r"-?[0-9]{1,18}(\.[0-9]{1,2})?|0\.[0-9]{3}")
 _BOOLEANS: Final = {"true": True, "false": False}
@@ -74,10 +73,10 @@ def _from_text(text: str, kind: str) -> Any:
         whole, _, fraction = word.partition(".")
         return float(word) if fraction.strip("0") else int(whole)
     if kind in _CONTAINERS:
-        with suppress(orjson.JSONDecodeError, orjson.JSONEncodeError):
-            parsed = orjson.loads(text)
+        with suppress(ValueError):
+            parsed = decode_json(text)
             # the journal can store neither a NUL nor very deep JSON
-            is_storable = b"\\u0000" not in orjson.dumps(parsed) and _is_shallow(parsed)
+            is_storable = _is_shallow(parsed) and b"\\u0000" not in encode_json(parsed)
             if isinstance(parsed, _CONTAINERS[kind]) and is_storable:
                 return parsed
     return text

@@ -6,7 +6,6 @@ from datetime import datetime
 from typing import Any, Final
 from uuid import UUID
 
-import orjson
 from pydantic import TypeAdapter
 from sqlalchemy import ColumnElement, insert, select
 from sqlalchemy.ext.asyncio import AsyncConnection
@@ -32,6 +31,7 @@ from commerce_agent.infrastructure.persistence.returns.tables import returns
 from shared.kernel.events import DomainEvent
 from shared.kernel.exact import exact
 from shared.kernel.ids import TenantId
+from shared.kernel.json_codec import decode_json
 from shared.persistence.database import to_json
 from shared.persistence.mapping import from_row, to_row
 
@@ -103,7 +103,7 @@ def _line_row(line: ReturnLine) -> Row:
 
     ``order_steps`` stands beside the unit, because release 0.6.0 fails on it inside.
     """
-    row: Row = orjson.loads(to_json(line))
+    row: Row = decode_json(to_json(line))
     if order_steps := row["unit"].pop("order_steps"):
         row["order_steps"] = order_steps
     if line.unit == NO_UNIT:

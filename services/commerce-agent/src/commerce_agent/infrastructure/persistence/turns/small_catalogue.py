@@ -6,8 +6,6 @@ from functools import lru_cache
 from typing import Any, Final
 from uuid import UUID
 
-import orjson
-
 from commerce_agent.application.ports.turns.small_catalogue import (
     MAX_LISTED_VARIANTS,
     ListedVariant,
@@ -22,6 +20,7 @@ from commerce_agent.infrastructure.persistence.catalogue.sellable import sellabl
 from commerce_agent.infrastructure.persistence.catalogue.values import pack_unit_sql, to_pack_unit
 from commerce_agent.infrastructure.persistence.tables import EXACT_VARIANTS
 from shared.kernel.exact import exact
+from shared.kernel.json_codec import decode_json
 from shared.kernel.money import Price
 
 
@@ -54,7 +53,7 @@ CATALOGUE_SQL: Final = catalogue_sql(MAX_LISTED_VARIANTS)
 @lru_cache(maxsize=256)
 def to_catalogue(stored: str | None) -> tuple[ListedVariant, ...]:
     """Map the result of `CATALOGUE_SQL`. A shop's turns share it until a price or stock changes."""
-    return tuple(map(_to_variant, orjson.loads(stored or "[]")))
+    return tuple(map(_to_variant, decode_json(stored or "[]")))
 
 
 def _to_variant(row: Sequence[Any]) -> ListedVariant:

@@ -4,9 +4,8 @@ from functools import lru_cache
 from typing import Final
 from uuid import UUID
 
-import orjson
-
 from commerce_agent.application.ports.turns.background import PromptPassage
+from shared.kernel.json_codec import decode_json
 
 MAX_PASSAGES: Final = 40
 MAX_LENGTH: Final = 6000
@@ -33,5 +32,5 @@ def to_knowledge(stored: str | None) -> tuple[PromptPassage, ...]:
     """Map the result of `KNOWLEDGE_SQL`. A shop's turns share it until an entry changes."""
     return tuple(
         PromptPassage(entry_id=UUID(entry_id), title=title, text=text, has_image=has_image)
-        for entry_id, title, text, has_image in orjson.loads(stored or "[]")
+        for entry_id, title, text, has_image in decode_json(stored or "[]")
     )

@@ -8,10 +8,9 @@ from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any, Final, TypedDict
 
-import orjson
-
 from commerce_agent.application.ports.turns.actions import CallOutcome, action_of
 from commerce_agent.application.ports.turns.tool_names import CHECK_PAYMENT, ORDER_STATUS, PAY
+from shared.kernel.json_codec import decode_json
 from shared.persistence.metadata import sql_list
 
 IS_EMPTY_SEARCH: Final = """
@@ -76,8 +75,8 @@ def _derive(body: Mapping[str, Any]) -> StepOutcome:
 
 
 def _parse(result: str) -> dict[str, Any]:
-    with suppress(orjson.JSONDecodeError):
-        if isinstance(data := orjson.loads(result), dict):
+    with suppress(ValueError):
+        if isinstance(data := decode_json(result), dict):
             return data
     return {}
 

@@ -11,8 +11,6 @@ from datetime import timedelta
 from typing import Any, Final
 from uuid import UUID
 
-import orjson
-
 from commerce_agent.application.ports.conversations.participants import shop_topic
 from commerce_agent.domain.value_objects.tenants.role import Viewer
 from gateway.application.ports.event_stream import EventStream, StreamCursor, StreamEvent
@@ -21,6 +19,7 @@ from gateway.domain.entities.api_key import Caller, Scope
 from shared.cache.port import Cache
 from shared.kernel.errors import Unavailable
 from shared.kernel.ids import ConversationId, TenantId
+from shared.kernel.json_codec import decode_json
 
 POLL_INTERVAL: Final = timedelta(seconds=2)
 _ASSIGNED: Final = "conversation.assigned"
@@ -105,7 +104,7 @@ class LiveStream:
 
 
 def _parse_transient(message: bytes | None) -> TransientEvent | None:
-    payload = orjson.loads(message) if message else {}
+    payload = decode_json(message) if message else {}
     if payload.get("type") not in (PRESENCE, DRAFT):
         return None
     return TransientEvent(payload.pop("type"), payload)

@@ -11,13 +11,12 @@ from enum import StrEnum
 from typing import Any, Final
 from uuid import UUID
 
-import orjson
-
 from commerce_agent.application.ports.conversations.participants import shop_topic
 from commerce_agent.domain.value_objects.ids import UserId
 from shared.cache.port import Cache
 from shared.kernel.clock import Clock
 from shared.kernel.ids import ConversationId, TenantId
+from shared.kernel.json_codec import decode_json, encode_json
 
 PRESENCE_TTL: Final = timedelta(seconds=30)
 """Presence expires unless it is refreshed within this time."""
@@ -58,7 +57,7 @@ class Presence:
         cached = await self.cache.get(_key(tenant_id, conversation_id))
         now = self.now()
         return [
-            each for each in map(_parse_member, orjson.loads(cached or b"[]")) if each.until > now
+            each for each in map(_parse_member, decode_json(cached or b"[]")) if each.until > now
         ]
 
     async def note(
@@ -99,7 +98,7 @@ class Presence:
 
 
 def _json(value: Any) -> bytes:
-    return orjson.dumps(value, default=str)  # the database driver has its own UUID class
+    return encode_json(value)
 
 
 def _key(tenant_id: TenantId, conversation_id: ConversationId) -> str:

@@ -7,8 +7,6 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import Final
 
-import orjson
-
 from commerce_agent.application.queries.page import Page
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.entities.tenant import Tenant
@@ -28,6 +26,7 @@ from shared.breakers import read_snapshots
 from shared.cache.port import Cache
 from shared.kernel.errors import Conflict, Detail, Invalid, Unavailable
 from shared.kernel.ids import TenantId, new_id
+from shared.kernel.json_codec import decode_json
 from shared.messaging.port import Queue, Task
 
 _STATES: Final = ("unused", "closed", "half_open", "open")
@@ -197,7 +196,7 @@ class LLMConfigs:
                             topic
                         )
                         if result is not None:
-                            return ProbeOutcome(**orjson.loads(result))
+                            return ProbeOutcome(**decode_json(result))
             except TimeoutError as error:
                 raise ProbeTimedOut from error
 

@@ -5,10 +5,9 @@ from dataclasses import asdict, dataclass
 from datetime import datetime
 from typing import Any
 
-import orjson
-
 from gateway.application.ports.simulated_phone import SimulatedShop
 from shared.kernel.cart import Cart
+from shared.kernel.json_codec import encode_json
 
 _SHOP_ADDRESS = "628000000000@c.us"
 """The WhatsApp address of every simulated shop."""
@@ -96,7 +95,7 @@ def read_receipt_event(
 def _envelope(
     event: str, payload: Mapping[str, Any], shop: SimulatedShop, event_id: str, at: datetime
 ) -> bytes:
-    return orjson.dumps(
+    return encode_json(
         {
             "id": f"evt_{event_id.lower()}",
             "timestamp": int(at.timestamp() * 1000),

@@ -1,11 +1,11 @@
 """``/console/settings/tools``: the tools that a shop gives its agent."""
 
+import json
 from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Annotated, Any, Final
 from uuid import UUID
 
-import orjson
 from fastapi import Form, Response
 from pydantic import Field
 
@@ -21,6 +21,7 @@ from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import N_, _
 from gateway.interface.schemas.custom_tools import CustomToolBody, TimeoutSeconds, ToolTrialResponse
 from shared.kernel import limits
+from shared.kernel.json_codec import decode_json
 
 URL: Final = "/console/settings/tools"
 router = console_router(URL, Scope.WEBHOOKS_WRITE)
@@ -94,7 +95,7 @@ async def tool_page(
     view: CurrentView, tool_id: UUID, tools: Service[CustomToolService]
 ) -> Response:
     tool = await tools.get(view.tenant_id, tool_id)
-    properties = orjson.loads(tool.definition.parameters)["properties"]
+    properties = decode_json(tool.definition.parameters)["properties"]
     example = {name: _EMPTY_VALUES.get(str(p.get("type")), "") for name, p in properties.items()}
     return await view.page("console/tools/tool.html", tool=tool, example=example)
 
@@ -161,11 +162,20 @@ def _errors_on_fields() -> Iterator[None]:
         yield
 
 
+def _line_of_error(text: str) -> int:
+    """Ask the standard library's parser, which counts lines."""
+    try:
+        json.loads(text)
+    except (ValueError, RecursionError) as error:
+        return getattr(error, "lineno", 1)
+    return 1
+
+
 def _json_object(field: str, text: str) -> dict[str, Any]:
     try:
-        value = orjson.loads(text)
-    except orjson.JSONDecodeError as error:
-        message = _("This is not valid JSON. Check line %(line)s.", line=error.lineno)
+        value = decode_json(text)
+    except ValueError as error:
+        message = _("This is not valid JSON. Check line %(line)s.", line=_line_of_error(text))
         raise FieldError(field, message) from error
     if not isinstance(value, dict):
         raise FieldError(field, _("Enter a JSON object, in curly braces."))

@@ -5,7 +5,6 @@ from dataclasses import dataclass
 from typing import Any, Final, Literal, Self
 from uuid import UUID
 
-import orjson
 from pydantic import Field, model_validator
 
 from gateway.application.dto.job_dto import JobDTO, JobStatusDTO
@@ -16,6 +15,7 @@ from gateway.interface.schemas.llm.job_options import JobOptionsBody, MaxTokens,
 from gateway.interface.schemas.llm.messages import Messages, MessageToolCall
 from llm_worker.domain.value_objects.job_options import NO_TEMPLATE, JobOptions
 from shared.kernel import limits
+from shared.kernel.json_codec import encode_json
 
 MULTI_PREFIX: Final = "multi/"
 _DEFAULT_DEADLINE_SECONDS: Final = 570
@@ -163,7 +163,7 @@ class ChatCompletion:
         choice = {"index": 0, "message": message, "logprobs": None}
         choice["finish_reason"] = self._finish_reason()
         head = self._head("chat.completion")
-        return orjson.dumps(head | {"choices": [choice], "usage": self._usage()})
+        return encode_json(head | {"choices": [choice], "usage": self._usage()})
 
     def event(self, delta: Mapping[str, Any], finish_reason: str | None = None) -> bytes:
         choice = {"index": 0, "delta": delta, "logprobs": None, "finish_reason": finish_reason}
@@ -209,4 +209,4 @@ class ChatCompletion:
 
 
 def event_of(data: Mapping[str, Any]) -> bytes:
-    return b"data: %b\n\n" % orjson.dumps(data)
+    return b"data: %b\n\n" % encode_json(data)

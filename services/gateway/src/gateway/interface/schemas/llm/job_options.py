@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 from typing import Annotated, Any, ClassVar, Literal, Self
 
-import orjson
 from pydantic import AfterValidator, Field, model_validator
 
 from gateway.domain.value_objects.prompt import MAX_PROMPT_LENGTH
@@ -12,6 +11,7 @@ from llm_worker.domain.services.json_schemas import JsonSchema
 from llm_worker.domain.value_objects.job_options import JobOptions, Json, text_of
 from llm_worker.domain.value_objects.model_options import ReasoningEffort
 from shared.kernel import limits
+from shared.kernel.json_codec import encode_json
 
 _PARAMETERS: dict[str, object] = {
     "top_p": 1,
@@ -158,7 +158,7 @@ class JobOptionsBody(RequestBody):
         if len(names) < len(tools):
             refuse("two tools have the same name", "tools")
         values = tuple(each.value() for each in tools)
-        if values and len(orjson.dumps(values)) > limits.JOB_TEXT:
+        if values and len(encode_json(values)) > limits.JOB_TEXT:
             refuse(f"the tools may have at most {limits.JOB_TEXT} bytes", "tools")
         return values, must_call
 

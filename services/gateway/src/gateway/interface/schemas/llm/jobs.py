@@ -5,7 +5,6 @@ from datetime import datetime
 from typing import Annotated, Any, ClassVar, Self
 from uuid import UUID
 
-import orjson
 from pydantic import (
     Field,
     TypeAdapter,
@@ -40,6 +39,7 @@ from llm_worker.domain.entities.agent_config import AgentType
 from llm_worker.domain.services.job_context import history_of
 from llm_worker.domain.value_objects.job_options import NO_OPTIONS, NO_TEMPLATE, JobOptions, Json
 from shared.kernel import limits
+from shared.kernel.json_codec import encode_json
 
 Name = Annotated[str, Field(min_length=1, max_length=limits.CONFIG_NAME)]
 JsonObject = dict[str, Any]
@@ -291,7 +291,7 @@ class JobResponse(ResponseBody):
     @classmethod
     def json_of(cls, job: JobStatusDTO) -> bytes:
         """Serialise like `of`, but faster: our own data is not validated again."""
-        return orjson.dumps(cls._fields_of(job), default=str, option=orjson.OPT_UTC_Z)
+        return encode_json(cls._fields_of(job))
 
     @staticmethod
     def _fields_of(job: JobStatusDTO) -> dict[str, Any]:

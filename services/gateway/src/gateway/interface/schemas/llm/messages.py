@@ -3,7 +3,6 @@
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Annotated, Any, Literal
 
-import orjson
 from pydantic import (
     AfterValidator,
     BaseModel,
@@ -17,6 +16,7 @@ from pydantic import (
 from gateway.interface.schemas.common import StrictInput, refuse
 from llm_worker.domain.value_objects.job_options import Json, text_of
 from shared.kernel import limits
+from shared.kernel.json_codec import decode_json
 
 _BASE64 = ";base64,"
 _PART_FIELDS = ("text", "image_url", "file")
@@ -30,7 +30,7 @@ def _data_url(url: str) -> str:
 
 def _json_object(text: str) -> str:
     try:
-        is_object = isinstance(orjson.loads(text or "{}"), dict)
+        is_object = isinstance(decode_json(text or "{}"), dict)
     except ValueError:
         is_object = False
     if not is_object:

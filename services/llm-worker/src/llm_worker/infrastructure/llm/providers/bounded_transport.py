@@ -11,9 +11,9 @@ from collections.abc import AsyncIterable, AsyncIterator, Callable
 from typing import Final, TypeAlias
 
 import httpx2
-import orjson
 
 from llm_worker.infrastructure.llm.response_validator import AnswerTooLarge
+from shared.kernel.json_codec import decode_json
 from shared.security.transport import CheckedTransport
 
 MAX_DOCUMENT_BYTES: Final = 1 << 20
@@ -70,7 +70,7 @@ def _select_reader(request: httpx2.Request, response: httpx2.Response) -> _BodyR
     """Select the body reader as the SDK does: by the request, not the response's content type."""
     if not response.is_success:
         return _read_error_prefix
-    is_stream = _MAY_STREAM.search(request.content) and orjson.loads(request.content).get("stream")
+    is_stream = _MAY_STREAM.search(request.content) and decode_json(request.content).get("stream")
     return _read_events if is_stream else _read_document
 
 

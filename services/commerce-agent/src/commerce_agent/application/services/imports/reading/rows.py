@@ -6,8 +6,6 @@ from dataclasses import asdict, dataclass, field, replace
 from decimal import Decimal
 from enum import StrEnum
 
-import orjson
-
 from commerce_agent.application.ports.imports.sheets import SheetRow
 from commerce_agent.application.services.imports.products import (
     AVAILABILITY,
@@ -22,6 +20,7 @@ from commerce_agent.domain.services.imports.updates import Answer
 from commerce_agent.domain.services.text.money_format import in_major_units
 from commerce_agent.domain.value_objects.catalogue.units import DEFAULT_STEPS, Unit
 from shared.kernel.errors import NotFound
+from shared.kernel.json_codec import encode_json
 from shared.kernel.money import Money
 
 
@@ -168,7 +167,7 @@ class ReadList:
             "unit": row.unit,
             "step": step if row.unit else "",
             "on_hand": "" if row.stock is None else row.stock,
-            "options": orjson.dumps(options, default=float).decode() if options else "",
+            "options": encode_json(options).decode() if options else "",
             AVAILABILITY: Answer.SOLD_OUT if row.is_sold_out else "",
             NOTES: "\n".join(row.notes),
             HEADING: row.heading,
