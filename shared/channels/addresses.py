@@ -18,11 +18,19 @@ class AddressKind(StrEnum):
     STATUS = "status"
     NEWSLETTER = "newsletter"
     BROADCAST = "broadcast"
+    BOT = "bot"
+    """Meta AI, or another of WhatsApp's own assistants."""
     UNKNOWN = "unknown"
 
 
 _MAX_LENGTH = 128
 _USER_OF_PERSON = re.compile(r"[0-9]{6,20}\Z")
+_USER_OF_BOT = re.compile(r"1313555[0-9]{4}|131655500[0-9]{2}|867051314767696|718584497008509")
+"""The bots that come with a person's server name.
+
+The two ranges are their older addresses, as in whatsmeow's ``IsBot``. The two ids are Meta AI's at
+``@bot``, which WAHA up to 2026.12.1 rewrites to ``@c.us``.
+"""
 _USER = re.compile(r"[0-9a-z.-]{1,64}\Z")
 _USER_ID = re.compile(r"[A-Z]{2}(?:\.ENT)?\.[0-9A-Za-z]{1,128}\Z")
 _USER_ID_SUFFIX = "@user"
@@ -33,6 +41,7 @@ _KINDS = {
     "g.us": AddressKind.GROUP,
     "newsletter": AddressKind.NEWSLETTER,
     "broadcast": AddressKind.BROADCAST,
+    "bot": AddressKind.BOT,
 }
 
 
@@ -50,7 +59,7 @@ def normalise(raw: Any) -> ChatAddress | None:
     if not at:
         return None
     server = _SERVERS.get(server, server)
-    if server in ("c.us", "lid"):
+    if server in ("c.us", "lid", "bot"):
         user = re.split(r"[:_]", user, maxsplit=1)[0]
     address = ChatAddress(f"{user}@{server}")
     return address if _USER.match(user) and kind(address) is not AddressKind.UNKNOWN else None
@@ -62,6 +71,8 @@ def kind(address: str) -> AddressKind:
     if address == "status@broadcast":
         return AddressKind.STATUS
     found = _KINDS.get(server, AddressKind.UNKNOWN)
+    if found is AddressKind.PERSON and _USER_OF_BOT.fullmatch(user):
+        return AddressKind.BOT
     if found in (AddressKind.PERSON, AddressKind.LID) and not _USER_OF_PERSON.match(user):
         return AddressKind.UNKNOWN
     return found

@@ -94,6 +94,8 @@ def find_chat(payload: dict[str, Any], message: MessageId | None, me: OwnAddress
     for unwanted in _NOT_A_CHAT:
         if any(kind(address) is unwanted for address in named):
             return ChatTarget(own, None, unwanted.value)
+    if is_with_bot(payload):
+        return ChatTarget(own, None, AddressKind.BOT.value)
     order = (receiver, inside, sender) if own else (sender, inside)
     chats = [address for address in order if address and is_chat(address)]
     if not chats:
@@ -102,6 +104,26 @@ def find_chat(payload: dict[str, Any], message: MessageId | None, me: OwnAddress
     if not others or _is_sent_to_self(payload, me):
         return ChatTarget(own, None, "own_chat")
     return ChatTarget(own, ChatAddress(others[0]))
+
+
+def is_with_bot(payload: dict[str, Any]) -> bool:
+    """Check for a message to or from a bot, such as Meta AI.
+
+    WAHA gives a bot a person's address, so only the engine's own fields tell them apart. A bot
+    that is called on in a customer's chat shows only as the sender.
+    """
+    raw = payload.get("_data")
+    message = read_id(payload.get("id"))
+    candidates = (
+        payload.get("from"),
+        payload.get("to"),
+        message and message.chat,
+        *(dig(raw, "Info", key) for key in ("Chat", "Sender", "SenderAlt", "RecipientAlt")),  # GOWS
+        *(dig(raw, "key", key) for key in ("remoteJid", "remoteJidAlt", "participant")),  # NOWEB
+    )
+    return any(
+        kind(address) is AddressKind.BOT for address in filter(None, map(normalise, candidates))
+    )
 
 
 def _is_sent_to_self(payload: dict[str, Any], me: OwnAddresses) -> bool:

@@ -164,7 +164,7 @@ STRANGERS: dict[str, str] = {
     "62811000111@evil.example": "unknown_address",
     "62811000111@c.us.evil.example": "unknown_address",
     "62811000111@@c.us": "unknown_address",
-    "62811000111@bot": "unknown_address",
+    "62811000111@bot": "bot",
     "62811000111@call": "unknown_address",
     "62811000111@hosted": "unknown_address",
     "+62811000111@c.us": "unknown_address",

@@ -31,6 +31,7 @@ from tests.support.fakes.waha_webhooks import (
     Json,
     Webhook,
     Webhooks,
+    as_waha_names,
     new_native_id,
 )
 from tests.support.servers.ports import free_port
@@ -773,7 +774,8 @@ class FakeWaha:
         if self.engine == "WEBJS":
             user, _, server = chat.partition("@")
             return {"id": {"server": server, "user": user, "_serialized": chat}, "timestamp": at}
-        jid = chat.replace("@c.us", "@s.whatsapp.net") if self.engine == "NOWEB" else chat
+        is_raw = self.engine == "NOWEB"
+        jid = chat.replace("@c.us", "@s.whatsapp.net") if is_raw else as_waha_names(chat)
         return {"id": jid, "name": None, "conversationTimestamp": at}
 
     def _messages(self, payloads: list[Json], call: WahaCall) -> list[Json]:

@@ -166,6 +166,8 @@ class Webhooks:
         """The payload alone, as histories hold it."""
         native_id = native_id or new_native_id()
         webjs = self.engine == "WEBJS"
+        raw = self._raw(text, chat, native_id, from_me, alternate)
+        chat = chat if webjs else as_waha_names(chat)
         return {
             "id": f"{str(from_me).lower()}_{chat}_{native_id}",
             "timestamp": int(at or time.time()),
@@ -182,7 +184,7 @@ class Webhooks:
             "vCards": [],
             "location": None,
             "replyTo": self._quoted(reply_to, chat),
-            "_data": self._raw(text, chat, native_id, from_me, alternate),
+            "_data": raw,
         }
 
     def engine_event(
@@ -321,6 +323,7 @@ class Webhooks:
         self, native_id: str, level: int = 3, *, chat: str = CUSTOMER, from_me: bool = True
     ) -> Webhook:
         webjs = self.engine == "WEBJS"
+        chat = chat if webjs else as_waha_names(chat)
         payload = {
             "id": f"{str(from_me).lower()}_{chat}_{native_id}",
             "from": self.me if webjs and from_me else chat,
@@ -387,6 +390,11 @@ class Webhooks:
         if alternate:  # this engine leaves the device in it
             info[side] = _internal(alternate).replace("@", ":77@")
         return {"Info": info, "Message": {"conversation": text}}
+
+
+def as_waha_names(address: str) -> str:
+    """``toCusFormat`` of the pinned WAHA, which does not know the server name of bots."""
+    return address.replace("@bot", "@c.us")
 
 
 def _internal(address: str) -> str:

@@ -1,9 +1,9 @@
-"""Her own chat, ignored events and one-time codes are in no table."""
+"""Her chats with herself and Meta AI, ignored events and one-time codes are in no table."""
 
 import pytest
 
 from tests.support.commerce.own_number.private_contacts import SECRET, tables_with
-from tests.support.fakes.waha_webhooks import CUSTOMER, SHOP, Webhooks, signed
+from tests.support.fakes.waha_webhooks import CUSTOMER, SHOP, Webhooks, as_waha_names, signed
 
 HOOKS = Webhooks(engine="GOWS")
 OWN_LID = "55500011122@lid"
@@ -39,6 +39,40 @@ async def test_her_own_chat_is_stored_by_no_route(own_number, gows, chat):
     assert await own_number.count("messages") == await own_number.count("customers") == 1
 
 
+@pytest.mark.parametrize(
+    ("engine_name", "chat"),
+    [
+        pytest.param("GOWS", "867051314767696@bot", marks=pytest.mark.quick),
+        ("GOWS", "13135550002@c.us"),
+        ("GOWS", "1061492271844689@bot"),
+        ("NOWEB", "1061492271844689@bot"),
+    ],
+)
+async def test_her_chat_with_a_bot_is_stored_by_no_route(own_number, gows, engine_name, chat):
+    await own_number.db.execute("UPDATE channels SET ai_mode = NULL")
+    hooks = Webhooks(engine=engine_name)
+    gows.remember(as_waha_names(chat), hooks.payload(SECRET, chat=chat))
+
+    await receive(
+        own_number,
+        hooks.own(SECRET, chat=chat),
+        hooks.message(SECRET, chat=chat),
+        hooks.edited("REPLY", SECRET, chat=chat),
+        hooks.reaction("REPLY", SECRET, chat=chat, from_me=True),
+        hooks.session_status(),
+    )
+
+    assert await tables_with(own_number.db, SECRET) == []
+    assert await own_number.count("customers") == 0
+
+
+async def test_what_a_bot_says_in_a_customers_chat_is_not_her_message(own_number):
+    reply = HOOKS.payload(SECRET)
+    reply["_data"]["Info"]["Sender"] = "867051314767696@bot"
+    await receive(own_number, HOOKS.event("message.any", reply))
+    assert await tables_with(own_number.db, SECRET) == []
+
+
 async def test_the_history_skips_the_hidden_address_that_the_session_names(own_number, gows):
     gows.sessions["default"].me_lid = OWN_LID
     gows.remember(OWN_LID, HOOKS.payload(SECRET, chat=OWN_LID, from_me=True))
@@ -62,11 +96,10 @@ async def test_an_ignored_event_keeps_no_body(chat_env):
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("table", ["channels", "customers"])
-async def test_a_code_is_stored_by_no_route(own_number, gows, table):
+@pytest.mark.parametrize("mode", ["assist", None])
+async def test_a_code_is_stored_by_no_route(own_number, gows, mode):
     [first] = await own_number.hears("halo")
-    await own_number.db.execute("UPDATE channels SET ai_mode = NULL")
-    await own_number.db.execute(f"UPDATE {table} SET ai_mode = 'assist'")
+    await own_number.db.execute("UPDATE channels SET ai_mode = $1", mode)
     gows.remember(CUSTOMER, HOOKS.payload(OTP))
 
     await receive(
@@ -98,16 +131,8 @@ async def test_a_failed_event_keeps_its_words_but_not_its_code(own_number):
     assert await tables_with(own_number.db, CODE) == []
 
 
-async def test_a_number_without_a_mode_keeps_the_code(chat_env):
-    await chat_env.hears(OTP)
-    assert {"messages", "inbox_events"} <= set(await tables_with(chat_env.db, CODE))
-
-
-@pytest.mark.parametrize(
-    ("mode", "chats"), [pytest.param("answer", 0, marks=pytest.mark.quick), (None, 1)]
-)
-async def test_a_message_that_whatsapp_withholds_is_no_work(own_number, mode, chats):
-    await own_number.db.execute("UPDATE channels SET ai_mode = $1", mode)
+@pytest.mark.quick
+async def test_a_message_that_whatsapp_withholds_is_no_work(chat_env):
     withheld = {"Message": {"placeholderMessage": {"type": 0}}}
-    await receive(own_number, HOOKS.message(None, _data=withheld))
-    assert await own_number.count("conversations") == chats
+    await receive(chat_env, HOOKS.message(None, _data=withheld))
+    assert await chat_env.count("conversations") == 0

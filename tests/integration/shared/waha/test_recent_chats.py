@@ -52,6 +52,14 @@ async def test_her_own_chat_is_left_out_under_both_addresses(waha, client, me_li
     assert await read_recent_chats(client) == [RecentChat((CUSTOMER,), None)]
 
 
+@pytest.mark.parametrize("engine", ENGINES)
+async def test_meta_ai_is_in_no_list_of_chats(waha, client):
+    for chat in ("867051314767696@bot", "13135550002@c.us"):
+        waha.remember(chat, HOOKS.payload(chat=chat))
+    assert await read_recent_chats(client) == [RecentChat((CUSTOMER,), None)]
+    assert await client.chats(utc_now() - timedelta(hours=1)) == [CUSTOMER]
+
+
 @on_gows
 async def test_gows_lists_neither_taps_nor_files_nor_ignored_chats(waha, client):
     since = utc_now() - timedelta(hours=1)

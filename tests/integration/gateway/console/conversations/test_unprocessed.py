@@ -145,11 +145,6 @@ async def test_a_message_that_another_delivery_stored_is_left_out(
     assert await shown(http, owner) == ""
 
 
-async def test_a_code_is_masked_while_private_contacts_are_awaited(
-    http, gateway_db, shop, owner, receive
-):
-    await gateway_db.execute(
-        "UPDATE channels SET awaits_private_contacts = true WHERE tenant_id = $1", shop.id
-    )
+async def test_a_code_is_masked(http, owner, receive):
     await receive(HOOKS.message("Kode OTP 482913"))
     assert "Kode OTP ••••••" in await shown(http, owner)

@@ -25,6 +25,7 @@ from commerce_agent.application.services.inbound.address_changes import follow_a
 from commerce_agent.application.services.inbound.broadcast_lists import (
     file_with_recipient,
     file_with_sender,
+    is_under_mode,
 )
 from commerce_agent.application.services.inbound.customer_messages import (
     CustomerMessageIngestor,
@@ -39,12 +40,7 @@ from commerce_agent.application.services.inbound.number_state import (
     follow_session_status,
 )
 from commerce_agent.application.services.inbound.outgoing_echoes import OutgoingMessageIngestor
-from commerce_agent.application.services.inbound.privacy import (
-    OWN_CHAT,
-    body_to_keep,
-    is_under_mode,
-    mask_under_mode,
-)
+from commerce_agent.application.services.inbound.privacy import OWN_CHAT, body_to_keep
 from commerce_agent.application.services.inbound.private_contacts import (
     PRIVATE,
     is_private_event,
@@ -139,20 +135,20 @@ class _Batch:
             self.events = first.copies
             self.is_broadcast = True
 
-    async def kept_body(self, uow: UnitOfWork, last: IngestResult) -> bytes | None:
+    def kept_body(self, last: IngestResult) -> bytes | None:
         """Return the replacement for the row's body, or ``None`` if it stays."""
         if self.is_broadcast:  # it names recipients who are no customers
             return b""
         if self.arrival is None:
             return None
-        return await body_to_keep(uow, self.arrival, self.events, [*self.results, last])
+        return body_to_keep(self.arrival, self.events, [*self.results, last])
 
     async def commit(self, uow: UnitOfWork, result: IngestResult) -> IngestResult:
         """Commit the current event, and with the last one the inbox row and its task."""
         is_last = len(self.results) + 1 >= len(self.events)
         if is_last:
             overall = overall_result([*self.results, result])
-            body = await self.kept_body(uow, result)
+            body = self.kept_body(result)
             await uow.inbox.settle_with_commit(
                 _inbox_id(self.claim), overall.state, overall.reason, body=body
             )
@@ -208,7 +204,7 @@ class WAMessageHandler:
         """Park an event that could not be stored, for later review. The caller commits."""
         arrival = await uow.inbox.find(_inbox_id(claim))
         # The body is not parsed, because that may be what killed the earlier attempts.
-        body = await body_to_keep(uow, arrival, (), [parked(code)]) if arrival else None
+        body = body_to_keep(arrival, (), [parked(code)]) if arrival else None
         await uow.inbox.settle(_inbox_id(claim), InboxState.PARKED, code, body=body)
 
     async def _apply_next_with_retries(self, batch: _Batch) -> IngestResult | _Lookup:
@@ -281,12 +277,11 @@ class WAMessageHandler:
         event: MessageEvent,
         addresses: tuple[str, ...],
     ) -> IngestResult:
-        if event.is_withheld and await is_under_mode(uow, channel, addresses):
+        if event.is_withheld:  # a one-time code, which WhatsApp shows only on the phone
             return ignored("withheld")
         is_broadcast = BROADCAST_LIST in event.content
         if not event.from_me and not is_broadcast:  # it has the next check built in
-            event = await mask_under_mode(uow, channel, event, addresses)
-            return await self.intake.take(uow, channel, arrival, event, addresses)
+            return await self.intake.take(uow, channel, arrival, mask_event(event), addresses)
         if await _is_alert_phone(uow, channel, addresses):
             return ignored("alert_phone")
         if is_broadcast:
@@ -346,7 +341,7 @@ class WAMessageHandler:
             case DownloadStartedEvent():
                 return await _await_download(uow, channel, arrival, event)
             case EditedEvent():
-                event = await mask_under_mode(uow, channel, event, addresses)
+                event = mask_event(event)
                 return await self.changes.edit(uow, channel, event, addresses, arrival=arrival)
             case RevokedEvent():
                 return await self.changes.revoke(uow, channel, event, addresses)

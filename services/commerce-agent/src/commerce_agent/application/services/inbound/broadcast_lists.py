@@ -4,7 +4,7 @@ It needs no reply, ends no wait, and causes no event. Its file is downloaded onl
 either side writes in the chat, because most such messages are never answered.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
@@ -35,6 +35,13 @@ from commerce_agent.domain.value_objects.ids import MessageId
 from shared.channels.events import MessageEvent
 from shared.channels.quotes import QUOTED_MEDIA
 from shared.kernel.ids import ChannelId, new_id
+
+
+async def is_under_mode(uow: UnitOfWork, channel: Channel, addresses: Sequence[str]) -> bool:
+    """Apply `has_mode` to addresses that may have no customer yet."""
+    if has_mode(channel, None):
+        return True
+    return any(has_mode(channel, owner) for owner in await uow.customers.owners_of(addresses))
 
 
 async def file_with_sender(

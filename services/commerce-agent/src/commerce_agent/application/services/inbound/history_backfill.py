@@ -35,7 +35,7 @@ from shared.kernel.errors import Conflict, Forbidden, Unavailable
 from shared.kernel.ids import ChannelId
 from shared.messaging.port import Claim
 from shared.waha.errors import WahaTooOld
-from shared.waha.identity import native_of
+from shared.waha.identity import is_with_bot, native_of
 
 log = structlog.get_logger()
 
@@ -195,7 +195,7 @@ async def _store_missed(
 
         sent_at = read_timestamp(message.get("timestamp"))
         is_earlier = sent_at is not None and sent_at < since.replace(microsecond=0)
-        if is_earlier or await is_forgotten(uow, chat, sent_at):
+        if is_earlier or is_with_bot(message) or await is_forgotten(uow, chat, sent_at):
             continue
         if await uow.inbox.put(channel.id, _as_event(channel, "message.any", message, me)):
             found.append(sent_at or since)

@@ -44,7 +44,7 @@ from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.events.conversation_events import MessageReceived, SendProgressed
-from commerce_agent.domain.services.ai_modes import has_mode, has_simulated_owner
+from commerce_agent.domain.services.ai_modes import has_simulated_owner
 from commerce_agent.domain.services.turn_rules import ECHO_WINDOW, is_recovered
 from commerce_agent.domain.value_objects.ids import MessageId
 from shared.channels.events import MessageEvent
@@ -86,8 +86,7 @@ class OutgoingMessageIngestor:
             if echo is None:
                 await request_earlier_messages(uow, channel, customer, conversation)
                 await load_broadcasts(uow, channel, customer, conversation)
-                if has_mode(channel, customer):  # only now, because an echo is found by its text
-                    event = mask_event(event)
+                event = mask_event(event)  # only now, because an echo is found by its text
                 return await self._store(uow, channel, arrival, event, conversation, customer)
         await self._record_echo(uow, channel, event, echo)
         return stored_result(echo.conversation_id, "echo")

@@ -25,7 +25,6 @@ from commerce_agent.application.ports.inbound import (
     TranscriptionRefused,
 )
 from commerce_agent.application.services.conversations.assisted_chats import (
-    is_mode_chosen,
     may_reach_model,
 )
 from commerce_agent.application.services.conversations.held_files import HELD_BACK, lock_chat_of
@@ -80,7 +79,6 @@ class VoiceNoteTranscription:
                 uow.tx.finish_with_commit(claim)
                 await uow.commit()
                 return
-            masks_codes = await is_mode_chosen(uow, conversation)
         try:
             transcript = await self._transcribe(claim.tenant_id, note)
         except (TranscriberUnavailable, TranscriptionRefused) as error:
@@ -88,7 +86,7 @@ class VoiceNoteTranscription:
             if isinstance(error, TranscriberUnavailable) and claim.age < _RETRY_WINDOW:
                 raise
             transcript = {"problem": error.code}
-        if masks_codes and "text" in transcript:
+        if "text" in transcript:
             transcript = {"text": mask_codes(transcript["text"])}
         async with self.uow(claim.tenant_id) as uow:
             await _save(uow, message_id, transcript)

@@ -9,7 +9,6 @@ from typing import Any, Final
 from sqlalchemy import DateTime, and_, case, func, or_, select, text, tuple_
 
 from commerce_agent.application.services.conversations.masking import mask_event
-from commerce_agent.domain.services.ai_modes import has_mode
 from commerce_agent.domain.services.inbound.alias_rules import needs_look_up
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.customers.private_contacts import (
@@ -66,8 +65,9 @@ async def unprocessed_messages(
     tenant = tx.tenant_id
     if not (webhooks := (await execute(LATEST_WEBHOOKS.filter_by(tenant_id=tenant))).all()):
         return []
-    columns = channels.c["id", "session", "kind", "ai_mode", "awaits_private_contacts"]
-    numbers = select(*columns).filter_by(tenant_id=tenant, is_test=False)
+    numbers = select(*channels.c["id", "session", "kind"]).filter_by(
+        tenant_id=tenant, is_test=False
+    )
     found = dict(_incoming(webhooks, (await execute(numbers)).all()))
     key = tuple_(messages.c.channel_id, messages.c.native_id)
     stored = select(*key.clauses).filter_by(tenant_id=tenant, direction="in", kind="message")
@@ -85,8 +85,7 @@ async def unprocessed_messages(
             phone = phone_of(event.chat) or phone_of(event.alternate or "") or (chat and chat.phone)
             phone = None if channel.kind == ChannelKind.SIMULATOR else phone
             name = (chat and chat.name) or event.push_name
-            message = mask_event(event) if has_mode(channel, chat) else event
-            shown.append(UnprocessedMessage(message, received_at, name, phone))
+            shown.append(UnprocessedMessage(mask_event(event), received_at, name, phone))
     return shown[:MAX_SHOWN]
 
 
@@ -109,7 +108,7 @@ async def _chats(
     addresses = {address for event in events for address in (event.chat, event.alternate)}
     query = (
         select(conversations.c.channel_id, customer_aliases.c.address)
-        .add_columns(*customers.c["name", "phone", "blocked", "ai_mode"])
+        .add_columns(*customers.c["name", "phone", "blocked"])
         .add_columns(case((visibility.allows(conversations), True)).label("is_visible"))
         .select_from(customer_aliases.join(customers).join(conversations))
         .where(customers.c.tenant_id == tx.tenant_id, customer_aliases.c.address.in_(addresses))
