@@ -108,6 +108,7 @@ ENDED: Final = frozenset(
         "tool_calls",
         "reasoning",
         "agent_type",
+        "answered_by",
         "moderation",
         "template_name",
         "template_version",
@@ -132,9 +133,11 @@ def status_notification(status: str, run: int, ended: Mapping[str, Any] | None =
     return encode_json(body if ended is None else body | {"ended": ended})
 
 
-def reset_notification(run: int, attempt: int) -> bytes:
+def reset_notification(run: int, attempt: int, config_name: str) -> bytes:
     """Encode the start of a new model call, which discards the text streamed so far."""
-    return encode_json({"type": "reset", "run": run, "attempt": attempt})
+    return encode_json(
+        {"type": "reset", "run": run, "attempt": attempt, "config_name": config_name}
+    )
 
 
 def delta_notification(run: int, attempt: int, text: str) -> bytes:

@@ -178,7 +178,7 @@ class LlmSettings(Group):
     job_default_max_retries: int = Field(default=3, ge=0, le=20)
     job_default_needs_moderation: bool = False
     job_refusal_is_result: bool = True
-    """False takes "I can't help with that" for an invalid response, as 0.4.0 did."""
+    """Whether "I can't help with that" completes a job. False makes it an invalid response."""
 
 
 class WahaSettings(Group):

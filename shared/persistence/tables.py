@@ -560,6 +560,7 @@ jobs = Table(
     Column("file_paths", ARRAY(Text)),
     Column("tool_calls", JSONB(none_as_null=True)),
     Column("reasoning", Text),
+    Column("answered_by", Text),
     Column("request_digest", UUID),
     Column("waiters", Integer, nullable=False, server_default="1"),
     PrimaryKeyConstraint("tenant_id", "id"),

@@ -5,7 +5,7 @@ import json
 
 import pytest
 
-from tests.support.fakes.fake_llm import Raw, Say
+from tests.support.fakes.fake_llm import Fault, Raw, Say
 from tests.support.waiting import until
 
 ASKED = {"model": "fake", "messages": [{"role": "user", "content": "Hai"}]}
@@ -96,6 +96,18 @@ async def test_a_stream_goes_on_only_if_the_next_attempt_continues_it(api, secon
     else:
         assert text_of(chunks) == "Kopi dari"
         assert json.loads(last)["error"]["code"] == "stream_interrupted"
+
+
+async def test_the_response_names_the_fallback_that_answered(api):
+    await api.add_model("first", model="away", fallbacks=["fake"])
+    api.llm.rule = lambda request: Fault(404) if request.body["model"] == "away" else Say("Hai ya")
+    body = ASKED | {"model": "first"}
+
+    assert (await post(api, body)).json()["model"] == "fake"
+    events = (await post(api, body | {"stream": True})).text.split("data: ")[1:-1]
+    assert {json.loads(each)["model"] for each in events} == {"fake"}
+    job = await api.run(prompt="Hai", config_name="first")
+    assert (job["config_name"], job["answered_by"]) == ("first", "fake")
 
 
 @pytest.mark.parametrize("model", ["fake", "multi/fake"])

@@ -19,7 +19,7 @@ from llm_worker.domain.repositories.llm_config_repository import (
     LLMConfigChanged,
     LLMConfigNotFound,
 )
-from llm_worker.domain.services.llm_selector import NoModelFits
+from llm_worker.domain.services.llm_selector import ModelDeactivated, NoModelFits
 from llm_worker.domain.value_objects.api_key import ApiKey
 from llm_worker.domain.value_objects.model_name import ModelName
 from llm_worker.domain.value_objects.model_options import StructuredOutput
@@ -246,7 +246,8 @@ async def test_the_chain_is_the_model_and_its_fallbacks(
         assert await chain("mine") == ["mine", "default-fast", "claude-fast"]
         assert await chain("mine", 4097) == ["default-fast", "claude-fast"]
         assert await chain("default-smart") == ["default-smart", "default-fast"]
-        assert await chain("ollama-example") == ["default-fast"]
+        with pytest.raises(ModelDeactivated):
+            await chain("ollama-example")
         with pytest.raises(NoModelFits):
             await chain("default-smart", 10**7)
         with pytest.raises(LLMConfigNotFound):
@@ -294,9 +295,7 @@ async def test_a_provider_that_this_version_does_not_know_keeps_only_its_own_row
 
 async def _setup(tx: Transaction, tenant: Tenant) -> TenantLLMSettings:
     models, unusable = await load_llm_configs(tx.connection, tenant.id, KEYS)
-    return TenantLLMSettings(
-        models=models, unusable=unusable, templates={}, agents=(), price_list=prices_of
-    )
+    return TenantLLMSettings(models=models, unusable=unusable, templates={}, agents=())
 
 
 async def _with_a_row(test_database: TestDatabase) -> Tenant:

@@ -160,5 +160,6 @@ async def test_a_refusal_is_paid_for(ask: Asking, provider: Provider, stream: bo
 async def test_a_model_that_cannot_stream_tells_its_text_at_once() -> None:
     model = FakeMessagesListChatModel(responses=[AIMessage(ANSWER)])
     text = Text()
+    text.begin("local")
     message = await PreparedModel(model).ask([*QUESTION], ToolSet(()), text)
     assert (message.text, text.calls) == (ANSWER, [[ANSWER]])

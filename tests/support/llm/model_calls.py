@@ -25,7 +25,7 @@ class Text:
     def __init__(self) -> None:
         self.calls: list[list[str]] = []
 
-    def begin(self) -> None:
+    def begin(self, config_name: str) -> None:
         self.calls.append([])
 
     def add(self, text: str) -> None:

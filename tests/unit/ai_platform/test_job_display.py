@@ -21,6 +21,7 @@ JOB: dict[str, Any] = {
     "status": "COMPLETED",
     "result": "Kopi luwak\nadalah [bold]kopi[/bold]. " * 20,
     "agent_type": "main",
+    "answered_by": "spare",
     "error": None,
     "tokens": 42,
     "cost": {"amount": "0.00012", "currency": "USD"},
@@ -52,7 +53,7 @@ def test_a_job_is_one_line_with_its_whole_id(width: int) -> None:
     assert len(lines) == 2
     for line in lines:
         assert line.startswith(JOB["job_id"])
-        assert "default-smart" in line
+        assert "spare" in line
         assert "3 min" in line
     assert "[bold]" in lines[0] or width < 130
     assert "Away (x_co" in lines[1]
@@ -71,7 +72,7 @@ def test_a_job_that_waits_says_until_when_and_why() -> None:
 
 def test_the_end_of_a_job_says_what_it_took() -> None:
     plain = Console(width=200, file=io.StringIO()).render_str(describe_result(JOB)).plain
-    assert plain == "✓ completed · 42 tokens · $0.00012 · 2.5 s"
+    assert plain == "✓ completed · spare · 42 tokens · $0.00012 · 2.5 s"
 
 
 def test_queues_and_breakers_are_tables() -> None:

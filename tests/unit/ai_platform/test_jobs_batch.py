@@ -257,13 +257,6 @@ async def test_cancelling_a_batch_stops_its_retries(tmp_path):
     assert len(platform.jobs) == 4
 
 
-async def test_an_older_server_gets_a_batch_for_each_part(source, tmp_path):
-    platform = Platform()
-    platform.batch_fields = {}
-    await batch(platform, source, tmp_path / "out.jsonl", at_once=1)
-    assert len(platform.batch_ids) == 4
-
-
 async def test_a_cancelled_batch_ends_its_unsent_lines(source, tmp_path):
     platform = Platform()
     out = tmp_path / "out.jsonl"

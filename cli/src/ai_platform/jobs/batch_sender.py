@@ -65,7 +65,7 @@ class BatchSender:
             return False
 
         if self.ledger.batch_id is None and (found := (await self.client.get(job_id))["batch_id"]):
-            self._join(await self.client.batch(found))
+            self.ledger.use_batch(found)
         self._accept(line, job_id)
         return True
 
@@ -83,7 +83,7 @@ class BatchSender:
             await self._handle_rejection(part, error)
             return
 
-        self._join(batch)
+        self.ledger.use_batch(batch["batch_id"])
         for line, job_id in zip(part, batch["job_ids"], strict=True):
             self._accept(line, job_id)
 
@@ -102,10 +102,6 @@ class BatchSender:
         else:  # not every error names its job, so halve the part until it stands alone
             await self._send(part[: len(part) // 2])
             await self._send(part[len(part) // 2 :])
-
-    def _join(self, batch: Json) -> None:
-        if "cancelled_at" in batch:  # a server to 0.7.0 lacks this, and cannot add to a batch
-            self.ledger.use_batch(batch["batch_id"])
 
     def _accept(self, line: Line, job_id: str) -> None:
         self.ledger.accepted(line, job_id)

@@ -75,7 +75,7 @@ def ago(span: timedelta) -> str:
 def jobs_table(jobs: Sequence[Json], *, width: int, now: datetime | None = None) -> Table:
     """Return a table of jobs with full ids, and results cut to the remaining ``width``."""
     now = now or datetime.now(UTC)
-    model = max((len(job["config_name"]) for job in jobs), default=0)
+    model = max((len(_model_of(job)) for job in jobs), default=0)
     result_width = max(12, width - _FIXED_WIDTH - min(model, _MAX_MODEL_WIDTH))
     table = plain_table()
     table.add_column("job", no_wrap=True, min_width=36)
@@ -90,11 +90,16 @@ def jobs_table(jobs: Sequence[Json], *, width: int, now: datetime | None = None)
             str(job["job_id"]),
             status_text(job["status"]),
             ago(age),
-            escape(job["config_name"]),
+            escape(_model_of(job)),
             str(job["tokens"] or ""),
             escape(_one_line_result(job, now)),
         )
     return table
+
+
+def _model_of(job: Json) -> str:
+    """Return the model that answered, or else the one that the job names."""
+    return str(job["answered_by"] or job["config_name"])
 
 
 def describe_result(job: Json) -> str:
@@ -102,6 +107,8 @@ def describe_result(job: Json) -> str:
     parts = [status_text(job["status"])]
     if job["agent_type"] not in (None, "main"):
         parts.append(f"by the {job['agent_type']} agent")
+    if job["answered_by"]:
+        parts.append(escape(job["answered_by"]))
     if job["error"] is not None and job["status"] == "FAILED":
         parts.append(escape(_error_text(job)))
     if job["tokens"]:

@@ -109,11 +109,11 @@ async def test_states_and_text_come_in_order_and_the_job_ends_them(
         await move(gateway_db, str(job.job_id), "PROCESSING")
         await cache.publish(name, status_notification("PROCESSING", 1))
         assert await next_status(news) == ("PROCESSING", 1)
-        await cache.publish(name, reset_notification(1, 1))
+        await cache.publish(name, reset_notification(1, 1, "local"))
         await cache.publish(name, delta_notification(1, 1, "Ba"))
         await cache.publish(name, delta_notification(1, 1, "ik."))
         assert [await anext(news) for _ in range(3)] == [
-            TextReset(1, 1),
+            TextReset(1, 1, "local"),
             TextDelta(1, 1, "Ba"),
             TextDelta(1, 1, "ik."),
         ]
@@ -122,8 +122,8 @@ async def test_states_and_text_come_in_order_and_the_job_ends_them(
         await cache.publish(name, status_notification("PROCESSING", 2))
         assert await next_status(news) == ("PROCESSING", 2)
         await cache.publish(name, delta_notification(1, 1, "!"))
-        await cache.publish(name, reset_notification(2, 1))
-        assert await anext(news) == TextReset(2, 1)
+        await cache.publish(name, reset_notification(2, 1, "local"))
+        assert await anext(news) == TextReset(2, 1, "local")
         # a word twice is news once
         await cache.publish(name, status_notification("PROCESSING", 2))
         await move(gateway_db, str(job.job_id), "COMPLETED")
@@ -152,8 +152,8 @@ async def test_reconnecting_client_skips_states_already_seen(
     async with watching(a_patient(container), shop, job, seen=status_event_id(job)) as news:
         following = asyncio.ensure_future(anext(news))
         await until(lambda: cache._listeners)
-        await cache.publish(name, reset_notification(1, 1))
-        assert await following == TextReset(1, 1)
+        await cache.publish(name, reset_notification(1, 1, "local"))
+        assert await following == TextReset(1, 1, "local")
     await move(gateway_db, str(job.job_id), "PROCESSING", "FAILED")
     async with watching(a_patient(container), shop, job, seen="1-FAILED") as news:
         assert await next_status(news) == ("FAILED", 1), "the last word is said to everybody"
@@ -195,7 +195,7 @@ async def test_text_with_a_gap_is_taken_back(
         while (each := await anext(news)) != TextReset(1, 1):
             assert isinstance(each, TextDelta)
         await cache.publish(name, delta_notification(1, 1, "the rest"))
-        await cache.publish(name, reset_notification(1, 2))
+        await cache.publish(name, reset_notification(1, 2, "local"))
         assert await anext(news) == TextReset(1, 2)
 
 
@@ -352,7 +352,7 @@ async def test_a_job_is_watched_over_http(
             assert (name, stamp, told["status"]) == ("status", "1-PROCESSING", "PROCESSING")
             if shared_cache:
                 about = progress_topic(shop.id, UUID(job_id))
-                await cache.publish(about, reset_notification(1, 1))
+                await cache.publish(about, reset_notification(1, 1, "local"))
                 await cache.publish(about, delta_notification(1, 1, "Baik\nsekali"))
                 reset = await anext(events)
                 delta = await anext(events)

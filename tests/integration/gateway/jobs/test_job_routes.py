@@ -78,6 +78,7 @@ async def test_a_job_reads_as_it_was_asked_for(
         "tool_calls": None,
         "reasoning": None,
         "agent_type": None,
+        "answered_by": None,
         "error": None,
         "retry_count": 0,
         "max_retries": 5,

@@ -130,11 +130,28 @@ async def test_a_fallback_configuration_answers_when_the_first_is_away(path: Job
     assert await path.status(job_id) == "COMPLETED"
     attempts = [(row["config_name"], row["outcome"]) for row in await path.attempts(job_id)]
     assert attempts[-1] == (second, "ok")
+    assert (await path.job(job_id))["answered_by"] == second
     assert set(attempts[:-1]) == {(first, "model_unavailable")}
     await path.assert_clean()
 
 
 # -- FAILED ----------------------------------------------------------------------------------------
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("pipeline", ["single", "multi"])
+@pytest.mark.parametrize(
+    ("local", "code"),
+    [({"active": False}, "model_not_found"), ({"context_tokens": 2000}, "llm_prompt_too_large")],
+)
+async def test_a_model_that_nobody_named_gets_no_job(path: JobPath, pipeline, local, code) -> None:
+    await path.a_model()
+    name = await path.a_model(**local)
+    job_id = await path.submit("rahasia " * 1000, config_name=name, pipeline=pipeline)
+    await path.settle()
+    job = await path.job(job_id)
+    assert (job["status"], job["error_code"], job["answered_by"]) == ("FAILED", code, None)
+    assert not path.llm.requests
 
 
 @pytest.mark.parametrize(

@@ -23,7 +23,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolRequest,
 )
 from commerce_agent.domain.value_objects.replies import TurnFacts
-from commerce_agent.infrastructure.llm.draft_check import read_verdict
+from commerce_agent.infrastructure.llm.draft_check import parse_verdict, refused_by
 from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitOpenError
 from llm_worker.infrastructure.llm.errors import ModelUnavailable
@@ -87,12 +87,18 @@ async def test_the_fallbacks_and_then_the_chat_model_are_asked(failure) -> None:
     assert [each.partition(":")[0] for each in verdict.failures] == ["cheap", "spare"]
 
 
-@pytest.mark.parametrize("models", [(CONFIG,), (CONFIG, replace(CHEAP, active=False))])
-async def test_the_chat_model_replaces_a_checking_model_that_is_gone(models) -> None:
+@pytest.mark.parametrize(
+    ("models", "code"),
+    [
+        ((CONFIG,), "llm_config_not_found"),
+        ((CONFIG, replace(CHEAP, active=False)), "model_not_found"),
+    ],
+)
+async def test_the_chat_model_replaces_a_checking_model_that_is_gone(models, code) -> None:
     shop = checked_shop(HALAL, HALAL, verdicts=[UNSUPPORTED, UNSUPPORTED], models=models)
     journal = shop.journal("halal?")
     assert has_asked_staff(await shop.run(journal))
-    assert verdicts_in(journal)[0].failures == ("cheap: llm_config_not_found",)
+    assert verdicts_in(journal)[0].failures == (f"cheap: {code}",)
 
 
 async def test_without_a_verdict_the_chat_is_handed_over_without_a_repair() -> None:
@@ -177,8 +183,8 @@ async def test_a_minimum_length_of_answers_does_not_apply_to_verdicts() -> None:
     ],
 )
 def test_a_verdict_may_stand_in_prose(text: str, claims: int | None) -> None:
-    found = read_verdict(text)
-    assert (None if found is None else len(found)) == claims
+    verdict = parse_verdict(text)
+    assert (None if verdict is None else len(refused_by(verdict, ()))) == claims
 
 
 def asking_shop(*verdicts, checker="test") -> tuple[AgentShop, list[Consent]]:

@@ -16,6 +16,7 @@ from langgraph.graph import START
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
 from commerce_agent.application.ports.turns.shop_agent import (
+    AgentMisconfigured,
     AgentUnavailable,
     Draft,
     DraftDiscardedStep,
@@ -545,6 +546,23 @@ async def test_inactive_model_is_skipped_for_its_fallback() -> None:
     shop = two_models(first, second, active=False)
     assert isinstance(await shop.run(shop.journal("halo")), Draft)
     assert (len(first.calls), len(second.calls)) == (0, 1)
+
+
+async def test_an_inactive_model_without_fallbacks_is_an_outage() -> None:
+    other = ScriptedModel()
+    shop = two_models(ScriptedModel(), other, active=False, fallbacks=())
+    with pytest.raises(AgentMisconfigured) as raised:
+        await shop.run(shop.journal("halo"))
+    assert (raised.value.data["cause"], other.calls) == ("model_not_found", [])
+
+
+async def test_staff_get_a_question_whose_prompt_fits_no_named_model() -> None:
+    other = ScriptedModel()
+    shop = two_models(ScriptedModel(), other, context_tokens=10, fallbacks=())
+    journal = shop.journal("kopi gayo ada?")
+    await shop.run(journal)
+    results = [step for step in journal.steps if isinstance(step, ToolResultStep)]
+    assert ("ask_staff" in [each.action for each in results], other.calls) == (True, [])
 
 
 async def test_long_history_is_cut_when_the_fallback_is_unavailable() -> None:

@@ -32,7 +32,7 @@ class Screen:
     def __init__(self):
         self.shown = []
 
-    def begin(self):
+    def begin(self, config_name):
         self.shown.append("")
 
     def add(self, text):
@@ -42,7 +42,7 @@ class Screen:
 def streamed(text, size, **options):
     screen = Screen()
     stream = AnswerStream(screen, **options)
-    stream.begin()
+    stream.begin("local")
     for start in range(0, len(text), size):
         stream.add(text[start : start + size])
     return screen.shown

@@ -10,7 +10,6 @@ from typing import Final
 from commerce_agent.application.agent_tools.context import AgentContext, Consent
 from commerce_agent.application.agent_tools.free_text import is_harmless
 from commerce_agent.application.agent_tools.order_results import BASKET_BLOCK
-from commerce_agent.application.ports.catalogue import CatalogueSearch
 from commerce_agent.application.ports.turns.background import Background
 from commerce_agent.application.ports.turns.sent_questions import MAX_RECAP_AGE
 from commerce_agent.application.ports.turns.shop_agent import (
@@ -56,14 +55,9 @@ _MAX_PLAIN_YES_LINES: Final = 2
 
 
 def confirmed_recap(
-    asked: PendingRecap | None,
-    heard: Sequence[CustomerMessageStep],
-    history: Sequence[HistoryMessage] = (),
+    asked: PendingRecap | None, heard: Sequence[CustomerMessageStep]
 ) -> Question | None:
-    """Return the recap if the messages are a plain yes to it. Code places that order.
-
-    ``history`` is not read; earlier releases took it.
-    """
+    """Return the recap if the messages are a plain yes to it. Code places that order."""
     return asked.question if asked and _answers(asked, heard, is_plain_yes) else None
 
 
@@ -222,9 +216,6 @@ class UnclearConsent(AnswersSomethingElse):
 @dataclass(frozen=True, slots=True)
 class ProposedConsent:
     """The model recognises a yes in free wording; code and the checking model decide on it."""
-
-    search: CatalogueSearch | None = None
-    """Not read; earlier releases took it."""
 
     async def verify(
         self, context: AgentContext, asked: PendingRecap, order: Order, quote: str | None

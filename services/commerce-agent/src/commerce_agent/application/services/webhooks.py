@@ -124,7 +124,7 @@ _COPIED_FIELDS: Final = (
     "status", "result", "agent_type", "retry_count", "max_retries", "next_retry_at", "tokens_in",
     "tokens_out", "config_name", "template_name", "template_version", "pipeline", "moderation",
     "priority", "stream", "metadata", "retry_of", "batch_id", "created_at", "started_at",
-    "finished_at", "updated_at", "deadline_at", "tool_calls", "reasoning",
+    "finished_at", "updated_at", "deadline_at", "tool_calls", "reasoning", "answered_by",
 )  # fmt: skip
 
 

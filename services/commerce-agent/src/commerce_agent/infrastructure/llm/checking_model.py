@@ -24,7 +24,6 @@ from commerce_agent.infrastructure.llm.model_results import with_usage
 from llm_worker.application.dto.processing_dto import Attempt
 from llm_worker.application.ports.llm_settings import TenantLLMSettings
 from llm_worker.domain.entities.llm_config import LLMConfig
-from llm_worker.domain.repositories.llm_config_repository import LLMConfigNotFound
 from llm_worker.domain.services.doubts import parse_verdict
 from llm_worker.domain.services.json_values import json_value_at
 from llm_worker.domain.services.llm_selector import estimated_tokens
@@ -328,11 +327,8 @@ class CheckingModel:
         found: dict[str, LLMConfig] = {}
         failures = []
         chat = self._turn.llm_config_name
-        models = self._llm.models
         for name in dict.fromkeys((self._turn.shop.checking_model or chat, chat)):
             try:
-                if name != chat and name in models and not models[name].active:
-                    raise LLMConfigNotFound  # the selector would pick a model that nobody chose
                 found |= {each.name: each for each in self._llm.chain(name, prompt_tokens=size)}
             except DomainError as error:
                 failures.append(f"{name}: {error.code}")

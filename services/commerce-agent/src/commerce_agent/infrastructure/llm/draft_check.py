@@ -45,15 +45,6 @@ _REASON: Final = (
 )
 
 
-def read_verdict(text: str) -> Sequence[Problem] | None:
-    """Parse the response about a draft without doubts; ``None`` if it is not a verdict.
-
-    The platform no longer calls it; earlier releases offered it.
-    """
-    verdict = parse_verdict(text)
-    return None if verdict is None else refused_by(verdict, ())
-
-
 def refused_by(verdict: Verdict, doubted: Sequence[Problem]) -> list[Problem]:
     """Return the doubts that a verdict does not clear, and the other claims that it refuses."""
     upheld = [problem for index, problem in enumerate(doubted) if index not in verdict.cleared]

@@ -101,6 +101,7 @@ class JobStatusDTO:
     status: JobStatus
     result: str | None = field(repr=False)
     agent_type: AgentRole | None
+    answered_by: str | None = None
     moderation: Mapping[str, Any] | None
     error: str | None
     error_code: str | None

@@ -10,7 +10,7 @@ from collections.abc import AsyncGenerator, Callable
 from contextlib import aclosing, suppress
 from dataclasses import dataclass
 from datetime import timedelta
-from typing import Final
+from typing import Final, NamedTuple
 
 from gateway.application.dto.job_dto import JobDTO, JobStatusDTO
 from gateway.application.ports.idempotency import KeyRecord
@@ -55,6 +55,12 @@ class WaitingRequest:
         return timedelta(seconds=self.dto.deadline_seconds or 0) + _MARGIN
 
 
+class TextPiece(NamedTuple):
+    text: str
+    config_name: str | None
+    """The model that wrote it."""
+
+
 class AwaitedJobs:
     """Per-process entry point for such jobs. Its methods raise as `JobSubmissions.submit`."""
 
@@ -88,7 +94,7 @@ class AwaitedJobs:
             self._leave(request, job.job_id if job else _new_id(request), may_repeat=True)
             raise
 
-    async def stream(self, request: WaitingRequest) -> AsyncGenerator[str | JobStatusDTO]:
+    async def stream(self, request: WaitingRequest) -> AsyncGenerator[TextPiece | JobStatusDTO]:
         """Yield the job, then pieces of its text as they are written, and last the job's end.
 
         Raises:
@@ -98,6 +104,7 @@ class AwaitedJobs:
         job = await self._earlier_job(request)
         job_id = job.job_id if job else _new_id(request)
         text = _ContinuedText()
+        config_name = None
         try:
             async with self._watcher.subscribe_to_text(tenant_id, job_id) as heard:
                 if job is None:
@@ -112,8 +119,9 @@ class AwaitedJobs:
                             job = update.job
                         elif isinstance(update, TextReset):
                             text.begin()
+                            config_name = update.config_name
                         elif piece := text.add(update.text):
-                            yield piece
+                            yield TextPiece(piece, config_name)
             yield job
         finally:  # also without a job, since the insert may outlive a cancelled request
             if not (job and job.status.is_final):

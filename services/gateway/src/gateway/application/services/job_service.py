@@ -180,10 +180,10 @@ class JobService:
         )
         return paging.page(found, lambda attempt: [attempt.number])
 
-    async def get_last_output(self, job_id: JobId) -> str:
-        """Return what the model wrote in the job's last attempt."""
+    async def get_last_attempt(self, job_id: JobId) -> JobAttempt:
+        """Return the last attempt of a job that has called a model."""
         attempts = await self._job_repository.list_attempts(job_id, limit=_MAX_ATTEMPTS)
-        return (attempts[-1].output if attempts else None) or ""
+        return attempts[-1]
 
     async def list_steps(
         self, job_id: JobId, *, limit: int = 50, cursor: str | None = None

@@ -347,6 +347,8 @@ class TextReset:
 
     run: int
     attempt: int
+    config_name: str | None = None
+    """The model that writes the following text; ``None`` if that text has a gap and is not sent."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -501,5 +503,7 @@ def _parse_text_update(message: bytes) -> TextReset | TextDelta | None:
     if notification["type"] == "delta":
         return TextDelta(notification["run"], notification["attempt"], notification["text"])
     if notification["type"] == "reset":
-        return TextReset(notification["run"], notification["attempt"])
+        return TextReset(
+            notification["run"], notification["attempt"], notification.get("config_name")
+        )
     return None

@@ -119,6 +119,8 @@ class Job(Aggregate):
     reasoning: str | None = None
     """The block of reasoning that was removed from the model's last answer."""
     agent_type: AgentRole | None = None
+    answered_by: str | None = None
+    """The model configuration that produced the result."""
     moderation: Mapping[str, Any] | None = None
     template_version: int | None = None
     error: str | None = None

@@ -420,6 +420,7 @@ def _to_job(row: Mapping[Any, Any]) -> Job:
         tool_calls=row["tool_calls"],
         reasoning=row["reasoning"],
         agent_type=row["agent_type"],
+        answered_by=row["answered_by"],
         moderation=row["moderation"],
         template_version=row["template_version"],
         error=row["error"],

@@ -12,7 +12,12 @@ from fastapi.responses import StreamingResponse
 
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from gateway.application.dto.job_dto import JobStatusDTO
-from gateway.application.services.awaited_jobs import AwaitedJobs, WaitingRequest, rest_of
+from gateway.application.services.awaited_jobs import (
+    AwaitedJobs,
+    TextPiece,
+    WaitingRequest,
+    rest_of,
+)
 from gateway.application.services.job_service import JobUnitOfWorkFactory
 from gateway.application.services.jobs import UnknownModel
 from gateway.application.services.llm.configs import LLMConfigs
@@ -52,11 +57,13 @@ _STATUS_OF_FAILURE: Final = {
     "model_context_too_long": 400,
     "model_refused": 400,
     "model_request_invalid": 400,
+    "model_not_found": 404,
     "llm_budget_spent": 429,
     "llm_cap_reached": 429,
     "job_deadline_exceeded": 504,
 }
 """Any other failure is the provider's or the model's, and a 502."""
+_OPENING: Final = {"role": "assistant", "content": "", "refusal": None}
 _STREAM_HEADERS: Final = {"cache-control": "no-cache", "x-accel-buffering": "no"}
 
 
@@ -144,15 +151,16 @@ def waiting_request(
 
 
 async def completion_of(
-    open_jobs: JobUnitOfWorkFactory, tenant: TenantId, job: JobStatusDTO, model: str
+    open_jobs: JobUnitOfWorkFactory, tenant: TenantId, job: JobStatusDTO
 ) -> ChatCompletion:
     """Return the job's answer. Raises `ProblemRaised` if it has none."""
     if job.status is JobStatus.COMPLETED:
-        return ChatCompletion(job, model)
+        return ChatCompletion(job, job.answered_by)
     if job.error_code != _CUT_OFF:
         raise errors.ProblemRaised(_problem_of(job))
     async with open_jobs(tenant) as work:
-        return ChatCompletion(job, model, await work.jobs.get_last_output(job.job_id))
+        last = await work.jobs.get_last_attempt(job.job_id)
+    return ChatCompletion(job, last.config_name, last.output or "")
 
 
 async def _respond(
@@ -162,7 +170,7 @@ async def _respond(
     body: ChatCompletionCreate,
 ) -> Response:
     job = await awaited.result(waiting)
-    completion = await completion_of(open_jobs, waiting.tenant_id, job, body.model)
+    completion = await completion_of(open_jobs, waiting.tenant_id, job)
     headers = {JOB_HEADER: str(job.job_id)}
     return Response(completion.body(), media_type="application/json", headers=headers)
 
@@ -177,7 +185,7 @@ async def _stream(
     updates = awaited.stream(waiting)
     job = await anext(updates)
     assert isinstance(job, JobStatusDTO)
-    events = _events(updates, ChatCompletion(job, body.model), open_jobs, waiting.tenant_id, body)
+    events = _events(updates, job, open_jobs, waiting.tenant_id, body)
     first = await anext(events)
     headers = _STREAM_HEADERS | {JOB_HEADER: str(job.job_id)}
     return StreamingResponse(
@@ -186,24 +194,26 @@ async def _stream(
 
 
 async def _events(
-    updates: AsyncGenerator[str | JobStatusDTO],
-    begun: ChatCompletion,
+    updates: AsyncGenerator[TextPiece | JobStatusDTO],
+    job: JobStatusDTO,
     open_jobs: JobUnitOfWorkFactory,
     tenant: TenantId,
     body: ChatCompletionCreate,
 ) -> AsyncGenerator[bytes]:
-    opening = begun.event({"role": "assistant", "content": "", "refusal": None})
     with_usage = bool(body.stream_options and body.stream_options.include_usage)
     sent = ""
     async with aclosing(updates):
         async for update in updates:
-            start = b"" if sent else opening
-            if isinstance(update, str):
-                sent += update
-                yield start + begun.event({"content": update})
+            is_first = not sent
+            if isinstance(update, TextPiece):
+                sent += update.text
+                completion = ChatCompletion(job, update.config_name)
+                events = completion.event({"content": update.text})
             else:
-                ended = await completion_of(open_jobs, tenant, update, body.model)
-                yield start + ended.last_events(rest_of(ended.text, sent), with_usage=with_usage)
+                completion = await completion_of(open_jobs, tenant, update)
+                rest = rest_of(completion.text, sent)
+                events = completion.last_events(rest, with_usage=with_usage)
+            yield completion.event(_OPENING) + events if is_first else events
 
 
 async def _with_errors(first: bytes, events: AsyncGenerator[bytes]) -> AsyncIterator[bytes]:

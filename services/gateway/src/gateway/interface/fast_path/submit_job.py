@@ -135,12 +135,12 @@ class ChatCompletionFastPath(_SubmittingFastPath):
         waiting = chat.waiting_request(
             self._container.awaited_jobs, caller, parsed, body, retry_count
         )
-        return partial(self._answer, waiting, parsed.model)
+        return partial(self._answer, waiting)
 
-    async def _answer(self, waiting: WaitingRequest, model: str) -> tuple[bytes, bytes]:
+    async def _answer(self, waiting: WaitingRequest) -> tuple[bytes, bytes]:
         job = await self._container.awaited_jobs.result(waiting)
         open_jobs = self._container.open_jobs
-        completion = await chat.completion_of(open_jobs, waiting.tenant_id, job, model)
+        completion = await chat.completion_of(open_jobs, waiting.tenant_id, job)
         return completion.body(), _COMPLETED % str(job.job_id).encode()
 
 

@@ -89,7 +89,7 @@ class DepositSettingsBody(RequestBody):
         )
 
     def settings(self, current: DepositSettings) -> DepositSettings:
-        """Return the new terms. A client of 0.3.0 does not reset the fields that it lacks."""
+        """Return the new terms. The fields that say so keep their value if they are left out."""
         given = self.model_dump(
             include={"made_to_order_only", "round_to", "approval_above"}, exclude_unset=True
         )

@@ -11,7 +11,7 @@ from llm_worker.domain.entities.agent_config import DEFAULT_AGENTS, AgentConfig,
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.entities.prompt_template import PromptTemplate
 from llm_worker.domain.repositories.prompt_template_repository import PromptTemplateNotFound
-from llm_worker.domain.services.llm_selector import PriceList, select_models
+from llm_worker.domain.services.llm_selector import select_models
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import TenantId
 
@@ -21,7 +21,7 @@ class LLMSettingNames:
     """The model, template and agent names that a tenant's jobs may use."""
 
     models: frozenset[str]
-    """Includes inactive models, which are replaced by a fallback or the cheapest active model."""
+    """Includes inactive models, whose fallbacks may answer."""
     templates: frozenset[str]
     """Published templates only."""
     agents: frozenset[str] = frozenset()
@@ -53,7 +53,6 @@ class TenantLLMSettings:
     """The error of each model whose stored configuration is invalid."""
     templates: Mapping[str, PromptTemplate]
     agents: Sequence[AgentConfig]
-    price_list: PriceList | None = None
     pseudonym_key: bytes = field(default=b"", repr=False)
     doubt_tests: DoubtTests | None = field(default=None, compare=False)
 
@@ -79,9 +78,7 @@ class TenantLLMSettings:
         """
         if name in self.unusable:
             raise self.unusable[name]
-        return select_models(
-            name, self.models, prompt_tokens=prompt_tokens, price_list=self.price_list
-        )
+        return select_models(name, self.models, prompt_tokens=prompt_tokens)
 
     def template(self, name: str) -> PromptTemplate:
         """Return the published version. Raises `PromptTemplateNotFound`."""

@@ -18,7 +18,7 @@ from llm_worker.domain.entities.prompt_template import PromptTemplate
 from llm_worker.domain.repositories.agent_config_repository import AgentConfigNotFound
 from llm_worker.domain.services.job_context import context_block, messages_of
 from llm_worker.domain.services.llm_selector import estimated_tokens
-from llm_worker.domain.value_objects.job_options import NO_OPTIONS, NO_TEMPLATE, JobOptions, text_of
+from llm_worker.domain.value_objects.job_options import NO_TEMPLATE, JobOptions, text_of
 from shared.kernel.errors import DomainError
 from shared.kernel.record import record
 
@@ -43,18 +43,15 @@ class Agent:
 class TextStream(Protocol):
     """A receiver of completion text as it is generated."""
 
-    def begin(self) -> None:
-        """Start a new call and discard the text of earlier ones."""
+    def begin(self, config_name: str) -> None:
+        """Start a call of this model, and discard the text of earlier ones."""
         ...
 
     def add(self, text: str) -> None: ...
 
 
 class LLMRunner(Protocol):
-    """The pipeline runner port, implemented by `LangGraphRunner`.
-
-    Both methods get the argument ``options`` only for a job that has any.
-    """
+    """The pipeline runner port, implemented by `LangGraphRunner`."""
 
     async def run(
         self,
@@ -66,6 +63,7 @@ class LLMRunner(Protocol):
         deadline: timedelta,
         record: RunRecord,
         stream: TextStream | None,
+        options: JobOptions,
     ) -> tuple[str, int]: ...
 
     async def run_multi_agent(
@@ -80,6 +78,7 @@ class LLMRunner(Protocol):
         deadline: timedelta,
         record: RunRecord,
         stream: TextStream | None,
+        options: JobOptions,
     ) -> tuple[str, int, AgentType]: ...
 
 
@@ -135,7 +134,7 @@ class ProcessingService:
             deadline=request.deadline,
             record=record,
             stream=stream,
-            **_as_argument(options),
+            options=options,
         )
         return ProcessingResult(text=text, tokens=tokens, agent_type=AgentType.MAIN.value)
 
@@ -176,7 +175,7 @@ class ProcessingService:
             deadline=request.deadline,
             record=record,
             stream=stream,
-            **_as_argument(options),
+            options=options,
         )
         if agent_type in configs:
             template = settings.template(configs[agent_type].template_name)
@@ -251,8 +250,3 @@ def _input_tokens(prompt: str, options: JobOptions) -> int:
     texts += [str(each) for each in (options.response_format, options.tools) if each]
     images = len([part for part in options.parts() if part.get("type") != "text"])
     return estimated_tokens(texts) + images * _IMAGE_TOKENS
-
-
-def _as_argument(options: JobOptions) -> dict[str, Any]:
-    """Leave the argument out for a plain job, which the runners of earlier releases can run."""
-    return {} if options is NO_OPTIONS else {"options": options}

@@ -22,10 +22,12 @@ class TextDeltas:
         self._topic = progress_topic(job.tenant_id, job.id)
         self._run = job.run
         self._attempt = 0
+        self._config_name = ""
         self._text = ""
         self._changed = asyncio.Event()
 
-    def begin(self) -> None:
+    def begin(self, config_name: str) -> None:
+        self._config_name = config_name
         self._attempt += 1
         self._text = ""
         self._changed.set()
@@ -47,7 +49,8 @@ class TextDeltas:
             if attempt != self._attempt:
                 attempt = self._attempt
                 published = ""
-                await self._cache.publish(self._topic, reset_notification(self._run, attempt))
+                reset = reset_notification(self._run, attempt, self._config_name)
+                await self._cache.publish(self._topic, reset)
             if visible != published:
                 new = visible[len(published) :]
                 published = visible

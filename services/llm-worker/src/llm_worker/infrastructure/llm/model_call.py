@@ -421,6 +421,8 @@ class _Run:
         stream = self._stream
         if stream is not None and config.has_inline_reasoning:
             stream = AnswerStream(stream, expects_reasoning=model.reasons_without_mark)
+        if stream is not None:
+            stream.begin(config.name)
         messages = messages_for_model(config, self._messages)
         parameters: Mapping[str, Any] = {}
         if self._job is not None:

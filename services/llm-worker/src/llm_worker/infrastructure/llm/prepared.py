@@ -118,7 +118,6 @@ class PreparedModel:
             return await model.ainvoke(messages, **options)
         streamed = StreamedCompletion(has_tools=bool(tools.names))
         whole = None
-        stream.begin()
         async for chunk in model.astream(messages, **options):
             stream.add(chunk.text)
             if isinstance(chunk, AIMessageChunk):

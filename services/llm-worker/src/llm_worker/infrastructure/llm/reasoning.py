@@ -48,10 +48,12 @@ class AnswerStream:
         self._target = target
         self._text = ""
         self._passed = ""
+        self._config_name = ""
 
-    def begin(self) -> None:
+    def begin(self, config_name: str) -> None:
+        self._config_name = config_name
         self._text = self._passed = ""
-        self._target.begin()
+        self._target.begin(config_name)
 
     def add(self, text: str) -> None:
         self._text += text
@@ -64,6 +66,6 @@ class AnswerStream:
             return
         if not answer.startswith(self._passed):  # what was passed on turns out to be reasoning
             self._passed = ""
-            self._target.begin()
+            self._target.begin(self._config_name)
         self._target.add(answer[len(self._passed) :])
         self._passed = answer

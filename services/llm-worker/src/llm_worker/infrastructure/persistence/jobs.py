@@ -220,7 +220,8 @@ def _transition_statement(change: str, where: str = _IS_CURRENT_RUN) -> Prepared
 
 _COMPLETED = """
     status = 'COMPLETED', result = g.result, agent_type = g.agent_type, error = NULL,
-    tool_calls = g.tool_calls, finished_at = platform_now(),
+    tool_calls = g.tool_calls, answered_by = g.attempts -> -1 ->> 'config_name',
+    finished_at = platform_now(),
 """
 _COMPLETING = f"""
     {_ENDINGS}, locked AS MATERIALIZED (

@@ -16,7 +16,6 @@ from llm_worker.infrastructure.persistence.llm_usage import IS_CAPPED_SQL
 from llm_worker.infrastructure.persistence.prompt_template_repository import (
     SqlPromptTemplateRepository,
 )
-from llm_worker.infrastructure.price_list import prices_of
 from shared.kernel.batcher import MAX_BATCH_SIZE, Batcher
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
@@ -122,7 +121,6 @@ class SqlLLMSettingsSource:
             unusable=unusable,
             templates={template.name: template for template in templates},
             agents=agents,
-            price_list=prices_of,
             pseudonym_key=self._pseudonym_key(tenant_id, wrapped_key or b""),
             doubt_tests=SqlDoubtTests(self._database, tenant_id),
         )

@@ -125,7 +125,7 @@ class ChatCompletionResponse(ResponseBody):
     id: str = Field(description="`chatcmpl-` and the job's id.")
     object: Literal["chat.completion"]
     created: int
-    model: str
+    model: str = Field(description="The model that answered: the one named, or a fallback of it.")
     choices: list[CompletionChoice]
     usage: CompletionUsage
     agent_type: str | None = Field(description="The agent that wrote it. `fallback` apologises.")
@@ -148,7 +148,7 @@ class ChatCompletion:
     """A finished job as the body of a response, or as the events of a stream."""
 
     job: JobStatusDTO
-    model: str
+    answered_by: str | None
     cut_off_text: str | None = None
     """The answer of a job that has failed at its token limit, which OpenAI's clients expect."""
 
@@ -184,7 +184,9 @@ class ChatCompletion:
     def _head(self, kind: str) -> dict[str, Any]:
         created = int(self.job.created_at.timestamp())
         completion_id = f"chatcmpl-{self.job.job_id}"
-        head = {"id": completion_id, "object": kind, "created": created, "model": self.model}
+        prefix = MULTI_PREFIX if self.job.pipeline is Pipeline.MULTI else ""
+        model = prefix + (self.answered_by or self.job.config_name)
+        head = {"id": completion_id, "object": kind, "created": created, "model": model}
         return head | {"agent_type": self.job.agent_type}
 
     def _further(self) -> dict[str, Any]:

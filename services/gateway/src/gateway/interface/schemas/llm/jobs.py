@@ -264,7 +264,10 @@ class JobResponse(ResponseBody):
     tokens_in: int
     tokens_out: int
     cost: Cost
-    config_name: str
+    config_name: str = Field(description="The LLM configuration that the job names.")
+    answered_by: str | None = Field(
+        description="The LLM configuration that produced the result, which may be a fallback."
+    )
     template_name: str = Field(
         description=(
             "The template used, or empty. For `multi`, that of the agent that has replied."
