@@ -129,6 +129,20 @@ async def test_a_result_without_fields_is_one_column(tmp_path, schema, result):
     ]
 
 
+async def test_numbers_stay_as_they_are_and_formulas_are_guarded(tmp_path):
+    numbers = ["-5000", "-1.250,50", "-.5", "+5%", "-1e-3"]
+    guarded = ["-1+A1", "-5000\n=1", "=1", "@a", "-", "+6281234567890", "-1,=1"]
+    cells = dict(enumerate(([each] for each in (*numbers, *guarded)), start=2))
+    _, *rows = await written(tmp_path, Sheet(["a"], cells), {}, None)
+    assert [row[0] for row in rows] == [*numbers, *(f"'{each}" for each in guarded)]
+
+
+async def test_a_table_names_a_fallback_that_has_answered(tmp_path):
+    result = completed("x") | {"config_name": "local", "answered_by": "spare"}
+    rows = await written(tmp_path, Sheet(["a"], {2: ["x"]}), {2: result}, None)
+    assert [row[-1] for row in rows] == ["answered_by", "spare"]
+
+
 async def test_a_workbook_has_no_formulas_and_keeps_ids_as_text(tmp_path):
     sheet = Sheet(["=id", "card\x01"], {2: ["007", "1234567890123456"]})
     await write_results(tmp_path / "out.xlsx", sheet, {2: completed("=1+1")}, None)

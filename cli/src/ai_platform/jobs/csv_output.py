@@ -12,8 +12,7 @@ from ai_platform.jobs.client import Json
 from ai_platform.jobs.csv_input import Sheet
 from ai_platform.jobs.journal import Line
 from commerce_agent.application.ports.imports.sheets import Value
-from commerce_agent.infrastructure.imports.csv_reader import FORMULA_SIGNS
-from commerce_agent.infrastructure.sheets.writing import write_xlsx
+from commerce_agent.infrastructure.sheets.writing import escape_formula, write_xlsx
 
 _UNFINISHED = {"status": "UNFINISHED"}
 
@@ -71,15 +70,18 @@ def _rows(sheet: Sheet, ended: Mapping[int, Json], schema: Json | None) -> list[
     # a retry uses the template of its own time
     used = {(each.get("template_name"), each.get("template_version")) for each in results.values()}
     names = [name for name, version in used if version]
-    versions = ["template_version"] if len(set(names)) < len(names) else []
+    origins = ["template_version"] if len(set(names)) < len(names) else []
+    answered = (each for each in results.values() if each.get("answered_by"))
+    if any(each["answered_by"] != each["config_name"] for each in answered):
+        origins.append("answered_by")
 
-    added = [*fields, *(["result"] if has_text else []), "status", "error", "job_id", *versions]
+    added = [*fields, *(["result"] if has_text else []), "status", "error", "job_id", *origins]
     rows: list[Sequence[Any]] = [_unique(sheet.headers, added)]
     for number, cells in sheet.rows.items():
         values = [(objects[number] or {}).get(field) for field in fields]
         text = [texts.get(number)] if has_text else []
         result = results[number]
-        rows.append([*cells, *values, *text, *_outcome(result), *map(result.get, versions)])
+        rows.append([*cells, *values, *text, *_outcome(result), *map(result.get, origins)])
     return [[_cell(value) for value in row] for row in rows]
 
 
@@ -87,7 +89,7 @@ def _separated(rows: Sequence[Sequence[Value]], separator: str) -> bytes:
     """Quote all text, since a spreadsheet may also split at other separators."""
     text = io.StringIO(newline="")
     writer = csv.writer(text, delimiter=separator, quoting=csv.QUOTE_NONNUMERIC)
-    writer.writerows(map(_escape_formula, row) for row in rows)
+    writer.writerows(map(escape_formula, row) for row in rows)
     return text.getvalue().encode("utf-8-sig")  # Excel needs the BOM to detect UTF-8
 
 
@@ -97,10 +99,6 @@ async def _workbook(headers: Sequence[Value], rows: Sequence[Sequence[Value]]) -
 
     columns = [str(each) for each in headers]
     return b"".join([chunk async for chunk in write_xlsx(columns, pages())])
-
-
-def _escape_formula(value: Value) -> Value:
-    return f"'{value}" if isinstance(value, str) and value.startswith(FORMULA_SIGNS) else value
 
 
 def _text_of(result: Json) -> str:

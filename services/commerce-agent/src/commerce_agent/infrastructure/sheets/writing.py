@@ -14,6 +14,8 @@ from commerce_agent.infrastructure.imports.csv_reader import FORMULA_SIGNS
 _CHUNK: Final = 1 << 16
 _NOT_XML: Final = re.compile("[\0-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 """One of these characters makes a workbook that no program opens."""
+_SIGNED_NUMBER: Final = re.compile(r"(?:-|\+(?!\d{8}))[.,]?\d[\d.,]*(?:[eE][+-]?\d+|%)?", re.ASCII)
+"""Matches -5000, -1.250,50 and +5%, but not the phone +6281234567, which Excel would round."""
 _LIKE_AN_ESCAPE: Final = re.compile(r"_(?=x[0-9A-Fa-f]{4}_)")
 """Excel would show the text ``_x0041_`` as ``A``."""
 
@@ -26,16 +28,21 @@ async def write_csv(columns: Sequence[str], pages: RowBatches) -> AsyncIterator[
 
 def _lines(rows: Sequence[Sequence[Value]]) -> bytes:
     text = io.StringIO(newline="")
-    csv.writer(text).writerows([_escape_formula(value) for value in row] for row in rows)
+    csv.writer(text).writerows([_csv_cell(value) for value in row] for row in rows)
     return text.getvalue().encode()
 
 
-def _escape_formula(value: Value) -> Value:
+def _csv_cell(value: Value) -> Value:
     if isinstance(value, bool):
         return "yes" if value else "no"
-    if isinstance(value, str) and value.startswith(FORMULA_SIGNS):
-        return f"'{value}"
-    return value
+    return escape_formula(value)
+
+
+def escape_formula(value: Value) -> Value:
+    """Put an apostrophe before a text that a spreadsheet would run, such as ``-1+A1``."""
+    if not isinstance(value, str) or _SIGNED_NUMBER.fullmatch(value):
+        return value
+    return f"'{value}" if value.startswith(FORMULA_SIGNS) else value
 
 
 async def write_xlsx(columns: Sequence[str], pages: RowBatches) -> AsyncIterator[bytes]:
