@@ -4,12 +4,13 @@ import asyncio
 from collections.abc import AsyncIterator, Iterator
 from contextlib import aclosing, asynccontextmanager
 from datetime import timedelta
-from functools import partial
+from functools import lru_cache, partial
 
 from pydantic import SecretStr
 from sqlalchemy import text
 
 from commerce_agent.domain.value_objects.payments import PaymentProvider
+from commerce_agent.domain.value_objects.tenants.role import Viewer
 from commerce_agent.infrastructure.alerts.health import HealthAlerts
 from commerce_agent.infrastructure.alerts.sender import AlertSender
 from commerce_agent.infrastructure.embeddings import open_embedder, semantic_search
@@ -29,7 +30,7 @@ from gateway.seeding import Seed, seeding
 from gateway.wiring import container
 from gateway.wiring.auth import build_auth
 from gateway.wiring.commerce import build_broadcasts, build_commerce, build_knowledge
-from gateway.wiring.conversations import build_conversations
+from gateway.wiring.conversations import build_conversations, build_helpdesk
 from gateway.wiring.jobs import build_jobs
 from gateway.wiring.resources import Resources
 from gateway.wiring.setup import build_shop_setup
@@ -97,6 +98,11 @@ async def build(
             AlertSender(database, keys, push, settings.http.base_url),
             mailer=SmtpMailer(database, keys, settings.email) if settings.email.smtp_host else None,
         )
+
+        @lru_cache(maxsize=1000)
+        def desk_for(viewer: Viewer | None) -> container.HelpdeskServices:
+            return build_helpdesk(resources, services, viewer)
+
         core = container.CoreServices(
             settings=settings,
             stopping=stopping,
@@ -110,6 +116,7 @@ async def build(
             media=resources.media,
             knowledge=build_knowledge(resources),
             broadcasts=build_broadcasts(resources),
+            desk_for=desk_for,
         )
         services = container.Container.of(core, auth, webhooks, jobs, conversations, commerce)
         async with seeding(*_seeds(settings, services)):

@@ -15,9 +15,6 @@ from starlette.requests import HTTPConnection
 
 from commerce_agent.application.queries.conversation_queries import ConversationQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries
-from commerce_agent.application.services.conversations.conversation_service import (
-    ConversationService,
-)
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.application.unit_of_work import UnitOfWork
@@ -27,15 +24,9 @@ from commerce_agent.domain.repositories.payment_repository import PaymentReposit
 from commerce_agent.domain.repositories.product_repository import ProductRepository
 from commerce_agent.domain.repositories.tenant_repository import TenantRepository
 from commerce_agent.domain.value_objects.ids import UserId
-from gateway.application.services.assistant import AssistantJobs, ReplyFacts, StaffAssistant
-from gateway.application.services.conversations.attachments import ChatFiles
-from gateway.application.services.conversations.balance_summaries import BalanceSummaries
-from gateway.application.services.conversations.outreach import Outreach
-from gateway.application.services.conversations.reply_corrections import ReplyCorrections
 from gateway.domain.entities.api_key import INCLUDED_IN, Caller, Right, Scope
 from gateway.domain.entities.staff import MembersOnly
 from gateway.wiring.container import Container, HelpdeskServices
-from shared.kernel.clock import utc_now
 from shared.kernel.errors import NotFound, Unauthorized
 from shared.kernel.ids import TenantId
 
@@ -100,12 +91,6 @@ def _field_provider(kind: object) -> Callable[[Request], Awaitable[object]]:
         return getattr(services, name)
 
     return get_service
-
-
-def _composed[Provider: Callable[..., Awaitable[object]]](build: Provider) -> Provider:
-    """Register the provider of a service that is built for each request, by its return type."""
-    _PROVIDERS[get_type_hints(build)["return"]] = build
-    return build
 
 
 if TYPE_CHECKING:
@@ -242,83 +227,6 @@ async def get_payment_repository(uow: _RequestWork) -> PaymentRepository:
 
 get_order_service = provider(OrderService)
 get_payment_service = provider(PaymentService)
-
-
-@_composed
-async def get_chat_files(
-    request: Request,
-    rows: Service[ConversationQueries],
-    conversations: Service[ConversationService],
-) -> ChatFiles:
-    container = get_container(request)
-    return ChatFiles(
-        container.media, container.message_files, rows, conversations, container.channels
-    )
-
-
-@_composed
-async def get_assistant(request: Request) -> StaffAssistant:
-    container = get_container(request)
-    helpdesk = await helpdesk_for(request)
-    return StaffAssistant(
-        uow=container.unit_of_work,
-        conversations=helpdesk.conversation_queries,
-        tenants=container.tenant_queries,
-        readings=helpdesk.readings,
-        facts=ReplyFacts(
-            knowledge=container.knowledge.search,
-            catalogue=container.catalogue_search,
-            orders=container.order_queries,
-            price_lists=container.price_lists,
-        ),
-        jobs=AssistantJobs(
-            submissions=container.job_submissions,
-            watcher=container.job_watch,
-            open_jobs=container.open_jobs,
-            open_models=container.open_models,
-        ),
-    )
-
-
-@_composed
-async def get_reply_corrections(request: Request) -> ReplyCorrections:
-    uow = get_container(request).unit_of_work
-    helpdesk = await helpdesk_for(request)
-    return ReplyCorrections(uow, await get_assistant(request), helpdesk.ai_tests)
-
-
-@_composed
-async def get_outreach(request: Request) -> Outreach:
-    container = get_container(request)
-    helpdesk = await helpdesk_for(request)
-    return Outreach(
-        conversations=helpdesk.conversations,
-        conversation_queries=helpdesk.conversation_queries,
-        channels=container.channel_queries,
-        customers=container.customer_queries,
-        tenants=container.tenant_queries,
-        products=container.product_queries,
-        orders=container.order_queries,
-        payments=container.payments,
-        payment_settings=container.payment_settings,
-        price_lists=container.price_lists,
-        now=utc_now,
-    )
-
-
-@_composed
-async def get_balance_summaries(request: Request) -> BalanceSummaries:
-    container = get_container(request)
-    helpdesk = await helpdesk_for(request)
-    return BalanceSummaries(
-        uow=container.unit_of_work,
-        customers=container.customer_queries,
-        debts=container.debt_queries,
-        orders=container.order_overviews,
-        channels=container.channel_queries,
-        chats=helpdesk.conversation_queries,
-        conversations=helpdesk.conversations,
-    )
 
 
 async def get_unfiltered_conversation_queries(request: Request) -> ConversationQueries:

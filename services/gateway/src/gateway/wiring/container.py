@@ -147,6 +147,7 @@ from gateway.application.ports.idempotency import IdempotencyStore
 from gateway.application.ports.llm_work import LLMUnitOfWorkFactory
 from gateway.application.ports.setup import SetupQueries
 from gateway.application.public_urls import PublicAddresses
+from gateway.application.services.assistant import StaffAssistant
 from gateway.application.services.auth.bearer import Authentication
 from gateway.application.services.auth.login import StaffLogin
 from gateway.application.services.auth.password_links import PasswordLinks
@@ -154,10 +155,13 @@ from gateway.application.services.auth.recovery_key import RecoveryKeyOffer
 from gateway.application.services.auth.staff import StaffService
 from gateway.application.services.auth.two_factor import TwoFactor
 from gateway.application.services.awaited_jobs import AwaitedJobs
-from gateway.application.services.conversations.attachments import MessageFileReader
+from gateway.application.services.conversations.attachments import ChatFiles, MessageFileReader
+from gateway.application.services.conversations.balance_summaries import BalanceSummaries
 from gateway.application.services.conversations.live_stream import LiveStream
+from gateway.application.services.conversations.outreach import Outreach
 from gateway.application.services.conversations.personal_chats import PersonalChats
 from gateway.application.services.conversations.presence import Presence
+from gateway.application.services.conversations.reply_corrections import ReplyCorrections
 from gateway.application.services.conversations.reply_trace import ReplyTraceService
 from gateway.application.services.dead_letter_service import DeadLetterService
 from gateway.application.services.job_service import JobUnitOfWorkFactory
@@ -223,6 +227,11 @@ class HelpdeskServices:
     ai_tests: AiTestService
     proposals: ProposalService
     proposal_queries: SqlProposalQueries
+    chat_files: ChatFiles
+    assistant: StaffAssistant
+    reply_corrections: ReplyCorrections
+    outreach: Outreach
+    balance_summaries: BalanceSummaries
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -302,7 +311,6 @@ class ConversationServices:
     simulated_owner: SimulatedOwner
     live: LiveStream
     presence: Presence
-    desk_for: Callable[[Viewer | None], HelpdeskServices]
     message_files: MessageFileReader
     ticket_boards: TicketBoardService
     notices: NotificationTemplateService
@@ -451,6 +459,7 @@ class CoreServices:
     media: MediaStore
     knowledge: KnowledgeServices
     broadcasts: BroadcastServices
+    desk_for: Callable[[Viewer | None], HelpdeskServices]
 
 
 @dataclass(frozen=True, kw_only=True)

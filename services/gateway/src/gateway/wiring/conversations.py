@@ -3,10 +3,8 @@
 import random
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
-from functools import lru_cache, partial
+from functools import partial
 
-from commerce_agent.application.ports.conversations.participants import ChangeNotifier
-from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.services.ai_tests.ai_test_service import AiTestService
 from commerce_agent.application.services.channels.channel_service import ChannelService
 from commerce_agent.application.services.conversations.ai_modes import AiModeService
@@ -60,9 +58,14 @@ from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQ
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.persistence.work.queries import SqlOpenWork
 from commerce_agent.infrastructure.whatsapp_cloud import GraphClients, MetaTemplateCatalog
+from gateway.application.services.assistant import AssistantJobs, ReplyFacts, StaffAssistant
+from gateway.application.services.conversations.attachments import ChatFiles
+from gateway.application.services.conversations.balance_summaries import BalanceSummaries
 from gateway.application.services.conversations.live_stream import LiveStream
+from gateway.application.services.conversations.outreach import Outreach
 from gateway.application.services.conversations.personal_chats import PersonalChats
 from gateway.application.services.conversations.presence import Presence
+from gateway.application.services.conversations.reply_corrections import ReplyCorrections
 from gateway.application.services.conversations.reply_trace import ReplyTraceService
 from gateway.application.services.whatsapp.private_contacts import PrivateContactStep
 from gateway.application.services.whatsapp.sending import WhatsAppSender
@@ -71,11 +74,15 @@ from gateway.application.services.whatsapp.simulator import SimulatorService
 from gateway.infrastructure.persistence.event_stream import SqlEventStream
 from gateway.infrastructure.persistence.messages import SqlMessageFiles, SqlReplyTraceReader
 from gateway.infrastructure.persistence.simulated_phones import SqlSimulatedPhones
-from gateway.wiring.container import ConversationServices, FollowUpServices, HelpdeskServices
+from gateway.wiring.container import (
+    Container,
+    ConversationServices,
+    FollowUpServices,
+    HelpdeskServices,
+)
 from gateway.wiring.resources import Resources
 from shared.config.settings import PlatformSettings
 from shared.kernel.clock import utc_now
-from shared.persistence.database import Database
 from shared.persistence.unit_of_work import all_or_nothing
 from shared.security.outbound import open_client
 from shared.waha.client import WahaClient
@@ -92,7 +99,6 @@ def build_conversations(resources: Resources) -> ConversationServices:
         resources.keys, settings.outbound_hosts, settings.waha.waha_timeout_seconds
     )
     ai_modes = AiModeService(uow, announcements)
-    checks = PaymentStatusSync(uow, resources.gateways, StoredQrImages(resources.media))
     return ConversationServices(
         channels=ChannelService(uow, resources.keys, utc_now, follow_mode=ai_modes.follow_number),
         channel_queries=channels,
@@ -110,9 +116,6 @@ def build_conversations(resources: Resources) -> ConversationServices:
         ),
         live=LiveStream(SqlEventStream(database), cache, resources.stopping),
         presence=Presence(cache, utc_now),
-        desk_for=lru_cache(maxsize=1000)(
-            partial(_build_helpdesk, database, announcements, channels, OrderChanges(uow, checks))
-        ),
         message_files=SqlMessageFiles(database),
         ticket_boards=TicketBoardService(uow),
         notices=NotificationTemplateService(uow),
@@ -122,19 +125,25 @@ def build_conversations(resources: Resources) -> ConversationServices:
     )
 
 
-def _build_helpdesk(
-    database: Database,
-    announcements: ChangeNotifier,
-    channels: ChannelQueries,
-    changes: OrderChanges,
-    viewer: Viewer | None,
+def build_helpdesk(
+    resources: Resources, services: Container, viewer: Viewer | None
 ) -> HelpdeskServices:
     """Build the helpdesk services over one visibility filter, so none can bypass it."""
+    database = resources.database
+    announcements = CacheChangeNotifier(resources.cache)
+    channels = services.channel_queries
+    unfiltered = services.unit_of_work
+    checks = PaymentStatusSync(unfiltered, resources.gateways, StoredQrImages(resources.media))
+    changes = OrderChanges(unfiltered, checks)
+
     visibility = VisibilityFilter.by(viewer)
     uow = partial(SqlUnitOfWork, database, seen=visibility)
     conversations = ConversationService(uow, announcements)
     threads = SqlConversationQueries(database, visibility)
     contact_modes = ContactModeService(uow, AiModeService(uow, announcements))
+    readings = ReadingRequests(uow)
+    ai_tests = AiTestService(uow, threads, SqlProductQueries(database))
+    assistant = _build_assistant(services, threads, readings)
     return HelpdeskServices(
         conversations=conversations,
         conversation_queries=threads,
@@ -159,13 +168,63 @@ def _build_helpdesk(
         ),
         personal_chats=PersonalChats(uow, contact_modes),
         personal_chat_queries=SqlPersonalChatQueries(database, visibility),
-        readings=ReadingRequests(uow),
+        readings=readings,
         chat_templates=ChatTemplates(uow, announcements),
         proposals=ProposalService(
             uow, ProposalReviews(uow, StaffOrderService(uow)), changes, all_or_nothing
         ),
         proposal_queries=SqlProposalQueries(database, visibility),
-        ai_tests=AiTestService(uow, threads, SqlProductQueries(database)),
+        ai_tests=ai_tests,
+        chat_files=ChatFiles(
+            services.media, services.message_files, threads, conversations, services.channels
+        ),
+        assistant=assistant,
+        reply_corrections=ReplyCorrections(unfiltered, assistant, ai_tests),
+        outreach=Outreach(
+            conversations=conversations,
+            conversation_queries=threads,
+            channels=channels,
+            customers=services.customer_queries,
+            tenants=services.tenant_queries,
+            products=services.product_queries,
+            orders=services.order_queries,
+            payments=services.payments,
+            payment_settings=services.payment_settings,
+            price_lists=services.price_lists,
+            now=utc_now,
+        ),
+        balance_summaries=BalanceSummaries(
+            uow=unfiltered,
+            customers=services.customer_queries,
+            debts=services.debt_queries,
+            orders=services.order_overviews,
+            channels=channels,
+            chats=threads,
+            conversations=conversations,
+        ),
+    )
+
+
+def _build_assistant(
+    services: Container, threads: SqlConversationQueries, readings: ReadingRequests
+) -> StaffAssistant:
+    return StaffAssistant(
+        uow=services.unit_of_work,
+        conversations=threads,
+        tenants=services.tenant_queries,
+        readings=readings,
+        facts=ReplyFacts(
+            knowledge=services.knowledge.search,
+            catalogue=services.catalogue_search,
+            orders=services.order_queries,
+            price_lists=services.price_lists,
+        ),
+        jobs=AssistantJobs(
+            submissions=services.job_submissions,
+            watcher=services.job_watch,
+            open_jobs=services.open_jobs,
+            open_models=services.open_models,
+        ),
     )
 
 

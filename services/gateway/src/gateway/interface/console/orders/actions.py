@@ -10,7 +10,7 @@ from commerce_agent.application.services.orders.order_service import OrderServic
 from commerce_agent.domain.entities.conversation import ConversationNotFound
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.text import BadText
-from gateway.crm.dependencies import Service, get_outreach
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
@@ -118,7 +118,7 @@ async def send_link(view: CurrentView, order_id: OrderId, conversation: Conversa
 async def send_payment_link(view: View, conversation_id: ConversationId, order_id: OrderId) -> None:
     """Send the link as the signed-in member. Raises as `Outreach.send_payment_link` does."""
     view.require(Scope.CONVERSATIONS_WRITE)
-    outreach = await get_outreach(view.request)
+    outreach = view.outreach
     await outreach.send_payment_link(view.tenant_id, conversation_id, order_id, sender=view.caller)
 
 

@@ -3,7 +3,6 @@
 from commerce_agent.application.queries.customer_queries import CustomerRow
 from commerce_agent.domain.value_objects.customers.balance import CustomerBalance
 from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId
-from gateway.crm.dependencies import get_balance_summaries
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.view import View
 from shared.kernel.money import Money
@@ -13,7 +12,7 @@ async def balance_of(view: View, customer: CustomerRow) -> CustomerBalance | Non
     """Return the balance, if the member may see it."""
     if not view.caller.has_right(Right.MANAGE_ORDERS):
         return None
-    summaries = await get_balance_summaries(view.request)
+    summaries = view.balance_summaries
     return await summaries.balance(view.tenant_id, customer)
 
 
@@ -31,6 +30,6 @@ async def usable_credit(view: View, customer_id: CustomerId) -> Money | None:
     if not await held_money(view, customer_id):
         return None
     customer = await view.customer_queries.get(view.tenant_id, customer_id)
-    summaries = await get_balance_summaries(view.request)
+    summaries = view.balance_summaries
     credit = (await summaries.balance(view.tenant_id, customer)).credit
     return credit if credit.amount else None
