@@ -34,6 +34,7 @@ The two ranges are their older addresses, as in whatsmeow's ``IsBot``. The two i
 _USER = re.compile(r"[0-9a-z.-]{1,64}\Z")
 _USER_ID = re.compile(r"[A-Z]{2}(?:\.ENT)?\.[0-9A-Za-z]{1,128}\Z")
 _USER_ID_SUFFIX = "@user"
+_TEST_COUNTRY_CODE = "999"
 _SERVERS = {"s.whatsapp.net": "c.us"}
 _KINDS = {
     "c.us": AddressKind.PERSON,
@@ -94,6 +95,16 @@ def of_phone(phone: str) -> ChatAddress | None:
     """Convert a phone number, which may have spaces, dashes or a plus sign, to an address."""
     digits = re.sub(r"[\s().+-]", "", phone)
     return normalise(f"{digits}@c.us")
+
+
+def as_test_address(address: str) -> ChatAddress:
+    """Move a number to a country code that does not exist, so that it is no real customer's.
+
+    ``62812345@c.us`` gives ``999812345@c.us``, and that gives itself.
+    """
+    digits, _, server = address.partition("@")
+    national = digits.removeprefix(_TEST_COUNTRY_CODE).removeprefix("62")
+    return ChatAddress(f"{_TEST_COUNTRY_CODE}{national[-12:]}@{server}")
 
 
 def of_user_id(user_id: Any) -> ChatAddress | None:

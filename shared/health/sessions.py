@@ -14,7 +14,7 @@ from shared.persistence.tables import channels, sessions_to_unlink
 
 _STILL_RUNNING: Final = select(
     *channels.c["tenant_id", "name", "phone", "shutdown_failing_since"]
-).where(channels.c.shutdown_failing_since.is_not(None), ~channels.c.keeps_session)
+).where(channels.c.shutdown_failing_since.is_not(None))
 _STILL_LINKED: Final = select(
     sessions_to_unlink.c.shop_slug, func.min(sessions_to_unlink.c.created_at)
 ).group_by(sessions_to_unlink.c.shop_slug)

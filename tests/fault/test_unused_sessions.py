@@ -288,15 +288,15 @@ async def test_a_session_that_another_program_listens_to_goes_on(number, path):
     assert (number.session.status, path.waha.unlinked) == ("WORKING", [])
 
 
-@pytest.mark.parametrize(("stop_session", "status"), [(False, "WORKING"), (True, "STOPPED")])
-async def test_a_program_stops_a_session_of_its_own_only_on_request(path, stop_session, status):
+async def test_a_session_on_the_shops_own_server_is_stopped_and_then_unlinked(path):
     number = Number(path, "default", path.shop.hooks)
-    await number.channels.update(
-        path.shop.id, path.shop.channel, active=False, stop_session=stop_session
-    )
+    await number.channels.update(path.shop.id, path.shop.channel, active=False)
     await number.check()
+    assert number.session.status == "STOPPED"
 
-    assert number.session.status == status
+    await number.channels.delete(path.shop.id, path.shop.channel)
+    await number.check()
+    assert path.waha.unlinked == ["default"]
 
 
 async def test_a_deleted_number_is_unlinked_and_its_chats_stay(number, path):

@@ -359,3 +359,11 @@ async def insert(db: TestDatabase, table: str, columns: dict[str, Any]) -> None:
     names = ", ".join(columns)
     places = ", ".join(f"${number}" for number in range(1, len(values) + 1))
     await db.execute(f"INSERT INTO {table} ({names}) VALUES ({places})", *values)
+
+
+async def mark_test_customers(db: TestDatabase) -> None:
+    """Pretend that each customer with a chat on a test channel was made there."""
+    await db.execute(
+        "UPDATE customers SET is_from_test_chat = true WHERE id IN (SELECT customer_id"
+        " FROM conversations c JOIN channels n ON n.id = c.channel_id AND n.is_test)"
+    )

@@ -488,6 +488,13 @@ async def test_trade_in_parts_of_a_step_blocks(store, blockers):
     await store.db.execute("DELETE FROM proposals WHERE conversation_id = $1", chat.id)
 
 
+async def test_a_public_page_blocks_while_it_shows_the_address(store, blockers):
+    await store.must("PUT", "/storefront", {"enabled": True, "shows_address": True})
+    assert await blockers() == {"Public pages that show the full address"}
+    await store.must("PUT", "/storefront", {"enabled": True, "shows_address": False})
+    assert await blockers() == set()
+
+
 def test_each_blocker_has_a_test_here():
     source = Path(__file__).read_text(encoding="utf-8")
     assert [each.name for each in BLOCKERS if f'"{each.name}"' not in source] == []

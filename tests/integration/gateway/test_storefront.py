@@ -137,14 +137,32 @@ async def test_the_owners_choices_come_first_and_products_without_a_photo_last(a
     assert saved["first_products"] == [ids[50], ids[1], api.product["id"]]
 
 
-async def test_the_owner_is_warned_of_her_address_and_shows_a_city_and_a_logo(api, test_database):
+@pytest.mark.quick
+@pytest.mark.parametrize(
+    ("address", "city"), [("Jl. Melati 7, Coblong, Bandung", "Bandung"), ("Jl. Melati 7", "")]
+)
+async def test_the_page_shows_no_street_unless_she_chooses(api, test_database, address, city):
+    await test_database.execute(
+        "UPDATE tenants SET version = version + 1, profile = profile || jsonb_build_object("
+        "'address', $1::text, 'about', 'Butik di jl melati 7')",
+        address,
+    )
+    await api.must("PUT", "/storefront", {"enabled": True})
+    for path in ("", "/basket", f"/products/{api.product['id']}"):
+        html = (await api.http.get(f"/shop/butik{path}")).text
+        assert ("melati" in html.lower(), "Coblong" in html, city in html) == (False, False, True)
+
+    await api.must("PUT", "/storefront", {"enabled": True, "shows_address": True})
+    assert address in (await api.http.get("/shop/butik")).text
+
+
+async def test_the_owner_shows_a_city_and_a_logo(api, test_database):
     settings = "/console/settings/storefront"
     _, owner = await console_member(test_database, api.shop)
     await test_database.execute(
         "UPDATE tenants SET version = version + 1, profile = profile || jsonb_build_object("
         "'address', 'Jl. Melati 7', 'about', 'Butik di Jl. Melati 7')"
     )
-    assert "full address to everyone: Jl. Melati 7" in await text_of(api.http, settings, owner)
 
     def save(logo, **fields):
         files = {"logo": ("logo.jpg", logo)} if logo else None

@@ -76,12 +76,15 @@ def list_keys(
 @_keys.command("revoke")
 def revoke(
     key: Annotated[str, typer.Argument(help="The key's prefix or id, or the key itself.")],
+    successor: Annotated[
+        str | None, typer.Option(help="The prefix or id of a key that it made, and that stays.")
+    ] = None,
     tenant: TenantFilter = None,
     platform: PlatformFilter = False,
     data_dir: DataDirOption = None,
 ) -> None:
-    """Revoke a key. It and its open streams stop working within ten seconds."""
-    typer.echo(run(_revoke(key, tenant, platform, data_dir)))
+    """Revoke a key and the keys that it made. They stop working within ten seconds."""
+    typer.echo(run(_revoke(key, successor, tenant, platform, data_dir)))
 
 
 async def _create(tenant: str | None, name: str, scopes: list[str], data_dir: Path | None) -> str:
@@ -97,14 +100,16 @@ async def _list(
         return [(slug, key) for owner, slug in owners.items() for key in await keys.list(owner)]
 
 
-async def _revoke(given: str, tenant: str | None, platform: bool, data_dir: Path | None) -> str:
+async def _revoke(
+    given: str, successor: str | None, tenant: str | None, platform: bool, data_dir: Path | None
+) -> str:
     wanted = given.strip().removeprefix("aip_").partition("_")[0]
     async with _open(tenant, platform, data_dir) as (keys, owners):
         for owner in owners:
             for key in await keys.list(owner):
                 if wanted in (key.prefix, str(key.id)):
                     if key.revoked_at is None:
-                        await keys.revoke(owner, key.prefix)
+                        await keys.revoke(owner, key.prefix, successor=successor)
                     return f"Key {key.prefix} ({key.name}) is revoked"
     raise CommandFailed("There is no such key; see: ai-platform keys list")
 

@@ -208,6 +208,8 @@ BLOCKERS: Final = (
     Blocker("0158", "Chats that an AI mode has paused", "never return them to the AI",
             has_pause_cause(PauseCause.ASSISTED) & conversations.c.ai_returns_at.is_(None),
             "Save their number's AI mode as answer, and let the workers run for a minute."),
+    Blocker("0211", "Public pages that show the full address", "fail to read the shop",
+            _has(tenants.c.storefront, "$.shows_address"), "Let them show only the city."),
     Blocker("0162", "Limits for orders without prepayment", "place larger orders unasked",
             _has(tenants.c.payment_settings, "$.deposit_options.approval_above"),
             "Remove the amount under Payment methods."),

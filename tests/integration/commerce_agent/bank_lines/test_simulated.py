@@ -30,6 +30,7 @@ async def a_visitor(shop, *, is_test=True):
     await rows.insert(shop.db, "customers", {"tenant_id": shop.tenant_id, "id": visitor})
     channel = await rows.a_channel(shop.db, shop.tenant_id, kind="simulator", is_test=is_test)
     await rows.a_conversation(shop.db, shop.tenant_id, channel, visitor, address="99981200@c.us")
+    await rows.mark_test_customers(shop.db)
     return visitor
 
 

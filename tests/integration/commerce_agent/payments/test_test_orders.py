@@ -22,6 +22,7 @@ async def shop(payment_env):
     await payment_env.db.execute("DELETE FROM payment_accounts")
     await writes_through(payment_env, "simulator")
     await payment_env.db.execute("UPDATE channels SET is_test = true")
+    await rows.mark_test_customers(payment_env.db)
     keys = KeyRing(rows.MASTER_KEY)
     async with open_payment_gateways(PlatformSettings(), payment_env.database, keys) as gateways:
         yield replace(payment_env, gateways=gateways)

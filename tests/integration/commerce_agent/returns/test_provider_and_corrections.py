@@ -167,6 +167,7 @@ async def test_a_refund_that_the_provider_refuses_reaches_staff_and_is_sent_by_h
 
 async def test_a_test_order_is_exchanged_and_refunded_without_stock(boutique, shop, chat):
     await shop.db.execute("UPDATE channels SET kind = 'simulator', is_test = true")
+    await shop.db.execute("UPDATE customers SET is_from_test_chat = true")
     order = await boutique.shipped({"M": 2})
 
     _, replacement = await boutique.exchanged(order, boutique.item("M", "L"))

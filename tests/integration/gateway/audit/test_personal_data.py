@@ -1,6 +1,7 @@
 """The audit log shows who took, erased or redirected customers' data, and holds none of it."""
 
 import json
+from urllib.parse import unquote
 
 import pytest
 
@@ -128,15 +129,12 @@ async def test_an_alert_number_is_recorded_and_a_customers_is_flagged(http, gate
     assert PHONE not in json.dumps(found)
 
 
-async def test_the_console_warns_for_as_long_as_a_customer_is_ignored(http, gateway_db, shop):
-    customer = await a_customer(gateway_db, shop)
+async def test_the_console_says_that_an_alert_number_is_a_customers(http, gateway_db, shop):
+    await a_customer(gateway_db, shop)
     page = "/console/settings/alerts"
     _, owner = await console_member(gateway_db, shop)
 
     saved = await http.post(page, data={"phone": f"+{PHONE}"}, headers=owner)
 
-    assert "ignored" in saved.headers["x-done"]
-    assert f"/console/customers/{customer}" in (await http.get(page, headers=owner)).text
+    assert "also a customer" in unquote(saved.headers["x-done"])
     assert "It is the number of a customer" in await page_text(http, owner)
-    await http.post(page, data={"phone": ""}, headers=owner)
-    assert str(customer) not in (await http.get(page, headers=owner)).text

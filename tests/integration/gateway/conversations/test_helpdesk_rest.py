@@ -6,7 +6,6 @@ from datetime import timedelta
 from pathlib import Path
 
 import httpx2
-import pytest
 import pytest_asyncio
 
 from shared.kernel.clock import utc_now
@@ -97,16 +96,10 @@ async def test_quick_replies_are_kept_found_and_written_out(staff: Staff, shop: 
     is_problem(await staff.ask("GET", one), 404, "quick_reply_not_found")
 
 
-@pytest.mark.parametrize(
-    ("option", "expected"),
-    [({}, "Kami buka /jam ya"), ({"expand_anywhere": True}, "Kami buka 8-17 ya")],
-)
-async def test_a_shortcut_within_a_text_is_expanded_on_request(
-    sender: Staff, shop: Shop, option: dict[str, bool], expected: str
-) -> None:
+async def test_a_shortcut_within_a_text_is_expanded(sender: Staff, shop: Shop) -> None:
     base = f"/tenants/{shop.slug}"
     await sender.must("POST", f"{base}/quick-replies", {"shortcut": "/jam", "content": "8-17"})
-    body = {"text": "Kami buka /jam ya"} | option
+    body = {"text": "Kami buka /jam ya"}
     file = {"name": "jam.pdf", "data": b64encode(b"%PDF-1.4\n%%EOF").decode()}
     tomorrow = (utc_now() + timedelta(days=1)).isoformat()
 
@@ -120,7 +113,7 @@ async def test_a_shortcut_within_a_text_is_expanded_on_request(
     )
 
     sent = (await sender.must("GET", f"{chat}/messages"))["data"]
-    assert [message["text"] for message in (preview, scheduled, *sent)] == [expected] * 5
+    assert [message["text"] for message in (preview, scheduled, *sent)] == ["Kami buka 8-17 ya"] * 5
 
 
 async def test_conversation_status_assignee_notes_and_activity(

@@ -13,6 +13,7 @@ from shared.persistence.database import open_database
 from shared.persistence.unit_of_work import Transaction
 from tests.support import rows
 from tests.support.commerce.payments.settings import send_proof
+from tests.support.gateway.app import a_key
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.console import text_of
 from tests.support.gateway.orders import SELLING
@@ -33,7 +34,9 @@ async def chat(gateway_db, shop, orders_api):
         (await orders_api.must("POST", "/channels", {"kind": "simulator", "name": "Test"}))["id"]
     )
     await gateway_db.execute("UPDATE channels SET is_test = true WHERE id = $1", channel)
-    return await rows.a_conversation(gateway_db, shop.id, channel, UUID(orders_api.customer))
+    chat = await rows.a_conversation(gateway_db, shop.id, channel, UUID(orders_api.customer))
+    await rows.mark_test_customers(gateway_db)
+    return chat
 
 
 @pytest.fixture
@@ -142,3 +145,27 @@ async def test_telling_its_customer_apart_reads_no_other_chats(gateway_db, shop,
     async with open_database(gateway_db.settings) as database, Transaction(database, shop.id) as tx:
         [result] = await tx.connection.scalar(explain, {"id": chat.customer_id})
     assert result["Plan"]["Shared Hit Blocks"] + result["Plan"]["Shared Read Blocks"] < 20
+
+
+@pytest.mark.quick
+async def test_a_real_customer_never_becomes_a_test_customer(
+    gateway_db, shop, orders_api, chat, page
+):
+    key = await a_key(gateway_db, shop, "conversations:write", "customers:write")
+
+    async def call(method, path, body=None):
+        url = f"/v1/crm/tenants/{shop.slug}{path}"
+        return (await orders_api.http.request(method, url, json=body, headers=key)).json()
+
+    real = (await call("POST", "/customers", {"name": "Ani", "phone": "0812-7000-1234"}))["id"]
+    first = {"phone": "0812-7000-1234", "text": "Halo", "channel_id": str(chat.channel_id)}
+    await call("POST", "/conversations", first)
+    merge = await call("POST", f"/customers/{real}/merge", {"customer_id": str(chat.customer_id)})
+    # as by a webhook of the test channel that names her number
+    await rows.a_conversation(gateway_db, shop.id, chat.channel_id, UUID(real))
+
+    assert merge["code"] == "merge_with_test_customer"
+    assert await gateway_db.fetchval("SELECT address FROM conversations WHERE address LIKE '999%'")
+    assert "Ani" in await page("customers")
+    orders_api.customer = real
+    assert not (await orders_api.confirmed(1))["is_test"]

@@ -100,16 +100,33 @@ async def test_keys_end_with_the_key_that_made_them(platform, shop):
     assert await working(platform, shop, first, second, third, other) == [False] * 3 + [True]
 
 
-@pytest.mark.parametrize("revoker", [0, 1, 2])
+async def test_a_key_that_revokes_itself_ends_the_keys_that_it_made(platform, shop):
+    root = await a_key(platform.db, shop)
+    key, unrelated = [await new_key(platform, shop, root) for _ in range(2)]
+    thiefs = await new_key(platform, shop, key["headers"])
+
+    for wrong in (key["url"], unrelated["url"], "unknown"):
+        named = {"successor": wrong.rpartition("/")[2]}
+        refused = await platform.http.delete(key["url"], params=named, headers=key["headers"])
+        assert (refused.status_code, refused.json()["code"]) == (422, "bad_successor")
+    await platform.http.delete(key["url"], headers=key["headers"])
+
+    assert await working(platform, shop, key, thiefs, unrelated) == [False, False, True]
+
+
+@pytest.mark.parametrize("revoker", [0, 1])
 async def test_a_program_can_rotate_its_key(platform, shop, revoker):
     (maker_id, maker), (_, owner) = [await a_member(platform.db, shop, "owner") for _ in range(2)]
     keys = [await new_key(platform, shop, maker)]
     for _ in range(2):
         keys.append(await new_key(platform, shop, keys[-1]["headers"]))
 
-    await platform.http.delete(keys[0]["url"], headers=keys[revoker]["headers"])
+    thiefs = await new_key(platform, shop, keys[0]["headers"])
+    named = {} if revoker else {"successor": keys[1]["url"].rpartition("/")[2]}
 
-    assert await working(platform, shop, *keys) == [False, True, True]
+    await platform.http.delete(keys[0]["url"], params=named, headers=keys[revoker]["headers"])
+
+    assert await working(platform, shop, *keys, thiefs) == [False, True, True, False]
     url = f"{base(shop)}/members/{maker_id}"
     await platform.http.patch(url, json={"active": False}, headers=owner)
     assert await working(platform, shop, *keys) == [False] * 3

@@ -31,6 +31,7 @@ from tests.support.commerce.payments.settings import send_proof
 from tests.support.fakes.receiver import Reply
 from tests.support.fakes.waha_webhooks import SECRET, Webhooks
 from tests.support.gateway.app import KEYS, a_shop, is_problem
+from tests.support.gateway.console import console_member
 from tests.support.gateway.team import a_browser
 
 HOOKS = Webhooks()
@@ -462,12 +463,30 @@ async def test_a_whatsapp_alert_starts_no_conversation(platform, shop):
         return await platform.db.fetchval(query, shop.id)
 
     echo = HOOKS.own(text, source="api", chat=OWNER_CHAT)
-    reply = HOOKS.message("ok", chat=OWNER_CHAT)
-    await deliver(platform, shop, echo, reply)
+    await deliver(platform, shop, echo, HOOKS.own("catatan", chat=OWNER_CHAT))
     assert await chats() == 1
-    await owner.call("PUT", body={"phone": None})
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("is_customer_first", [True, False])
+async def test_no_message_of_a_customer_at_an_alert_number_is_dropped(
+    platform, shop, is_customer_first
+):
+    owner = await a_browser(platform, shop, "owner")
+    earlier_alerts = platform.waha.texts(OWNER_CHAT)
+    first = HOOKS.message("Halo", chat=OWNER_CHAT)
+    if is_customer_first:
+        await deliver(platform, shop, first)
+    await owner.call("PUT", body={"phone": "0812-9999-0000"})
+
+    await deliver(platform, shop, first, HOOKS.own("Ya, kak?", chat=OWNER_CHAT))
+    await deliver(platform, shop, HOOKS.own("🔔 Budi perlu dibantu", chat=OWNER_CHAT))
     await deliver(platform, shop, HOOKS.message("pesan kopi", chat=OWNER_CHAT))
-    assert await chats() == 2
+
+    query = "SELECT array_agg(body ORDER BY received_at) FROM messages WHERE tenant_id = $1"
+    assert await platform.db.fetchval(query, shop.id) == ["Halo", "Ya, kak?", "pesan kopi"]
+    assert owner.titles == ["Pesan baru dari Budi"]
+    assert platform.waha.texts(OWNER_CHAT) == earlier_alerts  # none about its own chat
 
 
 async def test_an_ai_mode_set_through_rest_is_logged_and_gives_no_alert(platform, shop):
@@ -486,3 +505,23 @@ async def test_an_ai_mode_set_through_rest_is_logged_and_gives_no_alert(platform
     assert owner.titles == []
     logged = "SELECT count(*) FROM audit_log WHERE tenant_id = $1 AND data::text LIKE '%assist%'"
     assert await platform.db.fetchval(logged, shop.id) == 1
+
+
+@pytest.mark.parametrize("where", ["rest", "console"])
+async def test_signing_out_ends_the_alerts_of_that_device(platform, shop, where):
+    leaving, staying = [await a_browser(platform, shop, "owner") for _ in range(2)]
+    if where == "rest":
+        await platform.http.delete("/v1/sessions/current", headers=leaving.headers)
+    else:  # the device is from an earlier session, so the browser names it
+        member, headers = await console_member(platform.db, shop)
+        await platform.db.execute(
+            "INSERT INTO alert_preferences (tenant_id, member_id) VALUES ($1, $2)", shop.id, member
+        )
+        await platform.db.execute(
+            "UPDATE push_subscriptions SET member_id = $2 WHERE member_id = $1", leaving.id, member
+        )
+        form = {"endpoint": leaving.subscription["endpoint"]}
+        await platform.http.post("/console/logout", data=form, headers=headers)
+
+    query = "SELECT array_agg(member_id) FROM push_subscriptions WHERE tenant_id = $1"
+    assert await platform.db.fetchval(query, shop.id) == [staying.id]

@@ -78,8 +78,8 @@ async def test_a_missing_value_or_too_much_text_sends_nothing(http, owner, chat,
     assert await sent(gateway_db, chat) == [EXPANDED]
 
 
-async def test_rest_expands_only_a_leading_shortcut(chat, orders_api, gateway_db):
+async def test_rest_expands_as_the_console_does(chat, orders_api, gateway_db):
     for text in (TYPED, " /rek\natau /rek"):
         await orders_api.must("POST", f"/conversations/{chat}/messages", {"text": text})
 
-    assert await sent(gateway_db, chat) == [EXPANDED, TYPED, "BCA 123 atau /rek"]
+    assert await sent(gateway_db, chat) == [EXPANDED, EXPANDED, "BCA 123\natau BCA 123"]

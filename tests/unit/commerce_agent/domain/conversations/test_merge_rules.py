@@ -94,7 +94,9 @@ CHAT_RULES = {
         Example(Status.PENDING, Status.OPEN, Status.PENDING),
         Example(Status.PENDING, Status.OPEN, Status.OPEN, in_gone={"waiting_since": EARLY}),
         Example(Status.PENDING, Status.SNOOZED, Status.SNOOZED, in_gone={"snoozed_until": LATE}),
-        Example(Status.OPEN, Status.SNOOZED, Status.OPEN, in_gone={"snoozed_until": LATE}),
+        Example(Status.OPEN, Status.SNOOZED, Status.SNOOZED, in_gone={"snoozed_until": LATE}),
+        Example(Status.OPEN, Status.SNOOZED, Status.SNOOZED),
+        Example(Status.OPEN, Status.SNOOZED, Status.OPEN, {"waiting_since": EARLY}),
     ],
     "snoozed_until": [
         Example(None, LATE, LATE, {"status": Status.RESOLVED}, SNOOZED),
@@ -170,6 +172,7 @@ CUSTOMER_RULES = {
     "opted_out": EITHER,
     "blocked": EITHER,
     "is_from_chat": stronger_wins(True, False),
+    "is_from_test_chat": stronger_wins(True, False),
     "addresses": [Example(("1@c.us",), ("2@lid",), ("1@c.us", "2@lid"))],
     "marketing_consent": [
         *stronger_wins(None, CONSENT),

@@ -8,7 +8,6 @@ from commerce_agent.domain.entities.quick_reply import (
     ReplyDraft,
     find_shortcuts,
     normalize_shortcut,
-    split_shortcut,
 )
 from commerce_agent.domain.services.reply_suggestions import suggest_replies
 from commerce_agent.domain.services.text.template_variables import UnknownVariable
@@ -16,24 +15,6 @@ from commerce_agent.domain.value_objects.text import BadText
 from shared.kernel.ids import TenantId, new_id
 
 TENANT = TenantId(new_id())
-
-
-@pytest.mark.parametrize(
-    ("text", "found"),
-    [
-        ("/hello", ("/hello", "")),
-        (" /Hello  Kak Sari,\nada yang lain? ", ("/hello", "Kak Sari,\nada yang lain?")),
-        ("halo /hello", None),
-        ("/", None),
-        ("//hello", None),
-        ("1/2 kg", None),
-        ("/hello!", None),
-    ],
-)
-def test_a_message_calls_a_reply_by_its_first_word(
-    text: str, found: tuple[str, str] | None
-) -> None:
-    assert split_shortcut(text) == found
 
 
 @pytest.mark.parametrize(

@@ -279,16 +279,13 @@ class WAMessageHandler:
     ) -> IngestResult:
         if event.is_withheld:  # a one-time code, which WhatsApp shows only on the phone
             return ignored("withheld")
-        is_broadcast = BROADCAST_LIST in event.content
-        if not event.from_me and not is_broadcast:  # it has the next check built in
-            return await self.intake.take(uow, channel, arrival, mask_event(event), addresses)
-        if await _is_alert_phone(uow, channel, addresses):
-            return ignored("alert_phone")
-        if is_broadcast:
+        if BROADCAST_LIST in event.content:
             file = file_with_recipient if event.from_me else file_with_sender
             sent_at = effective_sent_at(event, arrival)
             return await file(uow, channel, mask_event(event), addresses, sent_at=sent_at)
-        return await self.own.take(uow, channel, arrival, event, addresses)
+        if event.from_me:
+            return await self.own.take(uow, channel, arrival, event, addresses)
+        return await self.intake.take(uow, channel, arrival, mask_event(event), addresses)
 
     async def _find_channel(
         self, uow: UnitOfWork, arrival: ReceivedEvent, event: ChannelEvent
@@ -333,8 +330,6 @@ class WAMessageHandler:
         event: ChannelEvent,
         addresses: tuple[str, ...],
     ) -> IngestResult:
-        if await _is_alert_phone(uow, channel, addresses):
-            return ignored("alert_phone")
         if isinstance(event, StatusEvent):
             await clear_problem_if_sent(uow, channel, event)
         match event:
@@ -378,12 +373,6 @@ def _chat_addresses(event: ChannelEvent) -> tuple[str, str | None] | None:
         case MarketingPreferenceEvent():
             return event.chat, event.alternate
     return None
-
-
-async def _is_alert_phone(uow: UnitOfWork, channel: Channel, addresses: tuple[str, ...]) -> bool:
-    # Otherwise an alert would open a chat, and the AI's reply to its answer could alert again.
-    is_real_chat = bool(addresses) and not channel.capabilities.simulated
-    return is_real_chat and await uow.alert_phones.includes(addresses)
 
 
 async def _is_unresolved(uow: UnitOfWork, arrival: ReceivedEvent, hidden: str) -> bool:

@@ -68,7 +68,7 @@ class AlertSettings(Protocol):
         ...
 
     async def customer_with(self, tenant_id: TenantId, phone: str | None) -> CustomerId | None:
-        """Return the customer whose messages the shop ignores while this is an alert number."""
+        """Return the customer who has this number."""
         ...
 
     async def devices(self, tenant_id: TenantId, member_id: UserId) -> Sequence[Device]:
@@ -81,6 +81,7 @@ class AlertSettings(Protocol):
         member_id: UserId,
         subscription: PushSubscription,
         *,
+        session_token: str,
         name: str = "",
         language: Language | None = None,
     ) -> Device:
@@ -93,6 +94,15 @@ class AlertSettings(Protocol):
 
     async def unsubscribe(self, tenant_id: TenantId, member_id: UserId, device_id: UUID) -> None:
         """Remove one of the member's devices. Raises `DeviceNotFound`."""
+        ...
+
+    async def sign_out(
+        self, tenant_id: TenantId, member_id: UserId, session_token: str, *, endpoint: str = ""
+    ) -> None:
+        """Remove the devices that a session added, and the member's one at ``endpoint``.
+
+        A device outlives a session that only expires, so a browser also names its own.
+        """
         ...
 
     async def send_test(self, tenant_id: TenantId, member_id: UserId) -> int:

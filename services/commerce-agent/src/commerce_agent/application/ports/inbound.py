@@ -91,7 +91,6 @@ class IncomingChat:
     """What is stored about an arriving message and its sender."""
 
     now: datetime
-    is_alert_phone: bool
     is_known_id: bool
     """Whether a customer's message with this id is stored."""
     has_early_events: bool

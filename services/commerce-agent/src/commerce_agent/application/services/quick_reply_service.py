@@ -14,7 +14,6 @@ from commerce_agent.domain.entities.quick_reply import (
     ReplyDraft,
     find_shortcuts,
     normalize_shortcut,
-    split_shortcut,
 )
 from commerce_agent.domain.entities.ticket import TicketLinks
 from commerce_agent.domain.services.optimistic_lock import expect_version
@@ -123,9 +122,8 @@ class QuickReplyService:
         *,
         staff: str,
         conversation_id: ConversationId | None = None,
-        anywhere: bool = False,
     ) -> ExpandedReply:
-        """Preview a message with its leading shortcut expanded, or with ``anywhere`` every one.
+        """Preview a message with its shortcuts expanded.
 
         Raises:
             ConversationNotFound: there is no such conversation.
@@ -135,7 +133,7 @@ class QuickReplyService:
             if conversation_id is not None:
                 customer = (await uow.conversations.get(conversation_id)).customer_id
                 links = TicketLinks(conversation_id=conversation_id, customer_id=customer)
-            return await expand(uow, text, links, staff=staff, anywhere=anywhere)
+            return await expand(uow, text, links, staff=staff)
 
     async def suggest(
         self, tenant_id: TenantId, *, heard: str, typed: str = ""
@@ -145,17 +143,15 @@ class QuickReplyService:
             return suggest_replies(await uow.quick_replies.usable(), heard=heard, typed=typed)
 
 
-async def expand(
-    uow: UnitOfWork, text: str, links: TicketLinks, *, staff: str, anywhere: bool = False
-) -> ExpandedReply:
-    """Expand the shortcut at the start of a message, or with ``anywhere`` every known one.
+async def expand(uow: UnitOfWork, text: str, links: TicketLinks, *, staff: str) -> ExpandedReply:
+    """Expand every known shortcut in a message.
 
     A quick reply's own content is not searched for shortcuts.
 
     Raises:
         ExpansionTooLong: several shortcuts make the message too long.
     """
-    message, places = (text, find_shortcuts(text)) if anywhere else _leading_shortcut(text)
+    places = find_shortcuts(text)
     usable = await uow.quick_replies.usable() if places else ()
     known = {reply.draft.shortcut: reply for reply in usable}
     places = [(shortcut, place) for shortcut, place in places if shortcut in known]
@@ -164,6 +160,7 @@ async def expand(
 
     values = await load_template_values(uow, links, staff=staff)
     rendered = {shortcut: fill(known[shortcut].draft.content, values) for shortcut, _ in places}
+    message = text
     for shortcut, place in reversed(places):
         before = message[: place.start]
         after = message[place.stop :]
@@ -179,12 +176,3 @@ async def expand(
         reply=first,
         further_replies=tuple(further),
     )
-
-
-def _leading_shortcut(text: str) -> tuple[str, list[tuple[str, slice]]]:
-    """Return the text with one space after its leading shortcut, and that shortcut's place."""
-    parsed = split_shortcut(text)
-    if parsed is None:
-        return text, []
-    shortcut, rest = parsed
-    return f"{shortcut} {rest}", [(shortcut, slice(0, len(shortcut)))]

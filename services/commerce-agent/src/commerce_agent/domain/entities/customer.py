@@ -52,6 +52,11 @@ class SameCustomer(Invalid):
     message = "A customer cannot be merged with themselves."
 
 
+class MergeWithTestCustomer(Conflict):
+    code = "merge_with_test_customer"
+    message = "A test customer cannot be merged with a real one."
+
+
 class CustomerBusy(Conflict):
     code = "customer_busy"
     message = (
@@ -123,6 +128,8 @@ class Customer(Aggregate):
     """Blocked by staff: messages are stored but not answered."""
     is_from_chat: bool = False
     """True if a message made this record, and staff have neither edited nor imported it."""
+    is_from_test_chat: bool = False
+    """True if a test channel made this record. Only such a customer can be a test customer."""
     total_orders: int = 0
     """Number of paid orders that were not refunded. Updated together with the orders."""
     total_spent: int = 0
@@ -191,6 +198,7 @@ class Customer(Aggregate):
         at: datetime,
         phone: Phone | None = None,
         push_name: str | None = None,
+        in_test_chat: bool = False,
     ) -> Customer:
         """Create a customer from their first message.
 
@@ -204,6 +212,7 @@ class Customer(Aggregate):
             tenant_id=tenant_id,
             name=tidy_line(push_name) or None,
             is_from_chat=True,
+            is_from_test_chat=in_test_chat,
             phone=phone,
         )
         for address in addresses:
@@ -287,6 +296,10 @@ class Customer(Aggregate):
         if changes:
             self._record(CustomerUpdated(**self._event_fields(at), fields=tuple(changes)))
         return tuple(changes)
+
+    def become_real(self) -> None:
+        """Stop being a test customer, because staff have entered a real number."""
+        self.is_from_test_chat = False
 
     def mark_entered(self) -> None:
         """Record that staff entered this profile, so that it stays when its chat is forgotten."""
@@ -422,6 +435,7 @@ class Customer(Aggregate):
         self.opted_out = self.opted_out or duplicate.opted_out
         self.blocked = self.blocked or duplicate.blocked
         self.is_from_chat = self.is_from_chat and duplicate.is_from_chat
+        self.is_from_test_chat = self.is_from_test_chat and duplicate.is_from_test_chat
         self._merge_marketing_consent(duplicate)
 
     def start_with(

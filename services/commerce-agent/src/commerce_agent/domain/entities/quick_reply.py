@@ -14,9 +14,6 @@ from shared.kernel.ids import TenantId, new_id
 from shared.media.shop import may_choose
 
 _SHORTCUT: Final = re.compile(rf"/[a-z0-9][a-z0-9_-]{{0,{limits.SHORTCUT - 2}}}")
-_SHORTCUT_AND_TEXT: Final = re.compile(
-    rf"({_SHORTCUT.pattern})(?:\s+(.*))?", re.DOTALL | re.IGNORECASE
-)
 _SHORTCUT_IN_TEXT: Final = re.compile(
     rf"""(?<!\S) [^\w\s/\\.~<]*+    # begins a word, perhaps after a bracket, a quote or an emoji
     ({_SHORTCUT.pattern})
@@ -115,12 +112,6 @@ def normalize_shortcut(text: str) -> str:
     if not _SHORTCUT.fullmatch(shortcut):
         raise BadShortcut
     return shortcut
-
-
-def split_shortcut(text: str) -> tuple[str, str] | None:
-    """Split a message into its leading shortcut and the remaining text."""
-    match = _SHORTCUT_AND_TEXT.fullmatch(text.strip())
-    return None if match is None else (match[1].lower(), (match[2] or "").strip())
 
 
 def find_shortcuts(text: str) -> list[tuple[str, slice]]:

@@ -60,7 +60,7 @@ class AlertPreferences:
 
     kinds: frozenset[AlertKind] = frozenset(AlertKind)
     phone: Phone | None = None
-    """The member's own WhatsApp number. The shop ignores the chat with it."""
+    """The member's own WhatsApp number."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -44,7 +44,7 @@ from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from commerce_agent.infrastructure.persistence.webhooks.secrets import cipher_of
 from commerce_agent.infrastructure.persistence.work.kinds import CHECKS, KINDS, TICKETS
 from commerce_agent.infrastructure.persistence.work.queries import Condition, is_real, read_items
-from shared.alerts import MAX_ALERT_AGE, whatsapp_alert_task
+from shared.alerts import ALERT_MARK, MAX_ALERT_AGE, whatsapp_alert_task
 from shared.channels.addresses import of_phone
 from shared.health.service_calls import OutsideService, ServiceCall, cause_of_status
 from shared.health.service_failures import service_watch
@@ -65,6 +65,13 @@ _CUSTOMER: Final = """
     JOIN customers ON customers.tenant_id = c.tenant_id AND customers.id = c.customer_id
     WHERE c.tenant_id = :tenant AND c.id = :id
 """
+_IS_OWN_CHAT: Final = text(
+    """
+    SELECT customers.phone = :phone FROM conversations c
+    JOIN customers ON customers.tenant_id = c.tenant_id AND customers.id = c.customer_id
+    WHERE c.tenant_id = :tenant AND c.id = :id
+    """
+)
 _CUSTOMER_NAME: Final = text(
     "SELECT coalesce(nullif(name, ''), phone) FROM customers WHERE tenant_id = :tenant AND id = :id"
 )
@@ -131,7 +138,10 @@ class AlertSender:
             if member and alert.device_id in member.targets and claim.age < MAX_ALERT_AGE:
                 notification = await _write(tx, alert, member, tag=claim.key)
             if member and notification and alert.device_id is None:
-                await self.pass_to_messenger(tx, member, notification)
+                # Its phone may answer each alert by itself, which would raise the next one.
+                chat = {"tenant": tx.tenant_id, "id": alert.subject_id, "phone": member.phone}
+                if not await tx.connection.scalar(_IS_OWN_CHAT, chat):
+                    await self.pass_to_messenger(tx, member, notification)
             if notification is None or alert.device_id is None:
                 tx.finish_with_commit(claim)
                 await tx.commit()
@@ -169,7 +179,11 @@ class AlertSender:
         chat = of_phone(member.phone or "")
         if channel_id is None or chat is None:
             return False
-        lines = (f"🔔 {notification.title}", notification.body, self.base_url + notification.url)
+        lines = (
+            f"{ALERT_MARK} {notification.title}",
+            notification.body,
+            self.base_url + notification.url,
+        )
         await tx.enqueue(
             whatsapp_alert_task(
                 notification.tag, channel_id=channel_id, chat=chat, text="\n".join(lines)

@@ -56,6 +56,7 @@ customers = Table(
     Column("opted_out", Boolean, nullable=False, server_default=text("false")),
     Column("blocked", Boolean, nullable=False, server_default=text("false")),
     Column("is_from_chat", Boolean, nullable=False, server_default=text("false")),
+    Column("is_from_test_chat", Boolean, nullable=False, server_default=text("false")),
     Column("total_orders", Integer, nullable=False, server_default="0"),
     Column("total_spent", BigInteger, nullable=False, server_default="0"),
     Column("marketing_consent_source", Text),

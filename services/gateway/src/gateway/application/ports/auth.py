@@ -228,12 +228,11 @@ class ApiKeyStore(Protocol):
         ...
 
     async def revoke(
-        self, tenant_id: TenantId | None, prefix: str, *, by: UUID | None = None
+        self, tenant_id: TenantId | None, prefix: str, *, successor: UUID | None = None
     ) -> None:
         """Revoke a key and the keys that it created. Raises `NotFound`.
 
-        If ``by`` is the key itself or descends from it, this is a rotation: the keys that it
-        created stay, and pass to its own creator.
+        ``successor`` stays if it descends from the key, and passes to the key's own creator.
         """
         ...
 

@@ -90,6 +90,11 @@ class UnknownScope(Invalid):
     message = "There is no such scope."
 
 
+class BadSuccessor(Invalid):
+    code = "bad_successor"
+    message = "The successor must be an active key that was made with the key being revoked."
+
+
 class ExpiryInPast(Invalid):
     code = "expiry_in_past"
     message = "A key must expire in the future."

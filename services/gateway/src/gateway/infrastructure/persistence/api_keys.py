@@ -40,15 +40,17 @@ _LOCK_CREATOR = text(
         OR EXISTS (SELECT FROM memberships WHERE id = :id AND active AND role = 'owner' FOR SHARE)
     """
 )
-_KEEP_SUCCESSORS = text(
+# The successor passes to the revoked key's creator, so that the trigger does not reach it.
+_KEEP_SUCCESSOR = text(
     """
-    WITH RECURSIVE lineage AS (
-        SELECT id, prefix, created_by FROM api_keys WHERE id = :by
+    WITH RECURSIVE ancestors AS (
+        SELECT k.id, k.prefix, k.created_by FROM api_keys s JOIN api_keys k ON k.id = s.created_by
+        WHERE s.id = :successor AND s.revoked_at IS NULL
         UNION
-        SELECT k.id, k.prefix, k.created_by FROM api_keys k JOIN lineage l ON k.id = l.created_by
+        SELECT k.id, k.prefix, k.created_by FROM api_keys k JOIN ancestors a ON k.id = a.created_by
     )
-    UPDATE api_keys k SET created_by = lineage.created_by FROM lineage
-    WHERE lineage.prefix = :prefix AND k.created_by = lineage.id
+    UPDATE api_keys k SET created_by = ancestors.created_by FROM ancestors
+    WHERE ancestors.prefix = :prefix AND k.id = :successor
     """
 )
 
@@ -114,7 +116,7 @@ class SqlApiKeyStore:
         return [KeyRow(**row) for row in found.mappings()]
 
     async def revoke(
-        self, tenant_id: TenantId | None, prefix: str, *, by: UUID | None = None
+        self, tenant_id: TenantId | None, prefix: str, *, successor: UUID | None = None
     ) -> None:
         statement = (
             update(api_keys)
@@ -131,7 +133,9 @@ class SqlApiKeyStore:
                 revoked = (await connection.execute(statement)).one_or_none()
         else:
             async with Transaction(self._database, tenant_id) as tx:
-                await tx.connection.execute(_KEEP_SUCCESSORS, {"by": by, "prefix": prefix})
+                await tx.connection.execute(
+                    _KEEP_SUCCESSOR, {"successor": successor, "prefix": prefix}
+                )
                 revoked = (await tx.connection.execute(statement)).one_or_none()
                 await tx.commit()
         if revoked is None:

@@ -2,8 +2,9 @@
 
 from fastapi import APIRouter, BackgroundTasks, Request, Response
 
+from commerce_agent.application.ports.alerts import AlertSettings
 from gateway.application.ports.auth import Session
-from gateway.crm.dependencies import CurrentCaller, get_container
+from gateway.crm.dependencies import CurrentCaller, Service, get_container
 from gateway.domain.entities.staff import MembersOnly, TlsRequired
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import bearer
@@ -103,11 +104,17 @@ async def get_session(request: Request, caller: CurrentCaller) -> Session:
 
 
 @own.delete("/v1/sessions/current", status_code=204)
-async def sign_out(request: Request, caller: CurrentCaller) -> Response:
-    """Sign out and revoke the session token. Returns 403 `members_only` for an API key."""
+async def sign_out(
+    request: Request, caller: CurrentCaller, alerts: Service[AlertSettings]
+) -> Response:
+    """Sign out: revoke the session token, and remove the alert devices that it added.
+
+    Returns 403 `members_only` for an API key.
+    """
     token = bearer(request)
-    if caller.member_id is None or token is None:
+    if caller.tenant_id is None or caller.member_id is None or token is None:
         raise MembersOnly
+    await alerts.sign_out(caller.tenant_id, caller.member_id, token)
     await get_container(request).login.sign_out(token)
     return Response(status_code=204)
 

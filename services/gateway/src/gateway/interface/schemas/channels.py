@@ -88,10 +88,6 @@ class ChannelUpdate(CloudFields, AiModeFields):
     base_url: str | None = Field(default=None, max_length=limits.BASE_URL)
     api_key: str | None = Field(default=None, max_length=limits.SECRET)
     active: bool | None = None
-    stop_session: bool = Field(
-        default=False,
-        description="With `active: false`, also stop a session on your own WAHA server.",
-    )
 
 
 class CapabilitiesResponse(ResponseBody):

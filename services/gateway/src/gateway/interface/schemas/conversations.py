@@ -3,7 +3,7 @@
 from base64 import b64decode
 from collections.abc import Mapping
 from datetime import datetime
-from typing import Annotated, Any
+from typing import Any
 from uuid import UUID
 
 from pydantic import Field, model_validator
@@ -157,15 +157,8 @@ class FileBody(RequestBody):
             raise BadFile from error
 
 
-ExpandAnywhere = Annotated[
-    bool,
-    Field(description="Expand every quick reply's shortcut in the text, not only a leading one."),
-]
-
-
 class StaffMessage(RequestBody):
     text: str = Field(default="", max_length=limits.MESSAGE)
-    expand_anywhere: ExpandAnywhere = False
     file: FileBody | None = Field(
         default=None, description="An image, audio, video or document. `text` becomes its caption."
     )

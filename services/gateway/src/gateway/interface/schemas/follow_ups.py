@@ -16,7 +16,6 @@ from commerce_agent.domain.value_objects.follow_up_rules import (
 from commerce_agent.domain.value_objects.ids import FollowUpId, OrderId, ProductId, VariantId
 from commerce_agent.domain.value_objects.tenants.locale import Language
 from gateway.interface.schemas.common import Moment, RequestBody, ResponseBody
-from gateway.interface.schemas.conversations import ExpandAnywhere
 from shared.kernel import limits
 from shared.kernel.ids import ConversationId
 
@@ -42,7 +41,6 @@ class AutomaticKind(StrEnum):
 
 class ScheduledMessageCreate(RequestBody):
     text: str = Field(min_length=1, max_length=limits.MESSAGE)
-    expand_anywhere: ExpandAnywhere = False
     send_at: Moment
     is_unconditional: bool = Field(
         default=False,

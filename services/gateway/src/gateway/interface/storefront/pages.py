@@ -12,6 +12,7 @@ from starlette.responses import RedirectResponse, Response
 from commerce_agent.application.queries.product_queries import ProductRow
 from commerce_agent.domain.services.customer_texts.storefront import basket_message, storefront_path
 from commerce_agent.domain.services.orders.terms import minimum_unit
+from commerce_agent.domain.services.public_address import PublicAddress
 from commerce_agent.domain.value_objects.catalogue.axes import image_of
 from commerce_agent.domain.value_objects.ids import ProductId
 from gateway.application.services.storefront.basket import (
@@ -224,8 +225,7 @@ def _basket_page(
 
 def _page(request: Request, shop: Storefront, name: str, **values: Any) -> Response:
     home = storefront_path(shop.tenant.slug)
-    address = shop.tenant.profile.address
-    city = shop.tenant.storefront.city
+    address = PublicAddress.of(shop.tenant)
     return page(
         f"storefront/{name}.html",
         shop=shop.tenant,
@@ -234,7 +234,8 @@ def _page(request: Request, shop: Storefront, name: str, **values: Any) -> Respo
         origin=_origin(request),
         chat_url=_chat_url(shop),
         photo=lambda path, size="small": f"{home}/images/{size}/{quote(path)}",
-        without_address=lambda text: text.replace(address, city) if address and city else text,
+        place=address.shown,
+        without_address=address.apply,
         image_of=image_of,
         max_units=shop.tenant.selling.max_units_of,
         minimum_unit=minimum_unit,

@@ -7,7 +7,7 @@ from decimal import Decimal
 from commerce_agent.application.ports.broadcasts import AudienceCount
 from commerce_agent.application.ports.conversations.send_store import SendKind
 from commerce_agent.application.services.broadcasts.message import BroadcastMessage
-from commerce_agent.application.services.customers.addresses import find_or_create_customer
+from commerce_agent.application.services.customers.addresses import find_or_create_recipient
 from commerce_agent.application.services.notifications.send import respect_opt_out, service_window
 from commerce_agent.application.tasks import broadcast_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -27,7 +27,6 @@ from commerce_agent.domain.services.broadcasts.limits import (
     sending_limits,
 )
 from commerce_agent.domain.services.broadcasts.texts import validate_text
-from commerce_agent.domain.services.inbound.alias_rules import phone_address
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.customers.phone import Phone, parse_phone
 from commerce_agent.domain.value_objects.ids import BroadcastId, ReplyId
@@ -164,10 +163,12 @@ class BroadcastService:
             message = await BroadcastMessage.load(uow, draft)
             # a simulated customer's number would not parse
             known = await uow.customers.find_by_phone(Phone(phone))
-            address = phone_address(Phone(phone) if known else parse_phone(phone))
-            customer = await find_or_create_customer(uow, tenant_id, (address,))
+            number = Phone(phone) if known else parse_phone(phone)
+            channel = await uow.channels.get(draft.channel_id)
+            customer, address = await find_or_create_recipient(uow, channel, number)
             respect_opt_out(customer)
-            if not customer.accepts_marketing and not await uow.alert_phones.includes((address,)):
+            needs_consent = not (channel.is_test or await uow.alert_phones.includes((address,)))
+            if needs_consent and not customer.accepts_marketing:
                 raise NoMarketingConsent
             chat = await uow.conversations.open(draft.channel_id, customer.id, address=address)
             if message.template is None and not (await service_window(uow, chat)).is_open:

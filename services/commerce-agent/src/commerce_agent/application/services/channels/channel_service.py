@@ -131,7 +131,6 @@ class ChannelService:
         verify_token: str | None = None,
         ai_mode: AiMode | None = None,
         allows_demo_model: bool | None = None,
-        stop_session: bool = False,
     ) -> Channel:
         """Update a channel, as `Channel.update` describes.
 
@@ -155,10 +154,9 @@ class ChannelService:
                 business_account_id=business_account_id,
                 webhook_secret_ciphertext=_encrypt(cipher, app_secret, WEBHOOK_SECRET, channel_id),
                 verify_token_ciphertext=_encrypt(cipher, verify_token, VERIFY_TOKEN, channel_id),
-                stop_session=stop_session,
             )
             channel.set_ai_mode(ai_mode, allows_demo_model=allows_demo_model, at=self.now())
-            if active is not None or stop_session:
+            if active is not None:
                 await _follow_switch(uow, channel)
             await uow.commit()
         if self.follow_mode and (ai_mode is not None or allows_demo_model is not None):
@@ -168,7 +166,7 @@ class ChannelService:
     async def delete(
         self, tenant_id: TenantId, channel_id: ChannelId, *, expected_version: int | None = None
     ) -> None:
-        """Delete a number and keep its chats. A phone on the platform's server is unlinked.
+        """Delete a number, have its phone unlinked, and keep its chats.
 
         Raises:
             ChannelNotFound, BadChannel, VersionConflict: nothing is changed.

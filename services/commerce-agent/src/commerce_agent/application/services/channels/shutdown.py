@@ -53,7 +53,10 @@ class SessionShutdown:
 
         async with self.uow(self.channel.tenant_id) as uow:
             channel = await uow.channels.get(self.channel.id)
-            if _wish(channel) != _wish(self.channel):
+            if (channel.active, channel.deleted_at) != (
+                self.channel.active,
+                self.channel.deleted_at,
+            ):
                 return  # that change has asked for another check
             now = await uow.now()
             has_tried_enough = now - (channel.shutdown.failing_since or now) > _MAX_RETRY_TIME
@@ -69,21 +72,19 @@ class SessionShutdown:
         if any(_uses_session_of(other, channel) for other in numbers):
             return False
         session = await self.server.state()
-        if channel.shutdown.keeps_session or session.serves_others:
+        if session.serves_others:
             await self.server.configure()
             return False
 
-        if channel.deleted_at and self.server.is_platform_server:
+        if channel.deleted_at:
             await self.server.unlink()
         elif session.status not in ("missing", "stopped"):
             await self.server.stop()
         return True
 
 
-def _wish(channel: Channel) -> tuple[object, ...]:
-    return channel.shutdown.keeps_session, channel.deleted_at
-
-
 def _uses_session_of(other: Channel, unused: Channel) -> bool:
     is_same_session = (other.base_url, other.session) == (unused.base_url, unused.session)
+    if unused.deleted_at:  # a number that is only switched off keeps its phone linked
+        return is_same_session and other.deleted_at is None
     return is_same_session and other.active and not unused.active

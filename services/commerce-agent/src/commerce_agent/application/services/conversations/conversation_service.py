@@ -19,13 +19,17 @@ from commerce_agent.application.services.conversations.hand_over import (
 )
 from commerce_agent.application.services.conversations.readings import schedule_reading
 from commerce_agent.application.services.conversations.ticket_replies import record_first_reply
-from commerce_agent.application.services.customers.addresses import find_or_create_customer
+from commerce_agent.application.services.customers.addresses import find_or_create_recipient
 from commerce_agent.application.services.notifications.send import (
     notify,
     respect_opt_out,
     split_into_parts,
 )
-from commerce_agent.application.services.quick_reply_service import ReplyIncomplete, expand
+from commerce_agent.application.services.quick_reply_service import (
+    ExpandedReply,
+    ReplyIncomplete,
+    expand,
+)
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.channels.channel import NumberDeleted
 from commerce_agent.domain.entities.conversation import ChatIsAssisted, Conversation, HandOver
@@ -109,15 +113,14 @@ class ConversationService:
         file: Mapping[str, Any] | None = None,
         keep_draft: bool = False,
         is_generated: bool = False,
-        expand_anywhere: bool = False,
     ) -> tuple[SendId, ...]:
         """Send a staff reply, take the conversation over and mark pending messages as answered.
 
         ``reply_to`` is the WhatsApp id of a message to quote. ``member_id`` is the sender: their
         draft is cleared unless ``keep_draft``, and an unassigned conversation is assigned to them.
         ``file`` comes from `store_attachment`; a short text becomes its caption.
-        ``is_generated`` marks a text that code wrote. A quick reply's shortcut is expanded at the
-        start of the text, and with ``expand_anywhere``, as in the console, wherever it stands.
+        ``is_generated`` marks a text that code wrote. In any other, the shortcuts of quick
+        replies are expanded.
 
         Raises:
             ConversationNotFound: there is no such conversation.
@@ -128,7 +131,7 @@ class ConversationService:
         async with self.uow(tenant_id) as uow:
             conversation = await uow.conversations.get(conversation_id)
             parts = await _build_parts(
-                uow, conversation, text, file, staff=actor, anywhere=expand_anywhere
+                uow, conversation, text, file, staff=actor, is_generated=is_generated
             )
             parts = [replace(part, is_generated=is_generated) for part in parts]
             sent = await queue_staff_reply(
@@ -178,10 +181,10 @@ class ConversationService:
             BadPhone: this is no phone number.
             RecipientOptedOut: the customer has opted out of what they did not ask for.
         """
-        address = f"{parse_phone(phone).removeprefix('+')}@c.us"
+        number = parse_phone(phone)
         async with self.uow(tenant_id) as uow:
             channel = await uow.channels.get(channel_id)
-            customer = await find_or_create_customer(uow, tenant_id, (address,), push_name=name)
+            customer, address = await find_or_create_recipient(uow, channel, number, name=name)
             respect_opt_out(customer)
             conversation = await uow.conversations.open(channel.id, customer.id, address=address)
             await uow.commit()
@@ -234,13 +237,16 @@ async def _build_parts(
     file: Mapping[str, Any] | None,
     *,
     staff: str,
-    anywhere: bool,
+    is_generated: bool,
 ) -> list[MessagePart]:
     """Build the message parts of a staff reply, expanding quick-reply shortcuts."""
     if file is not None and not text.strip():
         return [MessagePart(media=file)]
     links = TicketLinks(conversation_id=conversation.id, customer_id=conversation.customer_id)
-    expanded = await expand(uow, text, links, staff=staff, anywhere=anywhere)
+    # In a product's description, "Rp20.000 /kg" calls no quick reply.
+    expanded = (
+        ExpandedReply(text=text) if is_generated else await expand(uow, text, links, staff=staff)
+    )
     if expanded.missing:
         raise ReplyIncomplete(missing=", ".join(expanded.missing))
     for reply in sorted(expanded.replies, key=lambda reply: reply.id):  # one lock order

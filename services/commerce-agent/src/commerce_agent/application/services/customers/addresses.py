@@ -11,6 +11,7 @@ from commerce_agent.application.ports.inbound import IncomingChat
 from commerce_agent.application.services.customers.merge import merge_customers
 from commerce_agent.application.services.customers.private_contacts import erase_unrecognised
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer, PhoneRequired, PhoneTaken
 from commerce_agent.domain.services.inbound.alias_rules import (
@@ -19,6 +20,8 @@ from commerce_agent.domain.services.inbound.alias_rules import (
     phone_address,
     phone_addresses,
 )
+from commerce_agent.domain.value_objects.customers.phone import Phone
+from shared.channels.addresses import as_test_address
 from shared.kernel.ids import TenantId
 
 
@@ -39,6 +42,7 @@ async def apply_edited_phone(uow: UnitOfWork, customer: Customer) -> None:
         if numbers:
             raise PhoneRequired
         return
+    customer.become_real()
     address = phone_address(customer.phone)
     if address not in numbers:
         owners = await uow.customers.find_by_addresses((address, *customer.addresses))
@@ -106,6 +110,7 @@ async def find_or_create_customer(
     push_name: str | None = None,
     chat: IncomingChat | None = None,
     as_of: datetime | None = None,
+    in_test_chat: bool = False,
 ) -> Customer:
     """Find or create the customer with these WhatsApp addresses, which belong to one person.
 
@@ -136,6 +141,7 @@ async def find_or_create_customer(
             addresses=addresses,
             phone=phone,
             push_name=push_name,
+            in_test_chat=in_test_chat,
             at=await _now(uow, chat),
         )
         uow.customers.add(customer)
@@ -155,6 +161,22 @@ async def find_or_create_customer(
         customer.set_push_name(push_name, at=await uow.now())
     await uow.flush()
     return customer
+
+
+async def find_or_create_recipient(
+    uow: UnitOfWork, channel: Channel, phone: Phone, *, name: str | None = None
+) -> tuple[Customer, str]:
+    """Return the customer whom a channel reaches at this number, and their address.
+
+    A test channel reaches no real customer, so there the number is moved as in the simulator.
+    """
+    address = phone_address(phone)
+    if channel.is_test:
+        address = as_test_address(address)
+    customer = await find_or_create_customer(
+        uow, channel.tenant_id, (address,), push_name=name, in_test_chat=channel.is_test
+    )
+    return customer, address
 
 
 async def _now(uow: UnitOfWork, chat: IncomingChat | None) -> datetime:

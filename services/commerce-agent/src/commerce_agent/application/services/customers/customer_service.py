@@ -11,6 +11,7 @@ from commerce_agent.application.services.customers.private_contacts import requi
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.customer import (
     Customer,
+    MergeWithTestCustomer,
     PrivateNumberFixed,
     SameCustomer,
     require_real_customer,
@@ -158,6 +159,7 @@ class CustomerService:
         Raises:
             CustomerNotFound: there is no such customer.
             SameCustomer: both ids are the same.
+            MergeWithTestCustomer: only one of them is a test customer.
             ContactHasOpenOrder: a customer with an open order would become private.
         """
         if customer_id == other_id:
@@ -166,6 +168,9 @@ class CustomerService:
         async with self.uow(tenant_id) as uow:
             target = await uow.customers.get(customer_id)
             source = await uow.customers.get(other_id)
+            is_test = uow.conversations.is_test_customer
+            if await is_test(target.id) != await is_test(source.id):
+                raise MergeWithTestCustomer
             if target.is_private != source.is_private:
                 await require_no_open_order(uow, source if target.is_private else target)
             await merge_customers(uow, target, source)

@@ -86,7 +86,6 @@ class FollowUpService:
         actor: str,
         is_unconditional: bool = False,
         template: str = "",
-        expand_anywhere: bool = False,
     ) -> FollowUp:
         """Schedule a message without changing the conversation's owner.
 
@@ -111,9 +110,7 @@ class FollowUpService:
                 due_at=after_quiet_hours(await uow.tenants.get(tenant_id), send_at),
                 at=at,
             )
-            expanded = await _expanded(
-                uow, conversation, text, staff=actor, anywhere=expand_anywhere
-            )
+            expanded = await _expanded(uow, conversation, text, staff=actor)
             message.write(
                 expanded, author=actor, template=template, is_unconditional=is_unconditional
             )
@@ -159,11 +156,9 @@ async def _lock(uow: UnitOfWork, follow_up_id: FollowUpId) -> tuple[Conversation
     return conversation, await uow.follow_ups.get(follow_up_id)
 
 
-async def _expanded(
-    uow: UnitOfWork, conversation: Conversation, text: str, *, staff: str, anywhere: bool
-) -> str:
+async def _expanded(uow: UnitOfWork, conversation: Conversation, text: str, *, staff: str) -> str:
     links = TicketLinks(conversation_id=conversation.id, customer_id=conversation.customer_id)
-    expanded = await expand(uow, text.strip(), links, staff=staff, anywhere=anywhere)
+    expanded = await expand(uow, text.strip(), links, staff=staff)
     if expanded.missing:
         raise ReplyIncomplete(missing=", ".join(expanded.missing))
     if not split_message(to_whatsapp(expanded.text)):

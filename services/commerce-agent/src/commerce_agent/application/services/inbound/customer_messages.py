@@ -99,8 +99,6 @@ class CustomerMessageIngestor:
     ) -> IngestResult:
         """Store a message unless it is stored already. ``addresses`` are the sender's."""
         chat = await uow.intake.lock_chat(channel.id, addresses, event.native_id)
-        if chat.is_alert_phone and not channel.capabilities.simulated:
-            return ignored("alert_phone")
         if chat.is_known_id:
             return await self._handle_known_id(uow, channel, arrival, event, addresses)
         customer = await find_or_create_customer(
@@ -110,6 +108,7 @@ class CustomerMessageIngestor:
             push_name=event.push_name,
             chat=chat,
             as_of=event.sent_at,
+            in_test_chat=channel.is_test,
         )
         if customer.is_private:  # since the handler looked, which it does without a lock
             return ignored(PRIVATE)

@@ -47,6 +47,7 @@ from commerce_agent.domain.events.conversation_events import MessageReceived, Se
 from commerce_agent.domain.services.ai_modes import has_simulated_owner
 from commerce_agent.domain.services.turn_rules import ECHO_WINDOW, is_recovered
 from commerce_agent.domain.value_objects.ids import MessageId
+from shared.alerts import ALERT_MARK
 from shared.channels.events import MessageEvent
 from shared.channels.quotes import QUOTED_MEDIA
 from shared.kernel.ids import new_id
@@ -74,8 +75,10 @@ class OutgoingMessageIngestor:
         """
         echo = await self._echo_by_id(uow, channel, event)
         if echo is None:
+            if await _is_for_member(uow, channel, event, addresses):
+                return ignored("alert_phone")
             customer = await find_or_create_customer(
-                uow, channel.tenant_id, addresses, as_of=event.sent_at
+                uow, channel.tenant_id, addresses, as_of=event.sent_at, in_test_chat=channel.is_test
             )
             if customer.is_private:
                 return ignored(PRIVATE)
@@ -205,3 +208,13 @@ class OutgoingMessageIngestor:
             )
         )
         return stored_result(conversation.id)
+
+
+async def _is_for_member(
+    uow: UnitOfWork, channel: Channel, event: MessageEvent, addresses: tuple[str, ...]
+) -> bool:
+    """Check for an alert, or for a note to an alert number that is no customer's."""
+    if channel.capabilities.simulated or not await uow.alert_phones.includes(addresses):
+        return False
+    is_alert = (event.text or "").startswith(ALERT_MARK)
+    return is_alert or not await uow.customers.owners_of(addresses)

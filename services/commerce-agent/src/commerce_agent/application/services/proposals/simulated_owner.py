@@ -11,6 +11,7 @@ from commerce_agent.application.services.proposals.reviews import ProposalReview
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.proposals.content import ProposalKind
 from commerce_agent.domain.value_objects.ai_mode import AiMode
+from shared.channels.addresses import as_test_address
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import ConversationId, TenantId
 
@@ -50,7 +51,10 @@ class SimulatedOwner:
             # Chats before the customer, for the lock order.
             known = await uow.customers.find_by_addresses((address,))
             await uow.conversations.of_customers([each.id for each in known])
-            contact = await find_or_create_customer(uow, tenant_id, (address,), push_name=name)
+            is_test = address == as_test_address(address)
+            contact = await find_or_create_customer(
+                uow, tenant_id, (address,), push_name=name, in_test_chat=is_test
+            )
             has_chats = bool(await uow.conversations.of_customers([contact.id]))
             is_real = has_chats and not await uow.conversations.is_simulated(contact.id)
             if is_real or contact.is_private:

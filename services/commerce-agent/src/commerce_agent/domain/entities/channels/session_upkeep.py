@@ -59,14 +59,9 @@ class Presence:
 class Shutdown:
     """The stopping of an unused number's session."""
 
-    keeps_session: bool = False
-    """True if a program switched it off, and may still use the session on its own server."""
     finished_at: datetime | None = None
     """When the session was stopped or unlinked, or was left to others."""
     failing_since: datetime | None = None
-
-    def keep_session(self, keeps_session: bool) -> None:
-        self.keeps_session = keeps_session
 
     def finish(self, at: datetime) -> None:
         self.finished_at = at

@@ -103,11 +103,10 @@ class ChannelSettings(Aggregate):
         business_account_id: str | None = None,
         webhook_secret_ciphertext: bytes | None = None,
         verify_token_ciphertext: bytes | None = None,
-        stop_session: bool = False,
     ) -> None:
         """Update the given fields; ``None`` leaves a field unchanged.
 
-        Switching it off stops a hosted session, and with ``stop_session`` any other too.
+        Switching it off has its session stopped.
 
         Raises:
             BadChannel: a setting is invalid.
@@ -135,17 +134,16 @@ class ChannelSettings(Aggregate):
         self._check_account()
         if verify_token_ciphertext is not None:
             self.webhook_verified_at = None
-        if "active" in changes or (stop_session and not self.active):
-            self.shutdown.keep_session(not (self.active or stop_session or self.is_hosted))
-            if not self.active:
-                self.shutdown.reset()
+        if "active" in changes and not self.active:
+            self.shutdown.reset()
 
     def delete(self, *, at: datetime) -> None:
         """Switch it off and hide it. Raises `BadChannel` for a simulator, and `ChannelNotFound`."""
         if self.capabilities.simulated:
             raise BadChannel("a simulator cannot be deleted: switch it off instead")
-        self.update(active=False, stop_session=True, at=at)
+        self.update(active=False, at=at)
         self._apply({"deleted_at": at}, at)
+        self.shutdown.reset()  # a session that is already stopped must still be unlinked
 
     def restore(self, *, name: str, api_key_ciphertext: bytes | None, at: datetime) -> None:
         """Take a deleted number into use again. Raises `BadText`."""

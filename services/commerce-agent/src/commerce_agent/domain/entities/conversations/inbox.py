@@ -140,11 +140,14 @@ class InboxEntry(ChatBase):
         if promised_at := earliest(self.promised_at, gone.promised_at):
             self.promised_at = latest(promised_at, self.attended_at)
 
+    @property
+    def _needs_reply(self) -> bool:
+        is_waiting = self.waiting_since or self.attention or self.promised_at
+        return self.status is ConversationStatus.OPEN and bool(is_waiting)
+
     def _absorb_status(self, gone: InboxEntry, *, at: datetime) -> None:
         """Take the other chat's status if staff would otherwise miss its work or its reminder."""
-        is_waiting = gone.waiting_since or gone.attention or gone.promised_at
-        needs_reply = gone.status is ConversationStatus.OPEN and is_waiting
-        needs_reminder = gone.snoozed_until and self.status is not ConversationStatus.OPEN
-        if needs_reply or needs_reminder or self.status is ConversationStatus.RESOLVED:
+        keeps_snooze = gone.status is ConversationStatus.SNOOZED and not self._needs_reply
+        if gone._needs_reply or keeps_snooze or self.status is ConversationStatus.RESOLVED:
             until = earliest(self.snoozed_until, gone.snoozed_until)
             self.move(gone.status, actor=PLATFORM, at=at, until=until)

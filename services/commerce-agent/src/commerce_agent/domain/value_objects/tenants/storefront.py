@@ -13,7 +13,9 @@ class StorefrontSettings:
     logo: str = ""
     """A path in the media store."""
     city: str = ""
-    """If set, it is shown in place of the shop's address."""
+    """If empty, the page shows the city that the shop's address names."""
+    shows_address: bool = False
+    """True if the owner has chosen to show her whole address. It is often her home."""
     first_products: tuple[ProductId, ...] = ()
     """They are listed before all others, in this order."""
 

@@ -45,8 +45,9 @@ _SENDING_CHANNEL: Final = text(
 ).bindparams(kinds=kinds_with(lambda each: not each.simulated and each.service_window is None))
 """An alert is free text, so it needs a real number without a service window."""
 # A chat may come under a hidden address alone, if a customer record links it to the number.
-IS_ALERT_PHONE_SQL: Final = """
-    EXISTS (
+_IS_ALERT_PHONE: Final = Prepared(
+    """
+    SELECT EXISTS (
         SELECT FROM alert_preferences p
         JOIN memberships m ON m.tenant_id = p.tenant_id AND m.id = p.member_id,
         LATERAL (SELECT substr(p.phone, 2) || '@c.us' AS address) AS own
@@ -55,8 +56,8 @@ IS_ALERT_PHONE_SQL: Final = """
               SELECT FROM customer_aliases a JOIN customer_aliases b USING (tenant_id, customer_id)
               WHERE a.tenant_id = p.tenant_id AND a.address = own.address
                 AND b.address = ANY(CAST(:addresses AS text[])))))
-"""
-_IS_ALERT_PHONE: Final = Prepared(f"SELECT {IS_ALERT_PHONE_SQL}")
+    """
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

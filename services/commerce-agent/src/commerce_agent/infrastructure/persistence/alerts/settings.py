@@ -1,5 +1,6 @@
 """SQL storage for members' alert choices, their devices and the shop's VAPID key."""
 
+import hashlib
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, fields
 from typing import Any, Final
@@ -85,7 +86,7 @@ class SqlAlertSettings:
         muted = [kind.value for kind in AlertKind if kind not in kinds]
         role = select(memberships.c.role).filter_by(tenant_id=tenant_id, id=member_id)
         async with Transaction(self.database, tenant_id) as tx:
-            # the shop ignores this number's chat, so an agent could otherwise silence a customer
+            # a broadcast's test may go to this number, although it has not agreed to offers
             if number and await tx.connection.scalar(role) == Role.AGENT:
                 raise AlertPhoneNotAllowed
             await self._save(tx, member_id, language, muted=muted, phone=number)
@@ -114,6 +115,7 @@ class SqlAlertSettings:
         member_id: UserId,
         subscription: PushSubscription,
         *,
+        session_token: str,
         name: str = "",
         language: Language | None = None,
     ) -> Device:
@@ -129,6 +131,7 @@ class SqlAlertSettings:
                 "p256dh": subscription.p256dh,
                 "auth_ciphertext": cipher.encrypt(subscription.auth, **AUTH_SECRET, row=member_id),
                 "name": tidy_line(name, longest=limits.DEVICE_NAME),
+                "session_digest": _digest(session_token),
             }
             saved = await tx.connection.execute(
                 insert(devices)
@@ -159,6 +162,21 @@ class SqlAlertSettings:
                 raise DeviceNotFound
             await tx.commit()
 
+    async def sign_out(
+        self, tenant_id: TenantId, member_id: UserId, session_token: str, *, endpoint: str = ""
+    ) -> None:
+        device = push_subscriptions.c
+        statement = (
+            delete(push_subscriptions)
+            .filter_by(tenant_id=tenant_id, member_id=member_id)
+            .where(
+                (device.session_digest == _digest(session_token)) | (device.endpoint == endpoint)
+            )
+        )
+        async with Transaction(self.database, tenant_id) as tx:
+            await tx.connection.execute(statement)
+            await tx.commit()
+
     async def send_test(self, tenant_id: TenantId, member_id: UserId) -> int:
         async with Transaction(self.database, tenant_id) as tx:
             member = (await recipients(tx)).get(member_id)
@@ -187,6 +205,10 @@ class SqlAlertSettings:
             .values(tenant_id=tx.tenant_id, **values)
             .on_conflict_do_update(index_elements=["tenant_id", "member_id"], set_=values)
         )
+
+
+def _digest(session_token: str) -> bytes:
+    return hashlib.sha256(session_token.encode()).digest()
 
 
 async def ensure_sender(tx: Transaction, keys: KeyRing) -> str:

@@ -68,6 +68,7 @@ push_subscriptions = Table(
     timestamp_column("created_at", now=True),
     timestamp_column("sent_at"),
     Column("error", Text),
+    Column("session_digest", LargeBinary),
     PrimaryKeyConstraint("tenant_id", "id"),
     UniqueConstraint("tenant_id", "endpoint"),
     belongs_to("memberships", "member_id"),

@@ -83,14 +83,15 @@ _FILTERS: Final = {
 }
 _CUSTOMERS: Final = (
     f"k.tenant_id = :tenant AND k.id <> '{WALK_IN}' AND {_IS_NOT_PRIVATE}"
-    f" AND (:channel IN ({TEST_CHANNELS}) OR {not_test_customer('k', 'id')})"
+    f" AND (:channel IN ({TEST_CHANNELS})) <> ({not_test_customer('k', 'id')})"
 )
 _HAS_ADDRESS: Final = (
     f"(k.phone IS NOT NULL OR EXISTS (SELECT FROM {_CHATS} AND c.channel_id = :channel))"
 )
 # A simulated customer's number is made up, and may belong to a stranger.
 _IS_REAL: Final = f"""NOT EXISTS (
-    SELECT FROM {_CHATS} HAVING bool_and(c.channel_id IN (
+    SELECT FROM {_CHATS} AND (k.is_from_test_chat OR c.channel_id NOT IN ({TEST_CHANNELS}))
+    HAVING bool_and(c.channel_id IN (
         SELECT id FROM channels WHERE tenant_id = :tenant AND kind = ANY(:simulated))))
 """  # noqa: S608 - constants
 

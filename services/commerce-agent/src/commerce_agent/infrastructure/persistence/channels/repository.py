@@ -90,6 +90,7 @@ def _to_row(channel: Channel) -> Row:
         channel,
         channels,
         but=("next_send_at", "history_watermark", "restored_at", "gap_repair", "created_at"),
+        keeps_session=False,
         kind=channel.kind.value,
         state=channel.state.value,
         ai_mode=channel.ai_mode and channel.ai_mode.value,
@@ -99,7 +100,6 @@ def _to_row(channel: Channel) -> Row:
         presence_due_at=channel.presence.due_at,
         presence_tried_since=channel.presence.tried_since,
         online_since=channel.presence.online_since,
-        keeps_session=channel.shutdown.keeps_session,
         shut_down_at=channel.shutdown.finished_at,
         shutdown_failing_since=channel.shutdown.failing_since,
         heard_until=channel.catch_up.heard_until,
@@ -130,7 +130,6 @@ def _to_channel(row: Mapping[Any, Any]) -> Channel:
             online_since=row["online_since"],
         ),
         shutdown=Shutdown(
-            keeps_session=row["keeps_session"],
             finished_at=row["shut_down_at"],
             failing_since=row["shutdown_failing_since"],
         ),

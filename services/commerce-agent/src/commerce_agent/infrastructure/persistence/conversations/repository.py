@@ -47,6 +47,7 @@ from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING
 from commerce_agent.infrastructure.persistence.conversations.merge import merge_conversations
 from commerce_agent.infrastructure.persistence.conversations.pause_causes import has_pause_cause
 from commerce_agent.infrastructure.persistence.conversations.state import FOLLOWED_STATE_SQL
+from commerce_agent.infrastructure.persistence.conversations.trial import REACHES_CUSTOMER
 from commerce_agent.infrastructure.persistence.inbound.events import INBOX_IS_BEHIND
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.proposals.tables import IS_WORK
@@ -239,6 +240,7 @@ class SqlConversationRepository:
         latest = (
             select(conversations)
             .filter_by(tenant_id=self._tenant_id, customer_id=buyer.scalar_subquery())
+            .where(REACHES_CUSTOMER)
             .order_by(conversations.c.last_message_at.desc().nulls_last(), conversations.c.id)
             .limit(1)
             .with_for_update(key_share=True)
@@ -298,6 +300,7 @@ class SqlConversationRepository:
             .where(
                 conversations.c.tenant_id == self._tenant_id,
                 conversations.c.customer_id == customer_id,
+                REACHES_CUSTOMER,
             )
         )
         return bool(await self._connection.scalar(query))

@@ -63,10 +63,10 @@ _INSERT = Prepared(
     INSERT INTO customers (tenant_id, id, version, name, phone, address, language, note, opted_out,
                            blocked, marketing_consent_source, marketing_consent_at,
                            marketing_withdrawn_at, written_language, ai_mode, private_since,
-                           is_from_chat)
+                           is_from_chat, is_from_test_chat)
     VALUES (:tenant, :id, :version, :name, :phone, :address, :language, :note, :opted_out, :blocked,
             :marketing_consent_source, :marketing_consent_at, :marketing_withdrawn_at,
-            :written_language, :ai_mode, :private_since, :is_from_chat)
+            :written_language, :ai_mode, :private_since, :is_from_chat, :is_from_test_chat)
     """
 )
 _CLAIM_ADDRESS = Prepared(

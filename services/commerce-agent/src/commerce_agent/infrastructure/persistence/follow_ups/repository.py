@@ -26,6 +26,7 @@ from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
     OneRowRepository,
 )
+from commerce_agent.infrastructure.persistence.conversations.trial import REACHES_CUSTOMER
 from commerce_agent.infrastructure.persistence.follow_ups.tables import IS_OPEN, follow_ups
 from commerce_agent.infrastructure.persistence.tables import conversations, messages
 from shared.kernel.ids import ConversationId, TenantId
@@ -91,6 +92,7 @@ class SqlFollowUpRepository(OneRowRepository[FollowUp]):
         found: ConversationId | None = await self._connection.scalar(
             select(conversations.c.id)
             .filter_by(tenant_id=self._tenant_id, customer_id=customer_id)
+            .where(REACHES_CUSTOMER)
             .order_by(conversations.c.last_message_at.desc().nulls_last(), conversations.c.id)
             .limit(1)
         )

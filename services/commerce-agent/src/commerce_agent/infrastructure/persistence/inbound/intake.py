@@ -8,7 +8,6 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.inbound import IncomingChat, ReceivedEvent
 from commerce_agent.domain.value_objects.tenants.locale import Language
-from commerce_agent.infrastructure.persistence.alerts.recipients import IS_ALERT_PHONE_SQL
 from commerce_agent.infrastructure.persistence.channels.repository import SqlChannelRepository
 from commerce_agent.infrastructure.persistence.conversations.repository import (
     SqlConversationRepository,
@@ -70,7 +69,6 @@ _READ_CHAT: Final = Prepared(
     SELECT {_CUSTOMER.sql}, {_CONVERSATION.sql}, platform_now() AS now,
            ARRAY(SELECT address FROM customer_aliases WHERE tenant_id = :tenant
                  AND customer_id = p.id ORDER BY created_at, address) AS addresses,
-           {IS_ALERT_PHONE_SQL} AS is_alert_phone,
            (SELECT language FROM tenants WHERE id = :tenant) AS shop_language,
            EXISTS (SELECT FROM messages WHERE tenant_id = :tenant AND channel_id = :channel
                    AND direction = 'in' AND kind = 'message'
@@ -131,7 +129,6 @@ class SqlIntake:
         conversation = _CONVERSATION.read(rows[0])
         return IncomingChat(
             now=rows[0]["now"],
-            is_alert_phone=rows[0]["is_alert_phone"],
             shop_language=Language(rows[0]["shop_language"]),
             is_known_id=rows[0]["is_known_id"],
             has_early_events=rows[0]["has_early_events"],

@@ -41,6 +41,7 @@ from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
+from commerce_agent.infrastructure.persistence.conversations.trial import REACHES_CUSTOMER
 from commerce_agent.infrastructure.persistence.orders.conditions import (
     HAS_LEFT,
     IS_CONFIRMED,
@@ -248,6 +249,7 @@ _MINOR_EVENTS = ("order.started", "order.line_set", "order.repriced", "order.hol
 _LATEST_CONVERSATION = (
     select(conversations.c.id)
     .filter_by(tenant_id=customers.c.tenant_id, customer_id=customers.c.id)
+    .where(REACHES_CUSTOMER)
     .order_by(conversations.c.last_message_at.desc().nulls_last(), conversations.c.id)
     .limit(1)
     .scalar_subquery()

@@ -142,7 +142,7 @@ def _to_row(tenant: Tenant) -> Row:
         "agent_rights": sorted(right.value for right in tenant.agent_rights),
         "follow_up_rules": follow_up_rules_row(tenant.follow_ups),
         "storefront_enabled": tenant.storefront_enabled,
-        "storefront": asdict(tenant.storefront)
+        "storefront": {key: value for key, value in asdict(tenant.storefront).items() if value}
         | {"first_products": list(map(str, tenant.storefront.first_products))},
         "return_policy": asdict(tenant.return_policy),
         "cost_rates": dict(tenant.cost_rates),

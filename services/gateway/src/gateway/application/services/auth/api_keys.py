@@ -1,6 +1,6 @@
 """API key creation, listing and revocation."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
@@ -10,6 +10,7 @@ from pydantic import SecretStr
 from commerce_agent.domain.value_objects.text import line
 from gateway.application.ports.auth import ApiKeyStore, KeyRow, NewApiKey
 from gateway.domain.entities.api_key import (
+    BadSuccessor,
     Caller,
     ExpiryInPast,
     GrantExceedsCaller,
@@ -101,15 +102,35 @@ class ApiKeyService:
         return await self.store.list(tenant_id)
 
     async def revoke(
-        self, tenant_id: TenantId | None, prefix: str, *, by: Caller | None = None
+        self,
+        tenant_id: TenantId | None,
+        prefix: str,
+        *,
+        successor: str | None = None,
+        by: Caller | None = None,
     ) -> None:
         """Revoke a key, named by its prefix or id. Gateways notice within ten seconds.
 
-        Its links end, and so do the keys that it created, unless one of them or the key itself
-        revokes it.
+        Its links end, and so do the keys that descend from it, except for one successor with its
+        own keys. That is ``successor``, or else the key that asks.
 
         Raises:
             NotFound: this tenant has no such key, or it is revoked already.
+            BadSuccessor: nothing is revoked.
         """
-        by_id = {str(key.id): key.prefix for key in await self.store.list(tenant_id)}
-        await self.store.revoke(tenant_id, by_id.get(prefix, prefix), by=by.key_id if by else None)
+        keys = await self.store.list(tenant_id)
+        named = {name: key for key in keys for name in (str(key.id), key.prefix)}
+        key = named.get(prefix)
+        kept = by.key_id if by else None
+        if key is not None and successor is not None:
+            heir = named.get(successor)
+            if heir is None or not heir.active or key not in _ancestors(heir, named):
+                raise BadSuccessor(field="successor")
+            kept = heir.id
+        await self.store.revoke(tenant_id, key.prefix if key else prefix, successor=kept)
+
+
+def _ancestors(key: KeyRow, keys_by_id: Mapping[str, KeyRow]) -> Iterator[KeyRow]:
+    while creator := keys_by_id.get(str(key.created_by)):
+        yield creator
+        key = creator

@@ -70,7 +70,6 @@ class ChatFiles:
         actor: str,
         reply_to: str | None = None,
         member_id: UserId | None = None,
-        expand_anywhere: bool = False,
     ) -> tuple[SendId, ...]:
         """Send a file as a staff reply; ``member_id`` is the member whose draft the text was.
 
@@ -97,7 +96,6 @@ class ChatFiles:
             reply_to=reply_to,
             member_id=member_id,
             file=file,
-            expand_anywhere=expand_anywhere,
         )
 
     async def send_again(

@@ -76,7 +76,6 @@ class Outreach:
         sender: Caller,
         name: str | None = None,
         channel_id: ChannelId | None = None,
-        expand_anywhere: bool = False,
     ) -> tuple[ConversationId, Sequence[SendId]]:
         """Write to a phone number, creating the customer and the conversation if needed.
 
@@ -91,9 +90,7 @@ class Outreach:
             chat = await self.conversations.open(tenant_id, channel_id, phone=phone, name=name)
         except ConversationNotFound as error:
             raise ChatOfColleague from error
-        sent = await self._send(
-            tenant_id, chat.id, text, sender, is_generated=False, expand_anywhere=expand_anywhere
-        )
+        sent = await self._send(tenant_id, chat.id, text, sender, is_generated=False)
         return chat.id, sent
 
     async def send_product(
@@ -175,7 +172,6 @@ class Outreach:
         *,
         image: str | None = None,
         is_generated: bool = True,
-        expand_anywhere: bool = False,
     ) -> Sequence[SendId]:
         return await self.conversations.send_as_staff(
             tenant_id,
@@ -185,6 +181,5 @@ class Outreach:
             member_id=sender.member_id,
             file={"type": "image", "path": image} if image else None,
             keep_draft=True,
-            expand_anywhere=expand_anywhere,
             is_generated=is_generated,
         )

@@ -18,7 +18,7 @@ from gateway.application.ports.simulated_phone import (
 )
 from gateway.application.services.whatsapp import simulator_payloads as waha_shapes
 from gateway.application.services.whatsapp.simulator_payloads import MediaAttachment, MessageContent
-from shared.channels.addresses import ChatAddress, of_phone, phone_of
+from shared.channels.addresses import ChatAddress, as_test_address, of_phone, phone_of
 from shared.kernel.cart import Cart
 from shared.kernel.clock import Clock
 from shared.kernel.errors import Invalid, NotFound
@@ -30,7 +30,6 @@ from shared.media.shop import ShopMedia
 
 MAX_IMAGE_BYTES = 2_000_000
 MAX_FILE_BYTES = 5_000_000
-_TEST_COUNTRY_CODE = "999"
 _MAX_CHAT_MESSAGES = 200
 """Number of chat messages that a phone loads."""
 
@@ -142,7 +141,7 @@ class SimulatorService:
         if address is None or phone_of(address) is None:
             raise BadPhoneNumber
         if shop.is_test:
-            address = _test_address(address)
+            address = as_test_address(address)
         chosen = (name or "").strip() or await self.phones.name_of(shop, address)
         customer = SimulatedCustomer(address=address, name=chosen or self._random_name())
         await self.phones.add_customer(shop, address, customer.name)
@@ -277,12 +276,6 @@ def _international(phone: str) -> str:
     """Replace a leading 0 with Indonesia's country code."""
     digits = phone.strip()
     return f"62{digits[1:]}" if digits.startswith("0") else digits
-
-
-def _test_address(address: ChatAddress) -> ChatAddress:
-    digits, _, server = address.partition("@")
-    national = digits.removeprefix(_TEST_COUNTRY_CODE).removeprefix("62")
-    return ChatAddress(f"{_TEST_COUNTRY_CODE}{national[-12:]}@{server}")
 
 
 def _decoded(sent: Photo | File) -> bytes:

@@ -128,11 +128,7 @@ def sentence(entry: AuditEntry) -> str:
     subject = _(known, name=name) if known else f"{words(entry.kind)} {entry.subject}".strip()
     description = _(_VERBS.get(verb, _VERBS["updated"]), actor=actor, thing=subject)
     if entry.kind == "alert_phone" and "customer_id" in details:
-        return (
-            description
-            + " "
-            + _("It is the number of a customer, whose messages are then ignored.")
-        )
+        return description + " " + _("It is the number of a customer.")
     return description
 
 

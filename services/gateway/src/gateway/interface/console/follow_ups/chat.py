@@ -80,7 +80,6 @@ async def schedule_message(
             actor=view.caller.name,
             is_unconditional=not form.only_if_unchanged,
             template=form.template,
-            expand_anywhere=True,
         )
     if message.due_at != send_at:
         return done(_("Scheduled for the end of your quiet hours."))

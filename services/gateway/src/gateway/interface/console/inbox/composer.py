@@ -62,7 +62,6 @@ async def send_message_or_note(
             actor=actor,
             reply_to=x_reply_to or None,
             member_id=read.member_id,
-            expand_anywhere=True,
         )
     except ReplyIncomplete as error:
         raise FieldError("text", _missing_values(error)) from error
@@ -107,7 +106,6 @@ async def send_file(
         reply_to=x_reply_to or None,
         actor=read.view.caller.name,
         member_id=read.member_id,
-        expand_anywhere=True,
     )
     return done()
 

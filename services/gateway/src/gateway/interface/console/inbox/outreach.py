@@ -58,7 +58,6 @@ async def start_chat(
             name=form.name,
             channel_id=form.channel_id,
             sender=view.caller,
-            expand_anywhere=True,
         )
     return done(go_to=f"/console/inbox/{conversation_id}")
 

@@ -3,7 +3,7 @@
 from typing import Annotated, Final
 from uuid import UUID
 
-from fastapi import Form, Response
+from fastapi import Form, Request, Response
 from pydantic import Field
 
 from commerce_agent.domain.value_objects.alert import AlertKind, PushSubscription
@@ -12,6 +12,7 @@ from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.setup.steps import after_step
 from gateway.interface.console.view import CurrentView
+from gateway.interface.http.console_session import cookie_name
 from gateway.interface.i18n.translations import N_, _, current_language
 from shared.kernel import limits
 
@@ -56,7 +57,6 @@ async def alerts_page(view: CurrentView) -> Response:
         "console/settings/alerts.html",
         kinds=KINDS,
         preferences=preferences,
-        ignored_customer=await alerts.customer_with(view.tenant_id, preferences.phone),
         devices=await alerts.devices(view.tenant_id, member),
         public_key=await alerts.public_key(view.tenant_id),
     )
@@ -76,18 +76,21 @@ async def save_preferences(view: CurrentView, form: Annotated[PreferencesForm, F
         )
 
     if await alerts.customer_with(view.tenant_id, saved.phone):
-        return done(_("Saved, but this is a customer's number: their messages are now ignored."))
+        return done(_("Saved. This is also a customer's number, so check that it is yours."))
     if saved.phone and not await alerts.devices(view.tenant_id, member):
         return done(_("Saved. Turn on alerts for this device too, to hear of an outage."))
     return done(_("Saved"), go_to=after_step(view))
 
 
 @router.post("/devices")
-async def add_device(view: CurrentView, form: Annotated[DeviceForm, Form()]) -> Response:
+async def add_device(
+    request: Request, view: CurrentView, form: Annotated[DeviceForm, Form()]
+) -> Response:
     await view.alert_settings.subscribe(
         view.tenant_id,
         view.session.session.user_id,
         PushSubscription(endpoint=form.endpoint, p256dh=form.p256dh, auth=form.auth),
+        session_token=request.cookies[cookie_name(request)],
         name=form.name,
         language=current_language.get(),
     )

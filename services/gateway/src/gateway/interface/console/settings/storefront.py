@@ -8,6 +8,7 @@ from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.services.customer_texts.storefront import storefront_path
+from commerce_agent.domain.services.public_address import PublicAddress
 from commerce_agent.domain.value_objects.ids import ProductId
 from gateway.application.services.storefront.catalogue import order_channel
 from gateway.crm.dependencies import Service
@@ -29,6 +30,7 @@ class StorefrontForm(FormModel):
 
 class LookForm(FormModel):
     city: str = ""
+    shows_address: bool = False
     logo: UploadFile | str = ""
     remove_logo: bool = False
 
@@ -46,6 +48,7 @@ async def storefront_page(
     return await view.page(
         "console/settings/storefront.html",
         tenant=tenant,
+        place=PublicAddress.of(tenant).shown,
         first=await products.get_many(tenant.id, tenant.storefront.first_products),
         found=(await products.list(tenant.id, limit=10, search=q, active=True, by_name=True)).data,
         q=q,
@@ -68,7 +71,9 @@ async def save_look(
 ) -> Response:
     paths = await store_photos(view, [form.logo], field="logo")
     changes: dict[str, Any] = {"logo": "".join(paths)} if paths or form.remove_logo else {}
-    await tenants.set_storefront(view.tenant_id, city=form.city, **changes)
+    await tenants.set_storefront(
+        view.tenant_id, city=form.city, shows_address=form.shows_address, **changes
+    )
     return done(_("Saved"), reload=True)
 
 

@@ -279,7 +279,7 @@ async def unlink(view: CurrentView, channel_id: ChannelId) -> Response:
 
 @router.post("/{channel_id}/switch-off")
 async def switch_off(view: CurrentView, channel_id: ChannelId) -> Response:
-    await view.channels.update(view.tenant_id, channel_id, active=False, stop_session=True)
+    await view.channels.update(view.tenant_id, channel_id, active=False)
     return done(_("Number switched off"))
 
 

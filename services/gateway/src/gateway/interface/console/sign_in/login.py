@@ -6,9 +6,11 @@ from urllib.parse import parse_qs, quote
 from fastapi import APIRouter, Depends, Request
 from starlette.responses import RedirectResponse, Response
 
+from commerce_agent.application.ports.alerts import AlertSettings
 from commerce_agent.domain.value_objects.tenants.role import MemberPreset
 from gateway.application.ports.auth import Session
 from gateway.application.services.auth.login import SignedIn
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.second_factor import CodeRequired, SignInExpired, WrongLoginCode
 from gateway.domain.entities.staff import NoShop, PasswordNotSet, TooManyLogins, WrongLogin
 from gateway.interface.console.view import Services
@@ -107,9 +109,14 @@ async def sign_in(request: Request) -> Response:
 
 
 @router.post("/console/logout")
-async def sign_out(request: Request, desk: console_session.CurrentSession) -> Response:
-    """Revoke the session and delete its cookie."""
-    await Services(request).login.sign_out(request.cookies[console_session.cookie_name(request)])
+async def sign_out(
+    request: Request, desk: console_session.CurrentSession, alerts: Service[AlertSettings]
+) -> Response:
+    """Revoke the session, end this browser's alerts and delete its cookie."""
+    token = request.cookies[console_session.cookie_name(request)]
+    endpoint = (await read_form(request)).get("endpoint", "").replace("\0", "")
+    await alerts.sign_out(desk.session.tenant_id, desk.session.user_id, token, endpoint=endpoint)
+    await Services(request).login.sign_out(token)
     slug = quote(desk.session.tenant_slug)
     login_page = f"{console_session.LOGIN}?shop={slug}"
     response = Response(status_code=204, headers={"hx-redirect": login_page})

@@ -285,7 +285,7 @@ async def merge_customers(
     """Merge another customer into this one.
 
     This customer remains and receives all of the other's data. Returns 422 `same_customer` if both
-    ids are the same.
+    ids are the same, and 409 `merge_with_test_customer` if only one is a test customer.
 
     Of two baskets, the older one is kept. This customer keeps their price list, or else takes the
     other's. Marketing consent remains unless either has opted out or withdrawn it since. Of two

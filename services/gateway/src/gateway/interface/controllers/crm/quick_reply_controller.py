@@ -25,7 +25,6 @@ from gateway.interface.schemas.common import (
     page_of,
     set_etag,
 )
-from gateway.interface.schemas.conversations import ExpandAnywhere
 from shared.kernel import limits
 from shared.kernel.ids import ConversationId, TenantId
 
@@ -87,7 +86,6 @@ class QuickReplyResponse(ResponseBody):
 
 class ExpandBody(RequestBody):
     text: Annotated[str, Field(min_length=1, max_length=limits.MESSAGE)]
-    expand_anywhere: ExpandAnywhere = False
     conversation_id: ConversationId | None = Field(
         default=None, description="The conversation whose customer fills the variables."
     )
@@ -166,13 +164,12 @@ async def suggest_quick_replies(
 async def expand_quick_reply(
     body: ExpandBody, tenant: Reader, caller: CurrentCaller, replies: Service[QuickReplyService]
 ) -> ExpandedTextResponse:
-    """Expand a text's leading shortcut, or all of its shortcuts, without sending anything."""
+    """Expand a text's shortcuts without sending anything."""
     expanded = await replies.expand(
         tenant,
         body.text,
         staff=caller.name,
         conversation_id=body.conversation_id,
-        anywhere=body.expand_anywhere,
     )
     return ExpandedTextResponse.model_validate(expanded)
 

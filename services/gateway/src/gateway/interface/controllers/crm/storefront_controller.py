@@ -25,6 +25,7 @@ class StorefrontBody(RequestBody):
     enabled: StrictBool
     logo: Literal[""] = Field(default="", description="Removes the logo.")
     city: str = Field(default="", max_length=limits.NAME)
+    shows_address: StrictBool = False
     first_products: list[ProductId] = Field(default=[], max_length=limits.FIRST_PRODUCTS)
 
 
@@ -32,7 +33,8 @@ class StorefrontResponse(BaseModel):
     enabled: bool
     url: str = Field(description="The page's address. It answers 404 while the page is off.")
     logo: str = Field(description="A path under `/media/`, or empty.")
-    city: str = Field(description="Unless empty, it is shown in place of the address.")
+    city: str = Field(description="If empty, the page shows the city of the shop's address.")
+    shows_address: bool = Field(description="The page shows the whole address instead of the city.")
     first_products: list[ProductId] = Field(description="Listed before all others, in this order.")
 
     @classmethod

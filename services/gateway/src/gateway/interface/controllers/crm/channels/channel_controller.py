@@ -105,7 +105,7 @@ async def update_channel(
 ) -> ChannelResponse:
     """Update a channel's settings.
 
-    `active: false` disables its webhook, and stops the session of a hosted number. Returns 409
+    `active: false` disables its webhook, and stops its session. Returns 409
     `channel_name_taken` if the shop already uses the name.
 
     A Cloud API number's `base_url` may end in a Graph API version, and changing it needs the
@@ -126,8 +126,8 @@ async def delete_channel(
 ) -> None:
     """Delete a number. Its conversations stay, and a reply in them gets 409 `number_deleted`.
 
-    A session on the platform's WAHA server is unlinked and deleted, and one on your own is stopped.
-    A simulator cannot be deleted.
+    Its WAHA session is unlinked and deleted, unless it also has another program's webhook. A
+    simulator cannot be deleted.
     """
     await channels.delete(tenant, channel_id, expected_version=expected)
 

@@ -226,10 +226,9 @@ async def send_message(
     has no value, 422 `nothing_to_send` for an empty message and 422 `bad_file` for an unsupported
     file.
 
-    Sending is asynchronous: read the conversation's messages for the delivery state. Only a
-    shortcut at the start of the text is expanded, unless you set `expand_anywhere`. A file's type
-    is detected from its content, and one that the number cannot deliver returns 422
-    `format_not_supported`.
+    Sending is asynchronous: read the conversation's messages for the delivery state. The shortcuts
+    of quick replies are expanded. A file's type is detected from its content, and one that the
+    number cannot deliver returns 422 `format_not_supported`.
     """
     if body.file is None:
         sent = await conversations.send_as_staff(
@@ -238,7 +237,6 @@ async def send_message(
             body.text,
             actor=caller.name,
             reply_to=body.reply_to,
-            expand_anywhere=body.expand_anywhere,
             member_id=caller.member_id,
         )
     else:
@@ -250,7 +248,6 @@ async def send_message(
             text=body.text,
             actor=caller.name,
             reply_to=body.reply_to,
-            expand_anywhere=body.expand_anywhere,
             member_id=caller.member_id,
         )
     return SentMessageResponse(conversation_id=conversation_id, send_ids=list(sent))

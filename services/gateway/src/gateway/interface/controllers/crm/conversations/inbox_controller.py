@@ -18,7 +18,6 @@ from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import RequestBody, ResponseBody
-from gateway.interface.schemas.conversations import ExpandAnywhere
 from gateway.interface.schemas.whatsapp import SentMessageResponse
 from shared.kernel import limits
 from shared.kernel.ids import ChannelId, ConversationId, TenantId
@@ -53,7 +52,6 @@ class AiStateResponse(ResponseBody):
 class ChatStart(RequestBody):
     phone: str = Field(max_length=limits.PHONE, examples=["0812-3456-7890"])
     text: str = Field(min_length=1, max_length=limits.MESSAGE)
-    expand_anywhere: ExpandAnywhere = False
     name: str | None = Field(
         default=None,
         max_length=limits.NEW_CHAT_NAME,
@@ -149,7 +147,6 @@ async def start_chat(
         text=body.text,
         name=body.name,
         channel_id=body.channel_id,
-        expand_anywhere=body.expand_anywhere,
         sender=caller,
     )
     return SentMessageResponse(conversation_id=conversation_id, send_ids=list(sent))

@@ -4,7 +4,7 @@ from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from fastapi import APIRouter, Depends
+from fastapi import APIRouter, Depends, Request
 from pydantic import Field
 
 from commerce_agent.application.ports.alerts import AlertSettings
@@ -12,7 +12,7 @@ from commerce_agent.domain.value_objects.alert import AlertKind, PushSubscriptio
 from gateway.crm.dependencies import PathTenant, Service, SignedInMember
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import ApiRoute, bearer
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
@@ -39,7 +39,7 @@ class AlertPreferencesBody(RequestBody):
     phone: str | None = Field(
         default=None,
         max_length=limits.PHONE,
-        description="Your own WhatsApp number. While it is set, the shop ignores its messages.",
+        description="Your own WhatsApp number.",
     )
 
 
@@ -75,7 +75,7 @@ class AlertSettingsResponse(ResponseBody):
     phone: str | None
     phone_customer_id: UUID | None = Field(
         default=None,
-        description="A warning: `phone` is this customer's number, so their messages are ignored.",
+        description="The customer who also has `phone`, if there is one.",
     )
     public_key: str = Field(description="The `applicationServerKey` to subscribe a browser with.")
     devices: list[DeviceResponse]
@@ -123,16 +123,22 @@ async def set_alert_preferences(
 
 @router.post("/devices", status_code=201)
 async def add_alert_device(
-    body: PushSubscriptionBody, tenant: Shop, member: SignedInMember, alerts: Service[AlertSettings]
+    request: Request,
+    body: PushSubscriptionBody,
+    tenant: Shop,
+    member: SignedInMember,
+    alerts: Service[AlertSettings],
 ) -> DeviceResponse:
     """Send your alerts to a browser by Web Push.
 
     Returns 422 `bad_push_subscription` for invalid keys or an endpoint that is not public https.
 
-    A member keeps the newest ten devices. A device is removed when its push service answers 404 or
-    410. A timeout, 429 or 5xx is retried.
+    A member keeps the newest ten devices. A device is removed when this session signs out, or
+    its push service answers 404 or 410. A timeout, 429 or 5xx is retried.
     """
-    device = await alerts.subscribe(tenant, member, body.subscription(), name=body.name)
+    device = await alerts.subscribe(
+        tenant, member, body.subscription(), session_token=bearer(request) or "", name=body.name
+    )
     return DeviceResponse.model_validate(device)
 
 

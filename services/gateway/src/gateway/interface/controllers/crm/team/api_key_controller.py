@@ -4,7 +4,7 @@ from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from fastapi import APIRouter, Depends, Request, Response
+from fastapi import APIRouter, Depends, Query, Request, Response
 from pydantic import Field
 
 from gateway.crm.dependencies import AddedCaller, PathTenant, get_container
@@ -79,14 +79,22 @@ async def create_api_key(
 
 @router.delete("/{key_id}", status_code=204)
 async def revoke_api_key(
-    key_id: str, tenant: Owner, request: Request, caller: AddedCaller = None
+    key_id: str,
+    tenant: Owner,
+    request: Request,
+    caller: AddedCaller = None,
+    successor: Annotated[
+        str | None, Query(description="The id or prefix of a key that stays.")
+    ] = None,
 ) -> Response:
     """Revoke an API key by its id or prefix.
 
     The key, its open streams and its password links stop working within ten seconds. So do the keys
-    that it created, unless the caller is the key itself or descends from it.
+    that it created, and theirs, except for `successor` and its own keys. Without that parameter, a
+    caller that descends from the key is the successor. Returns 422 `bad_successor` if the named key
+    is not active, or does not descend from this one.
     """
     authentication = get_container(request).authentication
-    await authentication.api_keys.revoke(tenant, key_id, by=caller)
+    await authentication.api_keys.revoke(tenant, key_id, successor=successor, by=caller)
     authentication.clear_cache()
     return Response(status_code=204)
