@@ -2,6 +2,6 @@
 
 from datetime import date
 
-VERSION = "0.8.0"
-RELEASE_DATE = date(2027, 1, 4)
+VERSION = "0.9.0"
+RELEASE_DATE = date(2027, 1, 9)
 """Change it with the version: the warning about an old release counts from it."""

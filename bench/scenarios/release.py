@@ -16,7 +16,7 @@ from bench.platform import ROOT
 from bench.report import Row, invariant, ratios, row
 from bench.runner import Options, in_turn
 
-RELEASE = "48c974a9"
+RELEASE = "b623c849"
 SCALE = 0.25
 """Of the backlog of the ``end-to-end`` scenario."""
 PARTS = ("turn", "backlog", "start")

@@ -13,7 +13,7 @@ from packaging.requirements import Requirement
 from tests.images.base_image import BaseImage, bootstrap_debian, install_conda
 from tests.support.servers.compose import OURS, ROOT, TEXT, load
 
-PREVIOUS_RELEASE = "48c974a9"
+PREVIOUS_RELEASE = "b623c849"
 BUCKET_IMAGE = "chrislusf/seaweedfs:4.18"
 _SERVICES = load(dict.fromkeys(re.findall(r"\$\{(\w+):\?", TEXT), "secret"))["services"]
 PINNED = {name: _SERVICES[name]["image"] for name in ("postgres", "redis", "rabbitmq", "caddy")}

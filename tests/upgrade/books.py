@@ -69,14 +69,16 @@ async def read_stall(read, order_ids):
     """Return the named orders and the shop's books. It needs 0.7.0."""
     today = datetime.now(SHOP_ZONE).date()
     days = f"from={today - timedelta(days=2)}&to={today + timedelta(days=1)}"
-    books = {
-        "orders": {name: await read_order(read, each) for name, each in order_ids.items()},
-        "balances": await read_balances(read),
-        "profit": _plain((await read(f"/reports/gross-profit?{days}"))["total"]),
-    }
+    books = await read_orders_and_balances(read, order_ids)
+    books["profit"] = _plain((await read(f"/reports/gross-profit?{days}"))["total"])
     for name, (path, fields) in _STALL_LISTS.items():
         books[name] = [_fields(each, fields) for each in (await read(path))["data"]]
     return books
+
+
+async def read_orders_and_balances(read, order_ids):
+    orders = {name: await read_order(read, each) for name, each in order_ids.items()}
+    return {"orders": orders, "balances": await read_balances(read)}
 
 
 def _fields(body, names):

@@ -207,7 +207,7 @@ async def book_a_courier(shop: DressShop) -> None:
 
 @asynccontextmanager
 async def installation_0_3(
-    output: Path, *past_days: Callable[[DressShop], Awaitable[None]]
+    output: Path, *past_days: Callable[[DressShop], Awaitable[None]], **settings: str
 ) -> AsyncIterator[tuple[Installation, DressShop]]:
     """Add the dress shop to `installation_0_2`. It sells on days that end two days ago."""
     first = datetime.now(SHOP_ZONE).date() - timedelta(days=len(past_days) + 1)
@@ -222,7 +222,7 @@ async def installation_0_3(
 
     with tempfile.TemporaryDirectory() as folder:
         clocks = Clocks(Path(folder))
-        async with installation_0_2(output, earlier=earlier, PYTHONPATH=folder) as made:
+        async with installation_0_2(output, earlier=earlier, PYTHONPATH=folder, **settings) as made:
             [shop] = shops
             facts = shop.facts() | {"agent": await restrict_an_agent(shop), "phones": shop.phones}
             made.facts["shops"][shop.slug] = facts | await record_books(shop, days)

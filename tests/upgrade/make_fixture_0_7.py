@@ -44,8 +44,10 @@ EGGS = {
 class Stall(Grocery):
     """Each order and card has a name, and a customer of its own."""
 
-    def __init__(self, beside: Shop, llm: FakeLlm) -> None:
-        super().__init__(beside, llm, STALL)
+    chat_prefix = "62812900000"
+
+    def __init__(self, beside: Shop, llm: FakeLlm, slug: str = STALL) -> None:
+        super().__init__(beside, llm, slug)
         self.chats: list[str] = []
 
     async def read(self, path: str) -> Any:
@@ -76,9 +78,9 @@ class Stall(Grocery):
 
     async def cards(self, *texts: str, **proposed: Any) -> dict[str, str]:
         """Have a new chat read, and return the ids of its proposals and questions by kind."""
-        path = "/proposals?questions=true"
+        path = "/proposals?questions=true&all_kinds=true"  # 0.7.0 ignores the second
         known = {each["id"] for each in await self.rows(path)}
-        self.chats.append(f"62812900000{len(self.chats):02}@c.us")
+        self.chats.append(f"{self.chat_prefix}{len(self.chats):02}@c.us")
         url = DataDir(self.up.data_dir).running().database_migration_url
         await read_chat(url, self.deliver, self.hooks, self.llm, self.chats[-1], *texts, **proposed)
         return {e["kind"]: e["id"] for e in await self.rows(path) if e["id"] not in known}

@@ -7,7 +7,8 @@ corrections, returns and a waiting courier booking. Release 0.4 adds expenses, r
 orders, chats that wait for an answer, and a backup in a bucket. Release 0.5 adds bank lines, a
 courier's partial payout, a waiting deal, and a turn with pending tool calls. Release 0.6 adds a
 fifth shop, whose owner answers on her phone, with debts and open proposals. Release 0.7 adds a
-sixth, which weighs its goods, and has customers' money, questions and a statement.
+sixth, which weighs its goods, and has customers' money, questions and a statement. Release 0.8
+adds a bakery with Xendit invoices, replaced orders and imports, and a kiosk with undone steps.
 """
 
 import asyncio
@@ -39,6 +40,7 @@ from tests.support.fakes.fake_llm import CallTools, FakeLlm, LlmRequest, Say, St
 from tests.support.fakes.fake_meta_templates import FakeMetaTemplates
 from tests.support.fakes.fake_midtrans import FakeMidtrans, SnapPage
 from tests.support.fakes.fake_waha import FakeWaha
+from tests.support.fakes.fake_xendit import FakeInvoice, FakeXendit
 from tests.support.fakes.receiver import Receiver
 from tests.support.fakes.waha_webhooks import Webhooks
 from tests.support.servers.postgres import _fast_folder
@@ -80,6 +82,7 @@ RELEASE_0_4 = Release("0.4.0", commit="abef6fd1", schema="0133")
 RELEASE_0_5 = Release("0.5.0", commit="9fb715cf", schema="0154")
 RELEASE_0_6 = Release("0.6.0", commit="b5473b54", schema="0181")
 RELEASE_0_7 = Release("0.7.0", commit="48c974a9", schema="0194")
+RELEASE_0_8 = Release("0.8.0", commit="b623c849", schema="0209")
 RELEASES = (
     RELEASE_0_1,
     RELEASE_0_2,
@@ -88,6 +91,7 @@ RELEASES = (
     RELEASE_0_5,
     RELEASE_0_6,
     RELEASE_0_7,
+    RELEASE_0_8,
 )
 
 # The tests of backups use the oldest release.
@@ -134,11 +138,15 @@ class Servers:
     meta: FakeMetaTemplates
     biteship: FakeBiteship
     outside: Receiver
+    xendit: FakeXendit
+    subscriber: Receiver
+    """The kiosk's webhook for cards."""
 
     @property
     def environment(self):
         return QUICK | {
             "MIDTRANS_SERVER_URL": self.midtrans.url,
+            "XENDIT_SERVER_URL": self.xendit.url,
             "BITESHIP_SERVER_URL": self.biteship.url,
             "OUTBOUND_ALLOW_HOSTS": "127.0.0.1",
         }
@@ -155,6 +163,7 @@ def say_or_propose_nothing(request: LlmRequest) -> Step:
 @asynccontextmanager
 async def open_servers(release: Release = RELEASE_0_1) -> AsyncIterator[Servers]:
     kinds = (FakeWaha, FakeMidtrans, FakeLlm, Receiver, FakeMetaTemplates, FakeBiteship, Receiver)
+    kinds += (FakeXendit, Receiver)
     async with AsyncExitStack() as stack:
         servers = Servers(release, *[await stack.enter_async_context(kind()) for kind in kinds])
         for page in release.facts["pages"].values():
@@ -162,6 +171,10 @@ async def open_servers(release: Release = RELEASE_0_1) -> AsyncIterator[Servers]
         if cloud := release.shops.get("batik-sari"):
             servers.meta.templates = deepcopy(cloud["templates"])
             servers.meta.media[cloud["photo"]] = (PICTURE, "image/png")
+        if bakery := release.shops.get("toko-kue"):
+            for invoice in bakery["invoices"].values():
+                servers.xendit.invoices[invoice["id"]] = FakeInvoice(**invoice)
+            servers.xendit.pay(bakery["invoices"]["invoice_paid"]["external_id"])
         yield servers
 
 
@@ -192,6 +205,10 @@ async def install(data_dir: Path, servers: Servers) -> timedelta:
             UPDATE tenants SET custom_tools = CAST(regexp_replace(CAST(custom_tools AS text),
                 'http://[^"]+', '{servers.outside.url}') AS jsonb);
             """
+    if "kios-sari" in servers.release.shops:
+        kiosk = "tenant_id = (SELECT id FROM tenants WHERE slug = 'kios-sari')"
+        for table in ("webhook_endpoints", "webhook_deliveries"):
+            addresses += f"UPDATE {table} SET url = '{servers.subscriber.url}' WHERE {kiosk};"
     dump, days = _dump_of_just_now(servers.release)
     script = dump + _AS_IT_WAS + addresses
     if "dress-laras" in servers.release.shops:

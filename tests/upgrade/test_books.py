@@ -24,6 +24,7 @@ from shared.persistence.roles import OWNER, RUNTIME
 from tests.support import rows
 from tests.upgrade.make_fixture_0_6 import GROCERY
 from tests.upgrade.make_fixture_0_7 import STALL
+from tests.upgrade.make_fixture_0_8 import BAKERY, KIOSK
 from tests.upgrade.release import RELEASE_0_1, RELEASE_0_2, RELEASES, read_rows
 
 MARCH = Period(date(2026, 3, 1), date(2026, 3, 31))
@@ -108,7 +109,7 @@ async def test_the_orders_that_a_release_stored_keep_their_figures(release, old_
     async with temporary_server(DataDir(old_data_dir)) as postgres:
         before = await read_rows(postgres.url(OWNER, "ai_platform"))
         # test_upgrade.py compares these shops with the figures that their release gave
-        slugs = ("dress-laras", GROCERY, STALL)
+        slugs = ("dress-laras", GROCERY, STALL, BAKERY, KIOSK)
         others = {row["id"] for row in before["tenants"] if row["slug"] in slugs}
         for table in ("orders", "payments"):
             before[table] = [row for row in before[table] if row["tenant_id"] not in others]

@@ -47,6 +47,7 @@ from tests.upgrade.release import (
     RELEASE_0_5,
     RELEASE_0_6,
     RELEASE_0_7,
+    RELEASE_0_8,
     install,
     load,
     open_servers,
@@ -538,7 +539,9 @@ async def test_up_uploads_before_a_migration_and_daily_and_comes_back():
 
 
 @pytest.mark.parametrize(
-    "release", [RELEASE_0_4, RELEASE_0_5, RELEASE_0_6, RELEASE_0_7], ids=lambda r: r.name
+    "release",
+    [RELEASE_0_4, RELEASE_0_5, RELEASE_0_6, RELEASE_0_7, RELEASE_0_8],
+    ids=lambda r: r.name,
 )
 async def test_a_backup_that_a_release_uploaded_is_restored(release, bucket, folder):
     uploaded = release.folder / "bucket"

@@ -33,6 +33,7 @@ from tests.upgrade.release import (
     RELEASE_0_5,
     RELEASE_0_6,
     RELEASE_0_7,
+    RELEASE_0_8,
     Running,
     say_or_propose_nothing,
 )
@@ -203,7 +204,8 @@ async def trading(data_dir, servers, postgres, version, code):
 @pytest.mark.parametrize(
     "release",
     [
-        RELEASE_0_7,
+        RELEASE_0_8,
+        pytest.param(RELEASE_0_7, marks=pytest.mark.whole),
         pytest.param(RELEASE_0_6, marks=pytest.mark.whole),
         pytest.param(RELEASE_0_5, marks=pytest.mark.whole),
         pytest.param(RELEASE_0_4, marks=pytest.mark.whole),

@@ -27,6 +27,7 @@ from tests.upgrade.books import (
     read_day,
     read_grocery,
     read_order,
+    read_orders_and_balances,
     read_stall,
 )
 from tests.upgrade.kept_rows import changed_rows
@@ -35,6 +36,7 @@ from tests.upgrade.make_fixture_0_4 import FOR_STAFF, OPEN_CHATS
 from tests.upgrade.make_fixture_0_5 import DEAL_CHAT, LEFT_OVER, PENDING_CALLS_CHAT, bank_line
 from tests.upgrade.make_fixture_0_6 import GROCERY, GROCERY_CHATS, PROPOSED_REPLY
 from tests.upgrade.make_fixture_0_7 import STALL
+from tests.upgrade.make_fixture_0_8 import BAKERY, DEPOSIT_CHAT, KIOSK
 from tests.upgrade.release import (
     CHATS,
     RELEASE_0_1,
@@ -44,6 +46,7 @@ from tests.upgrade.release import (
     RELEASE_0_5,
     RELEASE_0_6,
     RELEASE_0_7,
+    RELEASE_0_8,
     RELEASES,
     Running,
     Servers,
@@ -370,7 +373,10 @@ class WithBankLines(WithOpenChats):
 
     async def test_the_waiting_deal_can_be_approved_and_confirmed(self, upgraded):
         tea = upgraded.of("teh-sore")
-        basket = await tea.value("SELECT id FROM orders WHERE deal ->> 'status' = 'waiting'")
+        basket = await tea.value(
+            "SELECT o.id FROM orders o JOIN tenants t ON t.id = o.tenant_id"
+            " WHERE t.slug = 'teh-sore' AND deal ->> 'status' = 'waiting'"
+        )
 
         await tea.call("POST", f"/orders/{basket}/deal/approve")
 
@@ -487,8 +493,8 @@ async def stall(upgraded):
     return shop
 
 
-class TestRelease07(TestRelease06):
-    release = RELEASE_0_7
+class WithStall(TestRelease06):
+    """The tests of every release since 0.7."""
 
     async def test_weights_money_cards_and_bank_lines_are_as_they_were(self, stall):
         recorded = stall.facts["books"]
@@ -565,6 +571,93 @@ class TestRelease07(TestRelease06):
 
         assert done["amounts"]["credit"] == 27_250
         assert (await read_order(stall.read, order_id))["amount_paid"] == 0
+
+
+@pytest.mark.whole
+class TestRelease07(WithStall):
+    release = RELEASE_0_7
+
+
+async def with_books(shop):
+    shop.books = await read_orders_and_balances(shop.read, shop.facts["order_ids"])
+    return shop
+
+
+@pytest_asyncio.fixture(scope="class", loop_scope="session")
+async def bakery(upgraded):
+    """The bakery, with its ``books`` from before any test changed them."""
+    return await with_books(upgraded.of(BAKERY))
+
+
+@pytest_asyncio.fixture(scope="class", loop_scope="session")
+async def kiosk(upgraded):
+    """The kiosk, with its ``books`` from before any test changed them."""
+    return await with_books(upgraded.of(KIOSK))
+
+
+class TestRelease08(WithStall):
+    release = RELEASE_0_8
+
+    async def test_replaced_orders_and_undone_steps_are_as_they_were(self, bakery, kiosk):
+        for shop in (bakery, kiosk):
+            assert as_recorded(shop.books, shop.facts["books"]) == shop.facts["books"]
+
+    async def test_the_console_shows_imports_undos_and_every_kind_of_card(self, bakery, kiosk):
+        runs = [page.removeprefix("/console/") for page in bakery.facts["import_pages"].values()]
+        await check_that_the_console_opens(bakery, self.release, *runs)
+        await check_that_the_console_opens(kiosk, self.release)
+
+    async def test_a_waiting_job_with_messages_is_finished(self, bakery):
+        await bakery.settled()
+
+        assert [job["status"] for job in await bakery.get("/v1/jobs")] == ["COMPLETED"] * 2
+
+    async def test_an_open_invoice_settles(self, upgraded, bakery):
+        reference = bakery.facts["invoices"]["invoice_open"]["external_id"]
+        upgraded.servers.xendit.pay(reference)
+        headers, body = upgraded.servers.xendit.webhook(reference)
+
+        told = await bakery.http.post(bakery.facts["xendit_path"], content=body, headers=headers)
+
+        async def is_paid():
+            order = await read_order(bakery.read, bakery.facts["order_ids"]["invoice_open"])
+            return (order["status"], order["amount_paid"]) == ("paid", 36_000)
+
+        assert told.is_success
+        await until(is_paid)
+
+    async def test_a_paid_invoice_can_be_refunded(self, upgraded, bakery):
+        order_id = bakery.facts["order_ids"]["invoice_paid"]
+
+        await bakery.call("POST", f"/v1/crm/orders/{order_id}/refund", {"amount": 6_000})
+
+        reference = bakery.facts["invoices"]["invoice_paid"]["external_id"]
+        await until(lambda: upgraded.servers.xendit.money(reference) == 30_000)
+
+    async def test_the_draft_of_a_change_can_be_confirmed(self, bakery):
+        path = f"/orders/{bakery.facts['order_ids']['replacement_draft']}"
+        recap = (await bakery.call("POST", f"{path}/show")).json()["recap"]
+
+        await bakery.call("POST", f"{path}/confirm", {"recap": recap})
+
+        orders = await bakery.orders_of(bakery.facts["chats"]["being_replaced"])
+        assert [e["total"]["amount"] for e in orders if e["status"] == "confirmed"] == [54_000]
+
+    async def test_the_deal_with_a_deposit_can_be_approved(self, upgraded, bakery):
+        order_id = bakery.facts["order_ids"]["deposit_deal"]
+        deal = (await bakery.read(f"/orders/{order_id}"))["deal"]
+        assert deal["terms"]["deposit"]["amount"] == 40_000
+
+        await bakery.call("POST", f"/orders/{order_id}/deal/approve")
+
+        texts = await until(lambda: upgraded.servers.waha.texts(DEPOSIT_CHAT))
+        assert "DP-nya sudah dikonfirmasi" in "".join(texts)
+
+    async def test_a_step_of_the_release_can_be_undone(self, kiosk):
+        await kiosk.call("POST", f"/activity/{kiosk.facts['payment_step']}/undo")
+
+        order = await read_order(kiosk.read, kiosk.facts["order_ids"]["payment_to_undo"])
+        assert (order["amount_paid"], order["amount_due"]) == (0, 54_500)
 
 
 async def check_that_the_console_opens(shop, release, *further_pages):

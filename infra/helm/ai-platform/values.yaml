@@ -3,7 +3,7 @@
 image:
   # Registry and account, with a trailing slash. Images are named <prefix>ai-platform-<service>.
   prefix: ""
-  # Required: one version, such as v0.8.0, so that all pods match the migrated schema.
+  # Required: one version, such as v0.9.0, so that all pods match the migrated schema.
   # Quote a tag that looks like a number: "1.10".
   tag: ""
   # Names of Secrets with the registry's credentials: [regcred]

@@ -67,7 +67,8 @@ async def test_it_reads_only_what_an_earlier_schema_has(postgres, monkeypatch):
             await migrate(db.owner_url, revision)
             target = min(revision, "0109")
             assert await find_refusals(db.owner_url, target) == [], revision
-            if revision in ("0108", "0109", "0133", "0154", "0181", "0194", HEAD):  # the releases
+            # the releases
+            if revision in ("0108", "0109", "0133", "0154", "0181", "0194", "0209", HEAD):
                 assert check(db.owner_url, target)[0] == 0, revision
     finally:
         await postgres.drop(db)

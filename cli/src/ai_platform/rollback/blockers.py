@@ -70,7 +70,7 @@ from shared.persistence.tables import (
 from shared.standby.gate import InstallationState
 
 OLDEST_TESTED: Final = "0109"
-"""The revision of release 0.3.0. Those of 0.4.0 to 0.7.0 are 0133, 0154, 0181 and 0194."""
+"""The revision of release 0.3.0. Those of 0.4.0 to 0.8.0 are 0133, 0154, 0181, 0194 and 0209."""
 SAFE_REVISIONS: Final = frozenset(
     """0112 0115 0118 0119 0120 0122 0123 0125 0126 0127 0128 0129 0130 0131 0132 0133
     0134 0135 0137 0139 0140 0141 0142 0143 0146 0148 0150 0151 0152 0153 0154
