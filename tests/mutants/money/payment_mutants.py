@@ -143,15 +143,15 @@ MONEY = (
     ),
     Mutant(
         name="order-changed-with-open-link",
-        breaks="an order is changed while its old link can still be paid",
-        file=f"{SERVICES}/orders/changes.py",
-        old="raise PaymentStillOpen(order.id)",
-        new="pass",
+        breaks="the link for a changed order's old amount can still be paid",
+        file=f"{SERVICES}/orders/corrections.py",
+        old="if link.status.is_open:",
+        new="if False:",
         tests=(
             "tests/integration/commerce_agent/payments/test_order_changes.py"
-            "::test_no_change_starts_while_the_provider_is_silent",
+            "::test_a_change_corrects_the_order_and_then_closes_its_link",
         ),
-        says="DID NOT RAISE",
+        says="assert not True",
     ),
     Mutant(
         name="lines-not-summed",

@@ -108,29 +108,6 @@ class OrderSteps(Steps):
         await orders.cancel(self.tenant, second.id, actor="Dewi")
         await self.set_available(BASE, available)
 
-    @step(3)
-    async def change(self):
-        """The new order has today's terms and takes over the money. The rest is unapplied."""
-        model = self.model
-
-        def is_changeable(sale):
-            is_held = any(each.unapplied or each.fees[sale] for each in model.receipts_of(sale))
-            is_fixed = sale.is_replacement or (sale.baskets and model.paid(sale))
-            return sale.stage == "unfulfilled" and not (is_held or is_fixed)
-
-        old = self.sale("confirmed", where=is_changeable)
-        draft = await self.shop.orders.changes.start(self.tenant, old.id)
-        line = draft.lines[0]
-        units = old.units.copy()
-        sku = line.sku or line.name
-        units[sku] = self.quantity(sku, 1, 4)
-        quantity = self.in_steps(sku, units[sku])
-        await self.shop.orders.set_quantity(self.tenant, draft.id, line.id, quantity)
-        new = await self.confirm(draft, units, has_voucher=old.has_voucher)
-        new.collect_later = old.collect_later
-        old.state = "cancelled"
-        model.carry(reversed(model.take_off(old, model.held(old))), new)
-
     async def correct_to(self, sale, units, bill):
         """Correct an order to these units, of which the refunded ones stay as they are."""
         refunded = sale.units - sale.remaining

@@ -77,7 +77,7 @@ SAFE_REVISIONS: Final = frozenset(
     0155 0156 0157 0159 0160 0161 0164 0168 0169 0171
     0173 0174 0176 0177 0178 0179 0181 0182 0183 0184
     0185 0186 0187 0188 0189 0191 0192 0193 0194 0195 0197 0198 0201 0204
-    0206 0207 0209 0210""".split()  # noqa: SIM905
+    0206 0207 0209 0210 0212""".split()  # noqa: SIM905
 )
 """An older release ignores and keeps what these add."""
 _IS_CAPPED: Final = (

@@ -137,11 +137,11 @@ async def test_a_change_sends_the_new_bill_and_how_to_pay(shop, quiet_step):
     draft = await shop.orders.changes.start(shop.id, old.id, notify=quiet_step != "start")
     await shop.orders.set_quantity(shop.id, draft.id, draft.lines[0].id, 2)
     recap = (await shop.orders.show(shop.id, draft.id)).recap
-    new = await shop.orders.confirm(shop.id, draft.id, recap, notify=quiet_step != "confirm")
+    await shop.orders.confirm(shop.id, draft.id, recap, notify=quiet_step != "confirm")
 
     notices = await shop.told()
     assert len(notices) == (quiet_step is None)
-    expected = (old.number, new.number, "Aluna × 2", "dibayar: *Rp400.000*", HOME.address, ACCOUNT)
+    expected = (old.number, "Aluna × 2", "Rp400.000", HOME.address, ACCOUNT)
     assert all(part in notice for notice in notices for part in expected), notices
 
 

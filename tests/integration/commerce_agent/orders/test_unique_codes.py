@@ -83,4 +83,4 @@ async def test_a_change_after_the_deposit_asks_for_coded_amounts_and_no_small_ch
 
     larger = await (await changed(shop, same, 4))()
     assert larger.is_deposit_due
-    assert coded_amounts(larger) == {larger.due_now.amount, larger.outstanding.amount}
+    assert coded_amounts(larger) == {larger.outstanding.amount}

@@ -55,7 +55,7 @@ async def test_changes_that_leave_the_price_keep_the_unique_total(shop):
     assert first.total == second.total == third.total
 
 
-@pytest.mark.parametrize("end", ["replaced", "expired"])
+@pytest.mark.parametrize("end", ["changed", "expired"])
 async def test_a_total_that_may_still_be_transferred_goes_to_nobody_else(shop, monkeypatch, end):
     monkeypatch.setattr(
         "commerce_agent.domain.services.payments.rules.max_unique_amount", lambda _: 1
@@ -63,7 +63,7 @@ async def test_a_total_that_may_still_be_transferred_goes_to_nobody_else(shop, m
     await with_unique_amounts(shop)
     order = await placed(shop, "qris")
     await shop.db.execute("UPDATE orders SET created_at = created_at - interval '4 days'")
-    if end == "replaced":
+    if end == "changed":
         await (await changed(shop, order, 3))()
     else:
         await passes(shop, hours=4)

@@ -150,11 +150,8 @@ async def test_an_ended_order_keeps_or_releases_its_deposit(shop, keep, is_retur
     assert ((await reload(shop, order)).paid, await tickets(shop, order)) == expected
 
 
-@pytest.mark.parametrize(
-    ("quantity", "status", "line"),
-    [(3, "confirmed", "Sisa yang perlu dibayar"), (1, "paid", "Kelebihan bayar")],
-)
-async def test_a_change_carries_the_money_to_the_replacement(shop, quantity, status, line):
+@pytest.mark.parametrize(("quantity", "status"), [(3, "confirmed"), (1, "paid")])
+async def test_a_changed_order_keeps_its_deposit(shop, quantity, status):
     order = await placed(shop, "bank_transfer")
     await pay(shop, order, 100_000)
     draft = await shop.orders.changes.start(shop.tenant_id, order.id)
@@ -163,10 +160,8 @@ async def test_a_change_carries_the_money_to_the_replacement(shop, quantity, sta
 
     await shop.orders.confirm(shop.tenant_id, draft.id, preview.recap)
 
-    new = await reload(shop, draft)
-    assert line in recap_text(preview.order, (), "id")
+    new = await reload(shop, order)
     assert (new.status, new.paid) == (status, min(100_000, new.total.amount))
-    assert (await reload(shop, order)).paid == 0
     assert await tickets(shop, new) == (["unapplied"] if quantity == 1 else [])
 
 

@@ -1,4 +1,4 @@
-"""Changing a placed order: its link is closed first, and no stock or money is lost."""
+"""Changing a placed order: it is corrected in place, and no stock or money is lost."""
 
 from functools import partial
 
@@ -6,7 +6,6 @@ import pytest
 
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.ports.payments.gateway import TransactionState
-from commerce_agent.application.services.orders.changes import PaymentStillOpen
 from commerce_agent.application.services.orders.items import Shortfall
 from commerce_agent.domain.entities.order import RecapOutdated
 from commerce_agent.domain.entities.orders.errors import OrderNotChangeable
@@ -14,17 +13,20 @@ from shared.kernel.cart import Cart, CartItem
 from tests.support.commerce.payments.shop import PRICE, changed
 
 
-async def test_the_link_is_closed_first_and_the_stock_moves_with_consent(payment_env):
+async def test_a_change_corrects_the_order_and_then_closes_its_link(payment_env):
     order, payment = await payment_env.started(6)
     payment_env.provider.say(payment.reference, TransactionState.PENDING)
 
     confirm = await changed(payment_env, order, 9)
 
-    assert not (await payment_env.payment(payment)).status.is_open
     assert await payment_env.standing(order) == ("confirmed", 10, 6)
-    replacement = await confirm()
-    assert (replacement.replaces, replacement.total.amount) == (order.id, 9 * PRICE)
-    assert await payment_env.standing(order) == ("cancelled", 10, 9)
+    corrected = await confirm()
+    await payment_env.work()
+    assert (corrected.id, corrected.number) == (order.id, order.number)
+    assert corrected.total.amount == 9 * PRICE
+    assert await payment_env.standing(order) == ("confirmed", 10, 9)
+    is_payable = (await payment_env.payment(payment)).status.is_open
+    assert not is_payable
 
 
 async def test_the_old_consent_does_not_confirm_the_change(payment_env):
@@ -49,17 +51,6 @@ async def test_a_change_without_enough_stock_leaves_the_order(payment_env):
     assert await payment_env.standing(order) == ("confirmed", 10, 2)
 
 
-async def test_an_order_that_turns_out_to_be_paid_is_not_changed(payment_env):
-    order, payment = await payment_env.started()
-    payment_env.provider.pay(payment.reference)
-
-    with pytest.raises(OrderNotChangeable):
-        await payment_env.orders.changes.start(payment_env.tenant_id, order.id)
-
-    assert await payment_env.standing(order) == ("paid", 8, 0)
-    assert await payment_env.tickets() == []
-
-
 async def test_money_during_a_change_pays_the_original_and_voids_the_change(payment_env):
     order, payment = await payment_env.started()
     confirm = await changed(payment_env, order, 3)
@@ -73,39 +64,6 @@ async def test_money_during_a_change_pays_the_original_and_voids_the_change(paym
     assert (
         await payment_env.orders.open_draft(payment_env.tenant_id, payment_env.customer_id)
     ).lines == ()
-
-
-async def test_money_on_the_old_link_after_the_change_goes_to_staff(payment_env):
-    order, payment = await payment_env.started()
-    replacement = await (await changed(payment_env, order, 3))()
-    payment_env.provider.pay(payment.reference)
-
-    await payment_env.checks.check(payment_env.tenant_id, payment.id)
-
-    assert await payment_env.standing(replacement) == ("confirmed", 10, 3)
-    assert await payment_env.money() == {"captured": 2 * PRICE, "unapplied": -2 * PRICE}
-    assert await payment_env.tickets() == ["paid_after_cancellation"]
-
-
-async def test_no_change_starts_while_the_provider_is_silent(payment_env):
-    order, _ = await payment_env.started()
-    payment_env.provider.away = True
-
-    with pytest.raises(PaymentStillOpen):
-        await payment_env.orders.changes.start(payment_env.tenant_id, order.id)
-
-    assert await payment_env.db.fetchval("SELECT count(*) FROM orders") == 1
-
-
-async def test_a_link_made_during_the_change_is_closed_too(payment_env):
-    order = await payment_env.confirmed()
-    confirm = await changed(payment_env, order, 3)
-    payment = await payment_env.payments.start(payment_env.tenant_id, order.id)
-
-    await confirm()
-
-    assert not (await payment_env.payment(payment)).status.is_open
-    assert await payment_env.standing(order) == ("cancelled", 10, 3)
 
 
 async def test_a_cart_replaces_the_basket_within_the_stock(payment_env):

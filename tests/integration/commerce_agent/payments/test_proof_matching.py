@@ -151,19 +151,18 @@ async def test_a_receipt_follows_the_order_that_staff_make_of_the_basket(shop):
 
 
 @pytest.mark.parametrize("pays", ["the change", "the difference"])
-async def test_a_receipt_for_a_change_does_not_pay_the_original(shop, pays):
+async def test_a_receipt_for_a_change_is_filed_on_its_order(shop, pays):
     [original] = await transfers(shop, 2)
     paid = original.total.amount if pays == "the difference" else 0
     if paid:
         await receipt(shop, paid)
-    await OrderChanges(shop.orders.uow, shop.checks).start(shop.tenant_id, original.id)
+    await OrderChanges(shop.orders.uow).start(shop.tenant_id, original.id)
     preview = await shown(shop, "bank_transfer", quantity=1)
 
     await receipt(shop, preview.order.total.amount - paid)
-    assert [proof.basket_id for proof in await unmatched(shop)] == [preview.order.id]
+    await confirm(shop, preview)
 
-    changed = await confirm(shop, preview)
-    assert await queued(shop) == [changed.id] * (2 if paid else 1)
+    assert await queued(shop) == [original.id] * (2 if paid else 1)
 
 
 async def test_one_receipt_pays_an_order_and_a_recap(shop):

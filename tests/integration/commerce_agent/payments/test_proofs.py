@@ -95,7 +95,7 @@ async def test_a_caption_files_the_proof_for_each_order_that_it_names(shop):
 async def test_an_order_with_a_photo_can_be_changed_and_staff_are_reminded_of_it(shop):
     order = await placed(shop, "bank_transfer")
     await prove(shop, caption="bisa dibungkus seperti ini?")
-    draft = await OrderChanges(shop.orders.uow, shop.checks).start(shop.tenant_id, order.id)
+    draft = await OrderChanges(shop.orders.uow).start(shop.tenant_id, order.id)
     preview = await shop.orders.show(shop.tenant_id, draft.id)
     changed = await shop.orders.confirm(shop.tenant_id, draft.id, preview.recap)
     assert await queued(shop) == [changed.id]

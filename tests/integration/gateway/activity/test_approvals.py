@@ -120,7 +120,7 @@ async def agreed_change(erring, order_id, deal=None):
     """Let the customer double her order, and return the id of the basket that waits for staff."""
     work = erring.work
     order = await stored(erring, order_id)
-    basket = await OrderChanges(work.uow, None).start_correction(order)
+    basket = await OrderChanges(work.uow).start_correction(order)
     async with work.uow(work.shop.id) as uow:
         await add_to(uow, await uow.orders.get(basket.id), OrderItem.of(order.lines[0]))
         await uow.commit()

@@ -81,11 +81,14 @@ async def test_a_card_that_was_taken_for_the_same_sale_opens(erring):
     assert await open_cards(erring) == {"order": order}
 
 
-async def test_undoing_a_change_puts_the_original_back_with_its_deposit(erring):
+@pytest.mark.parametrize("is_handed_over", [False, True])
+async def test_undoing_a_change_puts_the_original_back_with_its_deposit(erring, is_handed_over):
     original = await erring.order()
     await erring.did(f"/proposals/{original}/accept")
     await erring.receives(original, 50_000)
-    change = await erring.order(quantity=3, replaces=original, agreed_at=utc_now())
+    change = await erring.order(
+        quantity=3, replaces=original, agreed_at=utc_now(), is_handed_over=is_handed_over
+    )
     before = await erring.state()
     undo = await erring.did(f"/proposals/{change}/accept")
 
@@ -93,7 +96,22 @@ async def test_undoing_a_change_puts_the_original_back_with_its_deposit(erring):
 
     assert await erring.state() == before
     await erring.did(f"/proposals/{(await open_cards(erring))['order']}/accept")
-    assert (await erring.books())[-1] == (300_000, 50_000)
+    assert await erring.books() == [(300_000, 50_000)]
+
+
+async def test_the_change_of_a_voided_sale_follows_its_card(erring):
+    original = await erring.order()
+    undo = await erring.did(f"/proposals/{original}/accept")
+    change = await erring.order(quantity=3, replaces=original, agreed_at=utc_now())
+    await erring.did(f"/proposals/{change}/accept")
+
+    await erring.says(undo)
+
+    cards = await erring.stored("proposals", "id, status")
+    [again] = [key for key, status in cards if status == "open" and key != change]
+    for card in (again, change):
+        await erring.did(f"/proposals/{card}/accept")
+    assert (await erring.books())[-1] == (300_000, 0)
 
 
 async def test_a_payment_card_returns_with_the_sale_that_was_paid_otherwise(erring):

@@ -125,13 +125,55 @@ async def test_a_line_at_a_price_with_decimals_can_be_ordered_again_and_raised(s
     assert (await store.order(again))["subtotal"] == rupiah(68_125)
 
 
-@pytest.mark.parametrize("steps", [1, 25])
-async def test_a_correction_of_a_weighed_line_counts_steps(store, farm, steps):
+async def test_rounded_numbers_that_are_sent_back_keep_the_exact_ones(store, farm):
+    def step_price(amount):
+        return rupiah(amount) | {"exact_amount": amount - 0.5}
+
+    wholesale = {"min_quantity": 25, "exact_min_quantity": 24.6, "price": step_price(1300)}
+    sale = {"price": step_price(1200), "last_day": "2999-01-01"}
+    await store.set_variant("TELUR", exact_on_hand=175.24, quantity_prices=[wholesale], sale=sale)
+    single = {"variant_id": store.item("TELUR")["variant_id"], "price": step_price(1100)}
+    listed = await store.must("POST", "/price-lists", {"name": "Reseller", "prices": [single]})
+    before = await variant_of(store, farm, "TELUR")
+    rounded = {"price": 1363, "on_hand": 175, "sale": sale | {"price": 1200}}
+
+    await store.set_variant(
+        "TELUR", quantity_prices=[{"min_quantity": 25, "price": 1300}], **rounded
+    )
+    await store.must("POST", "/products/bulk-update", {"variants": [rounded | {"sku": "TELUR"}]})
+    prices = {"prices": [single | {"price": 1100}]}
+    relisted = await store.must("PATCH", f"/price-lists/{listed['id']}", prices)
+
+    assert await variant_of(store, farm, "TELUR") == before
+    assert relisted["prices"] == listed["prices"]
+    await store.set_variant("TELUR", price=rupiah(1363) | {"exact_amount": 1363})
+    assert (await variant_of(store, farm, "TELUR"))["price"] == rupiah(1363)
+
+
+async def test_a_rounded_quantity_that_is_sent_back_means_the_whole_line(store, farm):
+    order = await weighed(store, "AYAM", 24.4)
+    line_id = order["lines"][0]["id"]
+    draft = await store.must("POST", f"/orders/{order['id']}/change")
+
+    kept = await store.must("PUT", f"/orders/{draft['id']}/items/{line_id}", {"quantity": 24})
+    swapped = await store.correct(order, store.line("AYAM", 24, becomes="TELUR"), preview=True)
+    await store.refund(await store.pay(order), items=[{"line_id": line_id, "quantity": 24}])
+
+    assert kept["subtotal"] == order["subtotal"]
+    assert swapped["order"]["lines"][0]["exact"]["quantity"] == 24.4
+    assert (await store.order(order))["status"] == "refunded"
+
+
+@pytest.mark.parametrize(
+    ("sent", "amount"),
+    [({"quantity": 1}, 1900), ({"quantity": 25}, 47_044), ({"exact_quantity": 25}, 47_500)],
+)
+async def test_a_correction_of_a_weighed_line_counts_steps(store, farm, sent, amount):
     order = await weighed(store, "AYAM", 24.76)
 
-    await store.correct(order, {"line_id": order["lines"][0]["id"], "quantity": steps})
+    await store.correct(order, {"line_id": order["lines"][0]["id"]} | sent)
 
-    assert (await store.order(order))["subtotal"] == rupiah(steps * 1900)
+    assert (await store.order(order))["subtotal"] == rupiah(amount)
 
 
 async def test_less_than_half_a_step_is_one_step_in_a_line_and_its_event(store, farm):
@@ -205,12 +247,12 @@ async def test_pieces_and_parts_of_a_gram_are_refused(store, farm):
 
 
 @pytest.mark.parametrize(("by_count", "amount"), [(True, 63_000), (False, 66_000)])
-async def test_an_option_is_charged_by_count_only_if_its_group_says_so(
+async def test_an_option_is_charged_by_count_unless_its_group_says_otherwise(
     store, farm, by_count, amount
 ):
     spice = {"name": "Bumbu", "multiple": True, "choices": [{"name": "Kuning", "surcharge": 3000}]}
-    spice |= {"by_count": True} if by_count else {}
-    await store.must("PATCH", f"/products/{farm['id']}", {"option_groups": [spice]})
+    for group in (spice if by_count else spice | {"by_count": False}, spice):
+        await store.must("PATCH", f"/products/{farm['id']}", {"option_groups": [group]})
     two = [{"group": "Bumbu", "choice": "Kuning", "count": 2}]
 
     order = await weighed(store, "AYAM", 30, options=two)

@@ -92,7 +92,7 @@ async def test_a_placed_order_gets_a_discount_through_the_order_form(
     assert (await place(agent, **change, reason="Maaf")).status_code == 403
     assert (await place(owner, **change, reason="Maaf")).status_code == 204
 
-    assert (await orders_api.must("GET", f"/orders/{second}"))["total"]["amount"] == 116_000
+    assert (await orders_api.must("GET", f"/orders/{first}"))["total"]["amount"] == 116_000
     assert (await orders_api.must("GET", "/vouchers"))["data"][0]["uses"] == 1
 
 

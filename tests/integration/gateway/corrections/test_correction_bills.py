@@ -122,7 +122,6 @@ async def test_two_unpaid_orders_never_wait_for_the_same_transfer(clothes):
     await clothes.set_variant("KEBAYA-M", price=rupiah(difference))
     added = clothes.item("KEBAYA-M")
 
-    assert (await clothes.refusal(order, added))["data"]["reason"] == "amount_taken"
-    await clothes.pay(other)
+    total = (await clothes.correct(order, added))["order"]["total"]
 
-    assert (await clothes.correct(order, added))["order"]["total"] == other["total"]
+    assert 0 < abs(total["amount"] - other["total"]["amount"]) < 1000

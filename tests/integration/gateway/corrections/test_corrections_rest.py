@@ -82,7 +82,6 @@ async def test_a_dearer_order_waits_for_the_rest(clothes):
     [told] = await news()
     assert ("Sisa yang perlu dibayar: Rp30.000" in told, "BCA" in told) == (True, True)
     assert (await clothes.ask("POST", f"{path}/ship", {})).json()["code"] == "rest_unpaid"
-    assert (await clothes.ask("POST", f"{path}/change")).status_code == 409
     assert (await pay(clothes, order, 30_000))["status"] == "paid"
     assert await clothes.stock(M, L) == [(50, 0), (49, 0)]
     assert "sudah kami terima" in (await news())[0]

@@ -86,7 +86,7 @@ async def test_a_free_extra_with_an_option_has_its_own_line(stall):
     assert lines(await stall.order(order)) == [("GAMIS-M", 11, 105_000), ("GAMIS-M", 1, 0)]
 
 
-async def test_an_agreed_price_holds_in_a_correction_and_a_replacement(stall):
+async def test_an_agreed_price_holds_in_a_correction_and_a_change(stall):
     order = await stall.recorded(stall.dress(2, 90_000), payment_method=PaymentMethod.QRIS)
     await stall.correct(order, stall.line("GAMIS-M", 3, becomes="GAMIS-L"))
     assert lines(await stall.order(order)) == [("GAMIS-L", 3, 90_000)]
@@ -94,11 +94,11 @@ async def test_an_agreed_price_holds_in_a_correction_and_a_replacement(stall):
     changed = await stall.recorded(stall.dress(4), replaces=UUID(order["id"]))
 
     assert (lines(changed), changed["payment_method"]) == ([("GAMIS-M", 4, 90_000)], "qris")
-    assert (await stall.order(order))["status"] == "cancelled"
+    assert changed["number"] == order["number"]
     assert await stall.news() == []
 
 
-async def test_a_replacement_takes_the_deposit_and_the_voucher(stall):
+async def test_a_change_keeps_the_deposit_and_the_voucher(stall):
     await stall.must("POST", "/vouchers", {"code": "HEMAT", "amount_off": rupiah(25_000)})
     order = await stall.recorded(voucher_code="HEMAT", deposit=rp(30_000))
     await stall.pay(order, 30_000)

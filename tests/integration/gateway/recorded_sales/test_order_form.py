@@ -162,9 +162,10 @@ async def test_a_proposed_change_and_a_proposed_recap_can_be_edited(stall, owner
     assert order["total"] == basket["total"]
 
     change = await stall.propose(stall.sale(stall.dress(2), replaces=proposal))
-    changed = await saved(stall, owner, await opened(stall, owner, f"proposal={change}"))
+    form = await opened(stall, owner, f"proposal={change}")
+    changed = await saved(stall, owner, form | {"order_id": [order["id"]]})
 
-    assert (changed["replaces"], await stall.news()) == (order["id"], [])
+    assert (changed["lines"][0]["quantity"], await stall.news()) == (2, [])
 
 
 @pytest.mark.parametrize(("mode", "is_silent"), [(None, False), ("assist", True)])

@@ -185,7 +185,7 @@ async def test_a_change_keeps_the_price_of_its_order(sale):
     change = await sale.order(quantity=3, replaces=UUID(original["id"]))
 
     assert await sale.tap(change) == "done"
-    assert await sale.books() == [(200_000, 0), (300_000, 0)]
+    assert await sale.books() == [(300_000, 0)]
 
 
 @pytest.mark.parametrize(("agreed", "total"), [(90_000, 270_000), (None, 300_000)])

@@ -171,7 +171,7 @@ async def test_a_payment_waits_for_a_proposed_change_of_its_order(sale):
     assert [await sale.tap(change), await sale.tap(payment)] == ["done", "done"]
     await sale.run_tasks()
 
-    assert await sale.books() == [(200_000, 0), (300_000, 300_000)]
+    assert await sale.books() == [(300_000, 300_000)]
     assert await sale.stored("sends", "body") == []
 
 

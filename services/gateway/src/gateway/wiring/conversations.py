@@ -22,9 +22,7 @@ from commerce_agent.application.services.follow_ups.follow_up_service import (
 from commerce_agent.application.services.follow_ups.stock_requests import StockRequestService
 from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.notifications.templates import NotificationTemplateService
-from commerce_agent.application.services.orders.changes import OrderChanges
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
-from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.services.proposals.requests import ReadingRequests
 from commerce_agent.application.services.proposals.reviews import ProposalReviews
 from commerce_agent.application.services.proposals.service import ProposalService
@@ -42,7 +40,6 @@ from commerce_agent.application.services.whatsapp_templates import (
 from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.value_objects.tenants.role import Viewer
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
-from commerce_agent.infrastructure.payment.qr_images import StoredQrImages
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
 from commerce_agent.infrastructure.persistence.channels.queries import SqlChannelQueries
@@ -133,8 +130,6 @@ def build_helpdesk(
     announcements = CacheChangeNotifier(resources.cache)
     channels = services.channel_queries
     unfiltered = services.unit_of_work
-    checks = PaymentStatusSync(unfiltered, resources.gateways, StoredQrImages(resources.media))
-    changes = OrderChanges(unfiltered, checks)
 
     visibility = VisibilityFilter.by(viewer)
     uow = partial(SqlUnitOfWork, database, seen=visibility)
@@ -171,7 +166,7 @@ def build_helpdesk(
         readings=readings,
         chat_templates=ChatTemplates(uow, announcements),
         proposals=ProposalService(
-            uow, ProposalReviews(uow, StaffOrderService(uow)), changes, all_or_nothing
+            uow, ProposalReviews(uow, StaffOrderService(uow)), all_or_nothing
         ),
         proposal_queries=SqlProposalQueries(database, visibility),
         ai_tests=ai_tests,

@@ -6,7 +6,6 @@ from commerce_agent.application.services.delivery.service import DeliveryService
 from commerce_agent.application.services.delivery.settings import DeliverySettings
 from commerce_agent.application.services.orders.adjustments import OrderAdjustmentService
 from commerce_agent.application.services.orders.approvals import OrderApprovalService
-from commerce_agent.application.services.orders.changes import OrderChanges
 from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
 from commerce_agent.application.services.orders.corrections import CorrectionService
 from commerce_agent.application.services.orders.deals import DealService
@@ -63,7 +62,7 @@ def build_orders(resources: Resources, checks: PaymentStatusSync) -> OrderServic
             files, overviews, SqlTenantQueries(database), SqlReportTotals(database)
         ),
         order_adjustments=OrderAdjustmentService(uow),
-        order_approvals=OrderApprovalService(uow, OrderChanges(uow, checks)),
+        order_approvals=OrderApprovalService(uow),
         deals=DealService(uow),
         staff_orders=StaffOrderService(uow),
         corrections=CorrectionService(uow, shipping),

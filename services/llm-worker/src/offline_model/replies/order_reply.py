@@ -20,7 +20,7 @@ _EXPLAINED_ERRORS: Final = frozenset(
         "too_far", "bad_shipping_rule", "unknown_order", "no_order", "payment_too_late",
         "no_payment_account", "order_not_open", "nothing_to_pay",
         "payment_method_unavailable", "wrong_unit",
-        "order_not_changeable", "payment_still_open",
+        "order_not_changeable",
     }
 )  # fmt: skip
 """Tool error codes that have their own reply template."""

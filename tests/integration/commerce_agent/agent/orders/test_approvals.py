@@ -7,7 +7,6 @@ import pytest
 import pytest_asyncio
 
 from commerce_agent.application.services.orders.approvals import OrderApprovalService
-from commerce_agent.application.services.orders.changes import OrderChanges
 from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.domain.entities.orders.errors import NoApprovalWaiting
 from commerce_agent.domain.value_objects.customers.contact import QuietHours
@@ -34,7 +33,7 @@ async def chat(coffee):
 
 
 async def decide(chat, action):
-    service = OrderApprovalService(chat.uow, OrderChanges(chat.uow, chat.checks))
+    service = OrderApprovalService(chat.uow)
     order = await chat.order()
     return await chat.after(getattr(service, action)(order.tenant_id, order.id, actor="Ani"))
 

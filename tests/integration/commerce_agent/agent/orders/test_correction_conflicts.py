@@ -5,7 +5,6 @@ from dataclasses import replace
 import pytest
 
 from commerce_agent.application.services.orders.approvals import OrderApprovalService
-from commerce_agent.application.services.orders.changes import OrderChanges
 from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
 from commerce_agent.application.services.orders.corrections import Correction, CorrectionService
 from commerce_agent.application.services.orders.deals import DealService
@@ -79,7 +78,7 @@ async def test_approving_a_change_leaves_her_later_request_to_cancel(chat):
     order = await place(chat)
     await wait_for_approval(chat)
     await ask_to_cancel(chat, order)
-    approvals = OrderApprovalService(chat.uow, OrderChanges(chat.uow, None))
+    approvals = OrderApprovalService(chat.uow)
 
     with pytest.raises(CancellationWaiting):
         await approvals.approve(order.tenant_id, (await chat.order()).id, actor="Ani")
@@ -202,6 +201,6 @@ async def test_a_proof_goes_on_the_order_while_its_change_waits_for_staff(chat, 
     assert await chat.chat_env.count("domain_events", "name = 'order.proof_received'") == 1
     assert await chat.chat_env.count("unmatched_proofs") == 0
     if wait is wait_for_approval:
-        approvals = OrderApprovalService(chat.uow, OrderChanges(chat.uow, None))
+        approvals = OrderApprovalService(chat.uow)
         changed = await approvals.approve(order.tenant_id, (await chat.order()).id, actor="Ani")
         assert (changed.total.amount, changed.proof_at is not None) == (125_000, True)

@@ -7,7 +7,6 @@ import pytest
 from sqlalchemy import select
 
 from commerce_agent.application.services.orders.approvals import OrderApprovalService
-from commerce_agent.application.services.orders.changes import OrderChanges
 from commerce_agent.application.services.orders.corrections import Correction, CorrectionService
 from commerce_agent.application.services.orders.deals import DealService
 from commerce_agent.application.services.orders.deposits import DepositService
@@ -502,7 +501,7 @@ async def test_a_discount_on_her_change_leaves_the_day_as_it_is(shop, has_own_da
     await postpone(shop, order, to=order.due_at + timedelta(days=10))
 
     if "perlu dikonfirmasi" in await shop.say("ya"):
-        approvals = OrderApprovalService(shop.uow, OrderChanges(shop.uow, None))
+        approvals = OrderApprovalService(shop.uow)
         await approvals.approve(order.tenant_id, (await shop.order()).id, actor="Ani")
 
     changed = await shop.orders.get(order.tenant_id, order.id)
@@ -549,7 +548,7 @@ async def test_her_change_keeps_the_day_that_staff_have_recorded_meanwhile(
     day = await postpone(shop, order, to=order.due_at + timedelta(days=10))
     assert "perlu dikonfirmasi" in await shop.say("ya")
 
-    approvals = OrderApprovalService(shop.uow, OrderChanges(shop.uow, None))
+    approvals = OrderApprovalService(shop.uow)
     order = await approvals.approve(order.tenant_id, (await shop.order()).id, actor="Ani")
 
     assert (order.total.amount, order.due_at) == (110_000, day)

@@ -94,15 +94,16 @@ async def test_a_paid_code_gets_a_receipt_that_names_it(shop, method, name):
     assert f"Lunas: {name}, " in receipt
 
 
-async def test_a_change_closes_the_code_and_the_new_order_gets_its_own(shop):
+async def test_a_change_closes_the_code_and_the_new_total_gets_its_own(shop):
     payment_env = shop.payment_env
     order, old = await started(shop, "bca_va")
 
-    replacement = await (await changed(payment_env, order, 3))()
-    new = await payment_env.payments.start(payment_env.tenant_id, replacement.id)
+    corrected = await (await changed(payment_env, order, 3))()
+    await payment_env.work()
+    new = await payment_env.payments.start(payment_env.tenant_id, corrected.id)
 
     assert not (await payment_env.payment(old)).status.is_open
-    assert (new.code_method, new.amount) == ("bca_va", replacement.total)
+    assert (new.code_method, new.amount) == ("bca_va", corrected.total)
 
 
 async def test_each_bank_gives_an_account_number(shop):

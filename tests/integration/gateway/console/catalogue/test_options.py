@@ -85,10 +85,8 @@ async def test_an_order_is_changed_over_rest_and_keeps_its_vouchers_last_use(ord
     shown = await orders_api.must("POST", f"{url}/show")
     placed = await orders_api.must("POST", f"{url}/confirm", {"recap": shown["recap"]})
 
-    assert (placed["replaces"], await orders_api.reserved()) == (order["id"], 1)
+    assert (placed["id"], await orders_api.reserved()) == (order["id"], 1)
     assert placed["total"]["amount"] == 65_000 - 6_500 + 13_000
-    again = await orders_api.ask("POST", f"/orders/{order['id']}/change")
-    assert is_problem(again, 409, "order_not_changeable")
 
 
 async def test_the_editor_saves_renames_and_removes_a_group(http, orders_api, owner, agent):
@@ -137,14 +135,13 @@ async def test_staff_change_an_order_once_with_options_and_notes(http, orders_ap
         )
         assert placed.status_code == 204, placed.text
 
-    new = await orders_api.must("GET", f"/orders/{form['order_id']}")
+    new = await orders_api.must("GET", f"/orders/{order['id']}")
     assert [(each["note"], each["amount"]["amount"]) for each in new["lines"]] == [
         ("", 130_000),
         ("untuk Budi", 70_000),
     ]
     assert await orders_api.reserved() == 3
-    old_page = await text_of(http, f"/console/orders/{order['id']}", agent)
-    assert f"changed to {new['number']}" in old_page
+    assert new["number"] == order["number"]
 
 
 async def test_an_expired_order_that_was_replaced_leads_to_its_replacement(
@@ -166,7 +163,7 @@ async def test_an_expired_order_that_was_replaced_leads_to_its_replacement(
     assert "Nothing is due" in await text_of(http, f"{page}/record-payment", owner)
 
 
-async def test_over_rest_a_repeat_counts_once_and_a_count_charges_more(orders_api):
+async def test_over_rest_a_repeat_and_a_count_charge_more(orders_api):
     item = await offer(orders_api, multiple=True)
     url = f"/orders/{(await orders_api.basket(1))['id']}"
     triple = item | {"options": [BOBA | {"count": 3}]}
@@ -174,8 +171,8 @@ async def test_over_rest_a_repeat_counts_once_and_a_count_charges_more(orders_ap
     await orders_api.must("POST", f"{url}/items", triple)
 
     shown = (await orders_api.must("POST", f"{url}/show"))["order"]["lines"]
-    assert [line["unit_price"]["amount"] for line in shown] == [65_000, 70_000, 80_000]
-    assert [option["count"] for line in shown for option in line["options"]] == [1, 3]
+    assert [line["unit_price"]["amount"] for line in shown] == [65_000, 75_000, 80_000]
+    assert [option["count"] for line in shown for option in line["options"]] == [2, 3]
 
     await offer(orders_api)
     assert is_problem(await orders_api.ask("POST", f"{url}/items", triple), 422, "too_many_options")

@@ -38,8 +38,9 @@ async def test_a_change_takes_notify_in_either_step(
 ):
     old = await orders_api.confirmed()
     new = (await orders_api.must("POST", f"/orders/{old['id']}/change", start))["id"]
+    await orders_api.must("PUT", f"/orders/{new}/items/{old['lines'][0]['id']}", {"quantity": 3})
     recap = (await orders_api.must("POST", f"/orders/{new}/show"))["recap"]
     await orders_api.must("POST", f"/orders/{new}/confirm", {"recap": recap} | confirm)
 
-    assert await queued(gateway_db, shop, "order.changed") == [new] * is_told
+    assert await queued(gateway_db, shop, "order.corrected") == [old["id"]] * is_told
     assert await queued(gateway_db, shop, "order.cancelled_by_shop") == []

@@ -9,7 +9,7 @@ import pytest
 from commerce_agent.domain.entities.orders.errors import OrderNotChangeable
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.customer_texts.payments import receipt_of
-from commerce_agent.domain.services.orders.changes import is_change_void, start_change
+from commerce_agent.domain.services.orders.changes import is_void, start_change
 from commerce_agent.domain.services.pricing import Charge, ChargeKind, sum_of
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.payments import ManualMethod
@@ -41,12 +41,13 @@ def test_only_an_unpaid_untouched_order_is_changed(state, reason):
 
 def test_a_change_is_void_once_a_payment_overtakes_the_originals_cancellation():
     original = confirmed()
+    change = start_change(original, at=AT)
     original.request_cancellation(actor="Rina", reason="", at=AT)
-    assert not is_change_void(original)
+    assert not is_void(change, original)
 
     original.pay(at=AT)
 
-    assert is_change_void(original)
+    assert is_void(change, original)
 
 
 @pytest.mark.parametrize(

@@ -17,7 +17,6 @@ from commerce_agent.domain.services.catalogue.option_choice import (
     UnknownOption,
     cheapest_options,
     choose_options,
-    count_repeats,
 )
 from commerce_agent.domain.services.catalogue.price_sheets import PriceSheet, price_lines
 from commerce_agent.domain.services.customer_texts.orders import basket_text
@@ -196,11 +195,12 @@ def least_surcharge(*args, **unit):
     return sum(option.surcharge.amount for option in cheapest_options(*args, **unit))
 
 
-def test_a_repeat_counts_once_unless_repeats_are_counted():
+def test_a_repeat_is_charged_twice_or_refused():
     requests = [OptionRequest("boba"), OptionRequest("extra boba")]
 
-    assert least_surcharge(GROUPS, requests) == 5_000
-    assert least_surcharge(GROUPS, count_repeats(GROUPS, requests)) == 10_000
+    assert least_surcharge(GROUPS, requests) == 10_000
+    with pytest.raises(TooManyOptions):
+        choose_options(GROUPS, [OptionRequest("less sugar")] * 2)
 
 
 @pytest.mark.parametrize(

@@ -102,6 +102,12 @@ class VariantService:
     uow: UnitOfWorkFactory
     now: Clock
 
+    async def by_sku(self, tenant_id: TenantId, skus: Sequence[str]) -> dict[str, Variant]:
+        """Return the variants of the products that have these SKUs."""
+        async with self.uow(tenant_id) as uow:
+            products = await uow.products.find_listed(skus=skus, names=(), lock=False)
+        return {variant.sku: variant for product in products for variant in product.variants}
+
     async def change_many(
         self,
         tenant_id: TenantId,

@@ -94,7 +94,7 @@ async def apply_voucher(uow: UnitOfWork, order: Order, code: str, *, at: datetim
 async def refresh_voucher(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
     """Give a basket its voucher's current terms, or drop the voucher if it is no longer valid.
 
-    A change keeps the voucher of the order that it replaces, as it was when that was placed.
+    A change keeps the voucher of the order that it corrects, as it was when that was placed.
     """
     applied = order.adjustments.voucher
     if applied is None or not order.is_open:
@@ -116,16 +116,11 @@ async def refresh_voucher(uow: UnitOfWork, order: Order, *, at: datetime) -> Non
 async def take_voucher_use(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
     """Check, under the voucher's lock, that an order may be confirmed with its voucher.
 
-    For a change that keeps its original's voucher, only the limits are checked.
-
     Raises:
         VoucherRefused: it has ended or been used up since the recap.
         RecapOutdated: its terms have changed since the recap.
     """
     if (applied := order.used_voucher) is None:
-        return
-    if order.replaces and (await uow.orders.get(order.replaces)).used_voucher == applied:
-        await retake_voucher_use(uow, order)
         return
     try:
         voucher = await uow.vouchers.lock(applied.id)
@@ -155,7 +150,7 @@ async def retake_voucher_use(uow: UnitOfWork, order: Order, *, honour: bool = Fa
 async def _other_uses(uow: UnitOfWork, voucher: Voucher, order: Order) -> Uses:
     if voucher.terms.max_uses is None and voucher.terms.max_uses_per_customer is None:
         return Uses()
-    # A basket may take over the use of the order that it replaces.
+    # A change does not compete with the order that it corrects.
     own = [order.id, order.replaces] if order.replaces and order.is_open else [order.id]
     customer_id = None if order.is_walk_in else order.customer_id
     return await uow.vouchers.count_uses(voucher.id, customer_id, but=own)

@@ -290,7 +290,7 @@ class Order(Negotiation, Approval, UnconfirmedDelivery, OpeningBalance, RefundBo
             self.deal = original.deal
 
     def become_change_of(self, original: Order) -> None:
-        """Replace an order once this draft is confirmed, with its delivery and payment method."""
+        """Name the order that this draft changes, and take its delivery and payment method."""
         self.replaces = original.id
         self.replaces_number = original.number or ""
         self.is_recorded = original.is_recorded
@@ -300,12 +300,13 @@ class Order(Negotiation, Approval, UnconfirmedDelivery, OpeningBalance, RefundBo
         self.payment_method = (deal and deal.deposit_method) or original.payment_method
 
     def become_correction(self) -> None:
-        """Make a new change correct its order in place, so that no second order has started."""
-        self.is_correction = True
-        self._events.clear()
+        """Make a change correct its order in place, so that no second order has started."""
+        if not self.is_correction:
+            self.is_correction = True
+            self._events.clear()
 
-    def become_replacement(self, *, at: datetime) -> None:
-        """Make the basket of a correction an order of its own."""
+    def become_new_order(self, *, at: datetime) -> None:
+        """Make the basket of a correction an order of its own, because its order has lapsed."""
         if self.is_correction:
             self.is_correction = False
             self._record(OrderStarted(**self._event_fields(at)))
@@ -317,8 +318,9 @@ class Order(Negotiation, Approval, UnconfirmedDelivery, OpeningBalance, RefundBo
         if self.is_correction and is_awaited:
             self.recap_due_since = at
 
-    def choose_change_notice(self, *, notify: bool) -> None:
-        """Say whether the customer is told of the change that staff began."""
+    def become_staff_change(self, *, notify: bool) -> None:
+        """Note that staff make this change, and whether the customer is to be told of it."""
+        self.is_staff_change = True
         self.is_quiet_change = not notify
 
     def become_exchange_of(

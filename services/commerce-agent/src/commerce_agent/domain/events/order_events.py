@@ -125,7 +125,7 @@ class OrderPartPaid(OrderEvent):
     amount_due: int
     currency: str
     is_carried: bool = False
-    """The money came from the order that this one replaces."""
+    """The shop held the money already, as in an exchange or a correction."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

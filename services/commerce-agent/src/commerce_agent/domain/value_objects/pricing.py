@@ -239,7 +239,7 @@ class Adjustments:
     deposit: DepositRule | None = None
     """The deposit that staff set for the whole order, in place of the rules."""
     carried: int = 0
-    """What the order that this one replaces had received when the recap was made."""
+    """The money that an exchange takes over from its original order."""
     exchange_of: str = ""
     """The number of the order whose returned units this one replaces."""
     credit: StaffCredit | None = None

@@ -1,13 +1,13 @@
 """Schemas of products and their variants."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Annotated, Self
 
 from pydantic import AliasChoices, ConfigDict, Field, model_validator
 
 from commerce_agent.application.services.variants import VariantChange
-from commerce_agent.domain.entities.catalogue.variant import VariantDraft
+from commerce_agent.domain.entities.catalogue.variant import Variant, VariantDraft
 from commerce_agent.domain.entities.product import (
     MAX_IMAGES,
     MAX_LEAD_DAYS,
@@ -43,8 +43,10 @@ from gateway.interface.schemas.units import (
     exact_beside,
     exact_of,
     exact_or,
+    unrounded,
 )
 from shared.kernel import limits
+from shared.kernel.exact import Exact
 
 Name = Annotated[str, Field(max_length=limits.NAME)]
 OnHand = Annotated[int, Field(strict=True, ge=0, le=10**9)]
@@ -90,11 +92,23 @@ class QuantityPriceBody(RequestBody):
     )
     price: PriceInput
 
-    def step(self) -> QuantityPrice:
-        return QuantityPrice(
-            min_quantity=exact_beside(self.exact_min_quantity, self.min_quantity, least=2),
-            price=self.price.price(),
+    def step(self, stored: Sequence[QuantityPrice] = ()) -> QuantityPrice:
+        shown_alike = (
+            step
+            for step in stored
+            if unrounded(self.min_quantity, step.min_quantity, least=2) == step.min_quantity
         )
+        earlier = next(shown_alike, None)
+        min_quantity = exact_beside(
+            self.exact_min_quantity,
+            self.min_quantity,
+            least=2,
+            stored=earlier.min_quantity if earlier else None,
+        )
+        # A step that has moved may still have its price.
+        prices = [self.price.price(step.price) for step in ([earlier] if earlier else stored)]
+        kept = (price for price in prices if price.amount != self.price.amount)
+        return QuantityPrice(min_quantity=min_quantity, price=next(kept, self.price.price()))
 
 
 class QuantityPriceResponse(ResponseBody):
@@ -113,8 +127,9 @@ class SaleBody(RequestBody):
     price: PriceInput
     last_day: date = Field(description="Inclusive, in the shop's time zone.")
 
-    def sale(self) -> SalePrice:
-        return SalePrice(price=self.price.price(), last_day=self.last_day)
+    def sale(self, stored: SalePrice | None = None) -> SalePrice:
+        price = self.price.price(stored.price if stored else None)
+        return SalePrice(price=price, last_day=self.last_day)
 
 
 Axes = Annotated[list[AxisBody], Field(max_length=MAX_AXES)]
@@ -273,15 +288,22 @@ class VariantBulkChange(RequestBody):
     stock_mode: StockMode | None = None
     sale: SaleBody | None = Field(default=None, description="Null ends it.")
 
-    def change(self) -> VariantChange:
-        sale = self.sale.sale() if self.sale else None
+    def change(self, stored: Variant | None) -> VariantChange:
+        if stored is None:  # the service refuses the SKU
+            return VariantChange(sku=self.sku)
+        sale = self.sale.sale(stored.sale) if self.sale else None
         return VariantChange(
             sku=self.sku,
-            price=self.price.price() if self.price else None,
-            on_hand=exact_or(self.exact_on_hand, self.on_hand),
+            price=self.price.price(stored.price) if self.price else None,
+            on_hand=new_on_hand(self, stored),
             stock_mode=self.stock_mode,
             sale=sale if "sale" in self.model_fields_set else ...,
         )
+
+
+def new_on_hand(body: VariantUpdate | VariantBulkChange, stored: Variant) -> Exact | None:
+    whole = None if body.on_hand is None else unrounded(body.on_hand, stored.on_hand)
+    return exact_or(body.exact_on_hand, whole)
 
 
 class VariantBulkUpdate(RequestBody):

@@ -1,5 +1,6 @@
 """Request and response schemas for product options."""
 
+from collections.abc import Sequence
 from operator import not_
 from typing import Annotated
 
@@ -12,6 +13,7 @@ from commerce_agent.domain.value_objects.catalogue.options import (
     MAX_GROUPS,
     OptionChoice,
     OptionGroup,
+    is_charged_by_count,
 )
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
 from gateway.interface.schemas.money import AmountInput
@@ -51,20 +53,26 @@ class OptionGroupBody(RequestBody):
         description="The counts of a line's choices must add up to this. Sets `required` and "
         "`multiple`.",
     )
-    by_count: bool = Field(
-        default=False,
-        description="Goods by weight or length pay a surcharge for each `count`, not per unit.",
+    by_count: bool | None = Field(
+        default=None,
+        description="Goods by weight or length pay a surcharge for each `count`, not per unit. By"
+        " default a new group has it if it is `multiple`, and an existing one keeps its own.",
     )
     choices: list[OptionChoiceBody] = Field(min_length=1, max_length=MAX_CHOICES)
 
-    def group(self, currency: str) -> OptionGroup:
+    def group(self, currency: str, stored: Sequence[OptionGroup] = ()) -> OptionGroup:
+        by_count = self.by_count
+        if by_count is None:
+            named = (group for group in stored if group.name.casefold() == self.name.casefold())
+            multiple = self.multiple or self.exactly is not None
+            by_count = is_charged_by_count(multiple=multiple, earlier=next(named, None))
         return OptionGroup(
             name=self.name,
             choices=tuple(each.choice(currency) for each in self.choices),
             required=self.required,
             multiple=self.multiple,
             exactly=self.exactly,
-            by_count=self.by_count,
+            by_count=by_count,
         )
 
 
@@ -81,8 +89,8 @@ class OptionBody(RequestBody):
         ge=1,
         le=MAX_COUNT,
         strict=True,
-        description="Multiplies the surcharge. Above 1 only in a `multiple` group. A choice that "
-        "is listed twice counts once, with its larger count.",
+        description="Multiplies the surcharge. Above 1 only in a `multiple` group. The counts of "
+        "a choice that is listed twice add up.",
     )
 
     def request(self) -> OptionRequest:
@@ -103,7 +111,7 @@ class OptionGroupResponse(ResponseBody):
     required: bool
     multiple: bool
     exactly: int | None = None
-    by_count: bool = Field(default=False, exclude_if=not_, description="Absent if false.")
+    by_count: bool = False
     choices: list[OptionChoiceResponse]
 
 

@@ -1,7 +1,7 @@
 """Units and packs, and the prices and quantities that count their steps.
 
 Those can have decimals. A released field then has the nearest whole number, and ``exact_`` before
-its name has the number itself.
+its name has the number itself. Sending back only the rounded number keeps the exact one.
 """
 
 from collections.abc import Iterable, Mapping
@@ -84,10 +84,18 @@ def exact_or[R: Exact | None](given: float | None, released: R) -> Exact | R:
     return released if given is None else exact(given)
 
 
-def exact_beside(given: float | None, released: int, *, least: int = 0) -> Exact:
+def unrounded(sent: int, stored: Exact | None, *, least: int = 0) -> Exact:
+    """Return the stored number if a response shows it as ``sent``: 25 keeps 24.76, and 24 is 24."""
+    return stored if stored and max(nearest(stored), least) == sent else sent
+
+
+def exact_beside(
+    given: float | None, released: int, *, least: int = 0, stored: Exact | None = None
+) -> Exact:
     """Use a number only if it rounds to its released field, which a program may have changed."""
-    value = exact_or(given, released)
-    return value if max(nearest(value), least) == released else released
+    if given is not None and max(nearest(exact(given)), least) == released:
+        return exact(given)
+    return unrounded(released, stored, least=least)
 
 
 class PriceAmount(MoneyAmount):
@@ -113,8 +121,8 @@ class PriceAmount(MoneyAmount):
         )
         return cast(Self, shown)
 
-    def price(self) -> Price:
-        return price_of(self.amount, self.exact_amount, self.currency)
+    def price(self, stored: Price | None = None) -> Price:
+        return price_of(self.amount, self.exact_amount, self.currency, stored)
 
 
 def _rounded_price(value: object) -> object:
@@ -126,8 +134,9 @@ RoundedPrice = Annotated[MoneyAmount, BeforeValidator(_rounded_price)]
 PriceInput = Annotated[PriceAmount, MoneyInput()]
 
 
-def price_of(amount: int, exact_amount: float | None, currency: str) -> Price:
-    return Price.of(exact_beside(exact_amount, amount), currency)
+def price_of(amount: int, exact_amount: float | None, currency: str, stored: Price | None) -> Price:
+    earlier = None if stored is None else stored.amount
+    return Price.of(exact_beside(exact_amount, amount, stored=earlier), currency)
 
 
 class QuantityBody(RequestBody):
@@ -146,11 +155,11 @@ class QuantityBody(RequestBody):
 
 
 def capped_steps(quantity: Exact, left: Exact) -> Exact:
-    """Take all that is ``left`` for a quantity that exceeds it by less than a step.
+    """Take all that is ``left`` for a quantity that it rounds to, or is less than a step below.
 
-    Of 24.76 steps, which a response shows as 25, a quantity of 25 takes 24.76 and 24 takes 24.
+    Of 24.76 steps, a quantity of 25 takes all and 24 takes 24. Of 24.4 steps, both take all.
     """
-    return left if left < quantity < left + 1 else quantity
+    return left if left < quantity < left + 1 or quantity == nearest_count(left) else quantity
 
 
 class LineQuantity(Protocol):
@@ -217,8 +226,9 @@ class PackBody(RequestBody):
         default=None, description="`count` with its decimals. It counts only if it rounds to that."
     )
 
-    def pack(self) -> Pack:
-        return Pack(self.sku, exact_beside(self.exact_count, self.count, least=1))
+    def pack(self, stored: Pack | None = None) -> Pack:
+        count = stored.count if stored and stored.sku == self.sku else None
+        return Pack(self.sku, exact_beside(self.exact_count, self.count, least=1, stored=count))
 
 
 class PackResponse(ResponseBody):

@@ -112,10 +112,6 @@ class PaymentProofStore(Protocol):
         """Check whether the customer has sent a picture or document that is filed as no proof."""
         ...
 
-    async def move(self, source: OrderId, target: OrderId) -> None:
-        """Hand an order's waiting proofs to the order that replaces it."""
-        ...
-
     async def decide(
         self,
         order_id: OrderId,

@@ -20,9 +20,9 @@ from commerce_agent.domain.value_objects.payments import EARLIEST_PAYMENT
 
 
 async def reopen_recorded(uow: UnitOfWork, step: CardRecorded, undoing: Undoing) -> None:
-    """Open a further kind of card. The others open with the undo of their sale or payment."""
+    """Open a change or a further kind of card. Others open with their sale's or payment's undo."""
     proposal = await uow.proposals.find(step.proposal_id)
-    if proposal and proposal.is_further and not proposal.is_open:
+    if proposal and (proposal.is_further or proposal.has_corrected) and not proposal.is_open:
         proposal.reopen(at=await uow.now())
 
 
@@ -65,13 +65,18 @@ async def restore_replaced(uow: UnitOfWork, step: CardReplaced, undoing: Undoing
 async def reopen_cards_of(uow: UnitOfWork, record_id: UUID, undoing: Undoing) -> list[Proposal]:
     """Open the cards for which an order or a receipt stood in the books, and return them."""
     reopened = []
-    for proposal in await uow.proposals.recorded_as(record_id):
+    cards = await uow.proposals.recorded_as(record_id)
+    sale_id = None
+    for proposal in sorted(cards, key=lambda card: card.id != record_id):
         await undoing.include([proposal.id], CardStep)
         if proposal.id == record_id:
             reopened.append(await _propose_again(uow, proposal))
-        else:
-            proposal.reopen(at=await uow.now())
-            reopened.append(proposal)
+            sale_id = OrderId(reopened[-1].id)
+            continue
+        if proposal.has_corrected:  # its order is void
+            proposal.change_instead(sale_id)
+        proposal.reopen(at=await uow.now())
+        reopened.append(proposal)
     return reopened
 
 

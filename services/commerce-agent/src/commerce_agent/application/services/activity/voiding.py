@@ -42,7 +42,7 @@ async def void_entered(uow: UnitOfWork, step: OrderStep, undoing: Undoing) -> No
 async def void_sale(uow: UnitOfWork, order: Order, undoing: Undoing) -> None:
     """Take a sale out of the books with all that was entered for it, and open its cards again.
 
-    An order that staff replaced by it stands again. Raises `LaterStep`, `CannotUndo`.
+    Raises `LaterStep`, `CannotUndo`.
     """
     if order.is_voided:
         return
@@ -57,8 +57,7 @@ async def void_sale(uow: UnitOfWork, order: Order, undoing: Undoing) -> None:
     payment_cards = await _reverse_own_receipts(uow, order, undoing)
     payment_cards += await reopen_paid_by(uow, order.id, undoing)
     await undoing.take_back(await uow.activity.standing(order.id, ExpenseRecorded))
-    replacing = await uow.activity.standing(order.replaces, SaleCancelled) if order.replaces else ()
-    remainders = await _release_other_money(uow, order, undoing)
+    undoing.remainders |= await _release_other_money(uow, order, undoing)
     at = await uow.now()
     await restock_voided(uow, order)
     order.void(actor=undoing.actor, at=at)
@@ -66,11 +65,7 @@ async def void_sale(uow: UnitOfWork, order: Order, undoing: Undoing) -> None:
     await resolve_overdue(uow, order, at=at)
     await uow.flush()
 
-    if replacing:  # the original takes the money again
-        await undoing.take_back(replacing)
-    else:
-        undoing.remainders |= remainders
-    if not await reopen_cards_of(uow, order.id, undoing) and not replacing:
+    if not await reopen_cards_of(uow, order.id, undoing):
         await detach_payments(uow, order.id, payment_cards)
         undoing.retype = order.id if entered is SaleEntered else None
 

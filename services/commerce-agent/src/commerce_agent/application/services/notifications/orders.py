@@ -88,12 +88,7 @@ async def find_fallback(
 AUTHOR: Final = "platform"
 _PAID: Final = (NotificationKind.PAID, NotificationKind.HANDED_OVER)
 _SAYS_MONEY_CAME: Final = (*_PAID, NotificationKind.PART_PAID, NotificationKind.UNMATCHED)
-_ASKS_TO_PAY: Final = (
-    NotificationKind.CHANGED,
-    NotificationKind.CORRECTED,
-    NotificationKind.REST_DUE,
-)
-_TELLS_OF_CHANGE: Final = (NotificationKind.CHANGED, NotificationKind.CORRECTED)
+_ASKS_TO_PAY: Final = (NotificationKind.CORRECTED, NotificationKind.REST_DUE)
 _SAYS_UNPAID: Final = (*_ASKS_TO_PAY, NotificationKind.REMINDER, NotificationKind.EXPIRED)
 """While a proof waits, a change is sent without how to pay, and the others are not sent."""
 _SAYS_NO_MONEY_CAME: Final = (
@@ -225,7 +220,7 @@ async def _find_true(
         return None
 
     may_be_paid = occasion in _SAYS_UNPAID and bool(await uow.payment_proofs.waiting_for(order))
-    if may_be_paid and occasion not in _TELLS_OF_CHANGE:
+    if may_be_paid and occasion is not NotificationKind.CORRECTED:
         return None
     if occasion is NotificationKind.EXPIRED and await _is_expiry_outdated(uow, order):
         return None
@@ -479,7 +474,7 @@ def _is_still_true(
         return not is_being_confirmed(order, payments) and _is_still_unpaid(occasion, order, at)
     if occasion in (NotificationKind.SHIPPED, NotificationKind.TRACKING_SET):
         return _matches_fulfilment(occasion, order)
-    if occasion in _TELLS_OF_CHANGE:
+    if occasion is NotificationKind.CORRECTED:
         return order.status is OrderStatus.CONFIRMED or order.status.is_paid
     if occasion is NotificationKind.CORRECTION_DECLINED:
         return bool(order.requested and order.requested.reason)
@@ -534,7 +529,7 @@ def _needs_receipt(order: Order, payments: Sequence[Payment]) -> bool:
         is_paid_by_credit = order.adjustments.carried >= due
         return not is_paid_by_credit
     if order.asked_in and not order.total.amount:
-        return bool(payments or order.replaces)  # else its confirmation has said everything
+        return bool(payments)  # else its confirmation has said everything
     return True
 
 

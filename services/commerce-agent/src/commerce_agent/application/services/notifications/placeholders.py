@@ -61,7 +61,6 @@ def order_values(
         "due_now": due and format_money(order.due_now, language),
         "due_date": date_text(due_at.astimezone(zone), language) if due_at else None,
         "summary": order_text(order, language),
-        "replaces": order.replaces_number,
         "money_note": _money_note(order, payments, language),
     }
 

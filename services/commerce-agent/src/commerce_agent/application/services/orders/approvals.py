@@ -7,10 +7,8 @@ from commerce_agent.application.services.conversations.hand_over import language
 from commerce_agent.application.services.notifications.confirmations import send_confirmation
 from commerce_agent.application.services.notifications.orders import send_notice
 from commerce_agent.application.services.orders import customer_corrections
-from commerce_agent.application.services.orders.changes import OrderChanges, PaymentStillOpen
 from commerce_agent.application.services.orders.transitions import confirm_order
 from commerce_agent.application.services.payments.methods import prepaid_methods
-from commerce_agent.application.tasks import instructions_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.order import Order
@@ -27,7 +25,6 @@ class OrderApprovalService:
     """Each decision commits with its message to the customer, whoever has the chat."""
 
     uow: UnitOfWorkFactory
-    changes: OrderChanges
 
     async def approve(
         self,
@@ -44,31 +41,23 @@ class OrderApprovalService:
         correction returns the order that it corrected.
         Raises `NoApprovalWaiting`, `VersionConflict`, and as `OrderService.confirm` does.
         """
-
-        async def attempt() -> Order:
-            async with self.uow(tenant_id) as uow:
-                conversation, order = await _lock_waiting(uow, order_id, expected_version)
-                if check is not None:
-                    check(order)
-                at = await uow.now()
-                original = await customer_corrections.find_corrected(uow, order)
-                order.approve(actor=actor, at=at)
-                if original is not None:
-                    await customer_corrections.correct(uow, order, original, notify=True)
-                    await uow.commit()
-                    return original
-                await confirm_order(uow, order, order.recap, at=at, notify=False)
-                if conversation is not None:
-                    language = await language_for(uow, conversation)
-                    await send_confirmation(uow, conversation, order, language)
+        async with self.uow(tenant_id) as uow:
+            conversation, order = await _lock_waiting(uow, order_id, expected_version)
+            if check is not None:
+                check(order)
+            at = await uow.now()
+            original = await customer_corrections.find_corrected(uow, order)
+            order.approve(actor=actor, at=at)
+            if original is not None:
+                await customer_corrections.correct(uow, order, original, notify=True)
                 await uow.commit()
-            return order
-
-        try:
-            return await attempt()
-        except PaymentStillOpen as error:  # the replaced order got a new link during the wait
-            await self.changes.close_payment(tenant_id, error.order_id)
-            return await attempt()
+                return original
+            await confirm_order(uow, order, order.recap, at=at)
+            if conversation is not None:
+                language = await language_for(uow, conversation)
+                await send_confirmation(uow, conversation, order, language)
+            await uow.commit()
+        return order
 
     async def decline(
         self,
@@ -99,8 +88,6 @@ class OrderApprovalService:
                 paragraphs = [cancelled_text(order, language)] if original else []
                 paragraphs.append(declined_line(methods, language))
                 await send_notice(uow, conversation, "\n\n".join(paragraphs), [])
-                if original is not None and original.renews_link and not order.is_correction:
-                    await uow.tx.enqueue(instructions_task(original.id))
             await uow.commit()
         return order
 

@@ -6,12 +6,17 @@ from typing import Final
 
 from commerce_agent.application.services.delivery.terms import add_shipping_terms, weigh
 from commerce_agent.application.services.orders.items import changes_between, corrected_lines
-from commerce_agent.application.services.payments.methods import with_corrected_payment
+from commerce_agent.application.services.payments.methods import (
+    require_method,
+    with_corrected_payment,
+    with_free_amount,
+)
 from commerce_agent.application.services.pricing.order_terms import products_in, terms_of
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.catalogue.line_prices import Quantities, units_by_product
+from commerce_agent.domain.services.catalogue.price_sheets import agreed_on, with_agreed
 from commerce_agent.domain.services.delivery.couriers import ShippingOffer, collecting_cash
 from commerce_agent.domain.services.delivery.limits import Warnings, accept_time
 from commerce_agent.domain.services.delivery.places import places_of
@@ -22,13 +27,18 @@ from commerce_agent.domain.services.delivery.routes import (
     courier_place,
 )
 from commerce_agent.domain.services.delivery.schedule import opening_hours
-from commerce_agent.domain.services.orders.changes import has_own_adjustments
-from commerce_agent.domain.services.orders.corrections import corrected_delivery
+from commerce_agent.domain.services.orders.changes import has_own_adjustments, is_changeable
+from commerce_agent.domain.services.orders.corrections import (
+    corrected_delivery,
+    require_payment_open,
+)
+from commerce_agent.domain.services.orders.price_terms import without_payment_terms
 from commerce_agent.domain.services.orders.terms import ready_day
 from commerce_agent.domain.services.orders.weighing import (
     with_kept_discounts,
     without_outdated_rounding,
 )
+from commerce_agent.domain.services.payments.rules import for_delivery
 from commerce_agent.domain.services.pricing import (
     NO_TERMS,
     ChargeKind,
@@ -42,6 +52,7 @@ from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay
 from commerce_agent.domain.value_objects.orders.terms import KeptTotal, ParcelFee
+from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import MAX_AMOUNT, Refunds, StaffShippingFee
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits
@@ -76,22 +87,51 @@ async def corrected_order(
         ShippingQuoteNeeded: it needs a new ``quote``, for the parcel of `unpriced_parcel`.
         OrderTooLarge: its total would exceed the limit.
         NotShipped: a fee is set for a pick-up.
+        OrderNotCorrectable, PaymentMethodUnavailable: it cannot get the payment method it needs.
         And as `corrected_delivery`, `corrected_lines` and `add_shipping_terms` do.
     """
     tenant = await uow.tenants.get(order.tenant_id)
     after = await unpriced_order(uow, order, request, relaxes_minimums=warnings is not None)
     await _schedule(uow, tenant, order, after, at, warnings)
-    await _ship(uow, tenant, order, after, choice, quote, at, warnings)
+    if after.is_pick_up == order.is_pick_up:
+        await _ship(uow, tenant, order, after, choice, quote, at, warnings)
+    else:
+        await _ship_anew(uow, tenant, after, choice, quote, at, warnings)
     _price(order, after, after.terms)
+
+    assert after.delivery is not None
+    wanted = request.payment_method
+    if after.is_pick_up != order.is_pick_up or wanted not in (None, order.payment_method):
+        method = for_delivery(wanted or order.payment_method, after.delivery)
+        if method and method is not order.payment_method:
+            return await _paid_by(uow, order, after, method, at)
+    if after.total != order.total and is_changeable(order):
+        _price(order, after, await with_free_amount(uow, after, at=at))
+    return after
+
+
+async def _paid_by(
+    uow: UnitOfWork, order: Order, after: Order, method: PaymentMethod, at: datetime
+) -> Order:
+    """Price the corrected copy with the method that staff chose, or refuse that method."""
+    require_payment_open(order)
+    after = replace(after, payment_method=method)
+    if not order.takes_charges:
+        _price(order, after, without_payment_terms(after.terms))
+        return after
+    after = await with_corrected_payment(uow, order, after, at=at, by_staff=True)
+    _price(order, after, after.terms)
+    await require_method(uow, after, method)
     return after
 
 
 async def corrected_by_basket(
-    uow: UnitOfWork, order: Order, basket: Order, *, at: datetime
+    uow: UnitOfWork, order: Order, basket: Order, *, at: datetime, warnings: Warnings | None = None
 ) -> Order:
     """Do as `corrected_order` with the content of a basket, which can differ in more.
 
-    It may have another way of delivery or payment, another courier, a voucher or a deal.
+    It may have another sender, a voucher, a deal or agreed prices. Only staff at a form take
+    ``warnings``, and no deposit rules out the payment method that they choose.
     """
     assert order.delivery is not None
     assert basket.delivery is not None
@@ -106,21 +146,22 @@ async def corrected_by_basket(
         adjustments=basket.adjustments,
         payment_method=basket.payment_method,
     )
+    if (prices := agreed_on(basket.terms.sheets)) and prices != agreed_on(after.terms.sheets):
+        sheets = with_agreed(after.terms.sheets, prices)
+        after = replace(after, terms=replace(after.terms, sheets=sheets, agreed=None))
     if has_own_adjustments(basket, order) or after.payment_method is not order.payment_method:
         after = replace(after, terms=replace(after.terms, agreed=None))
-    await _schedule(uow, tenant, order, after, at, None)
+    await _schedule(uow, tenant, order, after, at, warnings)
 
     quote = basket.delivery.quote
     fee = None if basket.is_pick_up else basket.adjustments.shipping_fee
     if shipping_basis(basket) == shipping_basis(order):
-        await _ship(uow, tenant, order, after, ShippingChoice(fee=fee), quote, at, None)
-    elif fee is not None:
-        after.charge_parcel(ParcelFee(amount=None, by_staff=fee))
+        await _ship(uow, tenant, order, after, ShippingChoice(fee=fee), quote, at, warnings)
     else:
-        after.charge_parcel(await _todays_fee(uow, tenant, after, quote, at, None))
+        await _ship_anew(uow, tenant, after, ShippingChoice(fee=fee), quote, at, warnings)
 
     _price(order, after, after.terms)
-    after = await with_corrected_payment(uow, order, after, at=at)
+    after = await with_corrected_payment(uow, order, after, at=at, by_staff=warnings is not None)
     _price(order, after, after.terms)
     return after
 
@@ -299,6 +340,26 @@ async def _ship(
             found = None
         fee = found or await _todays_fee(uow, tenant, after, quote, at, warnings)
     after.charge_parcel(fee)
+
+
+async def _ship_anew(
+    uow: UnitOfWork,
+    tenant: Tenant,
+    after: Order,
+    choice: ShippingChoice,
+    quote: ShippingQuote | None,
+    at: datetime,
+    warnings: Warnings | None,
+) -> None:
+    """Do as `_ship` for another way of delivery, to which the order's own fee does not apply."""
+    if after.is_pick_up and (choice.fee or choice.service):
+        raise NotShipped
+    if choice.fee:
+        after.charge_parcel(ParcelFee(amount=None, by_staff=choice.fee))
+    elif after.is_pick_up and not after.takes_charges:  # the shop need not offer pick-up for it
+        after.charge_parcel(ParcelFee(amount=0))
+    else:
+        after.charge_parcel(await _todays_fee(uow, tenant, after, quote, at, warnings))
 
 
 async def _todays_fee(

@@ -5,9 +5,9 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from commerce_agent.application.queries.product_queries import ProductRow
+from commerce_agent.application.services.deadlines.timers import schedule_expiry
 from commerce_agent.application.services.delivery.service import DeliveryService
 from commerce_agent.application.services.delivery.terms import ShippingQuoteNeeded
-from commerce_agent.application.services.orders.changes import CUSTOMER
 from commerce_agent.application.services.orders.correction_pricing import (
     NO_CHOICE,
     ShippingChoice,
@@ -62,7 +62,7 @@ from commerce_agent.domain.services.orders.corrections import (
     require_repriceable,
 )
 from commerce_agent.domain.services.orders.weighing import KeepOffer, find_keep_offer
-from commerce_agent.domain.services.payments.deadlines import reservation_time
+from commerce_agent.domain.services.payments.deadlines import reservation_time, time_until_pick_up
 from commerce_agent.domain.services.refund_shares import refit_refunds
 from commerce_agent.domain.value_objects.catalogue.prices import Offer, offer
 from commerce_agent.domain.value_objects.delivery import ShippingQuote
@@ -147,7 +147,7 @@ class CorrectionService:
 
         Raises:
             OrderNotFound, OrderNotCorrectable, NoRequestWaiting, NothingToCorrect, OutOfStock.
-            PaymentMethodUnavailable: a COD order would break the shop's rules for COD.
+            PaymentMethodUnavailable: the method does not fit the corrected order.
             VersionConflict, RecapOutdated: the order or its new total is not the expected one.
             And as `corrected_order` and `DeliveryService.offer` do.
         """
@@ -156,7 +156,9 @@ class CorrectionService:
         except ShippingQuoteNeeded:  # couriers are asked outside the transaction
             async with self.uow(tenant_id) as uow:
                 order = await uow.orders.get(order_id)
-                parcel = await unpriced_parcel(uow, order, _request_for(order, wanted))
+                request = _request_for(order, wanted)
+                parcel = await unpriced_parcel(uow, order, request)
+        order = replace(order, payment_method=request.payment_method or order.payment_method)
         rates = await self.shipping.offer_for(parcel, warnings=wanted.start_warnings())
         rates, quote = quote_from(rates, order, wanted.shipping)
         corrected = await self._correct(tenant_id, order_id, wanted, quote, is_trial)
@@ -215,6 +217,8 @@ class CorrectionService:
                 await _require_free(uow, order, after, changed)
                 await note_correction(uow, order, total=after.total)
                 surplus = await _apply(uow, order, after, changed, wanted, at=at)
+            if "payment_method" in changed:
+                await renew_deadline(uow, order, before, at=at)
             is_answer = wanted.request is None or wanted.answers_request
             if is_answer:
                 order.approve_request()
@@ -238,32 +242,61 @@ class CorrectionService:
 
 async def restore_order(uow: UnitOfWork, order: Order, earlier: Order, *, actor: str) -> None:
     """Correct a locked order to an earlier copy of itself. Raises as a correction does."""
-    if changed := changed_parts(order, earlier):
+    if changed := _changed_with_terms(order, earlier):
         # A waiting proof stops no undo, or a wrong total could not be taken back.
         await _require_free(uow, replace(order, proof_at=None), earlier, changed)
-        await _apply(uow, order, earlier, changed, Correction(actor=actor), at=await uow.now())
+        before = replace(order)
+        at = await uow.now()
+        await _apply(uow, order, earlier, changed, Correction(actor=actor), at=at)
+        if "payment_method" in changed:
+            await renew_deadline(uow, order, before, at=at)
 
 
-async def correct_as_customer(uow: UnitOfWork, order: Order, after: Order) -> CorrectedOrder:
-    """Correct a locked order to a priced copy, in its customer's name. She is sent nothing.
+async def correct_to(
+    uow: UnitOfWork, order: Order, after: Order, *, actor: str, corrects_stock: bool = False
+) -> CorrectedOrder:
+    """Correct a locked order to a priced copy that its customer has agreed to. She is sent nothing.
 
     Raises `OrderNotCorrectable`, `OutOfStock`, `PaymentMethodUnavailable`.
     """
     before = replace(order)
-    changed = changed_parts(order, after)
-    if _agreements(after) != _agreements(order):
-        changed += ("terms",)
+    changed = _changed_with_terms(order, after)
+    surplus = 0
     if changed:
-        await require_not_sold_out(uow, after, had=order)
+        if not corrects_stock:
+            await require_not_sold_out(uow, after, had=order)
         # She knows what her proof was for, and staff still book the amount that came.
         await _require_free(uow, replace(order, proof_at=None), after, changed)
-        if uow.activity.is_noting:  # staff or a program approve it, and can undo that
+        if uow.activity.is_noting:  # staff or a program make or approve it, and can undo that
             await note_correction(uow, order, total=after.total)
         else:  # undoing an earlier correction of staff's would undo hers too
             await uow.orders.drop_versions(order.id)
-        await _apply(uow, order, after, changed, Correction(actor=CUSTOMER), at=await uow.now())
-    surplus = Money(0, order.currency)
-    return CorrectedOrder(order=order, before=before, changed=changed, surplus=surplus)
+        wanted = Correction(actor=actor, corrects_stock=corrects_stock)
+        surplus = await _apply(uow, order, after, changed, wanted, at=await uow.now())
+    money = Money(surplus, order.currency)
+    return CorrectedOrder(order=order, before=before, changed=changed, surplus=money)
+
+
+async def renew_deadline(uow: UnitOfWork, order: Order, before: Order, *, at: datetime) -> None:
+    """Give a corrected order's new amount or way to pay the time that a new order would have."""
+    if order.is_on_credit or order.expires_at is None:
+        return
+    tenant = await uow.tenants.get(order.tenant_id)
+    deadline = at + time_until_pick_up(tenant, order, at, None)
+    if is_asked_anew(order, before):
+        deadline = max(deadline, order.reservation_start(at) + reservation_time(tenant, order, at))
+    if order.payment_method is not before.payment_method or deadline > order.expires_at:
+        order.hold_until(deadline, at=at)
+        await schedule_expiry(uow, tenant, order, deadline=deadline)
+
+
+def _changed_with_terms(order: Order, after: Order) -> tuple[str, ...]:
+    """Do as `changed_parts`, and add ``terms`` for a new agreement, or a new total alone."""
+    changed = changed_parts(order, after)
+    is_repriced = not changed and after.total != order.total
+    if is_repriced or _agreements(after) != _agreements(order):
+        return (*changed, "terms")
+    return changed
 
 
 def _agreements(order: Order) -> tuple[object, ...]:
@@ -291,7 +324,8 @@ async def _require_free(
     """Raise `OrderNotCorrectable` if a booking or money under way relies on what would change."""
     has_new_total = after.total != order.total
     has_other_goods = Quantities.of(after.lines) != Quantities.of(order.lines)
-    is_other_parcel = has_other_goods or {"recipient", "address", "shipping"} & set(changed)
+    on_label = {"recipient", "address", "shipping", "payment_method"}
+    is_other_parcel = has_other_goods or on_label & set(changed)
     if (has_new_total or is_other_parcel) and await uow.shipments.find_live(order.id):
         raise OrderNotCorrectable(
             "A courier is booked for this order. Cancel the booking first.", reason="booked"
@@ -307,10 +341,9 @@ async def _require_free(
     if not has_new_total:
         return
     require_repriceable(order, after)
-    if is_changeable(order) and await is_amount_taken(uow, after):  # a change gets a new code
+    if is_changeable(order) and await is_amount_taken(uow, after):  # as an undo's earlier total
         raise OrderNotCorrectable(
-            "Another order waits for a transfer of the new total. Use Change the order.",
-            reason="amount_taken",
+            "Another order waits for a transfer of the new total.", reason="amount_taken"
         )
 
 

@@ -1,16 +1,19 @@
-"""The correction that a customer makes in the chat, in the caller's transaction.
+"""The correction that a basket makes, in the caller's transaction.
 
-She prepares it in a basket, so that it has a basket's recap, yes, deal and approval. The order
-stays as it is until the basket corrects it.
+The customer prepares it in the chat, or staff do, so that it has a basket's recap, yes, deal and
+approval. The order stays as it is until the basket corrects it.
 """
 
 from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
-from commerce_agent.application.services.deadlines.timers import schedule_expiry
 from commerce_agent.application.services.delivery.terms import ShippingQuoteNeeded
-from commerce_agent.application.services.orders.changes import CUSTOMER, PLATFORM, require_unpaid
+from commerce_agent.application.services.orders.changes import (
+    CUSTOMER,
+    PLATFORM,
+    require_open_to_change,
+)
 from commerce_agent.application.services.orders.correction_pricing import (
     corrected_by_basket,
     shipping_basis,
@@ -19,7 +22,8 @@ from commerce_agent.application.services.orders.correction_pricing import (
 from commerce_agent.application.services.orders.correction_requests import resolve_request_ticket
 from commerce_agent.application.services.orders.corrections import (
     CorrectedOrder,
-    correct_as_customer,
+    correct_to,
+    renew_deadline,
 )
 from commerce_agent.application.services.orders.items import changes_between
 from commerce_agent.application.services.orders.steps import noting
@@ -32,6 +36,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.orders import PaydaySet
 from commerce_agent.domain.entities.order import NotForSale, Order, OrderIncomplete, RecapOutdated
 from commerce_agent.domain.entities.orders.decisions import Hold
+from commerce_agent.domain.services.delivery.limits import Warnings
 from commerce_agent.domain.services.orders.approvals import needs_approval
 from commerce_agent.domain.services.orders.changes import (
     adjustments_after,
@@ -40,17 +45,17 @@ from commerce_agent.domain.services.orders.changes import (
     is_changeable,
     needs_yes,
     require_not_void,
+    require_unpaid,
 )
 from commerce_agent.domain.services.orders.corrections import (
     changed_parts,
-    is_asked_anew,
     is_correctable,
 )
-from commerce_agent.domain.services.payments.deadlines import reservation_time, time_until_pick_up
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from shared.kernel.errors import Detail, Invalid
+from shared.kernel.money import Money
 
 
 async def find_corrected(uow: UnitOfWork, basket: Order) -> Order | None:
@@ -58,18 +63,21 @@ async def find_corrected(uow: UnitOfWork, basket: Order) -> Order | None:
 
     Raises `OrderNotChangeable` if the order has been paid, packed or corrected since.
     """
-    if not (basket.is_correction and basket.is_open and basket.replaces):
+    if not (basket.is_open and basket.replaces):
         return None
     order = await uow.orders.get(basket.replaces)
     if has_lapsed(order):
-        basket.become_replacement(at=await uow.now())
+        basket.become_new_order(at=await uow.now())
         return None
-    await require_unpaid(uow, order)
+    basket.become_correction()  # a lapsed order may stand again, after an undo
+    await require_open_to_change(uow, order)
     require_not_void(basket, order)
     return order
 
 
-async def price(uow: UnitOfWork, basket: Order, order: Order) -> None:
+async def price(
+    uow: UnitOfWork, basket: Order, order: Order, *, warnings: Warnings | None = None
+) -> None:
     """Give the basket the bill that the corrected order would have.
 
     Raises `OrderIncomplete`, `DealWaiting`, `NotForSale`, and as `corrected_by_basket` does.
@@ -86,7 +94,7 @@ async def price(uow: UnitOfWork, basket: Order, order: Order) -> None:
 
     at = await uow.now()
     await refresh_voucher(uow, basket, at=at)
-    basket.take_content(await corrected_by_basket(uow, order, basket, at=at))
+    basket.take_content(await corrected_by_basket(uow, order, basket, at=at, warnings=warnings))
 
 
 async def require_current(uow: UnitOfWork, basket: Order, order: Order) -> None:
@@ -102,7 +110,10 @@ async def correct_unasked(
 ) -> CorrectedOrder | None:
     """Do as `correct_or_wait` if a shown basket is a correction that needs no yes."""
     order = await find_corrected(uow, basket)
-    if order is None or needs_yes(basket, order, chosen):
+    if order is None:
+        return None
+    require_unpaid(order)  # staff may have begun the change
+    if needs_yes(basket, order, chosen):
         return None
     return await correct_or_wait(uow, basket, order, notify=notify)
 
@@ -114,6 +125,7 @@ async def correct_or_wait(
 
     If she has asked to cancel, only her yes leads here, and a change that is made withdraws that.
     """
+    require_unpaid(order)
     tenant = await uow.tenants.get(order.tenant_id)
     if not needs_approval(basket, tenant.payment_settings.deposits, order):
         if order.waiting_request and order.waiting_request.cancels:
@@ -125,11 +137,19 @@ async def correct_or_wait(
     return None
 
 
-async def correct(uow: UnitOfWork, basket: Order, order: Order, *, notify: bool) -> CorrectedOrder:
+async def correct(
+    uow: UnitOfWork,
+    basket: Order,
+    order: Order,
+    *,
+    notify: bool,
+    actor: str = CUSTOMER,
+    corrects_stock: bool = False,
+) -> CorrectedOrder:
     """Give the order the content of its shown basket, which ends.
 
     With ``notify``, the customer is sent the new summary.
-    Raises `CancellationWaiting`, and as `take_voucher_use` and `correct_as_customer` do.
+    Raises `CancellationWaiting`, and as `take_voucher_use` and `correct_to` do.
     """
     order.require_not_blocked(Hold.CHANGE)
     at = await uow.now()
@@ -138,16 +158,22 @@ async def correct(uow: UnitOfWork, basket: Order, order: Order, *, notify: bool)
     await uow.stock.lock(order, after)  # before the voucher, as for a new order
     if basket.used_voucher != order.used_voucher:
         await take_voucher_use(uow, basket, at=at)
-    corrected = await correct_as_customer(uow, order, after)
+    corrected = await correct_to(uow, order, after, actor=actor, corrects_stock=corrects_stock)
     order.keep_deal_of(basket)
     basket.cancel(actor=PLATFORM, reason="", at=at)
 
     async with noting(uow, order, PaydaySet):
         await _await_payment(uow, order, corrected.before, at=at)
     await take_waiting_proofs(uow, order, basket_id=basket.id, at=at)
-    if notify:
+    if notify and (corrected.changed or actor == CUSTOMER):  # she waits for an answer
         await uow.tx.enqueue(correction_task(order.id, corrected.surplus, corrected.lapsed))
     return corrected
+
+
+async def tell_of_new_order(uow: UnitOfWork, order: Order) -> None:
+    """Send the summary of a change that was placed as a new order, because its own had lapsed."""
+    nothing = Money(0, order.currency)
+    await uow.tx.enqueue(correction_task(order.id, nothing, nothing))
 
 
 async def correct_details(
@@ -165,9 +191,8 @@ async def correct_details(
     is_hers_to_name = order.is_pick_up or (is_changeable(order) and not order.paid)
     if not changed or changed - ({"note", "recipient"} if is_hers_to_name else {"note"}):
         return None
-    return await correct_as_customer(
-        uow, order, replace(order, delivery=wanted.delivery, note=wanted.note)
-    )
+    after = replace(order, delivery=wanted.delivery, note=wanted.note)
+    return await correct_to(uow, order, after, actor=CUSTOMER)
 
 
 def request_from(basket: Order, order: Order, *, words: str) -> CorrectionRequest | None:
@@ -213,18 +238,12 @@ def _has_new_credit(order: Order, before: Order) -> bool:
 
 async def _await_payment(uow: UnitOfWork, order: Order, before: Order, *, at: datetime) -> None:
     """Give a new amount or way to pay the time that a new order would have."""
-    if not order.total.amount:  # it was free before, since no correction makes it so
+    if order.status.is_paid or not order.total.amount:
         return
     tenant = await uow.tenants.get(order.tenant_id)
     if (credit := order.adjustments.credit) and _has_new_credit(order, before):
         grant_credit(tenant, order, credit, at=at)
     if order.is_on_credit:
         await process_rest(uow, order, at=at)
-    elif order.expires_at is not None:
-        deadline = at + time_until_pick_up(tenant, order, at, None)
-        if is_asked_anew(order, before):
-            reserve_for = reservation_time(tenant, order, at)
-            deadline = max(deadline, order.reservation_start(at) + reserve_for)
-        if order.payment_method is not before.payment_method or deadline > order.expires_at:
-            order.hold_until(deadline, at=at)
-            await schedule_expiry(uow, tenant, order, deadline=deadline)
+    else:
+        await renew_deadline(uow, order, before, at=at)

@@ -212,8 +212,6 @@ async def _end_needless_change(uow: UnitOfWork, conversation: Conversation, bask
     decision = decision_line(basket, language)
     basket.cancel(actor=PLATFORM, reason="", at=await uow.now())
     await send_notice(uow, conversation, f"{decision}\n\n{cancelled_text(basket, language)}", [])
-    if original.renews_link and not basket.is_correction:
-        await uow.tx.enqueue(instructions_task(original.id))
     return True
 
 

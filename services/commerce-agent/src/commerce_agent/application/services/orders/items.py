@@ -47,7 +47,7 @@ from commerce_agent.domain.value_objects.orders.corrections import ItemChange
 from commerce_agent.domain.value_objects.pricing import Refunds
 from shared.kernel.cart import Cart, CartItem, CartOrigin
 from shared.kernel.errors import Detail
-from shared.kernel.exact import Exact
+from shared.kernel.exact import Exact, nearest_count
 from shared.kernel.money import Price
 
 _NO_VARIANT = VariantId(CUSTOM_PRODUCT)
@@ -141,11 +141,18 @@ async def _changed_item(uow: UnitOfWork, line: OrderLine, change: ItemChange) ->
     Raises `ProductNotFound`, `VariantNotFound`, `QuantityNotInSteps`.
     """
     item = OrderItem.of(line).changed(change)
-    if change.quantity is not None or change.variant_id is None or item.is_custom:
+    is_sent_back = change.is_rounded and change.quantity == nearest_count(line.quantity)
+    if item.is_custom or not (change.quantity is None or is_sent_back):
         return item
+    if change.variant_id is None:
+        return replace(item, quantity=line.quantity)
 
     product = await uow.products.get(item.product_id)
     unit = product.variant(item.variant_id).unit
+    if is_sent_back:
+        is_alike = unit.is_measured and (unit.key, unit.steps) == (line.unit.key, line.unit.steps)
+        is_same = is_alike or item.variant_id == line.variant_id
+        return replace(item, quantity=line.quantity) if is_same else item
     return replace(item, quantity=unit.to_steps(line.unit.to_units(line.quantity)))
 
 

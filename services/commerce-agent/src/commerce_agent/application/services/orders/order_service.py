@@ -3,15 +3,14 @@
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
-from functools import partial
 
 from commerce_agent.application.ports.turns.shop_agent import Effect, EffectKey, journal_step_for
 from commerce_agent.application.services.delivery.terms import require_current_delivery
 from commerce_agent.application.services.orders import customer_corrections, items
 from commerce_agent.application.services.orders.changes import (
     CUSTOMER,
+    PLATFORM,
     OrderChanges,
-    PaymentStillOpen,
     find_basket,
 )
 from commerce_agent.application.services.orders.corrections import CorrectedOrder
@@ -115,7 +114,7 @@ class OrderService:
 
     @property
     def changes(self) -> OrderChanges:
-        return OrderChanges(self.uow, self.checks)
+        return OrderChanges(self.uow)
 
     async def get(self, tenant_id: TenantId, order_id: OrderId) -> Order:
         """Raises `OrderNotFound`."""
@@ -425,14 +424,17 @@ class OrderService:
         note: str = "",
         effect: Effect[Order] | None = None,
         scheduled_for: datetime | None = None,
-        notify: bool = True,
+        notify: bool | None = None,
+        actor: str = PLATFORM,
     ) -> Order:
         """Confirm the order with the recap ``agreed``: reserve stock and assign the order number.
 
         ``in_chat`` marks a confirmation given in the chat. ``asked_in`` names the reply that the
         customer answered, if the recap was rebuilt since. ``note`` is what they added to their yes,
-        and ``scheduled_for`` the time that it names. With ``notify``, the customer is told of a
-        change that staff confirm. The basket of a correction returns the order that it corrected.
+        and ``scheduled_for`` the time that it names.
+
+        The basket of a change returns the order that it corrected. Outside the chat, ``actor``
+        makes that correction, and ``notify`` says whether the customer is told of it.
 
         Raises:
             OrderNotFound, IllegalOrderTransition: there is nothing to confirm.
@@ -442,39 +444,8 @@ class OrderService:
             OutOfStock: a line has insufficient stock.
             VoucherRefused: its voucher has ended or been used up since the recap.
             TooManyUnpaidOrders: the customer must first pay their other orders.
-            OrderNotChangeable, PaymentStillOpen: the order that it replaces cannot be cancelled.
+            OrderNotChangeable: the order that it changes was paid, packed or corrected since.
         """
-        attempt = partial(
-            self._confirm,
-            tenant_id,
-            order_id,
-            agreed,
-            in_chat,
-            asked_in,
-            note,
-            effect,
-            scheduled_for,
-            notify,
-        )
-        try:
-            return await attempt()
-        except PaymentStillOpen as error:  # the replaced order got a new link during the change
-            fence = effect.key if effect else None
-            await self.changes.close_payment(tenant_id, error.order_id, fence=fence)
-            return await attempt()
-
-    async def _confirm(
-        self,
-        tenant_id: TenantId,
-        order_id: OrderId,
-        agreed: Recap,
-        in_chat: bool,
-        asked_in: ReplyId | None,
-        note: str,
-        effect: Effect[Order] | None,
-        scheduled_for: datetime | None,
-        notify: bool,
-    ) -> Order:
         async with self.uow(tenant_id, effect) as uow:
             order = await uow.orders.get(order_id)
             at = await uow.now()
@@ -491,6 +462,7 @@ class OrderService:
                     order.become_real()
             if asked_in is not None:
                 order.record_recap_reply(asked_in, agreed)
+            tells = not (in_chat or order.is_quiet_change) and (original or order).notifies(notify)
             if original is not None:
                 order.take_yes(
                     agreed, at=at, in_chat=in_chat, note=note, scheduled_for=scheduled_for
@@ -499,7 +471,9 @@ class OrderService:
                     is_made = await customer_corrections.correct_or_wait(uow, order, original)
                     order = original if is_made else order
                 else:
-                    await customer_corrections.correct(uow, order, original, notify=notify)
+                    await customer_corrections.correct(
+                        uow, order, original, notify=tells, actor=actor
+                    )
                     order = original
                 await uow.commit(journal_step_for(effect, order))
                 return order
@@ -511,8 +485,9 @@ class OrderService:
                 in_chat=in_chat,
                 note=note,
                 scheduled_for=scheduled_for,
-                notify=notify,
             )
+            if order.replaces and tells:
+                await customer_corrections.tell_of_new_order(uow, order)
             if effect is not None:
                 await uow.tx.enqueue(follow_up_task(effect.key.conversation_id))
             await uow.commit(journal_step_for(effect, order))

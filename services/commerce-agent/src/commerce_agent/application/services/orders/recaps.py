@@ -43,7 +43,6 @@ async def show_order(
     if deal and deal.terms.shipping_fee is not None and order.delivery is not None:
         raise DealWaiting  # before the customer is offered couriers at their regular fees
     await refresh_voucher(uow, order, at=at)
-    await note_carried_money(uow, order)
     terms = PriceTerms(
         sheets=order.terms.sheets,
         tax=tenant.tax,
@@ -84,14 +83,6 @@ async def require_current_terms(uow: UnitOfWork, order: Order, *, at: datetime) 
     ready = await ready_day_of(uow, order, at=at)
     if order.shown and (ready and ready.day) != (order.ready and order.ready.day):
         raise RecapOutdated("the day on which the order is ready has changed")
-
-
-async def note_carried_money(uow: UnitOfWork, order: Order) -> None:
-    """Let a change count what the order that it replaces has received."""
-    if order.replaces is not None:
-        replaced = await uow.orders.get(order.replaces)
-        carried = replaced.paid if replaced.is_part_paid else 0
-        order.adjust(replace(order.adjustments, carried=carried))
 
 
 async def ready_day_of(uow: UnitOfWork, order: Order, *, at: datetime) -> ReadyDay | None:

@@ -8,7 +8,7 @@ from commerce_agent.application.services.delivery.terms import (
     ShippingQuoteNeeded,
     add_shipping_terms,
 )
-from commerce_agent.application.services.orders.recaps import note_carried_money, ready_day_of
+from commerce_agent.application.services.orders.recaps import ready_day_of
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order, OrderNotFound, OrderNotOpen
 from commerce_agent.domain.services.customer_texts.deals import approval_reason
@@ -87,7 +87,6 @@ async def show_recorded_sale(
     tenant = await uow.tenants.get(order.tenant_id)
     deal = Deal(terms=sale.deal, subtotal=order.subtotal, proposed_at=at)
     apply_deal(order, deal, reason=approval_reason(tenant.language), actor=sale.actor)
-    await note_carried_money(uow, order)
 
     rule = replace(tenant.selling.shipping, pick_up=True)
     terms = PriceTerms(tax=tenant.tax, deposit=DepositTerms(by_staff_only=True))

@@ -6,6 +6,8 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from enum import Enum, auto
 
+from commerce_agent.application.services.orders import customer_corrections
+from commerce_agent.application.services.orders.changes import require_open_to_change
 from commerce_agent.application.services.orders.counter_sales import (
     add_walk_in_customer,
     deliver_in_person,
@@ -21,27 +23,28 @@ from commerce_agent.application.services.orders.recorded_sales import (
     show_recorded_sale,
 )
 from commerce_agent.application.services.orders.shortages import Shortage, find_shortages
+from commerce_agent.application.services.orders.steps import noting
 from commerce_agent.application.services.orders.transitions import confirm_order
 from commerce_agent.application.services.payments.applications import complete_sale
 from commerce_agent.application.services.payments.held_money import use_held_money
 from commerce_agent.application.services.payments.methods import require_method
 from commerce_agent.application.services.payments.proof_placement import take_waiting_proofs
-from commerce_agent.application.services.pricing.order_terms import products_in
+from commerce_agent.application.services.pricing.order_terms import products_in, terms_of
 from commerce_agent.application.services.vouchers import apply_voucher
 from commerce_agent.application.tasks import expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.activity.orders import GoodsDelivered, PaydaySet
 from commerce_agent.domain.entities.customer import require_real_customer
 from commerce_agent.domain.entities.order import MAX_QUANTITY, BadOrder, Order, RecapOutdated
+from commerce_agent.domain.entities.orders.decisions import Hold
 from commerce_agent.domain.entities.orders.errors import OrderNotFound
 from commerce_agent.domain.services.ai_modes import chat_mode
-from commerce_agent.domain.services.catalogue.price_sheets import PriceSheet, agreed_on
+from commerce_agent.domain.services.catalogue.price_sheets import agreed_on, with_agreed
 from commerce_agent.domain.services.delivery.limits import Warnings
 from commerce_agent.domain.services.orders.agreed_prices import agree_prices
 from commerce_agent.domain.services.orders.changes import (
-    has_lapsed,
     is_abandoned,
     link_change,
-    require_changeable,
 )
 from commerce_agent.domain.services.payments.rules import for_delivery
 from commerce_agent.domain.services.staff_adjustments import give_discount, set_shipping_fee
@@ -78,11 +81,11 @@ class NewOrder:
     delivery: Delivery
     note: str = ""
     replaces: OrderId | None = None
-    """The unpaid order that this one changes. Its payment link must be closed before `place`."""
+    """The unpaid order that this one corrects in place, unless it has expired."""
     from_basket: bool = False
     """Start with the voucher, discount and shipping fee of the customer's basket."""
     voucher_code: str | None = None
-    """Empty for no voucher; ``None`` keeps that of the basket or the replaced order."""
+    """Empty for no voucher; ``None`` keeps that of the basket or the changed order."""
     discount: StaffDiscount | None = None
     shipping_fee: StaffShippingFee | None = None
     payment_method: PaymentMethod | None = None
@@ -95,7 +98,7 @@ class NewOrder:
     """The bank account of a transfer at the counter."""
     recorded: RecordedSale | None = None
     is_silent: bool | None = None
-    """With ``None``, it is silent only if the order that it replaces is."""
+    """For a new order. With ``None``, it is silent only if the order that it changes was."""
     on_credit: bool = False
     """The goods may leave before they are paid."""
     pay_by: datetime | None = None
@@ -169,15 +172,14 @@ class StaffOrderService:
             basket = _replaced_basket(basket, new)
             _require_no_waiting_deal(basket, new)
             order = await _start(uow, new, order_id=None, at=await uow.now())
-            await _fill(uow, order, new, basket, warnings)
-        return order
+            original = await _fill(uow, order, new, basket, warnings)
+        return replace(order, paid=original.paid) if original else order
 
     async def shortages(self, tenant_id: TenantId, quoted: Order) -> list[Shortage]:
         """List the goods for which `place` needs ``corrects_stock``."""
         async with self.uow(tenant_id) as uow:
             original = await uow.orders.get(quoted.replaces) if quoted.replaces else None
-            had = None if original and has_lapsed(original) else original
-            return await find_shortages(uow, quoted, had=had)
+            return await find_shortages(uow, quoted, had=original)
 
     async def place(
         self,
@@ -190,11 +192,11 @@ class StaffOrderService:
         notify: bool = True,
         warnings: Warnings | None = None,
     ) -> Order:
-        """Confirm a new order, which replaces the customer's basket.
+        """Confirm a new order, or correct the one that it changes. The customer's basket ends.
 
         A sale at the counter or a recorded one leaves a basket that is another purchase.
         With ``order_id``, a repeated call returns the order that the first one placed. With
-        ``notify``, the customer is told of an order that replaces another.
+        ``notify``, the customer is told of a change.
 
         Raises:
             RecapOutdated: the total is not ``expected_total``, because a price or fee changed.
@@ -215,23 +217,30 @@ class StaffOrderService:
                 order.place_beside_basket()
             if order.is_beside_basket:
                 await add_walk_in_customer(uow)
-            await _fill(uow, order, new, basket if new.from_basket else None, warnings)
+            original = await _fill(uow, order, new, basket if new.from_basket else None, warnings)
             if expected_total not in (None, order.total.amount):
                 raise RecapOutdated("A price or fee has changed. Check the new total.")
+            basket_id = basket.id if basket else None
+            notify = notify and not new.is_silent
+            if original is not None:
+                await _correct(uow, original, order, new, basket_id, actor=actor, notify=notify)
+                await uow.commit()
+                return original
+
             uow.orders.add(order)
             await uow.flush()  # its stock movements refer to its row
-            basket_id = basket.id if basket else None
             await confirm_order(
                 uow,
                 order,
                 order.recap,
                 at=at,
-                notify=notify,
                 basket_id=basket_id,
                 placed_at=order.created_at,
                 corrects_stock=new.corrects_stock,
             )
             await self._check_out(uow, order, new, basket_id, actor=actor, at=at)
+            if new.replaces and notify:
+                await customer_corrections.tell_of_new_order(uow, order)
             await uow.commit()
         return order
 
@@ -264,6 +273,32 @@ class StaffOrderService:
 
         if new.leaves_now:
             await deliver_in_person(uow, order)
+
+
+async def _correct(
+    uow: UnitOfWork,
+    order: Order,
+    change: Order,
+    new: NewOrder,
+    basket_id: OrderId | None,
+    *,
+    actor: str,
+    notify: bool,
+) -> None:
+    """Correct an order to a priced change, and note each further step so that it can be undone."""
+    await customer_corrections.correct(
+        uow, change, order, notify=notify, actor=actor, corrects_stock=new.corrects_stock
+    )
+    at = await uow.now()
+    if basket_id is not None:
+        await take_waiting_proofs(uow, order, basket_id=basket_id, at=at)
+    async with noting(uow, order, PaydaySet):
+        await _set_time_to_pay(uow, order, new, actor=actor, at=at)
+    if new.uses_held:
+        await use_held_money(uow, order.customer_id, actor=actor, sale=order)
+    if new.leaves_now:
+        async with noting(uow, order, GoodsDelivered):
+            await deliver_in_person(uow, order, notify=notify)
 
 
 async def _set_time_to_pay(
@@ -335,17 +370,12 @@ async def _start(
 
 async def _fill(
     uow: UnitOfWork, order: Order, new: NewOrder, basket: Order | None, warnings: Warnings | None
-) -> None:
+) -> Order | None:
+    """Fill and price the draft, and return the order that it is to correct, if any."""
     at = order.created_at
     # A basket is locked before the order that it changes.
     agreed_basket = await find_agreed_basket(uow, order, new.recorded) if new.recorded else None
-    if new.replaces is not None:
-        original = await uow.orders.get(new.replaces)
-        if original.customer_id != order.customer_id:
-            raise OrderNotFound
-        if not (new.recorded and is_abandoned(original)):  # the sale in the chat still stands
-            require_changeable(original)
-        link_change(order, original)
+    original = await _link_original(uow, order, new)
     if new.is_silent is not None:
         order.set_silent(new.is_silent)
     if new.recorded:
@@ -362,13 +392,32 @@ async def _fill(
     await _adjust(uow, order, new)
     earlier_method = (agreed_basket or order).payment_method
     order.set_payment_method(await _payment_method(uow, new, earlier_method))
-    await _show(uow, order, new, at=at, warnings=warnings)
+    if original and not new.recorded:
+        await customer_corrections.price(uow, order, original, warnings=warnings)
+    else:
+        await _show(uow, order, new, at=at, warnings=warnings)
 
     deposit = order.adjustments.deposit if new.deposit else None
     if deposit and (deposit.amount or 0) > order.total.amount:
         raise BadDeposit("The deposit cannot be more than the order's total.", field="deposit")
     if new.payment_method is not None and order.takes_charges:
         await require_method(uow, order, new.payment_method)
+    return original
+
+
+async def _link_original(uow: UnitOfWork, order: Order, new: NewOrder) -> Order | None:
+    """Make the draft a change, and return its order unless that has expired."""
+    if new.replaces is None:
+        return None
+    original = await uow.orders.get(new.replaces)
+    if original.customer_id != order.customer_id:
+        raise OrderNotFound
+    link_change(order, original)
+    if new.recorded and is_abandoned(original):  # the sale in the chat still stands
+        return None
+    await require_open_to_change(uow, original)
+    original.require_not_blocked(Hold.CHANGE)
+    return original
 
 
 async def _show(
@@ -401,14 +450,15 @@ async def _add_items(
         line = await add_to(uow, order, item, limit=limit)
         named.append((line.id, item.agreed_price))
     await reprice(uow, order, at=at)
+    original = await uow.orders.get(new.replaces) if new.replaces else None
     if agreed_basket is not None:
         order.price_from((*agreed_basket.terms.sheets, *order.terms.sheets))
-    else:
-        original = await uow.orders.get(new.replaces) if new.replaces else None
+    elif new.recorded:
         if original and (agreed := agreed_on(original.terms.sheets)):
-            order.price_from((*order.terms.sheets, PriceSheet(regular={}, agreed=agreed)))
-        if new.recorded:
-            await keep_earlier_prices(uow, order, new.recorded, original, warnings)
+            order.price_from(with_agreed(order.terms.sheets, agreed))
+        await keep_earlier_prices(uow, order, new.recorded, original, warnings)
+    elif original:
+        order.price_from((await terms_of(uow, original, order.lines)).sheets)
     agree_prices(order, named, await products_in(uow, order))
 
 

@@ -92,7 +92,7 @@ class DelayedInstructions:
             await escalate_no_way_to_pay(uow, order, conversation)
 
     async def _is_wanted(self, tenant_id: TenantId, order_id: OrderId) -> bool:
-        """Check that the order awaits payment and is not being replaced. Raises `Postpone`."""
+        """Check that the order awaits payment. Raises `Postpone`."""
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.find(order_id)
             if order is None or not _awaits_payment(order):
@@ -103,10 +103,7 @@ class DelayedInstructions:
                     _keep_payable(order, attempt, at=await uow.now())
                     await uow.commit()
                     raise Postpone(_RETRY_DELAY)  # its own check repeats the request
-
-        async with self.uow(tenant_id) as uow:
-            draft = await uow.orders.find_draft(order.customer_id)
-        return draft is None or draft.replaces != order_id or draft.is_correction
+        return True
 
 
 def _keep_payable(order: Order, attempt: Payment, *, at: datetime) -> None:

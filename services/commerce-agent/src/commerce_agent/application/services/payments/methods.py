@@ -96,7 +96,7 @@ async def with_payment_terms(
     total = bill.total
     assert order.delivery is not None
     deposit = deposit_of(terms, order.lines, total.amount, order.adjustments)
-    needs_deposit = deposit > order.adjustments.carried and not by_staff
+    needs_deposit = deposit > 0 and not by_staff
     choices = await _choices(uow, order, total, needs_deposit=needs_deposit)
     method = choices.choose(for_delivery(order.payment_method, order.delivery))
     order.set_payment_method(method)
@@ -107,7 +107,7 @@ async def with_payment_terms(
 
 
 async def with_corrected_payment(
-    uow: UnitOfWork, order: Order, after: Order, *, at: datetime
+    uow: UnitOfWork, order: Order, after: Order, *, at: datetime, by_staff: bool = False
 ) -> Order:
     """Do as `with_payment_terms` for the priced copy ``after``, which is then to be priced again.
 
@@ -126,7 +126,8 @@ async def with_corrected_payment(
     rules = replace(after.terms.deposit, by_staff_only=after.adjustments.credit is not None)
     terms = replace(without_payment_terms(after.terms), deposit=rules)
     if method is not order.payment_method or has_grown or has_moved:
-        needs_deposit = deposit_of(terms, after.lines, total.amount, after.adjustments) > 0
+        deposit = deposit_of(terms, after.lines, total.amount, after.adjustments)
+        needs_deposit = deposit > order.paid and not by_staff
         choices = await _choices(uow, after, total, needs_deposit=needs_deposit)
         own = for_delivery(order.payment_method, after.delivery)
         method = choices.choose(method if method in choices.available else own)
@@ -143,6 +144,15 @@ async def with_corrected_payment(
     return replace(after, terms=with_cash_terms(terms, after, settings))
 
 
+async def with_free_amount(uow: UnitOfWork, after: Order, *, at: datetime) -> PriceTerms:
+    """Return a corrected copy's terms, with another code if another order awaits its amount."""
+    if not await is_amount_taken(uow, after):
+        return after.terms
+    terms = without_payment_terms(after.terms)
+    code = await _free_code(uow, after, price_on(terms, after.lines, after.adjustments), at=at)
+    return replace(terms, unique_amount=code.total, balance_code=code.on_balance)
+
+
 async def _free_code(uow: UnitOfWork, order: Order, bill: Bill, *, at: datetime) -> UniqueCode:
     """Choose the code for a bill that has none yet. A change keeps its original's if it can."""
     seed = order.customer_id.int
@@ -153,7 +163,7 @@ async def _free_code(uow: UnitOfWork, order: Order, bill: Bill, *, at: datetime)
         if original.terms.unique_amount:
             seed = original.terms.unique_amount - 1
 
-    payable = Payable.of(bill, order.adjustments.carried)
+    payable = Payable.of(bill, order.paid)
     taken = await uow.orders.taken_amounts(
         payable.coded_ranges(),
         for_order=order,
@@ -186,7 +196,7 @@ async def payment_offer(
     total = _total_before_payment(order)
     terms = replace(order.terms, deposit=replace(order.terms.deposit, by_staff_only=False))
     deposit = deposit_of(terms, order.lines, total.amount, order.adjustments)
-    needs_deposit = deposit > order.adjustments.carried
+    needs_deposit = deposit > 0
     choices = await _choices(uow, order, total, needs_deposit=needs_deposit)
     wanted = for_delivery(wanted, order.delivery)
     obstacle = choices.obstacle(wanted) if wanted and wanted is not order.payment_method else None

@@ -9,7 +9,6 @@ from commerce_agent.application.services.conversations.recorded_proposals import
     find_in_books,
 )
 from commerce_agent.application.services.notifications.confirmations import send_confirmation
-from commerce_agent.application.services.orders.changes import OrderChanges
 from commerce_agent.application.services.orders.delivery_confirmations import DeliveryConfirmations
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.application.services.proposals.acceptance import (
@@ -21,7 +20,7 @@ from commerce_agent.application.services.proposals.locks import (
 )
 from commerce_agent.application.services.proposals.orders import new_order
 from commerce_agent.application.services.proposals.review import ProposalReview
-from commerce_agent.application.unit_of_work import UnitOfWorkFactory
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.proposals.content import (
     ProposedOrder,
@@ -31,6 +30,7 @@ from commerce_agent.domain.entities.proposals.proposal import (
     Proposal,
     ProposalStatus,
 )
+from commerce_agent.domain.services.orders.changes import is_abandoned
 from commerce_agent.domain.services.payments.near_amounts import near_due_now
 from commerce_agent.domain.value_objects.ids import OrderId
 
@@ -41,7 +41,6 @@ class OrderPlacement:
 
     uow: UnitOfWorkFactory
     orders: StaffOrderService
-    changes: OrderChanges
     all_or_nothing: Callable[[], AbstractAsyncContextManager[None]]
 
     async def place(
@@ -49,16 +48,18 @@ class OrderPlacement:
     ) -> Proposal:
         assert review.total is not None
         tenant_id = review.proposal.tenant_id
-        if proposed.replaces is not None:
-            require_new(review.books, acceptance)
-            await self.changes.close_payment(tenant_id, proposed.replaces, is_recorded=True)
         async with self.all_or_nothing():
             async with self.uow(tenant_id) as uow:
                 proposal, conversation = await lock_current(uow, review.proposal.id)
                 customer_id = conversation.customer_id
                 await uow.orders.find_draft(customer_id)  # waits for an order that is being placed
                 require_new(await find_in_books(uow, proposal, customer_id), acceptance)
-                proposal.close(ProposalStatus.ACCEPTED, at=await uow.now(), actor=acceptance.actor)
+                proposal.close(
+                    ProposalStatus.ACCEPTED,
+                    at=await uow.now(),
+                    recorded_as=await find_corrected_id(uow, proposal),
+                    actor=acceptance.actor,
+                )
                 await uow.commit()
             new = new_order(
                 proposed,
@@ -67,7 +68,7 @@ class OrderPlacement:
                 notify=acceptance.notify,
                 priced_at=review.priced_at,
             )
-            await self.orders.place(
+            order = await self.orders.place(
                 tenant_id,
                 replace(
                     new, corrects_stock=acceptance.corrects_stock, uses_held=acceptance.uses_held
@@ -79,7 +80,7 @@ class OrderPlacement:
                 warnings=[],
             )
             if proposed.has_open_day:
-                await DeliveryConfirmations(self.uow).decline(tenant_id, [OrderId(proposal.id)])
+                await DeliveryConfirmations(self.uow).decline(tenant_id, [order.id])
             # A change has its own notification.
             if acceptance.notify and not (proposed.replaces or proposed.is_handed_over):
                 await self._confirm_unpaid(proposal)
@@ -96,6 +97,16 @@ class OrderPlacement:
                 language = await language_for(uow, conversation)
                 await send_confirmation(uow, conversation, order, language)
             await uow.commit()
+
+
+async def find_corrected_id(uow: UnitOfWork, proposal: Proposal) -> OrderId | None:
+    """Lock the order that a proposed change corrects. If that has expired, it makes a new one."""
+    content = proposal.content
+    if not (isinstance(content, ProposedOrder) and content.replaces):
+        return None
+    conversation = await uow.conversations.get(proposal.conversation_id)
+    await uow.orders.find_draft(conversation.customer_id)  # a basket is locked before its order
+    return None if is_abandoned(await uow.orders.get(content.replaces)) else content.replaces
 
 
 def _is_covered(order: Order, proposals: Collection[Proposal]) -> bool:

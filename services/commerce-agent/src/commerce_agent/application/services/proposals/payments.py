@@ -260,8 +260,7 @@ def _after(
         return replace(review, order=order, total=proposed.amount, problem=problem)
 
     paid = sum(part.total.amount for part in parts if part.total)
-    carried = order.adjustments.carried if sale else 0
-    due = max(after_held(order, review.held.covered).outstanding.amount - carried - paid, 0)
+    due = max(after_held(order, review.held.covered).outstanding.amount - paid, 0)
     return replace(review, order=order, total=Money(due, order.currency), problem=problem)
 
 

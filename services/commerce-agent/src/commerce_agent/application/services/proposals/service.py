@@ -10,7 +10,6 @@ from uuid import UUID
 
 from commerce_agent.application.services.conversations.conversation_service import queue_staff_reply
 from commerce_agent.application.services.notifications.message_parts import text_parts
-from commerce_agent.application.services.orders.changes import OrderChanges
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.booking import ReceiptOptions, book_receipts
 from commerce_agent.application.services.proposals.acceptance import (
@@ -24,7 +23,10 @@ from commerce_agent.application.services.proposals.locks import (
     lock_editable,
     lock_proposal,
 )
-from commerce_agent.application.services.proposals.order_placement import OrderPlacement
+from commerce_agent.application.services.proposals.order_placement import (
+    OrderPlacement,
+    find_corrected_id,
+)
 from commerce_agent.application.services.proposals.payment_booking import PaymentBooking
 from commerce_agent.application.services.proposals.payments import (
     close_quoted_proofs,
@@ -57,7 +59,6 @@ class ProposalService:
 
     uow: UnitOfWorkFactory
     reviews: ProposalReviews
-    changes: OrderChanges
     all_or_nothing: Callable[[], AbstractAsyncContextManager[None]]
     rng: random.Random = field(default_factory=random.Random)
 
@@ -130,9 +131,7 @@ class ProposalService:
             raise ProposalTotalChanged
         match content:
             case ProposedOrder():
-                placement = OrderPlacement(
-                    self.uow, self.reviews.orders, self.changes, self.all_or_nothing
-                )
+                placement = OrderPlacement(self.uow, self.reviews.orders, self.all_or_nothing)
                 return await placement.place(review, content, acceptance)
             case ProposedPayment():
                 booking = PaymentBooking(self.uow, self.all_or_nothing, self.rng)
@@ -224,7 +223,12 @@ class ProposalService:
         async with self.uow(tenant_id) as uow:
             proposal = await lock_editable(uow, proposal_id)
             if proposal.status is not ProposalStatus.EDITED:
-                proposal.close(ProposalStatus.EDITED, at=await uow.now(), actor=actor)
+                proposal.close(
+                    ProposalStatus.EDITED,
+                    at=await uow.now(),
+                    recorded_as=await find_corrected_id(uow, proposal),
+                    actor=actor,
+                )
             await uow.commit()
 
     async def _send(self, seen: Proposal, reply: ProposedReply, acceptance: Acceptance) -> Proposal:

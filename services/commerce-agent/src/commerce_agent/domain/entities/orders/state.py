@@ -72,10 +72,12 @@ class OrderState(Aggregate):
     included_charges: tuple[Charge, ...] = ()
     """Tax and service charge that the prices already contain. They add nothing to the total."""
     replaces: OrderId | None = None
-    """The unpaid order that this one changes. Confirming a replacement cancels that one."""
+    """The order that this draft changes. On a placed order, the one that had ended before it."""
     replaces_number: str = ""
     is_correction: bool = False
     """True for a basket that corrects that order in place. It ends without a number."""
+    is_staff_change: bool = False
+    """Staff or a program began this change, so its order may be part-paid."""
     is_quiet_change: bool = False
     """Staff began this change and asked that the customer is not told of it."""
     refunds: Refunds = field(default_factory=Refunds)

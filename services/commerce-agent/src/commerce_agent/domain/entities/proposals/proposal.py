@@ -155,6 +155,12 @@ class Proposal(Aggregate):
         return self.status is ProposalStatus.RECORDED_ELSEWHERE
 
     @property
+    def has_corrected(self) -> bool:
+        """True for a change that has corrected its order in place."""
+        changed_id = self.content.replaces if isinstance(self.content, ProposedOrder) else None
+        return changed_id is not None and changed_id == self.recorded_as
+
+    @property
     def is_further(self) -> bool:
         return self.content.kind in FURTHER_KINDS
 
@@ -206,6 +212,12 @@ class Proposal(Aggregate):
         """Propose this for another order."""
         assert isinstance(self.content, _OfOrder)
         self.content = replace(self.content, order_id=order_id)
+
+    def change_instead(self, order_id: OrderId | None) -> None:
+        """Propose this change for another order, or with ``None`` as a sale of its own."""
+        assert isinstance(self.content, ProposedOrder)
+        claimed = self.content.claimed and replace(self.content.claimed, replaces=order_id)
+        self.content = replace(self.content, replaces=order_id, claimed=claimed)
 
     def without_order(self, *, at: datetime) -> Proposal:
         """Withdraw this payment, and return its money as a new one for no known order."""

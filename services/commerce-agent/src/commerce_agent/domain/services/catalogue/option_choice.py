@@ -70,7 +70,7 @@ def choose_options(
 ) -> tuple[ChosenOption, ...]:
     """Return the requested options in the product's order, with current surcharges.
 
-    A repeated choice counts once, with its largest count.
+    The counts of a repeated choice add up.
 
     Raises `UnknownOption`, `TooManyOptions`, `OptionRequired`.
     """
@@ -143,12 +143,12 @@ def _resolve(
     counts: Counter[ChosenOption] = Counter()
     for request in requests:
         option = find_option(groups, request)
-        if not 1 <= request.count <= MAX_COUNT:
+        counts[option] += request.count
+        if request.count < 1 or counts[option] > MAX_COUNT:
             detail = Detail(
                 "the count of %(name)s must be 1 to %(limit)s", name=option.choice, limit=MAX_COUNT
             )
             raise TooManyOptions(detail)
-        counts[option] = max(counts[option], request.count)
 
     chosen = (option for option in _offered(groups) if option in counts)
     return tuple(option.for_line(counts[option], unit) for option in chosen)

@@ -78,6 +78,13 @@ def agreed_on(sheets: Sequence[PriceSheet]) -> tuple[AgreedPrice, ...]:
     return tuple(price for sheet in sheets for price in sheet.agreed)
 
 
+def with_agreed(
+    sheets: Sequence[PriceSheet], agreed: tuple[AgreedPrice, ...]
+) -> tuple[PriceSheet, ...]:
+    """Return the sheets with these agreed prices in place of their own."""
+    return (*(replace(sheet, agreed=()) for sheet in sheets), PriceSheet(regular={}, agreed=agreed))
+
+
 def at_catalogue_prices(
     lines: Sequence[OrderLine], sheets: Sequence[PriceSheet]
 ) -> tuple[OrderLine, ...]:

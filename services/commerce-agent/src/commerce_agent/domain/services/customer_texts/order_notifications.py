@@ -46,8 +46,6 @@ class NotificationKind(StrEnum):
     """Expired, for a cash or COD order that the shop did not prepare in time."""
     PART_PAID = "order.part_paid"
     REST_DUE = "order.rest_due"
-    CHANGED = "order.changed"
-    """Staff replaced an order. It is sent for the new one."""
     CORRECTED = "order.corrected"
     CORRECTION_DECLINED = "order.correction_declined"
     CANCELLED_BY_SHOP = "order.cancelled_by_shop"
@@ -94,7 +92,6 @@ PLACEHOLDERS: Final[Mapping[str, str]] = {
     "amount_due": "Rp123.000",
     "due_now": "Rp50.000",
     "due_date": "24 Desember 2026",
-    "replaces": "KB-2611-0041",
     "summary": "📦 Pesanan *KB-2611-0042*: menunggu pembayaran\n"
     "1. Produk Contoh × 2 – Rp143.000\n*Total: Rp143.000*\nDiambil di toko",
     "how_to_pay": "Transfer ke:\nBCA *1234567890* a.n. Dewi",
@@ -190,12 +187,6 @@ DEFAULT_TEMPLATES: Final[Mapping[NotificationKind, Mapping[str, str]]] = {
         "en": "Hi {{ name }}, a friendly reminder of order *{{ number }}*:\n{{ items }}\n"
         "The rest, *{{ amount_due }}*, is due on {{ due_date }}. Thank you 🙏\n\n"
         "{{ how_to_pay? }}",
-    },
-    NotificationKind.CHANGED: {
-        "id": "Halo {{ name }}, pesanan {{ replaces }} sudah kami ubah menjadi:\n\n{{ summary }}\n"
-        "Yang perlu dibayar: *{{ amount_due? }}*\n\n{{ how_to_pay? }}",
-        "en": "Hi {{ name }}, we have changed order {{ replaces }} to this:\n\n{{ summary }}\n"
-        "To pay: *{{ amount_due? }}*\n\n{{ how_to_pay? }}",
     },
     NotificationKind.CORRECTED: {
         "id": "Halo {{ name }}, pesanan {{ number }} sudah kami perbarui:\n\n{{ summary }}\n"
@@ -425,12 +416,6 @@ STANDARD_TEMPLATES: Final[Mapping[NotificationKind, Mapping[str, str]]] = {
         "{{due_date}}. Balas pesan ini untuk cara membayarnya.",
         "en": "The rest of your order {{number}}, which is {{amount_due}}, is due on {{due_date}}. "
         "Reply to this message for how to pay.",
-    },
-    NotificationKind.CHANGED: {
-        "id": "Pesanannya sudah kami ubah menjadi pesanan {{number}} dengan total {{total}}. Balas "
-        "pesan ini untuk rincian dan cara membayarnya.",
-        "en": "We have changed your order. It is now order {{number}}, with a total of {{total}}. "
-        "Reply to this message for the details and how to pay.",
     },
     NotificationKind.CORRECTED: {
         "id": "Pesanan {{number}} sudah kami perbarui, dengan total {{total}}. Balas pesan ini "

@@ -102,7 +102,6 @@ _TEXTS: Final = {
         "on_delivery": "Sisa, dibayar tunai {when}: {amount}",
         "by_day": "Sisa, dibayar paling lambat {day}: {amount}",
         "rest": "Sisa yang perlu dibayar: {amount}",
-        "surplus": "Kelebihan bayar: {amount}; tim kami akan mengurusnya.",
         "owes": "{status}, sisa pembayaran {amount}",
     },
     "en": {
@@ -159,7 +158,6 @@ _TEXTS: Final = {
         "on_delivery": "Rest, in cash {when}: {amount}",
         "by_day": "Rest, to pay by {day}: {amount}",
         "rest": "Still to pay: {amount}",
-        "surplus": "Paid too much: {amount}; our team will see to it.",
         "owes": "{status}, {amount} still to pay",
     },
 }
@@ -537,7 +535,7 @@ def _dues(order: Order, language: str) -> Iterator[str]:
     if 0 < now < rest:
         amounts |= {"deposit": now, "by_day" if day else on_delivery or "later": rest - now}
     elif paid:
-        amounts |= {on_delivery or "rest": rest, "surplus": -rest}
+        amounts[on_delivery or "rest"] = rest
     if day and "by_day" not in amounts:
         yield _words(language)["pay_on"].format(day=day)
     for key, amount in amounts.items():

@@ -30,4 +30,5 @@ def _merge_group(stored: OptionGroup, listed: OptionGroup) -> OptionGroup:
         required=stored.required or listed.required,
         multiple=stored.multiple or listed.multiple,
         exactly=listed.exactly or stored.exactly,
+        by_count=stored.by_count or (listed.by_count and not stored.multiple),
     )

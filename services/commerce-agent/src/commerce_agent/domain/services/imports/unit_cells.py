@@ -11,7 +11,11 @@ from commerce_agent.domain.services.imports.cells import (
     read_money,
     read_text,
 )
-from commerce_agent.domain.value_objects.catalogue.options import OptionChoice, OptionGroup
+from commerce_agent.domain.value_objects.catalogue.options import (
+    OptionChoice,
+    OptionGroup,
+    is_charged_by_count,
+)
 from commerce_agent.domain.value_objects.catalogue.units import MAX_STEPS, parse_quantity
 
 _METRE: Final = ("m", "meter", "metre")
@@ -24,6 +28,7 @@ _GROUP_KEYS: Final = {
     "required": bool,
     "multiple": bool,
     "exactly": int,
+    "by_count": bool,
 }
 _CHOICE_KEYS: Final = {"name": str, "surcharge": object, "active": bool}
 
@@ -72,6 +77,8 @@ def read_option_groups(cell: Cell, currency: str) -> tuple[OptionGroup, ...]:
         for group in groups:
             choices = _objects(group.get("choices"), _CHOICE_KEYS)
             group["choices"] = tuple(_choice(choice, currency) for choice in choices)
+            multiple = bool(group.get("multiple") or group.get("exactly"))
+            group.setdefault("by_count", is_charged_by_count(multiple=multiple))
         return tuple(OptionGroup(**group) for group in groups)
     except (ValueError, TypeError, RecursionError) as error:
         raise BadCell(

@@ -1,14 +1,13 @@
 """Unit prices that staff agreed with a customer, in place of the catalogue's."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 
 from commerce_agent.domain.entities.order import BadOrder, Order, OrderLine
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.services.catalogue.price_sheets import (
     AgreedPrice,
-    PriceSheet,
     at_catalogue_prices,
+    with_agreed,
 )
 from commerce_agent.domain.value_objects.ids import LineId, ProductId
 from shared.kernel.money import Price
@@ -41,8 +40,7 @@ def agree_prices(
         for line in listed
         if line.product_id in special
     )
-    sheets = (replace(sheet, agreed=()) for sheet in order.terms.sheets)
-    order.price_from((*sheets, PriceSheet(regular={}, agreed=agreed)))
+    order.price_from(with_agreed(order.terms.sheets, agreed))
 
 
 def specially_priced(order: Order) -> list[tuple[OrderLine, Price]]:

@@ -12,17 +12,19 @@ _TYPICAL_ITEMS: Final = 15
 _MIN_ORDERS: Final = 5
 
 
-def needs_approval(order: Order, settings: DepositSettings, replaced: Order | None) -> bool:
-    """Check whether a shown basket asks the shop to work unpaid beyond what it has allowed."""
-    if replaced is not None and _is_within(order, replaced):
+def needs_approval(order: Order, settings: DepositSettings, original: Order | None = None) -> bool:
+    """Check whether a shown basket asks the shop to work unpaid beyond what it has allowed.
+
+    ``original`` is the order that the basket corrects.
+    """
+    if original is not None and _is_within(order, original):
         return False
     if order.adjustments.credit:
         return order.exceeds_credit
-    if replaced is not None and order.is_correction and replaced.collect_later:
-        return order.total.amount > replaced.total.amount  # only staff extend their credit
-    paid = order.adjustments.carried
-    is_prepaid = not order.is_paid_at_hand_over or order.deposit > paid
-    return not is_prepaid and settings.needs_approval(order.total.amount - paid)
+    if original is not None and original.collect_later:
+        return order.total.amount > original.total.amount  # only staff extend their credit
+    is_prepaid = not order.is_paid_at_hand_over or order.deposit > 0
+    return not is_prepaid and settings.needs_approval(order.total.amount)
 
 
 def _is_within(change: Order, original: Order) -> bool:

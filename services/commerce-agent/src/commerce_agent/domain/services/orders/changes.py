@@ -1,8 +1,7 @@
 """Rules for changing a placed order.
 
-A change is a new draft that names the order in ``replaces``. One that the customer begins in the
-chat corrects the order in place. One that staff or a program begin is a replacement, which cancels
-the original when it is confirmed.
+A change is a draft that names the order in ``replaces``. Confirming it corrects that order in
+place. Only if the order has lapsed meanwhile is the draft placed as a new one.
 """
 
 from dataclasses import replace
@@ -41,17 +40,23 @@ def is_abandoned(order: Order) -> bool:
     return order.status is OrderStatus.EXPIRED and order.proof_at is None
 
 
-def is_change_void(original: Order) -> bool:
-    """Check whether a begun change can no longer be placed, as when the original was paid."""
-    is_being_cancelled = original.called_off and original.status is OrderStatus.CONFIRMED
-    return not (is_changeable(original) or has_lapsed(original) or is_being_cancelled)
-
-
 def is_void(change: Order, original: Order) -> bool:
-    """Do as `is_change_void`. A correction is also void after a part payment or a later one."""
+    """Check whether a begun change can no longer be made: its order was paid, packed or corrected.
+
+    The customer's own change is also void after a part payment.
+    """
+    is_being_cancelled = original.called_off and original.status is OrderStatus.CONFIRMED
+    if not (is_changeable(original) or has_lapsed(original) or is_being_cancelled):
+        return True
     is_outdated = (original.corrected_at or change.created_at) > change.created_at
-    has_money = original.paid > 0 and is_changeable(original)
-    return is_change_void(original) or (change.is_correction and (is_outdated or has_money))
+    needs_staff = original.paid > 0 and is_changeable(original) and not change.is_staff_change
+    return needs_staff or (change.is_correction and is_outdated)
+
+
+def require_unpaid(order: Order) -> None:
+    """Raise `OrderNotChangeable` if the order has money, so that only staff may change it."""
+    if order.paid:
+        raise money_received()
 
 
 def money_received() -> OrderNotChangeable:
@@ -64,8 +69,8 @@ def require_not_void(change: Order, original: Order) -> None:
     """Raise `OrderNotChangeable` if a begun change `is_void`."""
     if is_void(change, original):
         require_changeable(original)
-        if original.paid:
-            raise money_received()
+        if not change.is_staff_change:
+            require_unpaid(original)
         raise OrderNotChangeable("The order has been corrected since.", reason="corrected")
 
 
@@ -97,7 +102,7 @@ def _units(order: Order) -> Tally[object]:
 
 
 def start_change(original: Order, *, at: datetime) -> Order:
-    """Copy an order to a draft that replaces it. Raises `OrderNotChangeable`."""
+    """Copy an order to a draft that changes it. Raises `OrderNotChangeable`."""
     require_changeable(original)
     draft = Order.start(
         tenant_id=original.tenant_id,
@@ -112,13 +117,13 @@ def start_change(original: Order, *, at: datetime) -> Order:
 
 
 def link_change(draft: Order, original: Order) -> None:
-    """Make a draft replace an order, with its delivery, payment method and discounts."""
+    """Make a draft change an order, with its delivery, payment method and discounts."""
     draft.become_change_of(original)
     draft.adjust(_carried_adjustments(original))
 
 
 def is_copy(draft: Order, original: Order) -> bool:
-    """Check whether a draft would replace an order that still stands with a copy of it."""
+    """Check whether a draft is a mere copy of an order that still stands."""
     has_same_terms = (
         draft.payment_method is original.payment_method
         and draft.adjustments == _carried_adjustments(original)
@@ -209,8 +214,8 @@ def _content(order: Order) -> tuple[object, ...]:
 
 def _carried_adjustments(order: Order) -> Adjustments:
     """Keep a staff discount from growing with the order, or from covering a smaller one."""
-    adjustments = replace(order.adjustments, credit=order.agreed_credit)
-    if deal := adjustments.deposit_deal:  # the carried deposit makes the change cash or COD again
+    adjustments = replace(order.adjustments, credit=order.agreed_credit, carried=0)
+    if deal := adjustments.deposit_deal:  # a paid deposit makes the change cash or COD again
         adjustments = replace(adjustments, deposit_deal=replace(deal, deposit_method=None))
     given = order.adjustments.discount
     if given is None:
@@ -230,14 +235,14 @@ def _carried_adjustments(order: Order) -> Adjustments:
 def _obstacle(order: Order) -> tuple[str, str] | None:
     if order.status.is_paid:
         return "paid", Detail("The order is paid and cannot be changed.")
-    if order.is_part_paid and order.corrected_at is not None:  # it may have been paid in full
-        return "corrected", Detail("This order has been corrected. Correct it again instead.")
     if order.proof_at is not None and order.status is OrderStatus.EXPIRED:
         return "proof", Detail(
             "The order cannot be changed while its payment proof is being checked."
         )
     if order.status is not OrderStatus.CONFIRMED or order.called_off is not None:
         return "not_awaiting_payment", Detail("Only an order that awaits payment can be changed.")
+    if order.refunds.remaining(order.lines) != order.lines:  # a copy has the refunded items too
+        return "corrected", Detail("This order has been corrected. Correct it again instead.")
     if order.adjustments.exchange_of:
         return "money_received", Detail("The replacement of an exchange can only be corrected.")
     if order.fulfilment_status is not FulfilmentStatus.UNFULFILLED:

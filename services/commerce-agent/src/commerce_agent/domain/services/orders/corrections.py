@@ -12,9 +12,9 @@ from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.services.delivery.places import keeps_region
 from commerce_agent.domain.services.payments.rules import Obstacle, PaymentChoices
 from commerce_agent.domain.services.pricing import ChargeKind, sum_of, total_before_payment
-from commerce_agent.domain.value_objects.delivery import BadDelivery, Delivery
+from commerce_agent.domain.value_objects.delivery import BadDelivery, Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.ids import LineId
-from commerce_agent.domain.value_objects.order_status import IN_PROGRESS_STATUSES
+from commerce_agent.domain.value_objects.order_status import IN_PROGRESS_STATUSES, FulfilmentStatus
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from commerce_agent.domain.value_objects.payments import PaymentMethod
@@ -64,6 +64,15 @@ def require_repriceable(order: Order, after: Order) -> None:
         )
 
 
+def require_payment_open(order: Order) -> None:
+    """Raise `OrderNotCorrectable` once the way to pay has been used, or relied on for packing."""
+    if order.status.is_paid or order.fulfilment_status is not FulfilmentStatus.UNFULFILLED:
+        raise OrderNotCorrectable(
+            "This needs another payment method, but the order is paid or being prepared.",
+            reason="paid" if order.status.is_paid else "prepared",
+        )
+
+
 def require_cod_allowed(order: Order, after: Order, settings: PaymentSettings) -> None:
     """Raise `PaymentMethodUnavailable` if the correction breaks a COD rule that the order met."""
 
@@ -109,7 +118,7 @@ def _parts(order: Order) -> dict[str, object]:
     assert delivery is not None
     return {
         "recipient": (delivery.recipient_name, delivery.recipient_phone),
-        "address": (delivery.full_address, delivery.location),
+        "address": (delivery.method, delivery.full_address, delivery.location),
         "time": delivery.scheduled_for,
         "items": order.lines,
         "shipping": (
@@ -165,16 +174,19 @@ def corrected_delivery(order: Order, request: CorrectionRequest) -> Delivery:
     Raises `BadDelivery`, `BadText`, `BadPhone`.
     """
     assert order.delivery is not None
-    if order.is_pick_up and (request.address or request.location):
+    method = request.method or order.delivery.method
+    if method is DeliveryMethod.PICK_UP and (request.address or request.location):
         raise BadDelivery("This order is picked up, so it has no address.", field="address")
     names = ("recipient_name", "recipient_phone", "address", "location", "scheduled_for")
     given = {name: value for name in names if (value := getattr(request, name)) is not None}
+    if method is not order.delivery.method:
+        given = {"method": method, "address": "", "quote": None} | given
     if request.drops_time:
         given.setdefault("scheduled_for", None)
     delivery = replace(order.delivery, **given)
     if delivery.address != order.delivery.address:
         delivery = replace(delivery, location=request.location)
-        if not keeps_region(delivery.address, order.delivery):
+        if not (delivery.address and keeps_region(delivery.address, order.delivery)):
             delivery = delivery.without_region()
 
     # Staff who save the requested address as text also get the region that the customer chose.

@@ -75,7 +75,7 @@ def require_cash_due(order: Order) -> None:
 
 
 def require_settled(order: Order, payments: Iterable[Payment]) -> None:
-    """Raise `OrderNotChangeable` if some of the order's money could not move to a new order."""
+    """Raise `OrderNotChangeable` if staff have yet to settle some of the order's money."""
     if order.written_off.amount or any(
         each.balance.unapplied or each.refund_due or each.status is PaymentStatus.DISPUTED
         for each in payments

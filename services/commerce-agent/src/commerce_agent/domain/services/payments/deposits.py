@@ -25,13 +25,7 @@ class Dues(NamedTuple):
 
 
 def dues_of(order: Order) -> Dues:
-    """Return what is paid and what is due. A change counts the money of its original."""
-    carried = order.adjustments.carried if order.is_open else 0
-    return Dues(
-        order.gross_paid + carried,
-        order.due_now.amount - carried,
-        order.outstanding.amount - carried,
-    )
+    return Dues(order.gross_paid, order.due_now.amount, order.outstanding.amount)
 
 
 def deposit_shares(orders: Sequence[Order], amount: int) -> dict[OrderId, Money] | None:

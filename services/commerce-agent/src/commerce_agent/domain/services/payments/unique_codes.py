@@ -35,9 +35,8 @@ class Payable(NamedTuple):
     currency: str
 
     @classmethod
-    def of(cls, bill: Bill, carried: int) -> Payable:
-        """``carried`` was paid for the order that this one replaces."""
-        return cls(bill.total.amount - carried, max(bill.deposit - carried, 0), bill.total.currency)
+    def of(cls, bill: Bill, paid: int) -> Payable:
+        return cls(bill.total.amount - paid, max(bill.deposit - paid, 0), bill.total.currency)
 
     @property
     def balance(self) -> int:

@@ -105,6 +105,15 @@ class ChosenOption:
         return self.surcharge.rounded() if self.by_count else unit.whole_price(self.surcharge)
 
 
+def is_charged_by_count(*, multiple: bool, earlier: OptionGroup | None = None) -> bool:
+    """Return `OptionGroup.by_count` where nobody has chosen it. An edited group keeps its own.
+
+    Choices that can be counted, such as sachets, are paid for each. A single choice, such as a
+    grade or a cut, describes the goods and follows their weight.
+    """
+    return earlier.by_count if earlier and earlier.multiple == multiple else multiple
+
+
 def with_surcharges(price: Price, options: Iterable[ChosenOption]) -> Price:
     """Return the price of a step with its options, but without those that are charged by count."""
     return sum((option.surcharge for option in options if not option.by_count), price)

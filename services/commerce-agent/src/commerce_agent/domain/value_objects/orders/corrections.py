@@ -5,8 +5,9 @@ from datetime import datetime
 from enum import StrEnum
 
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
-from commerce_agent.domain.value_objects.delivery import Location
+from commerce_agent.domain.value_objects.delivery import DeliveryMethod, Location
 from commerce_agent.domain.value_objects.ids import CUSTOM_PRODUCT, LineId, ProductId, VariantId
+from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.text import paragraph
 from shared.kernel import limits
 from shared.kernel.exact import Exact
@@ -22,6 +23,8 @@ class ItemChange:
     variant_id: VariantId | None = None
     quantity: Exact | None = None
     """Without the units that were refunded. Zero removes the line."""
+    is_rounded: bool = False
+    """The quantity is in whole steps, so the one that its line rounds to changes nothing."""
     options: tuple[OptionRequest, ...] | None = None
     note: str | None = None
     name: str | None = None
@@ -45,6 +48,8 @@ class ItemChange:
 class CorrectionRequest:
     """The changes that are wanted in an order. ``None`` keeps a value. Raises `BadText`."""
 
+    method: DeliveryMethod | None = None
+    payment_method: PaymentMethod | None = None
     recipient_name: str | None = None
     recipient_phone: str | None = None
     address: str | None = None

@@ -35,7 +35,6 @@ _RECORDS: Final = text(
     ), sales AS (
         SELECT id FROM orders WHERE tenant_id = :tenant AND id = ANY(
             CAST(:ids AS uuid[])
-            || ARRAY(SELECT replaces FROM orders WHERE tenant_id = :tenant AND id = ANY(:ids))
             || ARRAY(SELECT order_id FROM payments
                      WHERE tenant_id = :tenant AND id = ANY(ARRAY(TABLE receipts)))
             || ARRAY(SELECT order_id FROM ledger_entries

@@ -109,6 +109,7 @@ orders = Table(
     timestamp_column("lost_time_added_at"),
     Column("earlier_bills", JSONB, nullable=False, server_default=text("'[]'")),
     Column("is_correction", Boolean, nullable=False, server_default="false"),
+    Column("is_staff_change", Boolean, nullable=False, server_default="false"),
     Column("is_quiet_change", Boolean, nullable=False, server_default="false"),
     Column("is_recorded", Boolean, nullable=False, server_default="false"),
     Column("undo_count", Integer, nullable=False, server_default="0"),

@@ -129,13 +129,6 @@ class SqlPaymentProofStore(TenantStore):
         )
         return (await self._connection.execute(statement)).rowcount > 0
 
-    async def move(self, source: OrderId, target: OrderId) -> None:
-        await self._connection.execute(
-            update(proofs)
-            .where(proofs.c.tenant_id == self._tenant_id, proofs.c.order_id == source, _IS_WAITING)
-            .values(order_id=target)
-        )
-
     async def decide(
         self,
         order_id: OrderId,

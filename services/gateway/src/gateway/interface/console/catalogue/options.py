@@ -12,6 +12,7 @@ from commerce_agent.domain.value_objects.catalogue.options import (
     MAX_CHOICES,
     OptionChoice,
     OptionGroup,
+    is_charged_by_count,
 )
 from commerce_agent.domain.value_objects.ids import ProductId
 from gateway.domain.entities.api_key import Scope
@@ -74,7 +75,8 @@ def _is_charged_by_count(form: GroupForm, product: Product, replaced: str) -> bo
     """The form asks only about choices that can be counted, on measured goods."""
     if form.multiple and any(unit.is_measured for unit in product.units):
         return not form.per_unit
-    return any(group.by_count for group in product.option_groups if group.name == replaced)
+    earlier = next((group for group in product.option_groups if group.name == replaced), None)
+    return is_charged_by_count(multiple=form.multiple, earlier=earlier)
 
 
 @router.post("/remove")

@@ -11,12 +11,14 @@ from starlette.responses import Response
 from commerce_agent.application.ports.catalogue import CatalogueSearch
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.product_queries import ProductRow
-from commerce_agent.application.services.orders.correction_pricing import ShippingChoice
+from commerce_agent.application.services.orders.correction_pricing import NO_CHOICE, ShippingChoice
 from commerce_agent.application.services.orders.corrections import (
     CorrectedOrder,
     Correction,
     CorrectionService,
 )
+from commerce_agent.application.services.payments.methods import PaymentSettingsService
+from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.entities.order import Order, RecapOutdated
 from commerce_agent.domain.services.orders.corrections import (
     corrected_delivery,
@@ -24,6 +26,7 @@ from commerce_agent.domain.services.orders.corrections import (
 )
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.customers.phone import BadPhone
+from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.ids import (
     CUSTOM_PRODUCT,
     LineId,
@@ -32,6 +35,7 @@ from commerce_agent.domain.value_objects.ids import (
     VariantId,
 )
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
+from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.tenants.role import Right
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
@@ -73,6 +77,8 @@ class CorrectionForm(ReviewedForm, ItemsForm):
     line: list[LineId | Literal[""]] = []
     """Empty in the row of an added item."""
     reason: str = Field(default="", max_length=limits.REASON)
+    method: DeliveryMethod | None = None
+    payment_method: PaymentMethod | None = None
     recipient_name: str = Field(default="", max_length=limits.CONTACT_NAME)
     recipient_phone: str = Field(default="", max_length=limits.PHONE)
     address: str = Field(default="", max_length=limits.ADDRESS)
@@ -113,17 +119,18 @@ class CorrectionForm(ReviewedForm, ItemsForm):
         agreed = order.delivery.scheduled_for if order.delivery else None
         if agreed and time == agreed.replace(second=0, microsecond=0):  # the field has no seconds
             time = agreed
-        if self.keep_fee:
-            view.caller.require_right(Right.DISCOUNT)
-        fee = (
-            staff_shipping_fee(view, self.shipping_fee, self.reason) if self.shipping_fee else None
-        )
+        is_shipped = self.method is DeliveryMethod.SHIPPING if self.method else not order.is_pick_up
+        if is_shipped and not self.address:
+            raise FieldError("address", _("Enter the delivery address."))
+        shipping = self._shipping(view) if is_shipped else NO_CHOICE  # its fields are then hidden
         return Correction(
             request=CorrectionRequest(
+                method=self.method,
+                payment_method=self.payment_method,
                 recipient_name=self.recipient_name,
                 recipient_phone=self.recipient_phone,
-                address=None if order.is_pick_up else self.address,
-                location=parse_location(self.location),
+                address=self.address if is_shipped else None,
+                location=parse_location(self.location) if is_shipped else None,
                 scheduled_for=time,
                 drops_time=True,
                 items=tuple(items),
@@ -131,12 +138,20 @@ class CorrectionForm(ReviewedForm, ItemsForm):
             ),
             # The request may be newer than the form.
             answers_request=self.answers_request and self.version == order.version,
-            shipping=ShippingChoice(fee=fee, keeps_fee=self.keep_fee, service=self.courier),
+            shipping=shipping,
             actor=view.caller.name,
             expected_version=order.version,
             notify=self.notify,
             keeps_total=self.keep_total if self.is_keep_offered else None,
         )
+
+    def _shipping(self, view: View) -> ShippingChoice:
+        if self.keep_fee:
+            view.caller.require_right(Right.DISCOUNT)
+        fee = (
+            staff_shipping_fee(view, self.shipping_fee, self.reason) if self.shipping_fee else None
+        )
+        return ShippingChoice(fee=fee, keeps_fee=self.keep_fee, service=self.courier)
 
 
 @router.get("/correct")
@@ -146,6 +161,8 @@ async def correction_page(
     order_queries: Service[OrderQueries],
     catalogue_search: Service[CatalogueSearch],
     corrections: Service[CorrectionService],
+    tenants: Service[TenantService],
+    payment_settings: Service[PaymentSettingsService],
     search: Search = "",
 ) -> Response:
     """Show the order as a form, with the customer's waiting request filled in."""
@@ -158,6 +175,7 @@ async def correction_page(
     time = delivery.scheduled_for and delivery.scheduled_for.astimezone(view.zone)
     form = CorrectionForm.model_construct(
         version=order.version,
+        method=delivery.method,
         recipient_name=delivery.recipient_name,
         recipient_phone=delivery.recipient_phone,
         address=delivery.address,
@@ -170,6 +188,8 @@ async def correction_page(
         "console/corrections/form.html",
         form=form,
         search=search,
+        shipping=(await tenants.selling(tenant_id)).shipping,
+        payment=await payment_settings.get(tenant_id),
         products=found,
         offers=await corrections.offers(order, found.products),
         **await _summary(view, order, form, _starting_rows(order)),

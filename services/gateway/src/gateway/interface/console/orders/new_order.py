@@ -343,8 +343,8 @@ async def place(view: CurrentView, form: Annotated[OrderForm, Form()]) -> Respon
     new = replace(new, corrects_stock=form.has_warned_of(shortages))
 
     warnings: Warnings = []
-    if form.replaces is not None:
-        await _close_replaced(view, form, form.replaces)
+    if form.replaces and not form.is_agreed:
+        raise FieldError("is_agreed", _("Ask the customer first."))
     try:
         with stock_errors(), time_errors(), errors_on("location", LocationNeeded):
             order = await _place(view, form, new, warnings)
@@ -379,7 +379,7 @@ async def _place(view: View, form: OrderForm, new: NewOrder, warnings: Warnings)
     if form.proposal:
         order_id = OrderId(form.proposal)
         proposed = await get_proposed_order(view, form.proposal)
-        if proposed.customer_id != form.customer:
+        if (proposed.customer_id, proposed.order.replaces) != (form.customer, form.replaces):
             raise ProposalNotFound
         has_open_day = proposed.order.has_open_day
     async with all_or_nothing():
@@ -435,14 +435,6 @@ async def _find_order(view: View, order_id: OrderId | None) -> Order | None:
     return await view.order_queries.get(view.tenant_id, order_id) if order_id else None
 
 
-async def _close_replaced(view: View, form: OrderForm, order_id: OrderId) -> None:
-    """Close the old payment link, unless a first submission has already replaced the order."""
-    if not form.is_agreed:
-        raise FieldError("is_agreed", _("Ask the customer first."))
-    if is_changeable(await view.order_queries.get(view.tenant_id, order_id)):
-        await view.orders.changes.close_payment(view.tenant_id, order_id)
-
-
 def _add_one(
     items: list[OrderItem], product_id: ProductId, variant_id: VariantId, unit: Unit
 ) -> int:
@@ -457,6 +449,8 @@ def _add_one(
 
 async def _ask_for_payment(view: View, form: OrderForm, order: Order) -> str:
     """Send the link if that was asked for, and say what happened. The order stands either way."""
+    if order.id == form.replaces:
+        return _("The order is corrected.")
     if form.conversation is None or not form.send_link or form.at_counter or order.status.is_paid:
         return _("The order is placed.")
     overview = await view.order_overviews.get(view.tenant_id, order.id)

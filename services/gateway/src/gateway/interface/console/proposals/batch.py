@@ -20,6 +20,7 @@ from commerce_agent.application.services.orders.delivery_confirmations import De
 from commerce_agent.application.services.proposals.acceptance import Acceptance
 from commerce_agent.application.services.proposals.service import ProposalService
 from commerce_agent.domain.entities.proposals.content import ProposedOrder
+from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.tenants.role import Right
 from commerce_agent.infrastructure.persistence.orders.undelivered import SqlUndeliveredQueries
@@ -111,13 +112,13 @@ class _Recorder:
         if line is None or line.button is None:
             return False
         try:
-            await self._accept(line.button)
+            accepted = await self._accept(line.button)
         except Conflict, Forbidden, Invalid, NotFound:  # the card that is left says why
             return False
-        await self._settle_delivery(OrderId(line.id))
+        await self._settle_delivery(OrderId(line.id), OrderId(accepted.recorded_as or line.id))
         return True
 
-    async def _accept(self, button: AcceptButton) -> None:
+    async def _accept(self, button: AcceptButton) -> Proposal:
         view = self.view
         total = button.review.total
         acceptance = Acceptance(
@@ -131,18 +132,21 @@ class _Recorder:
             paid_into=button.account or None,
             counts_held=True,
         )
-        await self.proposals.accept(view.tenant_id, button.review.proposal.id, acceptance)
+        card_id = button.review.proposal.id
+        accepted = await self.proposals.accept(view.tenant_id, card_id, acceptance)
         if button.payment is not None:
             of_payment = replace(acceptance, expected_total=None, terms=None)
             await self.proposals.accept(view.tenant_id, button.payment.proposal.id, of_payment)
+        return accepted
 
-    async def _settle_delivery(self, order_id: OrderId) -> None:
+    async def _settle_delivery(self, line_id: OrderId, order_id: OrderId) -> None:
+        """Follow the line's tick. The order of a change has another id than its line."""
         tenant_id = self.view.tenant_id
-        if order_id in self.form.handed_over:
+        if line_id in self.form.handed_over:
             await self.delivery_confirmations.confirm(
                 tenant_id, [order_id], actor=self.view.caller.name
             )
-        elif order_id in self.form.due:
+        elif line_id in self.form.due:
             await self.delivery_confirmations.decline(tenant_id, [order_id])
 
 

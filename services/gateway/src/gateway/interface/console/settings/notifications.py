@@ -43,7 +43,6 @@ OCCASIONS: Final = {
     NotificationKind.LAPSED: N_("When a cash or COD order was not prepared in time"),
     NotificationKind.PART_PAID: N_("When a part is paid"),
     NotificationKind.REST_DUE: N_("When the rest is asked for"),
-    NotificationKind.CHANGED: N_("When you change an order"),
     NotificationKind.CORRECTED: N_("When you correct an order"),
     NotificationKind.CORRECTION_DECLINED: N_("When you decline a requested change"),
     NotificationKind.CANCELLED_BY_SHOP: N_("When you cancel an order"),
@@ -68,11 +67,6 @@ OWN_PLACEHOLDERS: Final = {
     NotificationKind.HANDED_OVER: _AMOUNT | {"receipt": N_("Receipt")},
     NotificationKind.PART_PAID: _AMOUNT | _DUE | _DUE_DATE,
     NotificationKind.REST_DUE: _DUE | _DUE_DATE,
-    NotificationKind.CHANGED: {
-        "replaces": N_("Earlier order number"),
-        "summary": N_("The whole bill"),
-    }
-    | _DUE,
     NotificationKind.CORRECTED: {"summary": N_("The whole bill")} | _DUE | _MONEY_NOTE,
     NotificationKind.CORRECTION_DECLINED: {"reason": N_("Reason")},
     NotificationKind.CANCELLED_BY_SHOP: _MONEY_NOTE,

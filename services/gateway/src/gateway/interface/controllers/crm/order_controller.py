@@ -46,7 +46,7 @@ from gateway.interface.schemas.orders import (
     chosen_notify,
     order_filter,
 )
-from gateway.interface.schemas.units import exact_or
+from gateway.interface.schemas.units import exact_or, unrounded
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
@@ -204,6 +204,10 @@ async def set_order_item(
     order can no longer be edited and 422 `bad_quantity` for a quantity outside the shop's limit.
     """
     steps = exact_or(body.exact_quantity, body.quantity)
+    if steps and body.exact_quantity is None:
+        order = await orders.get(tenant, order_id)
+        if order.is_open:
+            steps = unrounded(body.quantity, order.line(variant_id).quantity, least=1)
     others = body.model_dump(exclude={"quantity", "exact_quantity"}, exclude_none=True)
     if not steps or not others:
         return await orders.set_quantity(tenant, order_id, variant_id, steps)
@@ -252,9 +256,15 @@ async def create_order_recap(
 
 @router.post("/{order_id}/confirm", response_model=OrderResponse, responses=errors(409))
 async def confirm_order(
-    order_id: OrderId, body: Confirmation, tenant: Writer, orders: Service[OrderService]
+    order_id: OrderId,
+    body: Confirmation,
+    tenant: Writer,
+    caller: CurrentCaller,
+    orders: Service[OrderService],
 ) -> Order:
     """Confirm an order: reserve its stock and assign its number.
+
+    The draft of a `change` corrects its original instead, which is then the response.
 
     Returns 409 `recap_outdated` if the order changed after the recap, `out_of_stock` or
     `not_for_sale` if an item is unavailable, `too_many_holds` if the customer has too many unpaid
@@ -262,7 +272,9 @@ async def confirm_order(
 
     A recap is also outdated after 30 minutes.
     """
-    return await orders.confirm(tenant, order_id, body.agreed(), notify=body.notify)
+    return await orders.confirm(
+        tenant, order_id, body.agreed(), notify=chosen_notify(body), actor=caller.name
+    )
 
 
 @router.post("/{order_id}/change", response_model=OrderResponse, responses=errors(409))
@@ -272,17 +284,17 @@ async def change_order(
     orders: Service[OrderService],
     body: OrderChange | None = None,
 ) -> Order:
-    """Start changing a placed, unpaid order: close its payment link and return a draft copy.
+    """Start changing a placed order that is not paid in full, and return a draft copy.
 
-    Edit, `show` and `confirm` the draft as usual. Confirming it cancels the original, which keeps
-    its stock until then. Returns 409 `order_not_changeable` if the order is paid or being
-    prepared, `correction_waiting` while the customer asks to cancel it, and `payment_still_open` if
-    the link could not be closed yet. Its part payments and waiting proofs move to the new order.
+    Edit, `show` and `confirm` the draft as usual. Confirming it corrects the original, which keeps
+    its id, number, prices and payments, and the draft ends as `cancelled`. A payment link for the
+    old amount is closed then. Returns 409 `order_not_changeable` if the order is paid or being
+    prepared, and `correction_waiting` while the customer asks to cancel it.
 
     The `reason` of `order_not_changeable` is `paid`, `prepared`, `proof`, `money_received`,
     `corrected` or `not_awaiting_payment`. The draft becomes the customer's basket; cancel it to
-    drop the change. If the original is paid or prepared meanwhile, the change is discarded. If it
-    expires or is cancelled, the draft is placed as a new order.
+    drop the change. If the original is paid, prepared or corrected meanwhile, the change is
+    discarded. If it expires or is cancelled, the draft is placed as a new order.
     """
     return await orders.changes.start(tenant, order_id, notify=body is None or body.notify)
 

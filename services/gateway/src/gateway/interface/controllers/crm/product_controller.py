@@ -28,6 +28,7 @@ from gateway.interface.schemas.catalogue import (
     VariantBulkUpdate,
     VariantCreate,
     VariantUpdate,
+    new_on_hand,
 )
 from gateway.interface.schemas.common import (
     Cursor,
@@ -37,9 +38,8 @@ from gateway.interface.schemas.common import (
     page_of,
     set_etag,
 )
-from gateway.interface.schemas.units import price_of
+from gateway.interface.schemas.units import price_of, unrounded
 from shared.kernel import limits
-from shared.kernel.exact import exact
 from shared.kernel.ids import TenantId
 
 router = APIRouter(
@@ -120,10 +120,13 @@ async def update_many_variants(
     A price, a sale or a stock mode needs the scope `products:write`. Returns 404
     `variant_not_found` for an unknown SKU.
     """
-    changes = [each.change() for each in body.variants]
-    sets_terms = any(each.price or each.stock_mode or each.sale is not ... for each in changes)
+    sets_terms = any(
+        each.price or each.stock_mode or "sale" in each.model_fields_set for each in body.variants
+    )
     if caller is not None and sets_terms:
         caller.require(Scope.PRODUCTS_WRITE)
+    stored = await variants.by_sku(tenant, [each.sku for each in body.variants])
+    changes = [each.change(stored.get(each.sku)) for each in body.variants]
     changed = await variants.change_many(tenant, changes, body.stock_reason)
     return VariantBulkResponse.model_validate({"variants": changed})
 
@@ -150,8 +153,11 @@ async def update_product(
     """Update a product. `active: false` takes it off sale."""
     changes = body.changes()
     if body.option_groups is not None:
-        currency = (await products.get(tenant, product_id)).variants[0].price.currency
-        changes["option_groups"] = [each.group(currency) for each in body.option_groups]
+        stored = await products.get(tenant, product_id)
+        currency = stored.variants[0].price.currency
+        changes["option_groups"] = [
+            each.group(currency, stored.option_groups) for each in body.option_groups
+        ]
     if body.deposit is not None:
         changes["deposit"] = body.deposit.rule()
     if body.axes is not None:
@@ -282,26 +288,27 @@ async def update_variant(
     `sale` returns 422 unless its price is below the regular one and its last day is not over.
     """
     changes = body.changes()
-    if (on_hand := changes.pop("exact_on_hand", None)) is not None:
-        changes["on_hand"] = exact(on_hand)
+    changes.pop("exact_on_hand", None)
     if caller is not None and changes.keys() - {"on_hand", "stock_reason", "sold_out_today"}:
         caller.require(Scope.PRODUCTS_WRITE)
-    if body.price is not None:
-        current = (await products.get(tenant, product_id)).variant(variant_id).price
-        changes["price"] = price_of(
-            body.price.amount, body.price.exact_amount, body.price.currency or current.currency
-        )
+    stored = (await products.get(tenant, product_id)).variant(variant_id)
+    changes["on_hand"] = new_on_hand(body, stored)
+    if body.low_stock_at is not None:
+        changes["low_stock_at"] = unrounded(body.low_stock_at, stored.low_stock_at)
+    if (price := body.price) is not None:
+        currency = price.currency or stored.price.currency
+        changes["price"] = price_of(price.amount, price.exact_amount, currency, stored.price)
     if body.cost is not None:
-        changes["cost"] = body.cost.price()
+        changes["cost"] = body.cost.price(stored.cost)
     if body.quantity_prices is not None:
-        changes["quantity_prices"] = [each.step() for each in body.quantity_prices]
+        steps = [each.step(stored.quantity_prices) for each in body.quantity_prices]
+        changes["quantity_prices"] = steps
     if body.sale is not None:
-        changes["sale"] = body.sale.sale()
+        changes["sale"] = body.sale.sale(stored.sale)
     if body.unit is not None:
-        stored = await products.get(tenant, product_id)
-        changes["unit"] = replace(stored.variant(variant_id).unit, **body.unit.changes())
+        changes["unit"] = replace(stored.unit, **body.unit.changes())
     if body.pack is not None:
-        changes["pack"] = body.pack.pack()
+        changes["pack"] = body.pack.pack(stored.pack)
     if body.attributes:
         changes["attribute_changes"] = changes.pop("attributes")
     product = await products.update_variant(

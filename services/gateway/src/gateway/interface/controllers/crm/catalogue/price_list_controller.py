@@ -1,12 +1,13 @@
 """Routes for a shop's price lists, and for the list of a customer."""
 
+from collections.abc import Sequence
 from typing import Annotated
 
 from fastapi import APIRouter, Depends, Response
 from pydantic import Field
 
 from commerce_agent.application.services.price_lists import PriceListService
-from commerce_agent.domain.repositories.price_list_repository import PriceListOverview
+from commerce_agent.domain.repositories.price_list_repository import PriceListOverview, SinglePrice
 from commerce_agent.domain.value_objects.ids import CustomerId, PriceListId, ProductId, VariantId
 from commerce_agent.domain.value_objects.pricing import Percent
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
@@ -35,8 +36,12 @@ class _WithPrices(common.RequestBody):
         description="Prices that take the place of the percentage.",
     )
 
-    def by_variant(self) -> dict[VariantId, Price | None]:
-        return {each.variant_id: each.price.price() if each.price else None for each in self.prices}
+    def by_variant(self, stored: Sequence[SinglePrice] = ()) -> dict[VariantId, Price | None]:
+        earlier = {single.variant_id: single.price for single in stored}
+        return {
+            each.variant_id: each.price.price(earlier.get(each.variant_id)) if each.price else None
+            for each in self.prices
+        }
 
 
 class PriceListCreate(_WithPrices):
@@ -151,12 +156,13 @@ async def update_price_list(
     response: Response,
 ) -> PriceListResponse:
     """Update a price list. Placed orders keep their prices."""
+    _overview, stored = await lists.get(tenant, price_list_id)
     await lists.change(
         tenant,
         price_list_id,
         name=body.name,
         percent_off=None if body.percent_off is None else Percent.parse(body.percent_off),
-        prices=body.by_variant(),
+        prices=body.by_variant(stored),
         expected_version=expected,
     )
     return await _read(price_list_id, tenant, lists, response)

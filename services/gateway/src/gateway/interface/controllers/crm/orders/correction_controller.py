@@ -16,8 +16,10 @@ from commerce_agent.application.services.orders.corrections import (
 )
 from commerce_agent.domain.entities.order import MAX_LINES, Order
 from commerce_agent.domain.entities.orders.basket import MAX_LINE_STEPS
+from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.ids import LineId, OrderId, ProductId, VariantId
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
+from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.tenants.role import Right
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
@@ -117,6 +119,7 @@ class ItemChangeBody(CustomItemChange, QuantityBody):
             ItemChange,
             but={"exact_quantity"},
             quantity=exact_or(self.exact_quantity, self.quantity),
+            is_rounded=self.exact_quantity is None,
             options=options,
             unit_price=self.price(),
         )
@@ -125,6 +128,10 @@ class ItemChangeBody(CustomItemChange, QuantityBody):
 class CorrectionBody(RecipientBody):
     """A field that is left out stays as it is, and so does a line that is not named."""
 
+    method: DeliveryMethod | None = Field(default=None, description="`shipping` needs `address`.")
+    payment_method: PaymentMethod | None = Field(
+        default=None, description="Until it is paid or prepared. `cash` and `cod` follow `method`."
+    )
     scheduled_for: Moment | None = Field(default=None, description="Null removes the time.")
     items: list[ItemChangeBody] = Field(default=[], max_length=2 * MAX_LINES)
     note: str | None = Field(default=None, max_length=limits.ORDER_NOTE)
@@ -140,6 +147,8 @@ class CorrectionBody(RecipientBody):
     def request(self) -> CorrectionRequest:
         return replace(
             super().request(),
+            method=self.method,
+            payment_method=self.payment_method,
             scheduled_for=self.scheduled_for,
             drops_time="scheduled_for" in self.model_fields_set,
             items=tuple(each.change() for each in self.items),
@@ -159,7 +168,8 @@ class DeclineRequest(RequestBody):
 class CorrectionResponse(ResponseBody):
     order: OrderResponse
     changed: list[str] = Field(
-        description="Any of `recipient`, `address`, `time`, `items`, `shipping` and `note`."
+        description="Any of `recipient`, `address`, `time`, `items`, `shipping`, `note` and"
+        " `payment_method`. `address` covers a change between pick-up and shipping."
     )
     previous_total: MoneyAmount
     surplus: MoneyAmount = Field(description="What became unapplied, to refund or to keep.")
@@ -202,17 +212,17 @@ async def correct_order(
     corrections: Service[CorrectionService],
     tenants: Service[TenantQueries],
 ) -> CorrectionResponse:
-    """Correct the items, the time or the recipient of a placed order that has not shipped.
+    """Correct the items, delivery or payment method of a placed order that has not shipped.
 
     The order keeps its number. A dearer one is `confirmed` again with an `amount_due`; a cheaper
     one leaves a `surplus`. Returns 409 `order_not_correctable` with a `reason`, 409 `out_of_stock`,
-    and the errors of adding an item and of pricing an address.
+    409 `payment_method_unavailable`, and the errors of adding an item and of pricing an address.
 
     An entry of `items` with a `line_id` says what that line becomes, and one without adds an item.
     Send `If-Match` or `expected_total` with an added item, so that a retry cannot add it twice. The
     `reason` is `shipped`, `not_in_progress`, `booked` (cancel the courier's booking first),
     `money_moving` (a refund or dispute is under way), `proof` (one is waiting), `free` (the order
-    is or would become free) or `amount_taken` (another order awaits the new unique amount).
+    is or would become free), or `paid` or `prepared` (it is too late for another payment method).
     """
     wanted = body.correction(caller, (await tenants.get(tenant)).currency, expected)
     wanted = replace(wanted, answers_request=body.answers_request, keeps_total=body.keep_total)

@@ -115,7 +115,6 @@ async def set_notification_template(
     - `held_until`, `due_date`: the payment deadline, and the day on which the balance is due.
     - `how_to_pay`, `payment_link`: the bank accounts or the open link or code, and the link alone.
     - `summary`: the lines, charges, address and method.
-    - `replaces`: the number of the order before a change.
     - `receipt`: a paid order's lines, charges and payments.
     - `money_note`: what the shop keeps or refunds, or what is still due.
     - `reason`: why a proof was rejected or a correction declined.
