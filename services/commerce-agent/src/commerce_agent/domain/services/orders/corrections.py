@@ -64,9 +64,14 @@ def require_repriceable(order: Order, after: Order) -> None:
         )
 
 
+def can_change_payment_method(order: Order) -> bool:
+    """Check that the way to pay has been neither used, nor relied on for packing."""
+    return not order.status.is_paid and order.fulfilment_status is FulfilmentStatus.UNFULFILLED
+
+
 def require_payment_open(order: Order) -> None:
-    """Raise `OrderNotCorrectable` once the way to pay has been used, or relied on for packing."""
-    if order.status.is_paid or order.fulfilment_status is not FulfilmentStatus.UNFULFILLED:
+    """Raise `OrderNotCorrectable` unless `can_change_payment_method`."""
+    if not can_change_payment_method(order):
         raise OrderNotCorrectable(
             "This needs another payment method, but the order is paid or being prepared.",
             reason="paid" if order.status.is_paid else "prepared",

@@ -21,6 +21,7 @@ from commerce_agent.application.services.payments.methods import PaymentSettings
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.entities.order import Order, RecapOutdated
 from commerce_agent.domain.services.orders.corrections import (
+    can_change_payment_method,
     corrected_delivery,
     require_correctable,
 )
@@ -190,6 +191,7 @@ async def correction_page(
         search=search,
         shipping=(await tenants.selling(tenant_id)).shipping,
         payment=await payment_settings.get(tenant_id),
+        can_change_method=can_change_payment_method(order),
         products=found,
         offers=await corrections.offers(order, found.products),
         **await _summary(view, order, form, _starting_rows(order)),
