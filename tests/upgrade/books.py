@@ -24,8 +24,8 @@ _STALL_LISTS = {
     "tickets": ("/v1/crm/tickets", ("id", "status", "links")),
     "returns": ("/returns", ("id", "status", "amounts")),
     "bank_lines": ("/bank-lines", ("text", "amount", "is_private", "is_explained", "links")),
-    "open_cards": ("/proposals?questions=true", _CARD_FIELDS),
-    "dismissed_cards": ("/proposals?questions=true&status=dismissed", _CARD_FIELDS),
+    "open_cards": ("/proposals", _CARD_FIELDS),
+    "dismissed_cards": ("/proposals?status=dismissed", _CARD_FIELDS),
 }
 
 

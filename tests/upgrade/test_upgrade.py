@@ -515,21 +515,21 @@ class WithStall(TestRelease06):
         assert (line["quantity"], line["amount"]) == (24.76, 33_736)
 
     @pytest.mark.parametrize(
-        ("name", "total", "due", "unapplied"),
+        ("name", "answer", "total", "due", "unapplied"),
         [
-            ("claimed", 72_000, 0, []),
-            ("too_much", 54_000, 0, [6_000]),
-            ("old_debt", 240_000, 0, []),
-            ("part_of_old_debt", 170_000, 70_000, []),
-            ("no_order", 65_000, 0, []),
+            ("claimed", {"confirmed": True}, 72_000, 0, []),
+            ("too_much", {"answer": "keep"}, 54_000, 0, [6_000]),
+            ("old_debt", {"target": {"old_debt": 240_000}}, 240_000, 0, []),
+            ("part_of_old_debt", {"target": {"old_debt": 170_000}}, 170_000, 70_000, []),
+            ("no_order", {"target": {"old_debt": 65_000}}, 65_000, 0, []),
         ],
     )
     async def test_an_open_payment_books_what_it_would_have(
-        self, stall, name, total, due, unapplied
+        self, stall, name, answer, total, due, unapplied
     ):
         path = f"/proposals/{stall.facts['proposal_ids'][name]}/accept"
 
-        card = (await stall.call("POST", path, {"questions": True})).json()
+        card = (await stall.call("POST", path, answer)).json()
 
         chat = await stall.read(f"/conversations/{card['conversation_id']}")
         query = f"customer_id={chat['customer_id']}"

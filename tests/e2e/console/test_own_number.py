@@ -28,7 +28,7 @@ ORDER = {
     "delivery": "pick_up",
     "total": 880000,
 }
-PAYMENT = {"messages": [5], "order": "new1", "method": "cash"}
+PAYMENT = {"messages": [5], "order": "new1", "method": "cash", "confirmed": True}
 
 
 def bookkeeper(request):

@@ -75,7 +75,7 @@ PROPOSALS = (
         name="proposal-doubles-a-sale",
         breaks="a proposal is accepted although staff have not seen a similar order",
         file=f"{AGENT}/application/services/proposals/acceptance.py",
-        old="if any(each.id not in acceptance.distinct_from for each in books.similar):",
+        old="if any(key not in acceptance.distinct_from for key in books.similar_ids):",
         new="if False:",
         tests=(
             "tests/integration/gateway/work/test_proposals.py"
@@ -120,15 +120,6 @@ PROPOSALS = (
         says="counted twice, or for the wrong customer",
     ),
     Mutant(
-        name="money-for-no-order-pays-a-tab",
-        breaks="money for a debt that the books lack lowers another debt",
-        file=f"{AGENT}/domain/services/proposals/old_debts.py",
-        old="    if proposed.is_outside_books and not is_entered:",
-        new="    if False:",
-        tests=(f"{_QUESTIONS}::test_a_program_chooses_what_money_for_no_order_pays",),
-        says="== books",
-    ),
-    Mutant(
         name="card-overlooks-the-shop",
         breaks="a son's cash for his mother's tab counts twice",
         file=f"{AGENT}/application/services/proposals/targets.py",
@@ -149,10 +140,10 @@ PROPOSALS = (
     Mutant(
         name="program-accepts-a-question",
         breaks="a program that accepts every proposal books money that only a customer claims",
-        file=f"{AGENT}/domain/entities/proposals/proposal.py",
-        old="return content.is_question or content.order_id is None",
-        new="return content.order_id is None",
-        tests=(f"{_QUESTIONS}::test_a_program_meets_questions_only_if_it_asks_for_them",),
-        says="== []",
+        file=f"{AGENT}/application/services/proposals/service.py",
+        old="if not acceptance.saw_card:",
+        new="if False:",
+        tests=(f"{_QUESTIONS}::test_a_program_must_answer_whether_claimed_money_came",),
+        says="KeyError: 'code'",
     ),
 )

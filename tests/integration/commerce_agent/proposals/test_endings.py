@@ -62,7 +62,7 @@ async def test_a_promise_without_any_tool_becomes_a_card_and_open_work(chat):
     assert (card.content.lines[0].quantity, card.content.delivery.address) == (2, "Jl. Jambu 19")
     assert await work(chat) == ({"agreed_orders", "proposals"}, True)
     events = await chat.chat_env.db.fetch("SELECT name FROM domain_events WHERE name ~ '^proposal'")
-    assert [row["name"] for row in events] == ["proposal.asked"]
+    assert [row["name"] for row in events] == ["proposal.created"]
 
 
 @pytest.mark.parametrize(

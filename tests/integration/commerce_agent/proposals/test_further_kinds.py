@@ -40,7 +40,7 @@ async def test_a_purchase_is_an_expense_that_no_released_event_announces(chat):
     expense = proposal.content
     assert (expense.total, expense.paid, expense.is_question) == (rp(660_000), None, False)
     events = await chat.env.db.fetch("SELECT name FROM domain_events WHERE name LIKE 'proposal.%'")
-    assert [row["name"] for row in events] == ["proposal.further_created"]
+    assert [row["name"] for row in events] == ["proposal.created"]
     assert (await chat.env.conversation())["personal_since"] is None
 
 

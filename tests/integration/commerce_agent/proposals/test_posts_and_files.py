@@ -167,7 +167,7 @@ async def test_her_photo_does_not_grant_the_customers_price(chat, pictures):
 async def test_her_photo_does_not_confirm_the_customers_payment(chat):
     await chat.says("udah tf 130rb ya")
     await chat.shows(from_me=True)
-    await chat.read(proposes(payments=[{"messages": [1, 2], "amount": 130000}]))
+    await chat.read(proposes(payments=[{"messages": [1, 2], "amount": 130000, "confirmed": True}]))
 
     [payment] = await chat.proposals()
     assert payment.content.is_question

@@ -27,7 +27,9 @@ ORDER = {"messages": [1, 2], "items": [COFFEE], "total": 50000}
 
 
 def pays(*messages, amount=50000, **more):
-    return proposes(payments=[{"messages": list(messages), "amount": amount} | more])
+    return proposes(
+        payments=[{"messages": list(messages), "amount": amount, "confirmed": True} | more]
+    )
 
 
 def withdraws(name, *messages):
@@ -50,7 +52,9 @@ async def asked(chat):
 
 async def paid_sale(chat):
     await chat.says("kopi aren 2", "> ok total 50rb", "> uangnya sudah saya terima")
-    await chat.read(proposes(orders=[ORDER], payments=[{"messages": [3], "order": "new1"}]))
+    await chat.read(
+        proposes(orders=[ORDER], payments=[{"messages": [3], "order": "new1", "confirmed": True}])
+    )
     return await chat.proposals()
 
 
@@ -78,8 +82,16 @@ async def test_her_reaction_answers_a_claim_and_confirms_nothing(chat):
     await chat.read(pays(1, 2, order="no such order"))
 
     [payment] = await chat.proposals()
-    assert (payment.content.basis, payment.content.is_acknowledged) == ("answered", True)
+    assert payment.content.basis == "answered"
     assert await chat.quotes(payment) == ["sudah tf 50rb", "👍"]
+
+
+async def test_a_model_that_omits_confirmed_confirms_nothing(chat):
+    await chat.says("sudah tf 50rb", "> makasih kak")
+    await chat.read(proposes(payments=[{"messages": [1, 2], "amount": 50000}]))
+
+    [payment] = await chat.proposals()
+    assert payment.content.basis == "answered"
 
 
 async def test_one_message_can_confirm_two_questions(chat):
@@ -88,7 +100,7 @@ async def test_one_message_can_confirm_two_questions(chat):
     claims = [{"messages": [number], "amount": 50000, "confirmed": False} for number in (1, 2)]
     await chat.read(proposes(payments=claims))
     await chat.says("> dua-duanya masuk")
-    await chat.read(proposes(payments=[{"messages": [2, 3]}, {"messages": [1, 3]}]))
+    await chat.read(proposes(payments=[{"messages": [n, 3], "confirmed": True} for n in (2, 1)]))
 
     payments = await chat.proposals()
     assert [payment.content.basis for payment in payments] == ["staff"] * 2
@@ -122,8 +134,8 @@ async def test_an_accepted_question_is_not_repeated_but_an_equal_instalment_is_p
     assert await chat.proposals() == []
 
     await chat.says("tf lagi 50rb", "> masuk", "> 50rb tunai juga sudah saya terima")
-    transfer = {"messages": [4, 5], "amount": 50000}
-    cash = {"messages": [6], "amount": 50000, "another": True}
+    transfer = {"messages": [4, 5], "amount": 50000, "confirmed": True}
+    cash = {"messages": [6], "amount": 50000, "another": True, "confirmed": True}
     await chat.read(proposes(payments=[transfer, cash]))
     assert [payment.content.basis for payment in await chat.proposals()] == ["staff"] * 2
 

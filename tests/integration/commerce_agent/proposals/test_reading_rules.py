@@ -168,7 +168,9 @@ async def test_another_model_reads_a_garbled_chat_even_after_days(chat):
 @pytest.mark.parametrize(("more", "waits"), [([], False), (["tolong kirim nota"], True)])
 async def test_a_decided_card_ends_the_wait_of_its_messages(chat, more, waits):
     await chat.says(*SALE, "barusan sy tf ya", *more)
-    await chat.read(proposes(orders=[ORDER], payments=[{"messages": [3], "order": "new1"}]))
+    await chat.read(
+        proposes(orders=[ORDER], payments=[{"messages": [3], "confirmed": True, "order": "new1"}])
+    )
     _, payment = await chat.proposals()
     await chat.decide(payment, ProposalStatus.ACCEPTED)
 

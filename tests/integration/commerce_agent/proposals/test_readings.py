@@ -36,7 +36,7 @@ ORDER = {
     "shipping_fee": 5000,
     "total": 49000,
 }
-PAYMENT = {"messages": [3], "order": "new1", "method": "cash"}
+PAYMENT = {"messages": [3], "order": "new1", "method": "cash", "confirmed": True}
 
 
 @pytest_asyncio.fixture(loop_scope="session")

@@ -14,7 +14,7 @@ from tests.support.commerce.own_number.readings import proposes
 
 
 async def read_payment(chat, **fields):
-    call = proposes(payments=[{"messages": [1, 2], "amount": 100_000} | fields])
+    call = proposes(payments=[{"messages": [1, 2], "amount": 100_000, "confirmed": True} | fields])
     await chat.read(call, call)
     [payment] = await chat.proposals()
     return payment.content

@@ -141,7 +141,7 @@ async def check_customers(she, world):
     assert world.ledger.unbooked() == []
     for customer in world.ledger.customers:
         assert await she.balance_of(customer) == customer.owes, customer
-    assert (await world.must("GET", "/proposals?questions=true"))["data"] == []
+    assert (await world.must("GET", "/proposals"))["data"] == []
 
 
 async def check_nothing_is_left(world):

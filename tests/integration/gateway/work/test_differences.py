@@ -197,16 +197,6 @@ async def test_an_order_is_recorded_apart_from_a_payment_that_lacks_a_rounding(s
     assert answers_in(await sale.page()) == ["part", "rounding*"]
 
 
-async def test_a_program_still_keeps_a_quarter_as_a_rounding(sale):
-    card = await sale.payment(await sale.tab(40_000), 50_000)
-    assert "rounding" not in answers_in(await sale.page())
-
-    body = {"questions": True, "use": "orders_and_rounding"}
-    await sale.work.must("POST", f"/proposals/{card}/accept", body)
-
-    assert await sale.books() == [(50_000, 50_000)]
-
-
 @pytest.mark.browser
 async def test_a_card_and_a_proof_are_answered_on_a_phone(gateway_db, sale, owner):
     order = (await sale.by_hand(1))["id"]

@@ -127,10 +127,26 @@ async def test_a_payment_of_what_she_has_recorded_as_paid_asks(sale):
     assert ("Is it the same?" in asked.text, await spent(sale)) == (True, 660_000)
 
 
-async def test_a_purchase_that_she_may_have_entered_by_hand_warns(sale):
-    await sale.post("/console/expenses", amount="660.000", category="other", supplier="Aan")
-    await sale.further(ProposedExpense, total=660_000, on_credit=True)
+@pytest.mark.parametrize(("entered", "paid"), [(660, None), (660, 60_000), (600, 60_000)])
+async def test_a_purchase_that_she_has_entered_by_hand_is_owed_once(sale, entered, paid):
+    await sale.post("/console/expenses", amount=f"{entered}.000", category="other", supplier="Aan")
+    [entry] = await sale.stored("supplier_entries", "id")
+    fields = {"total": 660_000, "paid": paid, "method": "cash", "on_credit": True}
+    card = await sale.further(ProposedExpense, **fields)
     assert (await sale.lines(), "such a debt to Aan" in await sale.page()) == ([], True)
+    assert await sale.tap(card) == "possible_duplicate"
+
+    _, undo = await sale.post(f"{PAGE}/{card}/dismiss?same_as={entry}")
+    await sale.post(undo)
+    assert (await sale.stored("proposals", "status")).count("open") == 1
+    await sale.post(f"{PAGE}/{card}/dismiss?same_as={entry}")
+    await sale.record_all()
+    rest = 660_000 - (paid or 0)
+    assert (await owed(sale), await spent(sale)) == ([rest], paid or 0)
+
+    await sale.further(ProposedExpense, paid=rest, method="cash", at=utc_now())
+    await sale.record_all()
+    assert (await owed(sale), await spent(sale)) == ([], 660_000)
 
 
 async def test_one_payment_counts_in_each_category_that_it_pays(sale):
@@ -327,17 +343,23 @@ async def test_a_day_that_comes_with_a_payment_stands_also_if_it_is_earlier(sale
     assert await sale.stored("orders", "due_at") == [FRIDAY]
 
 
-async def test_a_program_gets_the_further_kinds_only_when_it_asks(sale, work):
-    card = await sale.further(ProposedExpense, goods="tepung", total=660_000)
-    assert (await work.must("GET", "/proposals?shop_wide=true"))["data"] == []
+async def test_one_list_has_every_kind_and_can_be_filtered(sale, work):
+    await sale.further(ProposedExpense, goods="tepung", total=660_000)
+    await sale.payment(await sale.order(), method=None)
 
-    [listed] = (await work.must("GET", "/proposals?all_kinds=true"))["data"]
-    assert (listed["kind"], listed["expense"]["may_be_paid"]) == ("expense", True)
-    for action in ("accept", "dismiss"):
-        with pytest.raises(AssertionError, match="proposal_asks"):
-            await work.must("POST", f"/proposals/{card}/{action}", {})
-    await work.must("POST", f"/proposals/{card}/accept", {"method": "cash", "all_kinds": True})
-    assert await spent(sale) == 660_000
+    async def kinds(query=""):
+        return [each["kind"] for each in (await work.must("GET", f"/proposals{query}"))["data"]]
+
+    assert await kinds() == ["expense", "order", "payment"]
+    assert await kinds("?kind=expense&kind=payment") == ["expense", "payment"]
+
+
+@pytest.mark.parametrize("edit", [{"cancels": True}, {"total": None}, {"total": 0}])
+async def test_a_correction_that_does_not_fit_is_refused(sale, work, edit):
+    card = await sale.further(ProposedExpense, total=9_000, on_credit=True)
+    with pytest.raises(AssertionError, match="422"):
+        await work.must("POST", f"/proposals/{card}/accept", {"edit": edit})
+    assert await owed(sale) == []
 
 
 async def test_a_cashier_decides_no_purchase(sale, work, gateway_db):

@@ -58,7 +58,7 @@ async def refusal_over_rest(sale, proposal):
 
 
 async def accept_over_rest(sale, proposal, **body):
-    await sale.work.must("POST", f"/proposals/{proposal}/accept", {"questions": True} | body)
+    await sale.work.must("POST", f"/proposals/{proposal}/accept", body)
 
 
 async def money(sale):
@@ -73,7 +73,6 @@ async def test_an_order_that_the_ai_only_promised_is_for_staff_and_is_never_solv
     order = await sale.order(is_unconfirmed=True, agreed_at=earlier)
 
     assert "The AI answered this chat, but placed no order." in await sale.page()
-    assert (await work.must("GET", "/proposals"))["data"] == []
     assert await refusal_over_rest(sale, order) == "proposal_asks"
     assert await sale.tap(order) == "done"
 
@@ -118,47 +117,19 @@ async def test_a_question_shows_the_bank_line_that_fits_and_her_yes_explains_it(
     assert await sale.stored("bank_lines", "is_explained") == [True]
 
 
-async def test_a_program_meets_questions_only_if_it_asks_for_them(sale, work):
-    order = await sale.tab(100_000)
-    question = await sale.payment(order, 40_000, basis=PaymentBasis.CUSTOMER)
-    stray = await sale.payment(None, 10_000)
+@pytest.mark.quick
+@pytest.mark.parametrize("basis", [PaymentBasis.CUSTOMER, PaymentBasis.ANSWERED])
+async def test_a_program_must_answer_whether_claimed_money_came(sale, work, basis):
+    question = await sale.payment(await sale.tab(72_000), 72_000, basis=basis)
 
-    assert (await work.must("GET", "/proposals"))["data"] == []
     assert await refusal_over_rest(sale, question) == "proposal_asks"
-    assert (await sale.stored("domain_events", "name")).count("proposal.created") == 1
-    first, second = (await work.must("GET", "/proposals?questions=true"))["data"]
-    assert (first["basis"], first["order_id"], second["order_id"]) == ("customer", str(order), None)
-
-    await work.must("POST", f"/proposals/{question}/accept", {"questions": True})
-    await work.must("POST", f"/proposals/{stray}/accept", {"questions": True, "use": "old_debt"})
-    assert await sale.books() == [(100_000, 40_000), (10_000, 10_000)]
-
-
-async def test_every_program_books_an_acknowledged_payment_of_a_known_order(sale, work):
-    order = await sale.tab(72_000)
-    thanked = {"basis": PaymentBasis.ANSWERED, "is_acknowledged": True}
-    payment = await sale.payment(order, 72_000, **thanked)
-    await sale.payment(None, 10_000, **thanked)
-    await sale.payment(order, 5_000, is_called_off=True, **thanked)
-    assert "Has Rp72.000 come in?" in await sale.page()
-
-    [listed] = (await work.must("GET", "/proposals"))["data"]
-    await work.must("POST", f"/proposals/{payment}/accept", {})
-
-    assert (listed["id"], listed["basis"]) == (str(payment), "answered")
-    assert await sale.books() == [(72_000, 72_000)]
-    query = "SELECT name FROM domain_events WHERE body ->> 'proposal_id' = $1"
-    events = {row["name"] for row in await work.db.fetch(query, str(payment))}
-    assert events == {f"proposal.{name}" for name in ("created", "asked", "closed", "answered")}
-
-
-async def test_a_program_still_cannot_pay_more_than_the_order(sale, work):
-    first = await sale.tab(60_000)
-    await sale.tab(80_000, hours_ago=24)
-    payment = await sale.payment(first, 100_000)
-
-    assert await refusal_over_rest(sale, payment) == "amount_too_high"
     assert await money(sale) == []
+
+    await accept_over_rest(sale, question, confirmed=True)
+    assert await sale.books() == [(72_000, 72_000)]
+    query = "SELECT name FROM domain_events WHERE body ->> 'proposal_id' = $1 ORDER BY id"
+    events = [row["name"] for row in await work.db.fetch(query, str(question))]
+    assert events == ["proposal.created", "proposal.closed"]
 
 
 async def test_an_old_debt_is_entered_once_with_the_chats_note(sale):
@@ -172,25 +143,6 @@ async def test_an_old_debt_is_entered_once_with_the_chats_note(sale):
         (130_000, 130_000, True, "brownies 2 bulan lalu")
     ]
     assert await sale.stored("sends", "body") == []
-
-
-@pytest.mark.parametrize(
-    ("is_old", "use", "books"),
-    [
-        (False, None, [(90_000, 90_000)]),
-        (False, "orders_and_old_debt", [(90_000, 90_000), (40_000, 40_000)]),
-        (True, None, [(90_000, 0), (130_000, 130_000)]),
-        (True, "orders", [(90_000, 90_000)]),
-    ],
-)
-async def test_a_program_chooses_what_money_for_no_order_pays(sale, is_old, use, books):
-    await sale.tab(90_000)
-    payment = await sale.payment(None, 130_000, note="brownies", is_outside_books=is_old)
-
-    await accept_over_rest(sale, payment, use=use)
-
-    assert await sale.books() == books
-    assert await money(sale) == [130_000]
 
 
 async def test_an_instalments_card_names_what_else_she_owes(sale):
@@ -342,7 +294,7 @@ async def test_a_programs_sum_pays_its_order_and_an_old_debt(sale):
     await sale.tab(30_000, hours_ago=72)
     payment = await sale.payment(await sale.tab(60_000), 205_000, is_outside_books=True)
 
-    await accept_over_rest(sale, payment)
+    await accept_over_rest(sale, payment, target={"old_debt": 145_000})
     assert await sale.books() == [(30_000, 0), (60_000, 60_000), (145_000, 145_000)]
 
 
@@ -414,9 +366,8 @@ async def test_an_order_that_only_the_customer_called_off_is_a_question(sale):
     assert await press(sale, order, "No, record it") == "done"
 
 
-async def test_a_program_does_not_record_an_order_that_the_customer_called_off(sale, work):
+async def test_a_program_does_not_record_an_order_that_the_customer_called_off(sale):
     order = await sale.order(is_called_off=True)
-    assert (await work.must("GET", "/proposals"))["data"] == []
     assert await refusal_over_rest(sale, order) == "proposal_asks"
 
 
@@ -473,20 +424,6 @@ async def test_the_rest_of_an_old_debt_stays_due_and_the_next_instalment_pays_it
     assert await sale.stored("sends", "body") == []
 
 
-async def test_a_programs_money_for_another_old_debt_leaves_the_entered_one_due(sale):
-    debt = {"is_outside_books": True, "old_debt_total": rp(170_000)}
-    await accept_over_rest(sale, await sale.payment(None, 100_000, **debt))
-
-    await accept_over_rest(sale, await sale.payment(None, 33_000, is_outside_books=True))
-    assert await sale.books() == [(170_000, 100_000), (33_000, 33_000)]
-
-
-async def test_a_programs_sum_pays_its_order_and_a_part_of_an_old_debt(sale):
-    debt = {"is_outside_books": True, "old_debt_total": rp(170_000)}
-    await accept_over_rest(sale, await sale.payment(await sale.tab(60_000), 160_000, **debt))
-    assert await sale.books() == [(60_000, 60_000), (170_000, 100_000)]
-
-
 @pytest.mark.parametrize("is_named", [True, False])
 async def test_an_agreed_day_reaches_the_named_debt_or_else_all(sale, is_named):
     day = utc_now() + timedelta(days=25)
@@ -517,14 +454,6 @@ async def test_a_day_that_only_the_customer_names_needs_her_tick(sale, form):
 
     assert await sale.tap(payment, **form) == "done"
     assert (await sale.stored("orders", "due_at") == [day]) is bool(form)
-
-
-@pytest.mark.parametrize("questions", [True, False])
-async def test_a_program_moves_a_day_only_if_it_asks_for_questions(sale, work, questions):
-    day = utc_now() + timedelta(days=25)
-    payment = await sale.payment(await sale.tab(590_000), 200_000, pay_by=day)
-    await work.must("POST", f"/proposals/{payment}/accept", {"questions": questions})
-    assert (await sale.stored("orders", "due_at") == [day]) is questions
 
 
 @pytest.mark.parametrize(

@@ -324,14 +324,12 @@ async def test_a_member_who_may_not_manage_orders_sees_and_pays_no_other_custome
     assert await sale.tap(payment, member=agent, order=tab) == "right_missing"
 
 
-async def test_a_program_gets_the_shops_search_only_if_it_asks(sale, mother, work):
+async def test_a_program_gets_the_shops_search(sale, mother, work):
     tab = await mother.tab(120_000)
     payment = await sale.payment(None, 120_000)
 
-    [released] = (await work.must("GET", "/proposals?questions=true"))["data"]
-    assert (released["review"]["uses"], released["review"]["candidates"]) == (["old_debt"], [])
-    [wide] = (await work.must("GET", "/proposals?shop_wide=true"))["data"]
-    assert wide["review"]["uses"] == ["orders"]
+    [wide] = (await work.must("GET", "/proposals"))["data"]
+    assert [each["kind"] for each in wide["review"]["questions"]] == ["target"]
     assert wide["review"]["candidates"] == [
         {"customer_id": mother.customer, "order_ids": [str(tab)], "proposal_id": None}
     ]
@@ -346,10 +344,10 @@ async def test_a_program_answers_that_another_customers_receipt_is_the_same(sale
     payment = await sale.payment(None, 120_000)
     api = OrdersApi(sale.http, work.shop, await a_key(work.db, work.shop))
 
-    refused = await api.ask("POST", f"/proposals/{payment}/accept", {"shop_wide": True})
+    refused = await api.ask("POST", f"/proposals/{payment}/accept", {})
     assert refused.json()["code"] == "possible_duplicate"
-    [listed] = (await work.must("GET", "/proposals?shop_wide=true"))["data"]
-    body = {"same_as": listed["review"]["similar_ids"][0], "shop_wide": True}
+    [listed] = (await work.must("GET", "/proposals"))["data"]
+    body = {"same_as": listed["review"]["similar_ids"][0]}
     closed = await work.must("POST", f"/proposals/{payment}/dismiss", body)
     assert closed["status"] == "recorded_elsewhere"
 

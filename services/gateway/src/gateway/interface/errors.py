@@ -205,6 +205,8 @@ def _escaped(part: str) -> str:
 def _to_json_value(value: Any) -> Any:
     if isinstance(value, list | tuple):
         return [_to_json_value(each) for each in value]
+    if isinstance(value, Mapping):
+        return {name: _to_json_value(each) for name, each in value.items()}
     if isinstance(value, Decimal):
         return int(value)  # down, so that a program can order what is `available`
     return value if isinstance(value, str | int | float | None) else str(value)

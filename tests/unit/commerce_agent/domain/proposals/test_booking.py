@@ -12,9 +12,7 @@ from commerce_agent.domain.entities.proposals.content import (
     ProposedPayment,
 )
 from commerce_agent.domain.entities.proposals.proposal import Proposal
-from commerce_agent.domain.services.proposals.old_debts import released_plans
 from commerce_agent.domain.services.proposals.payment_plans import (
-    PaymentUse,
     amount_to_book,
     plan_payment,
 )
@@ -27,7 +25,7 @@ from commerce_agent.domain.services.proposals.stated_totals import (
 )
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from shared.kernel.ids import new_id
-from tests.support.commerce.entities import AT, HOME, TENANT, an_old_debt, confirmed, placed, rp
+from tests.support.commerce.entities import AT, HOME, TENANT, confirmed, placed, rp
 
 PAYMENT = ProposedPayment(
     order_id=None, amount=None, method=ManualMethod.BANK_TRANSFER, paid_at=AT, paid_before=rp(0)
@@ -82,27 +80,9 @@ def test_money_pays_the_named_order_or_the_debts_that_add_up_to_it_or_the_oldest
     assert (instalment.orders, instalment.rest) == ([older, newer], rp(25_000))
 
 
-@pytest.mark.parametrize(("surplus", "may_be_rounding"), [(10_000, True), (10_001, False)])
-def test_a_surplus_stays_the_customers_and_only_a_small_one_may_be_kept(surplus, may_be_rounding):
-    first, *others = released_plans(PAYMENT, rp(40_000 + surplus), placed(40_000), ())
-
-    assert (first.use, first.surplus) == (PaymentUse.ORDERS, rp(surplus))
-    assert any(plan.rounding == rp(surplus) for plan in others) is may_be_rounding
-
-
-def test_only_a_programs_plans_enter_an_old_debt_and_only_once():
-    said = {"is_outside_books": True, "old_debt_total": rp(170_000)}
-    entered = an_old_debt(170_000)
-
-    proposed = replace(PAYMENT, **said)
-    kept = plan_of(100_000, **said)
+def test_a_plan_invents_no_old_debt():
+    kept = plan_of(100_000, is_outside_books=True, old_debt_total=rp(170_000))
     assert (kept.old_debt, kept.surplus) == (None, rp(100_000))
-
-    first = released_plans(proposed, rp(100_000), None, [tab(100_000)])[0]
-    assert (first.orders, first.old_debt, first.rest) == ((), rp(170_000), rp(70_000))
-
-    later = released_plans(proposed, rp(100_000), None, [entered, tab(100_000)])[0]
-    assert (later.orders, later.old_debt) == ([entered], None)
 
 
 @pytest.mark.parametrize(("days", "is_postponed"), [(30, True), (1, False)])

@@ -98,25 +98,6 @@ def test_code_lowers_the_basis_of_a_payment(chat, basis, last_quote):
     assert basis == "staff" or any(line.by == "customer" for line in lines)
 
 
-@pytest.mark.parametrize(
-    ("chat", "is_acknowledged"),
-    [
-        ("sudah tf 114rb | > 👍", True),
-        ("sudah tf 114rb | ~> makasih kak", True),
-        ("sudah tf 114rb", False),
-        ("sudah tf 114rb | > saya cek", False),
-        ("sudah tf 114rb | > 👍 | ~> saya cek dulu", False),
-        ("sudah tf 114rb | > 😡", False),
-        ("sudah tf 114rb | > [picture]", False),
-        ("sudah tf | > 👍", False),
-    ],
-)
-def test_only_thanks_acknowledges_a_claim_whose_amount_is_known(chat, is_acknowledged):
-    payment, _ = weigh(*parse(f"~abon 2 | ~> ok | {chat}"), PaymentBasis.ANSWERED)
-
-    assert (payment.is_acknowledged, payment.is_question) == (is_acknowledged, True)
-
-
 def test_code_never_raises_the_basis():
     payment, _ = weigh(*parse("~abon 2 | ~> 114rb | sudah tf | > saya cek"), PaymentBasis.ANSWERED)
 

@@ -27,7 +27,7 @@ EVENTS: Final = frozenset(
         "payment_account": "added updated",
         "whatsapp_template": "status_changed",
         "product": "created deleted restored retired updated",
-        "proposal": "answered asked closed created further_closed further_created reopened",
+        "proposal": "closed created reopened",
         "return": "moved",
         "send": "cancelled failed sent unknown",
         "shipment": "changed",

@@ -1,15 +1,15 @@
-"""Request and response schemas for proposals."""
+"""Response schemas for proposals."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
-from typing import Annotated, Final, Self
+from typing import Self
 from uuid import UUID
 
 from pydantic import Field
 
 from commerce_agent.application.services.proposals.orders import DifferenceKind
+from commerce_agent.application.services.proposals.questions import ProposalQuestion, open_questions
 from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
-from commerce_agent.application.services.proposals.targets import PaymentTarget
 from commerce_agent.domain.entities.expense import ExpenseCategory
 from commerce_agent.domain.entities.proposals.content import (
     FurtherContent,
@@ -23,7 +23,7 @@ from commerce_agent.domain.entities.proposals.content import (
 )
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
 from commerce_agent.domain.services.bank_lines.candidates import Candidate
-from commerce_agent.domain.services.proposals.payment_plans import PaymentUse
+from commerce_agent.domain.services.proposals.payment_plans import PaymentPlan
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.infrastructure.persistence.proposals.queries import (
     QuotedMessage,
@@ -31,30 +31,15 @@ from commerce_agent.infrastructure.persistence.proposals.queries import (
 )
 from gateway.interface.schemas.common import (
     MoneyAmount,
-    RequestBody,
     ResponseBody,
     from_attributes,
 )
-from gateway.interface.schemas.money import AmountInput, MoneyInput
 from gateway.interface.schemas.orders import LineResponse
 from gateway.interface.schemas.proposal_sources import (
     ProposalSourceResponse,
     UnreadFileResponse,
 )
 from gateway.interface.schemas.units import PriceAmount, ShownUnit, UnitBody
-from shared.kernel import limits
-
-QUESTIONS_HELP: Final = (
-    "Include unsure payments, money for no known order and orders that the AI failed to place, and"
-    " let a payment pay the customer's other debts and move their day to pay."
-)
-SHOP_WIDE_HELP: Final = (
-    "Treat payments as the console does, which includes `questions`. Money without an order is"
-    " compared with the whole shop's books. By default it is kept for its customer."
-)
-ALL_KINDS_HELP: Final = (
-    "Take the kinds `expense`, `refund` and `payday`. This also sets `questions`."
-)
 
 
 class ProposedExpenseResponse(ResponseBody):
@@ -64,9 +49,7 @@ class ProposedExpenseResponse(ResponseBody):
     category: ExpenseCategory
     total: MoneyAmount | None = Field(description="The price of a new purchase.")
     paid: MoneyAmount | None
-    may_be_paid: bool = Field(
-        description="The chat does not say. Accept it with a `method` if it is, or else it is owed."
-    )
+    may_be_paid: bool = Field(description="The chat does not say whether it is.")
 
 
 class ProposalLineResponse(LineResponse):
@@ -99,6 +82,16 @@ class ProposalCandidateResponse(ResponseBody):
         )
 
 
+class PaymentPlanResponse(ResponseBody):
+    order_ids: list[UUID] = Field(description="The orders that it pays, in turn.")
+    rest: MoneyAmount | None = Field(description="What stays due on them.")
+    surplus: MoneyAmount | None = Field(description="What stays the customer's.")
+
+    @classmethod
+    def of(cls, plan: PaymentPlan) -> Self:
+        return from_attributes(cls, plan, order_ids=[order.id for order in plan.orders])
+
+
 class ProposalReviewResponse(ResponseBody):
     """A preview of accepting the proposal now."""
 
@@ -107,12 +100,14 @@ class ProposalReviewResponse(ResponseBody):
     differences: list[ProposalDifferenceResponse]
     similar_ids: list[UUID] = Field(description="Recorded orders or payments that may be the same.")
     part_ids: list[UUID] = Field(description="The similar payments that are too small to be it.")
-    candidates: list[ProposalCandidateResponse] = Field(description="Only with `shop_wide`.")
+    candidates: list[ProposalCandidateResponse]
     obstacle: str | None = Field(description="The code of the error that accepting would return.")
     stated_total: MoneyAmount | None = Field(description="An order's total on the `stated` terms.")
     claimed_total: MoneyAmount | None = Field(description="Its total on the `claimed` terms.")
     current_total: MoneyAmount | None = Field(description="Its total at the `current` prices.")
-    uses: list[PaymentUse] = Field(description="The ways to book a payment, the default first.")
+    plan: PaymentPlanResponse | None = Field(description="How a payment is booked.")
+    questions: list[ProposalQuestion] = Field(description="Accepting needs an answer to each.")
+    warnings: list[str] = Field(description="The codes of what a card warns of, without asking.")
     sources: list[ProposalSourceResponse] = Field(description="Show these beside the amounts.")
     unread_files: list[UnreadFileResponse]
 
@@ -124,6 +119,7 @@ class ProposalReviewResponse(ResponseBody):
         unread: Sequence[UnreadFile],
     ) -> Self:
         proposal = review.proposal
+        offered = review.offered
         sources = [quotes[key] for key in proposal.source_ids if key in quotes]
         files = [file for file in unread if file.conversation_id == proposal.conversation_id]
         totals = {terms: other.total for terms, other in review.on_terms.items()}
@@ -131,15 +127,18 @@ class ProposalReviewResponse(ResponseBody):
         return from_attributes(
             cls,
             review,
-            lines=list(review.order.lines) if review.order else [],
-            similar_ids=[each.id for each in review.books.similar],
+            total=offered.total,
+            lines=list(offered.order.lines) if offered.order else [],
+            similar_ids=review.books.similar_ids,
             part_ids=[each.id for each in review.books.parts] if is_payment else [],
             candidates=list(map(ProposalCandidateResponse.of, review.books.candidates)),
             obstacle=review.obstacle.code if review.obstacle else None,
             stated_total=totals.get(OtherTerms.STATED),
             claimed_total=totals.get(OtherTerms.CLAIMED),
             current_total=totals.get(OtherTerms.CURRENT),
-            uses=[plan.use for plan in review.plans],
+            plan=review.plan and PaymentPlanResponse.of(review.plan),
+            questions=open_questions(review),
+            warnings=[warning.code for warning in review.warnings],
             sources=list(map(ProposalSourceResponse.of, sources)),
             unread_files=[from_attributes(UnreadFileResponse, file) for file in files],
         )
@@ -193,65 +192,3 @@ class ProposalResponse(ResponseBody):
             is_unconfirmed=isinstance(content, ProposedOrder) and content.is_unconfirmed,
             review=review,
         )
-
-
-class PaymentTargetBody(RequestBody):
-    customer_id: UUID | None = Field(
-        default=None, description="It pays this customer's debts, and the rest is kept for her."
-    )
-    order_ids: list[UUID] = Field(
-        default=[], max_length=limits.PAID_ORDERS, description="Or these orders of one customer."
-    )
-    old_debt: AmountInput | None = Field(
-        default=None, description="A debt from before the books, to enter with the payment."
-    )
-
-    def to_target(self) -> PaymentTarget:
-        old_debt = self.old_debt.money() if self.old_debt else None
-        return self.build(PaymentTarget, order_ids=tuple(self.order_ids), old_debt=old_debt)
-
-
-class AcceptProposalBody(RequestBody):
-    expected_total: Annotated[int, Field(strict=True, ge=0, le=10**12), MoneyInput()] | None = (
-        Field(default=None, description="The `review.total` that was shown, in minor units.")
-    )
-    distinct_from: list[UUID] = Field(
-        default=[], description="The `review.similar_ids` that are something else."
-    )
-    method: ManualMethod | None = Field(default=None, description="For a payment that has none.")
-    paid_into: str | None = Field(
-        default=None, max_length=limits.NAME, description="A transfer's bank account."
-    )
-    notify: bool = Field(
-        default=False,
-        description="Send the customer the usual notifications, and how to pay an unpaid order.",
-    )
-    terms: OtherTerms | None = Field(
-        default=None,
-        description="Record an order as staff `stated` its total, as the customer `claimed`, or at"
-        " the `current` prices instead of those of its message's time.",
-    )
-    questions: bool = Field(default=False, description=QUESTIONS_HELP)
-    use: PaymentUse | None = Field(default=None, description="One of `review.uses`.")
-    shop_wide: bool = Field(default=False, description=SHOP_WIDE_HELP)
-    all_kinds: bool = Field(default=False, description=ALL_KINDS_HELP)
-    target: PaymentTargetBody | None = Field(
-        default=None, description="What a payment is for, if not as in its chat. Sets `shop_wide`."
-    )
-
-
-class DismissProposalBody(RequestBody):
-    same_as: UUID | None = Field(
-        default=None, description="The one of `review.similar_ids` that stands for it."
-    )
-    questions: bool = Field(
-        default=False, description="Keep an order's proposed payments as money for no known order."
-    )
-    shop_wide: bool = Field(
-        default=False, description="`same_as` may be another customer's, but none of `part_ids`."
-    )
-    all_kinds: bool = Field(default=False, description=ALL_KINDS_HELP)
-
-
-class ProposalSettingsBody(RequestBody):
-    enabled: bool

@@ -65,6 +65,11 @@ class InBooks:
         return refund.cancels and is_open
 
     @property
+    def similar_ids(self) -> list[UUID]:
+        """All records about which staff have to say whether they are the same."""
+        return [each.id for each in self.similar] + [each.id for each in self.similar_purchases]
+
+    @property
     def named_dues(self) -> list[Order]:
         """A payment's order, if it can still be paid."""
         return [self.order] if self.order and self.order.is_payable else []
@@ -74,3 +79,9 @@ class InBooks:
         """A payment's ``similar`` receipts that are too small to be the same money."""
         whole = {receipt.id for each in self.same for receipt in each.receipts}
         return [each for each in self.similar if each.id not in whole]
+
+    @property
+    def own_similar(self) -> list[Order | Payment | Expense]:
+        """A payment's ``similar`` receipts, without those of other customers."""
+        others = {receipt.id for each in self.same if each.numbers for receipt in each.receipts}
+        return [each for each in self.similar if each.id not in others]

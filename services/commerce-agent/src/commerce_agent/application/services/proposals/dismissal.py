@@ -5,8 +5,9 @@ from uuid import UUID
 
 from commerce_agent.application.services.conversations.recorded_proposals import (
     close_recorded,
+    find_in_books,
 )
-from commerce_agent.application.services.proposals.expenses import match_expense
+from commerce_agent.application.services.proposals.expenses import match_expense, match_purchase
 from commerce_agent.application.services.proposals.targets import PaymentTarget, look_up
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.cards import CardReplaced
@@ -30,20 +31,23 @@ async def dismiss_proposal(
     conversation: Conversation,
     *,
     same_as: UUID | None,
-    keeps_money: bool,
-    target: PaymentTarget | None,
+    target: PaymentTarget,
     amount: Money | None,
 ) -> None:
     """Close a locked proposal as dismissed, or as recorded elsewhere if the books hold it."""
     proposal.require_open()
     at = await uow.now()
-    books = await look_up(
-        uow, proposal, conversation.customer_id, target if same_as else None, amount=amount
-    )
+    if same_as is None:
+        books = await find_in_books(uow, proposal, conversation.customer_id)
+    else:
+        books = await look_up(uow, proposal, conversation.customer_id, target, amount=amount)
     offered = {each.id for each in books.similar}
-    if target and isinstance(proposal.content, ProposedPayment):
+    if isinstance(proposal.content, ProposedPayment):
         offered -= {each.id for each in books.parts}
-    if isinstance(proposal.content, ProposedExpense) and same_as and same_as in offered:
+    purchase = next((each for each in books.similar_purchases if each.id == same_as), None)
+    if purchase is not None:
+        await match_purchase(uow, proposal, conversation.customer_id, purchase)
+    elif isinstance(proposal.content, ProposedExpense) and same_as and same_as in offered:
         expense = await uow.expenses.get(same_as)
         record_id = await match_expense(uow, proposal.content, conversation.customer_id, expense)
         proposal.close(ProposalStatus.RECORDED_ELSEWHERE, at=at, recorded_as=record_id)
@@ -58,7 +62,7 @@ async def dismiss_proposal(
     elif same_as is not None:
         raise PossibleDuplicate
     else:
-        await _close_with_payments(uow, proposal, at=at, keeps_money=keeps_money)
+        await _close_with_payments(uow, proposal, at=at)
 
 
 def answers_proofs(dismissed: Proposal) -> bool:
@@ -69,9 +73,7 @@ def answers_proofs(dismissed: Proposal) -> bool:
     return content.is_question or dismissed.was_recorded_elsewhere
 
 
-async def _close_with_payments(
-    uow: UnitOfWork, proposal: Proposal, *, at: datetime, keeps_money: bool
-) -> None:
+async def _close_with_payments(uow: UnitOfWork, proposal: Proposal, *, at: datetime) -> None:
     """Dismiss a proposal with its payments. Those of a change go to the order that stands."""
     content = proposal.content
     original_id = content.replaces if isinstance(content, ProposedOrder) else None
@@ -82,9 +84,7 @@ async def _close_with_payments(
     for payment in payments:
         if original_id:
             payment.move_to(original_id)
-        elif (
-            keeps_money and isinstance(payment.content, ProposedPayment) and payment.content.amount
-        ):
+        elif isinstance(payment.content, ProposedPayment) and payment.content.amount:
             successor = payment.without_order(at=at)
             uow.proposals.add(successor)
             step = CardReplaced(

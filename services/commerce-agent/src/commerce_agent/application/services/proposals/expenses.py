@@ -1,8 +1,9 @@
 """Books a proposed purchase or payment to a supplier, in the caller's transaction.
 
-Each function returns the record that stands for the proposal: its debt, or else its expense.
+A returned id is of the record that stands for the proposal: its debt, or else its expense.
 """
 
+from dataclasses import replace
 from uuid import UUID
 
 from commerce_agent.application.services.money_accounts.expenses import book_expense
@@ -14,8 +15,10 @@ from commerce_agent.application.services.money_accounts.supplier_debts import (
 )
 from commerce_agent.application.services.payments.receipts import find_account
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.activity.cards import CardReplaced
 from commerce_agent.domain.entities.expense import BadExpense, Expense
 from commerce_agent.domain.entities.proposals.content import ProposedExpense
+from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
 from commerce_agent.domain.entities.supplier_debt import SupplierEntry
 from commerce_agent.domain.value_objects.ids import CustomerId
 
@@ -58,6 +61,37 @@ async def match_expense(
     is_used = any(each.expense_id == expense.id for each in entries)
     is_used = is_used or bool(await uow.proposals.recorded_as(expense.id))
     return await _follow(uow, proposed, purchase, expense, 0 if is_used else expense.amount)
+
+
+async def match_purchase(
+    uow: UnitOfWork, proposal: Proposal, supplier_id: CustomerId, purchase: SupplierEntry
+) -> None:
+    """Close a purchase that staff have entered by hand. What was paid of it gets a new card."""
+    proposed = proposal.content
+    assert isinstance(proposed, ProposedExpense)
+    await uow.supplier_debts.lock(supplier_id)
+    if await uow.customers.find(CustomerId(purchase.supplier_id)) is None:
+        # The chat's later payments must find the debt, which has only a typed name.
+        await uow.supplier_debts.lock(purchase.supplier_id)
+        await uow.supplier_debts.follow_customer(source=purchase.supplier_id, target=supplier_id)
+    at = await uow.now()
+    proposal.close(ProposalStatus.RECORDED_ELSEWHERE, at=at, recorded_as=purchase.id)
+    if proposed.paid is None:
+        return
+
+    is_only_rest = purchase.amount == proposed.rest
+    successor = Proposal.create(
+        tenant_id=proposal.tenant_id,
+        conversation_id=proposal.conversation_id,
+        content=replace(proposed, total=proposed.paid if is_only_rest else None),
+        quoted_ids=proposal.quoted_ids,
+        at=at,
+    )
+    uow.proposals.add(successor)
+    step = CardReplaced(
+        proposal_id=proposal.id, conversation_id=proposal.conversation_id, successor_id=successor.id
+    )
+    await uow.activity.note(step)
 
 
 async def _follow(

@@ -63,7 +63,7 @@ async def _book(uow: UnitOfWork, review: ProposalReview, acceptance: Acceptance)
             raise ProposalTotalChanged
         return await book_proposed_refund(
             uow,
-            content,
+            replace(content, method=content.method or acceptance.method),
             books,
             customer_id,
             amount=review.total.amount,

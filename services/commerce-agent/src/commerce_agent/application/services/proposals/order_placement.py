@@ -71,7 +71,9 @@ class OrderPlacement:
             order = await self.orders.place(
                 tenant_id,
                 replace(
-                    new, corrects_stock=acceptance.corrects_stock, uses_held=acceptance.uses_held
+                    new,
+                    corrects_stock=acceptance.corrects_stock,
+                    uses_held=bool(acceptance.uses_held),
                 ),
                 actor=acceptance.actor,
                 order_id=OrderId(proposal.id),

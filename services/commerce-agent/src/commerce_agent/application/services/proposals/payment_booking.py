@@ -54,6 +54,7 @@ class PaymentBooking:
     ) -> Proposal:
         if method is None:
             raise BadReceipt("Choose how the customer paid.", field="method")
+        assert review.plan is not None
         tenant_id = review.proposal.tenant_id
         async with self.all_or_nothing():
             async with self.uow(tenant_id) as uow:
@@ -70,7 +71,7 @@ class PaymentBooking:
 
             async with self.uow(tenant_id) as uow:
                 proposal, _ = await lock_proposal(uow, review.proposal.id)
-                await set_payday(uow, review.plans[0], old_debt_id, actor=acceptance.actor)
+                await set_payday(uow, review.plan, old_debt_id, actor=acceptance.actor)
                 options = ReceiptOptions(
                     paid_at=min(proposed.paid_at, await uow.now()),  # a phone's clock can be ahead
                     paid_into=acceptance.paid_into,
@@ -95,7 +96,7 @@ class PaymentBooking:
         self, review: ProposalReview, proposed: ProposedPayment, actor: str
     ) -> OrderId | None:
         """Enter the old debt that the payment's plan pays, if it has one."""
-        amount = review.plans[0].old_debt
+        amount = review.plan.old_debt if review.plan else None
         if amount is None:
             return None
         debt = await OpeningBalanceService(self.uow).add(

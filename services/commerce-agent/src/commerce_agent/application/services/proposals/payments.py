@@ -11,14 +11,12 @@ from commerce_agent.application.services.orders.steps import noting
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.booking import ReceiptOptions, book_receipts
 from commerce_agent.application.services.payments.escalations import resolve_overdue
-from commerce_agent.application.services.payments.payment_service import NothingToPay
 from commerce_agent.application.services.payments.proof_filing import close_proofs
 from commerce_agent.application.services.payments.receipts import BadReceipt
 from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.orders import PaydaySet
-from commerce_agent.domain.entities.order import OrderNotFound
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.payments.proof import ProofStatus
 from commerce_agent.domain.entities.proposals.content import ProposedOrder, ProposedPayment
@@ -29,16 +27,12 @@ from commerce_agent.domain.entities.proposals.proposal import (
     ProposalWaits,
 )
 from commerce_agent.domain.services.payments.held_money import HeldShares, after_held
-from commerce_agent.domain.services.payments.near_amounts import round_order
-from commerce_agent.domain.services.payments.receipt_shares import AmountTooHigh
 from commerce_agent.domain.services.proposals.old_debts import (
     left_for_old_debt,
     plan_old_debt,
-    released_plans,
 )
 from commerce_agent.domain.services.proposals.payment_plans import (
     PaymentPlan,
-    PaymentUse,
     amount_to_book,
     plan_payment,
     with_earlier_payday,
@@ -47,30 +41,19 @@ from commerce_agent.domain.services.proposals.payment_plans import (
 from commerce_agent.domain.services.proposals.plan_answers import CardAnswer, with_answer
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId
 from commerce_agent.domain.value_objects.payments import ManualMethod
-from shared.kernel.errors import DomainError
 from shared.kernel.money import Money
 
 
 def review_payment(
-    review: ProposalReview,
-    proposed: ProposedPayment,
-    earlier: Sequence[ProposalReview],
-    *,
-    may_spread: bool,
+    review: ProposalReview, proposed: ProposedPayment, earlier: Sequence[ProposalReview]
 ) -> ProposalReview:
-    """Work out what a payment pays, or which of the chat's ``earlier`` proposals it waits for.
-
-    Unless it ``may_spread``, it can pay only the order that it names, and moves no day to pay.
-    """
-    if not may_spread:
-        proposed = replace(proposed, pay_by=None, claimed_pay_by=None)
-        review = replace(review, proposal=replace(review.proposal, content=proposed))
+    """Work out what a payment pays, or which of the chat's ``earlier`` proposals it waits for."""
     unrecorded = [each for each in earlier if not each.books.is_recorded]
     sale = next((each for each in earlier if each.proposal.sets_total_of(proposed.order_id)), None)
     parts = [
         each for each in unrecorded if proposed.order_id and each.proposal.pays(proposed.order_id)
     ]
-    if sale and may_spread:  # staff are offered the total that they named first
+    if sale:  # staff are offered the total that they named first
         sale = sale.on_terms.get(OtherTerms.STATED, sale)
     if sale or parts:
         return _after(review, proposed, sale, parts)
@@ -78,10 +61,8 @@ def review_payment(
     planned = _planned(review, proposed)
     if planned.pays_only_its_order:
         return planned
-    if not may_spread:
-        return replace(planned, plans=(), problem=_refusal(review.books))
     if unrecorded:  # they decide what is still due
-        return replace(planned, plans=(), problem=_waiting_for(unrecorded[0]))
+        return replace(planned, plan=None, problem=_waiting_for(unrecorded[0]))
     return planned
 
 
@@ -94,28 +75,14 @@ def replan(
     return _planned(review, replace(proposed, amount=amount or proposed.amount))
 
 
-def choose_plan(
-    review: ProposalReview, proposed: ProposedPayment, amount: Money | None, use: PaymentUse | None
-) -> ProposalReview:
-    """Plan again with staff's choices, and keep one plan. Raises `ProposalTotalChanged`."""
-    planned = replan(review, proposed, amount)
-    if use is None or not planned.plans:
-        return replace(planned, plans=planned.plans[:1])
-
-    plans = [plan for plan in planned.plans if plan.use is use]
-    if not plans:
-        raise ProposalTotalChanged
-    return replace(planned, plans=plans)
-
-
 def answer_plan(
     review: ProposalReview, proposed: ProposedPayment, chosen: CardAnswer | None
 ) -> ProposalReview:
     """Apply staff's answer about the plan's difference. Raises `AnswerNotOffered`."""
-    if chosen is None or not review.plans:
+    if chosen is None or review.plan is None:
         return review
-    plan = with_answer(review.plans[0], review.money_difference(proposed), chosen)
-    return replace(review, plans=[plan])
+    plan = with_answer(review.plan, review.money_difference(proposed), chosen)
+    return replace(review, plan=plan)
 
 
 async def lock_dues(uow: UnitOfWork, books: InBooks) -> None:
@@ -124,7 +91,7 @@ async def lock_dues(uow: UnitOfWork, books: InBooks) -> None:
 
 
 def require_same_dues(books: InBooks, *, seen: InBooks) -> None:
-    """Raise `ProposalTotalChanged` unless a payment's plans still hold."""
+    """Raise `ProposalTotalChanged` unless a payment's plan still holds."""
     if _dues(books) != _dues(seen):
         raise ProposalTotalChanged
 
@@ -166,9 +133,10 @@ async def book_plan(
     options: ReceiptOptions,
     rng: random.Random,
 ) -> Payment:
-    """Book the review's first plan as one receipt. Raises as `book_receipts` does."""
+    """Book the review's plan as one receipt. Raises as `book_receipts` does."""
+    plan = review.plan
+    assert plan is not None
     assert review.total is not None
-    plan = review.plans[0]
     order_ids = [order.id for order in plan.orders]
     if old_debt_id is not None:
         order_ids.append(old_debt_id)
@@ -179,8 +147,6 @@ async def book_plan(
     is_for_cancelled = is_unapplied and review.order and not review.order.status.is_paid
 
     orders = await lock_orders(uow, order_ids)
-    if plan.rounding is not None:
-        round_order(orders[order_ids[-1]], plan.rounding.amount)
     options = options | ReceiptOptions(
         answer=plan.answer,
         held=review.held_shares,
@@ -218,20 +184,17 @@ def _planned(review: ProposalReview, proposed: ProposedPayment) -> ProposalRevie
     if amount is None or not amount.amount:
         return replace(review, order=books.order, problem=AmountUnknown())
     shares: HeldShares = {}
-    if review.target is None:
-        plans = released_plans(proposed, amount, books.order, books.debts)
-    elif review.target.old_debt is None:
+    if review.target.old_debt is None:
         shares = _held_shares(review, proposed, amount)
-        plans = [plan_payment(proposed, amount, *review.dues_after(shares))]
+        plan = plan_payment(proposed, amount, *review.dues_after(shares))
     elif left_for_old_debt(amount, books.named_dues).amount:
         plan = plan_old_debt(amount, books.named_dues, review.target.old_debt)
-        plans = [with_payday(plan, proposed.pay_by, books.order, books.debts)]
+        plan = with_payday(plan, proposed.pay_by, books.order, books.debts)
     else:
         raise BadReceipt("The order takes all of this money.", field="old_debt")
-    if review.counts_held:  # for a program, a day to pay only gets later
-        plans = [with_earlier_payday(plan, proposed.pay_by) for plan in plans]
+    plan = with_earlier_payday(plan, proposed.pay_by)
     return replace(
-        review, order=books.order, total=amount, plans=plans, held_shares=shares, problem=None
+        review, order=books.order, total=amount, plan=plan, held_shares=shares, problem=None
     )
 
 
@@ -268,12 +231,6 @@ def _waiting_for(earlier: ProposalReview) -> ProposalWaits:
     if isinstance(earlier.proposal.content, ProposedOrder):
         return ProposalWaits()
     return ProposalWaits("Record the earlier payment first.")
-
-
-def _refusal(books: InBooks) -> DomainError:
-    if books.order is None:
-        return OrderNotFound()
-    return AmountTooHigh() if books.order.is_payable else NothingToPay()
 
 
 def _dues(books: InBooks) -> dict[OrderId, Money]:

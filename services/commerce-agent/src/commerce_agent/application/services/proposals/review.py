@@ -12,7 +12,7 @@ from commerce_agent.application.services.proposals.orders import (
     DifferenceKind,
     usual_fee,
 )
-from commerce_agent.application.services.proposals.targets import PaymentTarget
+from commerce_agent.application.services.proposals.targets import NO_TARGET, PaymentTarget
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.proposals.content import (
     ProposedOrder,
@@ -32,7 +32,9 @@ from commerce_agent.domain.services.payments.held_money import (
     after_held,
     left_after_held,
 )
-from commerce_agent.domain.services.proposals.payment_plans import PaymentPlan, PaymentUse
+from commerce_agent.domain.services.payments.rounding import is_rounding
+from commerce_agent.domain.services.proposals.old_debts import left_for_old_debt
+from commerce_agent.domain.services.proposals.payment_plans import PaymentPlan
 from commerce_agent.domain.services.proposals.plan_answers import difference_of
 from commerce_agent.domain.value_objects.ids import CustomerId
 from shared.kernel.errors import DomainError, Invalid
@@ -40,8 +42,10 @@ from shared.kernel.money import Money
 
 
 class OtherTerms(StrEnum):
-    """The terms on which staff can record an order, beside those that its prices give."""
+    """The terms on which staff can record an order, or the rest of a payment."""
 
+    OWN = "own"
+    """Those that staff agreed, with the total that their prices give."""
     STATED = "stated"
     """The total that staff named, which may be a slip in their sum."""
     CLAIMED = "claimed"
@@ -62,29 +66,26 @@ class ProposalReview:
     reading_due_at: datetime | None
     """Set while the chat has messages that may change the proposal."""
     books: InBooks
-    target: PaymentTarget | None = None
-    """As `look_up` takes it. ``None`` gives a payment the `released_plans`."""
-    counts_held: bool = False
-    """Measure a payment against what ``held`` leaves due, as the console does and REST does not."""
+    accounts: Sequence[str] = ()
+    """The names of the shop's bank accounts."""
+    target: PaymentTarget = NO_TARGET
     held: HeldMoney = field(default_factory=HeldMoney)
-    """That of a payment's customer."""
+    """That of an order's or a payment's customer."""
     held_shares: HeldShares = field(default_factory=dict)
-    """The part of it that ``plans`` have deducted."""
+    """The part of it that ``plan`` has deducted."""
     order: Order | None = None
     """The order that would be placed or paid."""
     total: Money | None = None
     """The order's total, or the money that would be booked."""
     priced_at: datetime | None = None
     """As in `RecordedSale`."""
-    plans: Sequence[PaymentPlan] = ()
-    """The ways to book a payment. The first holds unless staff choose another."""
+    plan: PaymentPlan | None = None
+    """How a payment is booked."""
     differences: Sequence[Difference] = ()
     warnings: Sequence[Invalid] = ()
     shortages: Sequence[Shortage] = ()
     counted_goods: Sequence[str] = ()
     """The names of those that a stock count has taken off already."""
-    corrects_stock: bool = False
-    """Too little stock gives ``shortages`` instead of a ``problem``."""
     problem: DomainError | None = None
     on_terms: Mapping[OtherTerms, ProposalReview] = field(default_factory=dict)
 
@@ -106,12 +107,20 @@ class ProposalReview:
 
     @property
     def pays_only_its_order(self) -> bool:
-        """True for a payment whose first plan puts all of it on the order that it names."""
-        if self.order is None or not self.plans or self.books.payer_id:
+        """True for a payment whose plan puts all of it on the order that it names."""
+        if self.order is None or self.plan is None or self.books.payer_id:
             return False
-        plan = self.plans[0]
-        is_all = plan.use is PaymentUse.ORDERS and plan.surplus is None
-        return is_all and [order.id for order in plan.orders] == [self.order.id]
+        is_all = not (self.plan.old_debt or self.plan.surplus)
+        return is_all and [order.id for order in self.plan.orders] == [self.order.id]
+
+    @property
+    def offered(self) -> ProposalReview:
+        """What is recorded unless staff choose: an order at a total that they have only rounded."""
+        stated = self.on_terms.get(OtherTerms.STATED)
+        if stated is None or stated.total is None or self.total is None:
+            return self
+        missing = self.total.amount - stated.total.amount
+        return stated if is_rounding(missing, self.total.amount, self.currency) else self
 
     def dues_after(self, shares: HeldShares) -> tuple[Order | None, list[Order]]:
         """Return a payment's named order and its customer's debts, after this held money."""
@@ -120,19 +129,28 @@ class ProposalReview:
         return named, [named if named and debt.id == named.id else debt for debt in debts]
 
     def money_difference(self, proposed: ProposedPayment) -> MoneyDifference | None:
-        """Return what staff are asked about a payment's first plan."""
-        if not self.plans or self.total is None:
+        """Return what staff are asked about a payment's plan."""
+        if self.plan is None or self.total is None:
             return None
         named, debts = self.dues_after(self.held_shares)
-        return difference_of(self.plans[0], proposed, self.total, named, debts)
+        return difference_of(self.plan, proposed, self.total, named, debts)
 
     @property
     def other_debts(self) -> Money | None:
-        """What the customer owes on the orders that a payment's first plan leaves untouched."""
-        paid = {order.id for plan in self.plans[:1] for order in plan.orders}
+        """What the customer owes on the orders that a payment's plan leaves untouched."""
+        paid = {order.id for order in self.plan.orders} if self.plan else set()
         others = [order for order in self.books.debts if order.id not in paid]
         others = left_after_held(others, self.held.covered)
         return outstanding_of(others) if paid and others else None
+
+    @property
+    def old_debt(self) -> Money | None:
+        """The old debt that a payment may be for: as the chat says, or what no order takes."""
+        left = self.total and left_for_old_debt(self.total, self.books.named_dues)
+        content = self.proposal.content
+        if not (left and left.amount and isinstance(content, ProposedPayment)):
+            return None
+        return max(left, content.old_debt_total or left, key=lambda debt: debt.amount)
 
     @property
     def kept_by_refund(self) -> Money | None:

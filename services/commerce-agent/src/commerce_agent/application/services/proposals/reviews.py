@@ -10,7 +10,7 @@ from commerce_agent.application.services.conversations.recorded_proposals import
     in_recording_order,
 )
 from commerce_agent.application.services.orders.recorded_sales import EarlierPrices
-from commerce_agent.application.services.orders.shortages import counted_goods, require_not_sold_out
+from commerce_agent.application.services.orders.shortages import counted_goods
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.application.services.payments.held_money import read_held
 from commerce_agent.application.services.payments.receipts import BadReceipt
@@ -59,44 +59,27 @@ class ProposalReviews:
     orders: StaffOrderService
 
     async def of_chat(
-        self,
-        tenant_id: TenantId,
-        conversation_id: ConversationId,
-        *,
-        corrects_stock: bool = False,
-        questions: bool = True,
-        shop_wide: bool = True,
-        counts_held: bool = False,
-        all_kinds: bool = False,
+        self, tenant_id: TenantId, conversation_id: ConversationId
     ) -> list[ProposalReview]:
-        """Review a chat's open proposals, in the order in which staff record them.
-
-        Without ``questions``, those that ask are left out, and a payment pays only its own order.
-        Without ``shop_wide``, a payment is compared only with its own customer's books.
-        """
-        target = NO_TARGET if shop_wide and questions else None
+        """Review a chat's open proposals, in the order in which staff record them."""
         async with self.uow(tenant_id) as uow:
             conversation = await uow.conversations.find(conversation_id)
             if conversation is None:
                 return []
-            currency = (await uow.tenants.get(tenant_id)).currency
+            tenant = await uow.tenants.get(tenant_id)
             unpriced = [
                 ProposalReview(
                     proposal=proposal,
-                    currency=currency,
+                    currency=tenant.currency,
+                    accounts=[each.name for each in tenant.payment_settings.bank_accounts],
                     is_assisted=conversation.is_assisted,
-                    corrects_stock=corrects_stock,
-                    counts_held=counts_held,
                     customer_id=conversation.customer_id,
                     reading_due_at=conversation.reading_due_at,
-                    books=await look_up(uow, proposal, conversation.customer_id, target),
-                    target=target,
+                    books=await look_up(uow, proposal, conversation.customer_id, NO_TARGET),
                 )
                 for proposal in in_recording_order(
                     await uow.proposals.of_conversation(conversation_id)
                 )
-                if questions or not proposal.needs_questions
-                if all_kinds or not proposal.is_further
             ]
             unpriced = [await _with_held(uow, review) for review in unpriced]
         reviews: list[ProposalReview] = []
@@ -105,7 +88,7 @@ class ProposalReviews:
                 case ProposedOrder():
                     reviews.append(await self._review_order(review, content))
                 case ProposedPayment():
-                    reviews.append(review_payment(review, content, reviews, may_spread=questions))
+                    reviews.append(review_payment(review, content, reviews))
                 case FurtherContent():
                     reviews.append(review_further(review, content, reviews))
                 case _:
@@ -224,19 +207,14 @@ class ProposalReviews:
                 review = replace(review, differences=differences(proposed, order, earlier))
                 review = replace(review, counted_goods=await counted_goods(uow, order))
                 await _require_same_basket(uow, proposed)
-                # a change may use the units that its original holds
-                if proposed.replaces is None and not review.corrects_stock:
-                    await require_not_sold_out(uow, order)
-                    await uow.stock.require_available(order)
-            if review.corrects_stock:
-                review = replace(review, shortages=await self.orders.shortages(tenant_id, order))
+            review = replace(review, shortages=await self.orders.shortages(tenant_id, order))
         except (Invalid, NotFound, Conflict) as error:
             return replace(review, problem=error)
         return review
 
 
 async def _with_held(uow: UnitOfWork, review: ProposalReview) -> ProposalReview:
-    if not (review.counts_held and isinstance(review.proposal.content, ProposedPayment)):
+    if not isinstance(review.proposal.content, ProposedOrder | ProposedPayment):
         return review
     return replace(review, held=await read_held(uow, [review.payer_id]))
 

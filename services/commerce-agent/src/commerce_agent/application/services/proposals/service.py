@@ -31,6 +31,7 @@ from commerce_agent.application.services.proposals.payment_booking import Paymen
 from commerce_agent.application.services.proposals.payments import (
     close_quoted_proofs,
 )
+from commerce_agent.application.services.proposals.questions import require_answers
 from commerce_agent.application.services.proposals.review import ProposalReview
 from commerce_agent.application.services.proposals.reviews import ProposalReviews
 from commerce_agent.application.services.proposals.targets import NO_TARGET, PaymentTarget
@@ -42,7 +43,6 @@ from commerce_agent.domain.entities.proposals.content import (
 )
 from commerce_agent.domain.entities.proposals.proposal import (
     Proposal,
-    ProposalAsks,
     ProposalDecided,
     ProposalStatus,
     ProposalTotalChanged,
@@ -68,30 +68,11 @@ class ProposalService:
             proposal, _ = await lock_proposal(uow, proposal_id)
         return proposal
 
-    async def review(
-        self,
-        tenant_id: TenantId,
-        proposal_id: ProposalId,
-        *,
-        corrects_stock: bool = False,
-        questions: bool = True,
-        shop_wide: bool = True,
-        counts_held: bool = False,
-    ) -> ProposalReview:
-        """Raises `ProposalNotFound`, `ProposalOutdated`, `ProposalDecided`, `ProposalAsks`."""
+    async def review(self, tenant_id: TenantId, proposal_id: ProposalId) -> ProposalReview:
+        """Raises `ProposalNotFound`, `ProposalOutdated`, `ProposalDecided`."""
         proposal = await self.get(tenant_id, proposal_id)
         proposal.require_open()
-        if proposal.needs_questions and not questions:
-            raise ProposalAsks
-        reviews = await self.reviews.of_chat(
-            tenant_id,
-            proposal.conversation_id,
-            corrects_stock=corrects_stock,
-            questions=questions,
-            shop_wide=shop_wide,
-            counts_held=counts_held,
-            all_kinds=True,
-        )
+        reviews = await self.reviews.of_chat(tenant_id, proposal.conversation_id)
         for review in reviews:
             if review.proposal.id == proposal_id:
                 return review
@@ -105,23 +86,18 @@ class ProposalService:
         Raises:
             ProposalNotFound, ProposalOutdated, ProposalDecided: it is not open, or not current.
             ProposalRecorded, PossibleDuplicate: the books hold it, or may hold it.
+            ProposalAsks: a question is open. It and `PossibleDuplicate` carry the ``questions``.
             ProposalWaits: its order, or an earlier payment, comes first.
             ProposalTotalChanged: the total is not the one that staff saw.
             As `StaffOrderService.place` and `ManualPaymentService.record` do.
         """
-        review = await self.review(
-            tenant_id,
-            proposal_id,
-            corrects_stock=acceptance.corrects_stock,
-            questions=acceptance.questions,
-            shop_wide=acceptance.target is not None,
-            counts_held=acceptance.counts_held,
-        )
-        if acceptance.target and (acceptance.target != NO_TARGET or acceptance.amount):
-            review = await self.reviews.with_target(review, acceptance.target, acceptance.amount)
+        asked = await self.review(tenant_id, proposal_id)
+        target = acceptance.target or NO_TARGET
+        if target != NO_TARGET or acceptance.amount:
+            asked = await self.reviews.with_target(asked, target, acceptance.amount)
         if acceptance.edited:
-            review = await self.reviews.as_edited(review, acceptance.edited)
-        review = as_chosen(review, acceptance)
+            asked = await self.reviews.as_edited(asked, acceptance.edited)
+        review = as_chosen(asked, acceptance)
         content = review.proposal.content
         method = acceptance.method_of(content) if isinstance(content, ProposedPayment) else None
         acceptance.authorize(review, method)
@@ -129,6 +105,8 @@ class ProposalService:
             raise review.obstacle
         if review.total and acceptance.expected_total not in (None, review.total.amount):
             raise ProposalTotalChanged
+        if not acceptance.saw_card:
+            require_answers(review if isinstance(content, ProposedPayment) else asked, acceptance)
         match content:
             case ProposedOrder():
                 placement = OrderPlacement(self.uow, self.reviews.orders, self.all_or_nothing)
@@ -160,14 +138,13 @@ class ProposalService:
         actor: str = "",
         closes_proofs: bool = False,
         same_as: UUID | None = None,
-        questions: bool = True,
-        target: PaymentTarget | None = NO_TARGET,
+        target: PaymentTarget = NO_TARGET,
         amount: Money | None = None,
     ) -> Proposal:
         """Close a proposal without recording it.
 
-        A new order's proposed payments end with it. With ``questions``, one that names its amount
-        stays, as money for no known order.
+        A new order's proposed payments end with it. One that names its amount stays, as
+        money for no known order.
 
         ``same_as`` is the similar order or receipt that stands for it. The payments then go to
         that order. ``target`` and ``amount`` are those with which `look_up` has found it.
@@ -180,7 +157,6 @@ class ProposalService:
                 proposal,
                 conversation,
                 same_as=same_as,
-                keeps_money=questions,
                 target=target,
                 amount=amount,
             )

@@ -86,7 +86,7 @@ class SimulatedOwner:
             if not await uow.conversations.is_simulated(conversation.customer_id):
                 return OwnersView()
             due_at = conversation.reading_due_at
-        reviews = await self.reviews.of_chat(tenant_id, conversation_id, corrects_stock=True)
+        reviews = await self.reviews.of_chat(tenant_id, conversation_id)
         return OwnersView(
             answers=True,
             is_reading=due_at is not None,

@@ -51,7 +51,7 @@ async def look_up(
     uow: UnitOfWork,
     proposal: Proposal,
     customer_id: CustomerId,
-    target: PaymentTarget | None,
+    target: PaymentTarget,
     *,
     amount: Money | None = None,
 ) -> InBooks:
@@ -59,7 +59,6 @@ async def look_up(
 
     Args:
         customer_id: The chat's.
-        target: ``None`` keeps to the chat's customer, as REST does without ``shop_wide``.
         amount: The payment's, if staff correct the proposed one.
 
     Raises:
@@ -67,7 +66,7 @@ async def look_up(
     """
     books = await find_in_books(uow, proposal, customer_id)
     proposed = proposal.content
-    if target is None or books.is_recorded or not isinstance(proposed, ProposedPayment):
+    if books.is_recorded or not isinstance(proposed, ProposedPayment):
         return books
 
     proposed = replace(proposed, amount=amount or proposed.amount)

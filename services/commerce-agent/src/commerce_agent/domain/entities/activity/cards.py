@@ -33,7 +33,7 @@ class CardMatched(CardStep):
 
 @dataclass(frozen=True, kw_only=True)
 class CardReplaced(CardStep):
-    """A dismissed order's payment became a card for money without an order."""
+    """The money of a dismissed order, or of a purchase entered by hand, became a card of its own."""
 
     kind: ClassVar[str] = "card_replaced"
 

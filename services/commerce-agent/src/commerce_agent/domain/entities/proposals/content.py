@@ -132,8 +132,6 @@ class ProposedPayment:
     """True if only the customer has taken it back. Staff are asked."""
     source_ids: tuple[UUID, ...] = ()
     """The pictures, voice notes and quoted posts that give an amount which code cannot prove."""
-    is_acknowledged: bool = False
-    """True if staff answered the customer's claim only with thanks or a 👍."""
     has_unclear_amount: bool = False
     """True if staff wrote that money came, but the chat's numbers do not give its amount."""
     old_debt_total: Money | None = None
@@ -160,10 +158,7 @@ class ProposedReply:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FurtherContent:
-    """An expense, a refund or a day to pay.
-
-    Programs get these only when they ask, because an older one may accept all that it sees.
-    """
+    """An expense, a refund or a day to pay."""
 
     at: datetime
     """The time of its last message."""
@@ -244,5 +239,6 @@ class ProposedPayday(FurtherContent):
         return None
 
 
+ProposedMoney: TypeAlias = ProposedPayment | ProposedExpense | ProposedRefund
 AnyFurther: TypeAlias = ProposedExpense | ProposedRefund | ProposedPayday
 ProposalContent: TypeAlias = ProposedOrder | ProposedPayment | ProposedReply | AnyFurther

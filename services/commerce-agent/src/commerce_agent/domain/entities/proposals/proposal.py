@@ -17,16 +17,12 @@ from commerce_agent.domain.entities.proposals.content import (
     ProposedReply,
 )
 from commerce_agent.domain.events.proposal_events import (
-    FurtherProposalClosed,
-    FurtherProposalCreated,
-    ProposalAnswered,
-    ProposalAsked,
     ProposalClosed,
     ProposalCreated,
     ProposalReopened,
 )
 from commerce_agent.domain.value_objects.ids import OrderId, ProposalId
-from shared.kernel.errors import Conflict, NotFound
+from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import ConversationId, TenantId, new_id
 
@@ -82,7 +78,12 @@ class NothingToRefund(Conflict):
 
 class ProposalAsks(Conflict):
     code = "proposal_asks"
-    message = "This proposal is a question. Set questions to true to answer it."
+    message = "This proposal has a question. Answer it first."
+
+
+class BadProposalEdit(Invalid):
+    code = "bad_proposal_edit"
+    message = "This correction does not fit the proposal."
 
 
 class ProposalStatus(StrEnum):
@@ -137,13 +138,7 @@ class Proposal(Aggregate):
             quoted_ids=quoted_ids,
             created_at=at,
         )
-        if proposal.is_further:
-            proposal._record(FurtherProposalCreated(**proposal._event_fields(at)))
-            return proposal
-        if proposal.asks:
-            proposal._record(ProposalAsked(**proposal._event_fields(at)))
-        if not proposal.needs_questions:
-            proposal._record(ProposalCreated(**proposal._event_fields(at)))
+        proposal._record(ProposalCreated(**proposal._event_fields(at)))
         return proposal
 
     @property
@@ -175,17 +170,6 @@ class Proposal(Aggregate):
         if isinstance(content, FurtherContent):
             return content.is_called_off
         return content.is_question or content.order_id is None
-
-    @property
-    def needs_questions(self) -> bool:
-        """True if a program sees it only when it asks for questions.
-
-        An acknowledged payment of a known order `asks`, but release 0.6.0 gave it to every program.
-        """
-        content = self.content
-        if isinstance(content, ProposedPayment) and content.is_acknowledged:
-            return content.is_called_off or content.order_id is None
-        return self.asks
 
     @property
     def source_ids(self) -> tuple[UUID, ...]:
@@ -251,13 +235,7 @@ class Proposal(Aggregate):
         self.status = status
         self.decided_at = at
         self.recorded_as = recorded_as
-        if self.is_further:
-            self._record(FurtherProposalClosed(**self._event_fields(at), actor=actor))
-            return
-        if self.asks:
-            self._record(ProposalAnswered(**self._event_fields(at), actor=actor))
-        if not self.needs_questions:
-            self._record(ProposalClosed(**self._event_fields(at), actor=actor))
+        self._record(ProposalClosed(**self._event_fields(at), actor=actor))
 
     def reopen(self, *, at: datetime) -> None:
         """Undo `close`."""

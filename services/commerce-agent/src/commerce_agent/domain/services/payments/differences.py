@@ -96,6 +96,11 @@ class MoneyDifference:
         return next(each for each in (Answer.PART, Answer.DEBTS, Answer.KEEP) if each in answers)
 
     @property
+    def is_instalment(self) -> bool:
+        """True if so much is missing that it stays due without a question."""
+        return self.surplus < 0 and self.default is Answer.PART and not self.can_be_rounded
+
+    @property
     def can_be_rounded(self) -> bool:
         last = self.orders[-1]
         if involves_courier(last) or last.outstanding.amount + self.surplus <= 0:

@@ -1,9 +1,8 @@
-"""The ways in which a customer's money can be booked: on her orders, or kept for her."""
+"""How a customer's money is booked: on her orders, or kept for her."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
-from enum import StrEnum
 
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.proposals.content import ProposedPayment
@@ -15,21 +14,10 @@ from commerce_agent.domain.value_objects.payments import ManualMethod
 from shared.kernel.money import Money
 
 
-class PaymentUse(StrEnum):
-    ORDERS = "orders"
-    """It pays orders. What is left over stays the customer's."""
-    ORDERS_AND_ROUNDING = "orders_and_rounding"
-    """The shop keeps what is left over, as when a customer wants no change."""
-    ORDERS_AND_OLD_DEBT = "orders_and_old_debt"
-    OLD_DEBT = "old_debt"
-    """It pays a debt that the books lack, which is entered with it."""
-
-
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PaymentPlan:
-    """One way to book all of an amount."""
+    """How all of an amount is booked."""
 
-    use: PaymentUse
     orders: Sequence[Order] = ()
     """The orders that it pays, in turn."""
     rest: Money | None = None
@@ -37,8 +25,6 @@ class PaymentPlan:
     surplus: Money | None = None
     """The amount that stays the customer's, to refund or to use later."""
     old_debt: Money | None = None
-    rounding: Money | None = None
-    """The amount that one of the `released_plans` adds to the last order's total."""
     answer: Answer | None = None
     """Staff's answer about the difference from what the orders have due."""
     lowers_bill: bool = False
@@ -117,10 +103,10 @@ def orders_to_pay(
 def _plan_for(orders: Sequence[Order], amount: Money, method: ManualMethod | None) -> PaymentPlan:
     """Pay these orders in turn. A rest stays due, and a surplus stays the customer's."""
     if orders and settles_in_full(orders, amount.amount, method):
-        return PaymentPlan(use=PaymentUse.ORDERS, orders=orders)
+        return PaymentPlan(orders=orders)
 
     missing = sum(order.outstanding.amount for order in orders) - amount.amount
     difference = Money(abs(missing), amount.currency)
     if missing > 0:
-        return PaymentPlan(use=PaymentUse.ORDERS, orders=orders, rest=difference)
-    return PaymentPlan(use=PaymentUse.ORDERS, orders=orders, surplus=difference)
+        return PaymentPlan(orders=orders, rest=difference)
+    return PaymentPlan(orders=orders, surplus=difference)

@@ -2,7 +2,6 @@
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
-from itertools import takewhile
 from uuid import UUID
 
 from commerce_agent.domain.entities.proposals.content import (
@@ -11,7 +10,6 @@ from commerce_agent.domain.entities.proposals.content import (
     ProposedPayment,
 )
 from commerce_agent.domain.entities.proposals.proposal import Proposal
-from commerce_agent.domain.services.intents.thanks import is_courtesy
 from commerce_agent.domain.services.proposals.evidence import (
     amounts_in,
     answers,
@@ -58,15 +56,7 @@ def weigh_payment(
     basis = PaymentBasis.ANSWERED if is_answered else PaymentBasis.CUSTOMER
     claimed_at = max(line.at for line in claims or quoted)
     is_unclear = reported.basis is PaymentBasis.STAFF and is_stated
-    is_acknowledged = has_amount and _is_acknowledged(claims, transcript)
-    weighed = replace(
-        reported,
-        basis=basis,
-        paid_at=claimed_at,
-        has_unclear_amount=is_unclear,
-        is_acknowledged=is_acknowledged,
-    )
-    return weighed, lines
+    return replace(reported, basis=basis, paid_at=claimed_at, has_unclear_amount=is_unclear), lines
 
 
 def repeats_payment(
@@ -109,16 +99,6 @@ def with_details_of(old: ProposedPayment, new: ProposedPayment) -> ProposedPayme
         claimed_pay_by=old.claimed_pay_by,
         paid_before=old.paid_before if has_same_order else new.paid_before,
     )
-
-
-def _is_acknowledged(claims: Lines, transcript: Lines) -> bool:
-    """Check that staff's turn after the claims has nothing but thanks, such as a 👍."""
-    first = answers(claims, transcript, transcript)[:1]
-    if not (claims and first):
-        return False
-    later = transcript[transcript.index(first[0]) :]
-    turn = of_staff(takewhile(lambda line: line.by != "customer", later))
-    return all(is_courtesy(line.text) for line in turn)
 
 
 def _source_ids(amount: Money | None, quoted: Lines, transcript: Lines) -> tuple[UUID, ...]:

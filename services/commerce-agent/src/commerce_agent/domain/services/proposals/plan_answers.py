@@ -11,7 +11,7 @@ from commerce_agent.domain.services.payments.differences import (
     MoneyDifference,
     find_difference,
 )
-from commerce_agent.domain.services.proposals.payment_plans import PaymentPlan, PaymentUse
+from commerce_agent.domain.services.proposals.payment_plans import PaymentPlan
 from shared.kernel.money import Money
 
 
@@ -55,13 +55,12 @@ def with_answer(
     if (
         difference is None
         or answer not in difference.answers
-        or chosen.due != difference.due.amount
+        or chosen.due not in (None, difference.due.amount)
     ):
         raise AnswerNotOffered
     if answer is Answer.DEBTS:
         return plan  # it goes on to them, and pays tabs by their age
     return PaymentPlan(
-        use=PaymentUse.ORDERS,
         orders=difference.orders,
         surplus=difference.size if answer is Answer.KEEP else None,
         answer=answer,

@@ -57,11 +57,11 @@ class OrderArguments(DealAmounts):
 
 
 class PaymentArguments(ToolArguments):
-    # A model is asked for `confirmed` each time, but a call without it is not refused.
+    # A model is asked for `confirmed` each time, and a call without it confirms nothing.
     model_config = ConfigDict(json_schema_extra={"required": ["messages", "confirmed"]})
 
     messages: _Messages
-    confirmed: Annotated[bool, Field(description="Staff wrote that the money has come")] = True
+    confirmed: Annotated[bool, Field(description="Staff wrote that the money has come")] = False
     order: Annotated[
         str | None, Field(description="Its id in <books>, or new1 for this call's first")
     ] = None

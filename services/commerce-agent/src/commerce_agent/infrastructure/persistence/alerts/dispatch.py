@@ -32,7 +32,7 @@ from commerce_agent.domain.events.order_events import (
 )
 from commerce_agent.domain.events.payment_events import CustomerProofUnmatched, PaymentRecorded
 from commerce_agent.domain.events.product_events import StockLow
-from commerce_agent.domain.events.proposal_events import ProposalAnswered, ProposalClosed
+from commerce_agent.domain.events.proposal_events import ProposalClosed
 from commerce_agent.domain.value_objects.alert import AlertKind
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.pause_cause import PauseCause
@@ -60,7 +60,7 @@ _CASH_METHODS: Final = (PaymentMethod.CASH, PaymentMethod.COD)
 _WAITING_REASONS: Final = (Attention.ARRIVED_LATE, Attention.UNREADABLE)
 _SALE_KINDS: Final = (AlertKind.CASH_ORDER, AlertKind.ORDER_PAID, AlertKind.PART_PAID)
 """These are no news to the member who records the proposal or the payment."""
-_RECORDINGS: Final = (ProposalAnswered.name, ProposalClosed.name, PaymentRecorded.name)
+_RECORDINGS: Final = (ProposalClosed.name, PaymentRecorded.name)
 _KINDS: Final = {
     ConversationHandedOver.name: AlertKind.NEEDS_PERSON,
     AttentionNeeded.name: AlertKind.NEEDS_PERSON,

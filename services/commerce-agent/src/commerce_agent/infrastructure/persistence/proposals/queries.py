@@ -10,7 +10,6 @@ from sqlalchemy import RowMapping, exists, false, func, select, text, union_all
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.proposals.content import (
-    FURTHER_KINDS,
     ProposalKind,
 )
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
@@ -26,7 +25,6 @@ from commerce_agent.infrastructure.persistence.proposals.tables import (
     DECISIONS,
     IS_OPEN,
     IS_WORK,
-    NEEDS_QUESTIONS,
     proposals,
 )
 from commerce_agent.infrastructure.persistence.tables import conversations, customers, messages
@@ -120,8 +118,7 @@ class SqlProposalQueries(SqlQueries):
         *,
         status: ProposalStatus = ProposalStatus.OPEN,
         conversation_id: ConversationId | None = None,
-        questions: bool = True,
-        all_kinds: bool = False,
+        kinds: Sequence[ProposalKind] = (),
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[Proposal]:
@@ -129,10 +126,8 @@ class SqlProposalQueries(SqlQueries):
         query = select(proposals).filter_by(tenant_id=tenant_id, status=status.value)
         if conversation_id is not None:
             query = query.filter_by(conversation_id=conversation_id)
-        if not all_kinds:
-            query = query.where(proposals.c.kind.not_in(FURTHER_KINDS))
-        if not questions:
-            query = query.where(~NEEDS_QUESTIONS)
+        if kinds:
+            query = query.where(proposals.c.kind.in_(kinds))
         query = query.where(self._visibility.allows(proposals))
         page = await self._select_page(tenant_id, query, limit, cursor, id=proposals.c.id)
         return page.map(to_proposal)

@@ -13,7 +13,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from commerce_agent.domain.entities.expense import Expense, ExpenseSource
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.entities.proposals.content import ProposalContent, ProposalKind
+from commerce_agent.domain.entities.proposals.content import ProposalContent
 from commerce_agent.domain.entities.proposals.proposal import (
     Proposal,
     ProposalNotFound,
@@ -46,10 +46,8 @@ from commerce_agent.infrastructure.persistence.orders.tables import order_lines,
 from commerce_agent.infrastructure.persistence.payments.repository import to_payment
 from commerce_agent.infrastructure.persistence.payments.tables import payments
 from commerce_agent.infrastructure.persistence.proposals.tables import (
-    ASKED_ORDER,
     ASKS,
     IS_OPEN,
-    NO_BOOKABLE_ORDER,
     proposals,
 )
 from commerce_agent.infrastructure.persistence.tables import conversations
@@ -223,8 +221,6 @@ def _codec(kind: str) -> TypeAdapter[ProposalContent]:
 def _to_row(proposal: Proposal) -> Row:
     kind = proposal.content.kind
     content = _codec(kind).dump_python(proposal.content, mode="json", exclude_defaults=True)
-    if proposal.asks and kind is ProposalKind.PAYMENT:
-        content |= {ASKED_ORDER: content["order_id"]} | NO_BOOKABLE_ORDER
     return to_row(
         proposal,
         proposals,
@@ -236,14 +232,11 @@ def _to_row(proposal: Proposal) -> Row:
 
 
 def to_proposal(row: RowMapping) -> Proposal:
-    content = row["content"]
-    if ASKED_ORDER in content:
-        content = content | {"order_id": content[ASKED_ORDER]}
     return from_row(
         Proposal,
         row,
         status=ProposalStatus(row["status"]),
-        content=_codec(row["kind"]).validate_python(content),
+        content=_codec(row["kind"]).validate_python(row["content"]),
         quoted_ids=tuple(row["quoted_ids"]),
     )
 

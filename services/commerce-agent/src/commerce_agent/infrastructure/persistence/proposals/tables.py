@@ -1,7 +1,5 @@
 """The tables of proposals, and of the files that readings met."""
 
-from uuid import UUID
-
 from sqlalchemy import (
     Boolean,
     Column,
@@ -11,11 +9,11 @@ from sqlalchemy import (
     Table,
     Text,
     Uuid,
-    func,
     text,
 )
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB
 
+from commerce_agent.domain.entities.proposals.content import PaymentBasis
 from commerce_agent.domain.entities.proposals.proposal import ProposalStatus
 from shared.persistence.metadata import (
     belongs_to,
@@ -28,10 +26,6 @@ from shared.persistence.metadata import (
 IS_OPEN = text("status = 'open'")
 IS_WORK = "proposals.status = 'open' AND proposals.kind <> 'reply'"
 DECISIONS = (ProposalStatus.ACCEPTED, ProposalStatus.EDITED, ProposalStatus.DISMISSED)
-NO_BOOKABLE_ORDER = {"order_id": str(UUID(int=0))}
-"""Part of the content of a payment that asks. After a rollback, 0.6.0 then cannot book it."""
-ASKED_ORDER = "asked_order_id"
-"""The key under which such a payment has its real order."""
 
 proposals = Table(
     "proposals",
@@ -77,16 +71,12 @@ IS_UNCONFIRMED = _CONTENT.contains({"is_unconfirmed": True})
 CANCELS_ORDER = _CONTENT.contains({"cancels": True}) & text("proposals.status = 'open'")
 """An open refund that calls its order off."""
 ASKS = (
-    _CONTENT.contains(NO_BOOKABLE_ORDER)
+    _CONTENT.contains({"basis": PaymentBasis.ANSWERED})
+    | _CONTENT.contains({"basis": PaymentBasis.CUSTOMER})
+    | _CONTENT.contains({"order_id": None})  # only a payment stores its lack of an order
     | _CONTENT.contains({"is_called_off": True})
     | IS_UNCONFIRMED
 )
 """As `Proposal.asks`."""
-PAID_ORDER = func.coalesce(_CONTENT[ASKED_ORDER].astext, _CONTENT["order_id"].astext)
+PAID_ORDER = _CONTENT["order_id"].astext
 """The id of a payment's order, as text."""
-NEEDS_QUESTIONS = ASKS & ~(
-    _CONTENT.contains({"is_acknowledged": True})
-    & ~_CONTENT.contains({"is_called_off": True})
-    & _CONTENT[ASKED_ORDER].astext.is_not(None)
-)
-"""As `Proposal.needs_questions`."""

@@ -32,7 +32,7 @@ def require_may_accept(caller: Caller, review: ProposalReview, method: ManualMet
     gives_credit = isinstance(content, ProposedOrder) and (
         content.on_credit or content.is_handed_over
     )
-    plan = review.plans[0] if review.plans else None
+    plan = review.plan
     changes_debts = plan is not None and (plan.old_debt or plan.pay_by or plan.lowers_bill)
     is_off_counter = method is not None and not method.is_taken_at_counter
     if gives_credit or changes_debts or is_off_counter or review.kept_by_refund:

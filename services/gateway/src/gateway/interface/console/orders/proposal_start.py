@@ -73,9 +73,7 @@ async def proposal_form(view: View, edited: EditedProposal) -> tuple[OrderForm, 
 
 async def _as_offered(view: View, edited: EditedProposal) -> ProposedOrder:
     """Return the order as its card offers it first: at the total that staff named, if any."""
-    reviews = await view.proposals.reviews.of_chat(
-        view.tenant_id, edited.proposal.conversation_id, corrects_stock=True
-    )
+    reviews = await view.proposals.reviews.of_chat(view.tenant_id, edited.proposal.conversation_id)
     own = next((each for each in reviews if each.proposal.id == edited.proposal.id), None)
     stated = own.on_terms.get(OtherTerms.STATED) if own else None
     content = stated.proposal.content if stated else None

@@ -18,6 +18,7 @@ from commerce_agent.application.queries.activity_queries import (
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from commerce_agent.application.services.orders.delivery_confirmations import DeliveryConfirmations
 from commerce_agent.application.services.proposals.acceptance import Acceptance
+from commerce_agent.application.services.proposals.review import OtherTerms
 from commerce_agent.application.services.proposals.service import ProposalService
 from commerce_agent.domain.entities.proposals.content import ProposedOrder
 from commerce_agent.domain.entities.proposals.proposal import Proposal
@@ -127,10 +128,10 @@ class _Recorder:
             member_id=view.caller.member_id,
             expected_total=total.amount if total else None,
             closes_proofs=view.caller.has_right(Right.CHECK_PROOFS),
-            terms=button.terms,
+            terms=button.terms or OtherTerms.OWN,
             method=button.method,
             paid_into=button.account or None,
-            counts_held=True,
+            saw_card=True,
         )
         card_id = button.review.proposal.id
         accepted = await self.proposals.accept(view.tenant_id, card_id, acceptance)

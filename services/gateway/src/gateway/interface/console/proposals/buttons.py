@@ -3,6 +3,7 @@
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 
+from commerce_agent.application.services.proposals.questions import ways_to_pay
 from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
 from commerce_agent.domain.entities.proposals.content import (
     ProposedExpense,
@@ -47,27 +48,22 @@ class AcceptButton:
 
 
 def accept_buttons(
-    caller: Caller,
-    review: ProposalReview,
-    reviews: Sequence[ProposalReview],
-    accounts: Sequence[str],
+    caller: Caller, review: ProposalReview, reviews: Sequence[ProposalReview]
 ) -> list[AcceptButton]:
     """Return the buttons of one of a chat's ``reviews`` that the member can use now."""
-    return _allowed(caller, review, _buttons(review, reviews, accounts))
+    return _allowed(caller, review, _buttons(review, reviews))
 
 
 def may_decide(caller: Caller, review: ProposalReview) -> bool:
     return _passes(require_may_decide, caller, review.proposal)
 
 
-def _buttons(
-    review: ProposalReview, reviews: Sequence[ProposalReview], accounts: Sequence[str]
-) -> list[AcceptButton]:
+def _buttons(review: ProposalReview, reviews: Sequence[ProposalReview]) -> list[AcceptButton]:
     content = review.proposal.content
     if isinstance(content, ProposedPayment):
-        return _payment_buttons(review, content, reviews, accounts)
+        return _payment_buttons(review, content, reviews)
     if isinstance(content, ProposedExpense | ProposedRefund):
-        ways = _ways_out(content, accounts)
+        ways = ways_to_pay(content, review.accounts)
         return [AcceptButton(review=review, method=method, account=name) for method, name in ways]
     if not isinstance(content, ProposedOrder):
         return [AcceptButton(review=review)]
@@ -78,7 +74,7 @@ def _buttons(
         return buttons
     proposed = payment.proposal.content
     assert isinstance(proposed, ProposedPayment)
-    if proposed.is_question or len(_ways_to_pay(proposed, accounts)) > 1:
+    if proposed.is_question or len(ways_to_pay(proposed, review.accounts)) > 1:
         return buttons  # the payment's card asks, and records both
     return [_with_payment(button, payment, proposed.method) or button for button in buttons]
 
@@ -97,58 +93,16 @@ def _order_buttons(review: ProposalReview) -> list[AcceptButton]:
 
 
 def _payment_buttons(
-    payment: ProposalReview,
-    proposed: ProposedPayment,
-    reviews: Sequence[ProposalReview],
-    accounts: Sequence[str],
+    payment: ProposalReview, proposed: ProposedPayment, reviews: Sequence[ProposalReview]
 ) -> list[AcceptButton]:
     """Offer each way to pay. If the payment's card has to ask, it also records its order."""
-    ways = _ways_to_pay(proposed, accounts)
+    ways = ways_to_pay(proposed, payment.accounts)
     order = next((each for each in reviews if _first_payment(each, reviews) is payment), None)
     if order is None or order.shortages or not (proposed.is_question or len(ways) > 1):
         return [AcceptButton(review=payment, method=method, account=name) for method, name in ways]
     first = _order_buttons(order)[0]
     both = (_with_payment(first, payment, method, account) for method, account in ways)
     return list(filter(None, both))
-
-
-def has_one_way(review: ProposalReview, accounts: Sequence[str]) -> bool:
-    """Check that the chat and the shop's accounts leave no choice of how its money moved."""
-    content = review.proposal.content
-    if isinstance(content, ProposedExpense | ProposedRefund):
-        return len(_ways_out(content, accounts)) == 1
-    return not isinstance(content, ProposedPayment) or len(_ways_to_pay(content, accounts)) == 1
-
-
-def _ways_out(
-    proposed: ProposedExpense | ProposedRefund, accounts: Sequence[str]
-) -> list[tuple[ManualMethod | None, str]]:
-    """List how the shop may have paid. Without a method, a purchase is owed."""
-    if isinstance(proposed, ProposedRefund):
-        return [*_ways([proposed.method], accounts)] if proposed.method else [(None, "")]
-    usual = [ManualMethod.CASH, ManualMethod.BANK_TRANSFER]
-    ways = _ways([proposed.method] if proposed.method else usual, accounts)
-    if proposed.paid:
-        return [*ways]
-    return [*ways, (None, "")] if proposed.may_be_paid else [(None, "")]
-
-
-def _ways_to_pay(
-    proposed: ProposedPayment, accounts: Sequence[str]
-) -> list[tuple[ManualMethod, str]]:
-    return _ways([proposed.method] if proposed.method else list(ManualMethod), accounts)
-
-
-def _ways(
-    methods: Sequence[ManualMethod], accounts: Sequence[str]
-) -> list[tuple[ManualMethod, str]]:
-    ways: list[tuple[ManualMethod, str]] = []
-    for method in methods:
-        if method is ManualMethod.BANK_TRANSFER and len(accounts) > 1:
-            ways += [(method, account) for account in accounts]
-        else:
-            ways.append((method, ""))
-    return ways
 
 
 def _first_payment(

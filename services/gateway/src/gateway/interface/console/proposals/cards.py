@@ -20,19 +20,16 @@ from commerce_agent.domain.entities.proposals.proposal import (
     ProposalWaits,
 )
 from commerce_agent.domain.services.payments.differences import MoneyDifference
-from commerce_agent.domain.services.proposals.old_debts import left_for_old_debt
 from commerce_agent.domain.value_objects.ids import ProposalId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.tenants.role import Right
 from commerce_agent.infrastructure.persistence.proposals.queries import QuotedMessage, UnreadFile
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.delivery.warnings import warning_texts
-from gateway.interface.console.orders.balances import held_money, usable_credit
-from gateway.interface.console.orders.recording import account_names
+from gateway.interface.console.orders.balances import held_money
 from gateway.interface.console.proposals.buttons import (
     AcceptButton,
     accept_buttons,
-    has_one_way,
     may_decide,
 )
 from gateway.interface.console.view import View
@@ -55,7 +52,6 @@ class ProposalCard:
     """Those of its chat, on the chat's first card."""
     buttons: Sequence[AcceptButton]
     """Those that can be used now, and that the member has the rights for."""
-    has_one_way: bool
     is_with_order: bool
     """True for a payment that its order's first button records too."""
     may_decide: bool
@@ -82,20 +78,10 @@ class ProposalCard:
         books = self.review.books
         content = self.review.proposal.content
         if not isinstance(content, ProposedPayment):
-            return bool(books.similar)
+            return bool(books.similar_ids)
         is_chosen = self.review.target != NO_TARGET
         is_open = not is_chosen and (books.candidates or content.is_outside_books)
         return bool(books.similar or is_open)
-
-    @property
-    def old_debt(self) -> Money | None:
-        """The old debt that a payment may be for: as the chat says, or what no order takes."""
-        total = self.review.total
-        left = total and left_for_old_debt(total, self.review.books.named_dues)
-        content = self.review.proposal.content
-        if not (left and left.amount and isinstance(content, ProposedPayment)):
-            return None
-        return max(left, content.old_debt_total or left, key=lambda debt: debt.amount)
 
     @property
     def obstacle(self) -> str:
@@ -127,29 +113,26 @@ class ProposalCard:
 
 async def load_cards(view: View, conversation_id: ConversationId) -> list[ProposalCard]:
     """Load the cards of a chat's open proposals."""
-    listed = await view.proposal_queries.list(
-        view.tenant_id, conversation_id=conversation_id, all_kinds=True
-    )
+    listed = await view.proposal_queries.list(view.tenant_id, conversation_id=conversation_id)
     if not listed.data:
         return []
-    reviews = await view.proposals.reviews.of_chat(
-        view.tenant_id, conversation_id, corrects_stock=True, counts_held=True, all_kinds=True
-    )
+    reviews = await view.proposals.reviews.of_chat(view.tenant_id, conversation_id)
     quotes = await view.proposal_queries.quotes(view.tenant_id, listed.data)
     unread_files = await view.proposal_queries.unread_files(
         view.tenant_id, cards_of=[conversation_id]
     )
-    accounts = await account_names(view)
     sees_bank = view.caller.may(Scope.BANK_READ)
     held: Money | None = None
     cards: list[ProposalCard] = []
     for review in reviews:
         content = review.proposal.content
-        may_use_held = isinstance(content, ProposedOrder) and not (content.replaces or held)
-        own_held = await usable_credit(view, review.customer_id) if may_use_held else None
+        is_new_sale = isinstance(content, ProposedOrder) and not content.replaces
+        may_use_held = is_new_sale and not held and view.caller.may(Scope.PAYMENTS_RECORD)
+        credit = review.held.credit if may_use_held else 0
+        own_held = Money(credit, review.currency) if credit else None
         held = held or own_held
         lines = await view.proposals.reviews.fitting_lines(review) if sees_bank else []
-        buttons = accept_buttons(view.caller, review, reviews, accounts)
+        buttons = accept_buttons(view.caller, review, reviews)
         if held and review.proposal.content.kind is ProposalKind.PAYMENT:
             # The order's card asks about that money, so this one does not record the order.
             buttons = [button for button in buttons if button.payment is None]
@@ -163,10 +146,9 @@ async def load_cards(view: View, conversation_id: ConversationId) -> list[Propos
             sources=[quotes[key] for key in source_ids if key in quotes],
             unread_files=unread_files,
             buttons=buttons,
-            has_one_way=has_one_way(review, accounts),
             is_with_order=any(each.buttons[0].payment is review for each in cards if each.buttons),
             held=own_held,
-            also_held=await held_money(view, review.customer_id) if review.plans else None,
+            also_held=await held_money(view, review.customer_id) if review.plan else None,
             may_decide=may_decide(view.caller, review),
             bank_lines=lines[:_MAX_BANK_LINES],
             difference=_difference(view, review) if buttons else None,
@@ -199,7 +181,7 @@ async def load_chosen_card(
         assert isinstance(proposal.content, ProposedPayment)
         corrected = replace(proposal.content, method=method)
         review = replace(review, proposal=replace(review.proposal, content=corrected))
-    buttons = accept_buttons(view.caller, review, [review], await account_names(view))
+    buttons = accept_buttons(view.caller, review, [review])
     difference = _difference(view, review) if buttons else None
     return replace(card, review=review, buttons=buttons, also_held=None, difference=difference)
 

@@ -100,11 +100,12 @@ async def record_edited(
         raise review.problem
     edited = _edited(view, review.proposal.content, form)
     review = await proposals.reviews.as_edited(review, edited)
-    if any(each.id not in form.distinct_from for each in review.books.similar):
+    if any(key not in form.distinct_from for key in review.books.similar_ids):
         return await _dialog(view, review, way=form.way)
     acceptance = Acceptance(
         actor=view.caller.name,
         authorize=partial(require_may_accept, view.caller),
+        saw_card=True,
         edited=edited,
         paid_into=form.account,
         distinct_from=form.distinct_from,

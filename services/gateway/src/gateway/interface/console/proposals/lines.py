@@ -4,18 +4,15 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from uuid import UUID
 
-from commerce_agent.application.services.proposals.orders import DifferenceKind
-from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
+from commerce_agent.application.services.proposals.questions import QuestionKind, open_questions
+from commerce_agent.application.services.proposals.review import ProposalReview
 from commerce_agent.domain.entities.proposals.content import (
     FurtherContent,
     ProposalKind,
-    ProposedExpense,
     ProposedOrder,
     ProposedPayment,
     ProposedRefund,
 )
-from commerce_agent.domain.services.payments.differences import Answer
-from commerce_agent.domain.services.payments.rounding import is_rounding
 from commerce_agent.domain.value_objects.ids import ProposalId
 from gateway.interface.console.proposals.buttons import AcceptButton
 from gateway.interface.console.proposals.cards import ProposalCard
@@ -80,47 +77,18 @@ def sort_cards(cards: Sequence[ProposalCard]) -> tuple[list[CardLine], list[Prop
 
 
 def _is_plain(card: ProposalCard) -> bool:
-    content = card.review.proposal.content
-    if card.sources or card.is_in_doubt or not card.may_decide:
+    review = card.review
+    content = review.proposal.content
+    asked = {question["kind"] for question in open_questions(review)}
+    if not card.held:  # the member may not use it, or an earlier card asks about it
+        asked.discard(QuestionKind.HELD_MONEY)
+    if asked or card.sources or not card.may_decide:
         return False
     if isinstance(content, ProposedOrder):
-        return bool(card.buttons) and _is_plain_sale(card, content)
+        is_offered = bool(card.buttons) and card.buttons[0].review is review.offered
+        return is_offered and not (content.recap or content.is_sample or card.warnings)
 
     assert isinstance(content, ProposedPayment | FurtherContent)
-    if content.is_question or not card.has_one_way:
+    if isinstance(content, ProposedPayment) and review.total is None:
         return False
-    if not (card.buttons or (card.only_waits and (card.review.total or not content.amount))):
-        return False
-    if isinstance(content, ProposedPayment):
-        return _is_plain_payment(card, content)
-    books = card.review.books
-    if isinstance(content, ProposedExpense):
-        return not (books.similar_purchases or (card.buttons and books.exceeds_debt(content)))
-    return not card.review.kept_by_refund
-
-
-def _is_plain_sale(card: ProposalCard, proposed: ProposedOrder) -> bool:
-    review = card.review
-    asks = proposed.claimed or proposed.is_called_off or proposed.is_unconfirmed or card.held
-    warns = proposed.recap or proposed.has_unclear_amount or review.shortages or card.warnings
-    if asks or warns or proposed.is_sample or OtherTerms.CURRENT in review.on_terms:
-        return False
-    sums = (DifferenceKind.TOTAL, DifferenceKind.GOODS_TOTAL)
-    if not any(each.kind in sums for each in review.differences):
-        return True
-    # A total that staff have rounded is no slip in their sum.
-    stated = card.buttons[0].review.total
-    own = review.total
-    if card.buttons[0].terms is not OtherTerms.STATED or stated is None or own is None:
-        return False
-    return is_rounding(own.amount - stated.amount, own.amount, own.currency)
-
-
-def _is_plain_payment(card: ProposalCard, proposed: ProposedPayment) -> bool:
-    if proposed.claimed_pay_by or card.review.total is None:
-        return False
-    if any(plan.surplus or plan.old_debt for plan in card.review.plans[:1]):
-        return False
-    difference = card.difference
-    is_instalment = difference and difference.default is Answer.PART
-    return difference is None or bool(is_instalment and not difference.can_be_rounded)
+    return bool(card.buttons or (card.only_waits and (review.total or not content.amount)))

@@ -169,7 +169,7 @@ async def accept_proposal(
         view.require(Scope.PAYMENTS_RECORD)
     corrects_stock = False
     if form.short_sku:
-        review = await proposals.review(view.tenant_id, proposal_id, corrects_stock=True)
+        review = await proposals.review(view.tenant_id, proposal_id)
         corrects_stock = form.has_warned_of(review.shortages)
 
     currency = view.shop.currency
@@ -188,7 +188,7 @@ async def accept_proposal(
         member_id=view.caller.member_id,
         expected_total=None if amount else form.total,
         closes_proofs=view.caller.has_right(Right.CHECK_PROOFS),
-        terms=form.terms,
+        terms=form.terms or OtherTerms.OWN,
         answer=CardAnswer(form.answer, form.due) if form.answer else None,
         amount=amount,
         target=target,
@@ -197,7 +197,7 @@ async def accept_proposal(
         paid_into=form.paid_into or None if form.method is ManualMethod.BANK_TRANSFER else None,
         notify=form.notify,
         corrects_stock=corrects_stock,
-        counts_held=True,
+        saw_card=True,
         uses_held=form.uses_held,
     )
     try:
@@ -247,7 +247,7 @@ async def edit_payment_dialog(
     view: CurrentView, proposal_id: ProposalId, proposals: Service[ProposalService]
 ) -> Response:
     view.caller.require_may_collect(Right.TAKE_CASH)
-    review = await proposals.review(view.tenant_id, proposal_id, shop_wide=False)
+    review = await proposals.review(view.tenant_id, proposal_id)
     if review.books.order is not None:
         return await render_record_dialog(view, review.books.order, review.proposal)
     return view.fragment(

@@ -10,7 +10,9 @@ from commerce_agent.application.services.proposals.requests import ReadingReques
 from commerce_agent.application.services.proposals.service import ProposalService
 from commerce_agent.application.services.proposals.targets import NO_TARGET
 from commerce_agent.application.services.tenants import TenantService
-from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalAsks, ProposalStatus
+from commerce_agent.domain.entities.proposals.content import ProposalKind
+from commerce_agent.domain.entities.proposals.proposal import ProposalStatus
+from commerce_agent.domain.services.proposals.plan_answers import CardAnswer
 from commerce_agent.domain.value_objects.ids import ProposalId
 from commerce_agent.infrastructure.persistence.proposals.queries import (
     SqlProposalQueries,
@@ -20,7 +22,7 @@ from gateway.application.services.conversations.proposal_rights import (
     require_may_decide,
 )
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
-from gateway.domain.entities.api_key import Scope
+from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import (
@@ -29,16 +31,12 @@ from gateway.interface.schemas.common import (
     PageOf,
     page_of,
 )
-from gateway.interface.schemas.proposals import (
-    ALL_KINDS_HELP,
-    QUESTIONS_HELP,
-    SHOP_WIDE_HELP,
+from gateway.interface.schemas.proposal_decisions import (
     AcceptProposalBody,
     DismissProposalBody,
-    ProposalResponse,
-    ProposalReviewResponse,
     ProposalSettingsBody,
 )
+from gateway.interface.schemas.proposals import ProposalResponse, ProposalReviewResponse
 from shared.kernel.ids import ConversationId, TenantId
 
 router = APIRouter(
@@ -60,9 +58,7 @@ async def list_proposals(
     readings: Service[ReadingRequests],
     status: ProposalStatus = ProposalStatus.OPEN,
     conversation_id: ConversationId | None = None,
-    questions: Annotated[bool, Query(description=QUESTIONS_HELP)] = False,
-    shop_wide: Annotated[bool, Query(description=SHOP_WIDE_HELP)] = False,
-    all_kinds: Annotated[bool, Query(description=ALL_KINDS_HELP)] = False,
+    kind: Annotated[list[ProposalKind] | None, Query(description="Repeat it for several.")] = None,
     limit: Limit = 20,
     cursor: Cursor = None,
 ) -> PageOf[ProposalResponse]:
@@ -72,15 +68,13 @@ async def list_proposals(
     Listing the open proposals starts them, so ask again shortly.
     """
     caller.require(Scope.ORDERS_READ)
-    questions = questions or shop_wide or all_kinds
     if status is ProposalStatus.OPEN:
         await readings.read_when_quiet(tenant, conversation_id)
     page = await queries.list(
         tenant,
         status=status,
         conversation_id=conversation_id,
-        questions=questions,
-        all_kinds=all_kinds,
+        kinds=kind or (),
         limit=limit,
         cursor=cursor,
     )
@@ -90,9 +84,7 @@ async def list_proposals(
     reviews = {
         review.proposal.id: ProposalReviewResponse.of(review, quotes, unread)
         for chat in chats
-        for review in await proposals.reviews.of_chat(
-            tenant, chat, questions=questions, shop_wide=shop_wide, all_kinds=all_kinds
-        )
+        for review in await proposals.reviews.of_chat(tenant, chat)
     }
     return page_of(page, lambda proposal: ProposalResponse.of(proposal, reviews.get(proposal.id)))
 
@@ -108,22 +100,25 @@ async def accept_proposal(
 ) -> ProposalResponse:
     """Record what is proposed, or send the reply. This also needs that action's scope.
 
-    Returns 409 `proposal_outdated`, `proposal_decided`, `proposal_recorded`, `proposal_waits`,
-    `proposal_total_changed`, `possible_duplicate`, `proposal_asks` or `amount_unknown`, and the
-    errors of that action.
+    While one of `review.questions` is open, it returns 409 `proposal_asks` or `possible_duplicate`,
+    with the open ones in `data.questions`. It also returns 409 `proposal_outdated`,
+    `proposal_decided`, `proposal_recorded`, `proposal_waits`, `proposal_total_changed`,
+    `answer_not_offered` or `amount_unknown`, and the errors of that action.
     """
-    _require_opt_in(await proposals.get(tenant, proposal_id), all_kinds=body.all_kinds)
+    proposal = await proposals.get(tenant, proposal_id)
+    if body.uses_held:
+        caller.require(Scope.PAYMENTS_RECORD)
     await readings.renew(tenant, proposal_id)
-    target = NO_TARGET if body.shop_wide else None
-    if body.target is not None:
-        target = body.target.to_target()
     acceptance = body.build(
         Acceptance,
-        but=("shop_wide", "all_kinds"),
-        target=target,
-        questions=body.questions or body.all_kinds or target is not None,
+        but=("due", "edit"),
+        target=body.target and body.target.to_target(),
+        amount=body.amount and body.amount.money(),
+        answer=body.answer and CardAnswer(body.answer, body.due),
+        edited=body.edit and body.edit.apply(proposal.content),
         actor=caller.name,
         member_id=caller.member_id,
+        closes_proofs=caller.has_right(Right.CHECK_PROOFS),
         authorize=partial(require_may_accept, caller),
     )
     return ProposalResponse.of(await proposals.accept(tenant, proposal_id, acceptance))
@@ -139,25 +134,21 @@ async def dismiss_proposal(
 ) -> ProposalResponse:
     """Close a proposal without recording it.
 
-    An order's proposed payments end with it, or go to the order `same_as`.
+    An order's proposed payments go to the order `same_as`. Otherwise those that name an amount
+    stay, as money for no known order.
     """
     proposal = await proposals.get(tenant, proposal_id)
     require_may_decide(caller, proposal)
-    _require_opt_in(proposal, all_kinds=body.all_kinds)
     dismissed = await proposals.dismiss(
         tenant,
         proposal_id,
         same_as=body.same_as,
-        questions=body.questions or body.shop_wide,
-        target=NO_TARGET if body.shop_wide else None,
+        actor=caller.name,
+        closes_proofs=caller.has_right(Right.CHECK_PROOFS),
+        target=body.target.to_target() if body.target else NO_TARGET,
+        amount=body.amount and body.amount.money(),
     )
     return ProposalResponse.of(dismissed)
-
-
-def _require_opt_in(proposal: Proposal, *, all_kinds: bool) -> None:
-    """Refuse a program that has learned a further kind's id only from a webhook for all events."""
-    if proposal.is_further and not all_kinds:
-        raise ProposalAsks("Set all_kinds to true to decide an expense, a refund or a payday.")
 
 
 @router.get("/proposal-settings")
