@@ -10,8 +10,8 @@ INSERT INTO webhook_endpoints (tenant_id, id, url, events, secret_ciphertext,
 VALUES ($1, $2, 'https://toko.example', $3, '', '1', $2, '1', $2)
 """
 _EVENT = """
-INSERT INTO domain_events (tenant_id, id, name, body, occurred_at)
-VALUES ($1, $2, 'proposal.asked', '{}', now())
+INSERT INTO domain_events (tenant_id, id, name, version, body, occurred_at)
+VALUES ($1, $2, 'proposal.asked', 1, '{}', now())
 """
 _DELIVERY = """
 INSERT INTO webhook_deliveries (tenant_id, id, endpoint_id, event_id, type, url)

@@ -94,6 +94,20 @@ async def test_a_model_that_omits_confirmed_confirms_nothing(chat):
     assert payment.content.basis == "answered"
 
 
+@pytest.mark.parametrize(("mark", "asks"), [("instant", [True]), ("confirmed", [])])
+async def test_a_reply_that_was_only_guessed_to_be_a_greeting_keeps_its_sale(chat, mark, asks):
+    await wrote_long_ago(chat)
+    await chat.says("kopi aren 2", "> ok total 50rb")
+    await chat.env.db.execute(
+        "UPDATE messages SET content = jsonb_build_object('automatic', CAST($1 AS text))"
+        " WHERE body = 'ok total 50rb'",
+        mark,
+    )
+    await chat.read(proposes(orders=[ORDER]), proposes(orders=[ORDER]))
+
+    assert [order.content.may_be_greeting for order in await chat.proposals()] == asks
+
+
 async def test_one_message_can_confirm_two_questions(chat):
     await wrote_long_ago(chat)
     await chat.says("tf 50rb buat brownies", "tf 50rb lagi buat bolu")

@@ -119,6 +119,17 @@ async def test_each_entry_counts_in_the_account_where_its_money_is(books, store)
     assert (await books.balances())["Biteship"] == 30_000
 
 
+async def test_a_top_up_in_the_expense_form_is_a_move(http, books, owner):
+    assert "Top-up at Biteship" in await text_of(http, "/console/expenses/new", owner)
+    bank = (await books.accounts())[BCA]["id"]
+
+    form = {"amount": "50.000", "category": "top_up", "money_account_id": bank}
+    await http.post("/console/expenses", data=form, headers=owner)
+
+    balances = await books.balances()
+    assert (balances[BCA], balances["Biteship"]) == (-50_000, 50_000)
+
+
 async def test_a_transfer_without_an_account_is_shown_as_such_until_it_is_corrected(books):
     other = ACCOUNT | {"bank": "BRI", "number": "000555666"}
     order = await books.store.placed()

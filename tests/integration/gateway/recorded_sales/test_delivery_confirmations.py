@@ -82,6 +82,20 @@ async def test_one_tap_closes_paid_and_unpaid_sales_without_a_message(http, stal
     assert lines_of(await text_of(http, "/console/home", owner))["Overdue payments"] == 1
 
 
+@pytest.mark.parametrize("deposit", [0, 40_000])
+async def test_an_agreed_day_to_pay_stays_although_it_is_the_deliverys(stall, owner, deposit):
+    day = await stall.move_to_hour(20) + DAY
+    sale = await stall.recorded(delivery=pick_up(day), pay_by=day)
+    if deposit:
+        await stall.pay(sale, deposit)
+    await stall.reads_hand_over(sale)
+
+    await stall.tap_list(owner)
+
+    assert await stages(stall, sale) == ["delivered"]
+    assert await stall.db.fetchval("SELECT due_at FROM orders WHERE id = $1", sale["id"]) == day
+
+
 async def test_the_rest_of_a_deposit_is_not_late_because_the_goods_have_left(http, stall, owner):
     now = await stall.move_to_hour(20)
     sale = await stall.recorded(delivery=pick_up(now + DAY))

@@ -149,6 +149,19 @@ async def test_a_purchase_that_she_has_entered_by_hand_is_owed_once(sale, entere
     assert (await owed(sale), await spent(sale)) == ([], 660_000)
 
 
+async def test_a_debt_that_a_card_has_recorded_is_not_entered_again_unasked(sale):
+    await sale.tap(await sale.further(ProposedExpense, total=660_000, on_credit=True))
+    form = {"amount": "660.000", "category": "other", "supplier": "Aan"}
+
+    asked = await sale.http.post("/console/expenses", data=form, headers=sale.owner)
+    assert ("Is it the same?" in asked.text, await owed(sale)) == (True, [660_000])
+
+    await sale.post(
+        "/console/expenses", **dict(re.findall(r'name="(\w+)" value="(.*?)"', asked.text))
+    )
+    assert await owed(sale) == [660_000, 660_000]
+
+
 async def test_one_payment_counts_in_each_category_that_it_pays(sale):
     await on_credit(sale, 900_000)
     await sale.further(

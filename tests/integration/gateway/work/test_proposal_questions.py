@@ -424,9 +424,9 @@ async def test_the_rest_of_an_old_debt_stays_due_and_the_next_instalment_pays_it
     assert await sale.stored("sends", "body") == []
 
 
-@pytest.mark.parametrize("is_named", [True, False])
-async def test_an_agreed_day_reaches_the_named_debt_or_else_all(sale, is_named):
-    day = utc_now() + timedelta(days=25)
+@pytest.mark.parametrize(("is_named", "days"), [(True, 25), (False, 25), (False, 2)])
+async def test_an_agreed_day_reaches_the_named_debt_or_else_all(sale, is_named, days):
+    day = utc_now() + timedelta(days=days)
     order = await sale.tab(590_000)
     await sale.tab(80_000, hours_ago=24)
     payment = await sale.payment(order if is_named else None, 200_000, pay_by=day)

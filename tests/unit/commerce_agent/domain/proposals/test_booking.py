@@ -85,13 +85,13 @@ def test_a_plan_invents_no_old_debt():
     assert (kept.old_debt, kept.surplus) == (None, rp(100_000))
 
 
-@pytest.mark.parametrize(("days", "is_postponed"), [(30, True), (1, False)])
-def test_a_day_for_the_rest_moves_only_the_named_debt_and_never_forward(days, is_postponed):
+@pytest.mark.parametrize("days", [30, 1])
+def test_a_day_for_the_rest_moves_only_the_named_debt(days):
     debts = _, named = [tab(20_000), tab(30_000)]
 
     plan = plan_of(10_000, named, debts, pay_by=AT + timedelta(days=days))
 
-    assert list(plan.postponed) == ([named] if is_postponed else [])
+    assert list(plan.postponed) == [named]
 
 
 def test_a_lower_total_first_lowers_a_fee_that_nobody_named():

@@ -15,7 +15,7 @@ from commerce_agent.domain.entities.proposals.content import (
     ProposedPayment,
 )
 from commerce_agent.domain.entities.proposals.proposal import Proposal
-from commerce_agent.domain.services.proposals.evidence import NothingNew, Unfounded, require_sale
+from commerce_agent.domain.services.proposals.evidence import Unfounded
 from commerce_agent.domain.services.proposals.payments import weigh_payment
 from commerce_agent.domain.services.proposals.rests import with_old_debt, with_payday
 from commerce_agent.domain.services.proposals.terms import TermsCheck
@@ -231,16 +231,3 @@ def test_a_day_for_the_rest_that_only_the_customer_names_is_a_question(chat, sou
     payment, _ = with_payday(INSTALMENT, day, transcript[source], quoted, transcript)
 
     assert (payment.pay_by, payment.claimed_pay_by) == ((day, None) if is_agreed else (None, day))
-
-
-@pytest.mark.parametrize(("is_guess", "is_reported"), [(True, True), (False, False)])
-def test_staff_hear_of_a_sale_whose_answer_was_taken_for_a_greeting(is_guess, is_reported):
-    asked = TranscriptLine(id=new_id(), by="customer", text="mawar 10, bon ya", at=START)
-    answer = TranscriptLine(
-        id=new_id(), by="automatic", text="Oke 170rb", at=START, may_be_staffs=is_guess
-    )
-
-    with pytest.raises(Unfounded) as refused:
-        require_sale([asked, answer], [], is_change=False)
-
-    assert isinstance(refused.value, NothingNew) != is_reported

@@ -21,7 +21,12 @@ from commerce_agent.domain.entities.expense import (
     ExpenseCategory,
     ExpenseSource,
 )
-from commerce_agent.domain.entities.supplier_debt import SupplierDebt, SupplierEntry
+from commerce_agent.domain.entities.proposals.proposal import PossibleDuplicate
+from commerce_agent.domain.entities.supplier_debt import (
+    SAME_PURCHASE_WITHIN,
+    SupplierDebt,
+    SupplierEntry,
+)
 from commerce_agent.domain.events.payment_events import PaymentReceived, PaymentReversed
 from commerce_agent.domain.value_objects.ids import MoneyAccountId, OrderId
 from commerce_agent.domain.value_objects.payments import ManualMethod
@@ -84,10 +89,12 @@ class ExpenseService:
         note: str = "",
         bought_at: datetime | None = None,
         due_at: datetime | None = None,
+        is_distinct: bool = False,
     ) -> None:
         """Enter an unpaid purchase. It joins the debt to a supplier of that name, if there is one.
 
-        Raises `BadExpense`, `BadText`.
+        Raises `BadExpense` and `BadText`. Unless it ``is_distinct``, it raises `PossibleDuplicate`
+        with the ``supplier`` if a card has recorded such a purchase.
         """
         name = optional_line(supplier, field="supplier", longest=limits.NAME)
         async with self.uow(tenant_id) as uow:
@@ -103,6 +110,12 @@ class ExpenseService:
                 happened_at=bought_at or await uow.now(),
                 due_at=due_at,
             )
+            for debt in () if is_distinct else debts:
+                for other in debt.purchases:
+                    gap = abs(other.happened_at - purchase.happened_at)
+                    is_similar = other.amount == amount.amount and gap <= SAME_PURCHASE_WITHIN
+                    if is_similar and await uow.proposals.recorded_as(other.id):
+                        raise PossibleDuplicate(supplier=debt.supplier)
             await owe_purchase(uow, purchase)
             await uow.commit()
 

@@ -3,13 +3,17 @@
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
-from datetime import datetime
+from datetime import datetime, timedelta
+from typing import Final
 from uuid import UUID
 
 from commerce_agent.domain.entities.expense import ExpenseCategory
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import new_id
 from shared.kernel.money import Money
+
+SAME_PURCHASE_WITHIN: Final = timedelta(days=3)
+"""The longest gap between two records of it. A bank line can have the next working day's date."""
 
 
 class SupplierNotOwed(Conflict):

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import date, datetime
-from typing import Annotated
+from typing import Annotated, Literal
 from uuid import UUID
 
 from fastapi import Form, Response
@@ -16,6 +16,7 @@ from commerce_agent.application.services.money_accounts.service import MoneyAcco
 from commerce_agent.application.services.reports.figures import Amount
 from commerce_agent.domain.entities.activity.accounts import ExpenseRecorded
 from commerce_agent.domain.entities.expense import BadExpense, ExpenseCategory
+from commerce_agent.domain.entities.proposals.proposal import PossibleDuplicate
 from commerce_agent.domain.value_objects.delivery import END_OF_DAY
 from commerce_agent.domain.value_objects.ids import MoneyAccountId
 from commerce_agent.domain.value_objects.payments import ManualMethod
@@ -41,7 +42,8 @@ router = console_router("/console/expenses")
 
 class ExpenseForm(DatedForm):
     amount: str = Field(max_length=limits.AMOUNT)
-    category: ExpenseCategory
+    category: ExpenseCategory | Literal["top_up"]
+    """A top-up at the courier service is a move, because its parcels are the expenses."""
     method: ManualMethod = ManualMethod.CASH
     paid_from: str = Field(default="", max_length=limits.PAID_INTO)
     money_account_id: MoneyAccountId | None = None
@@ -50,6 +52,7 @@ class ExpenseForm(DatedForm):
     supplier: str = Field(default="", max_length=limits.NAME)
     """Set if it is not paid yet."""
     due: date | None = None
+    is_distinct: bool = False
 
 
 @contextmanager
@@ -80,10 +83,13 @@ async def record_expense(
     form: Annotated[ExpenseForm, Form()],
     expenses: Service[ExpenseService],
     packing: Service[PackingQueries],
+    accounts: Service[MoneyAccountService],
 ) -> Response:
+    if not isinstance(form.category, ExpenseCategory):
+        return await _record_top_up(view, form, accounts)
     require_may_spend(view.caller, form.category, form.method, form.money_account_id)
     if form.supplier.strip() or form.due:
-        return await _record_unpaid(view, form, expenses)
+        return await _record_unpaid(view, form, form.category, expenses)
     order_id = None
     if form.order:
         if not (found := await packing.find_by_numbers(view.tenant_id, [form.order.upper()], [])):
@@ -105,21 +111,52 @@ async def record_expense(
     return done(_("The expense is recorded."))
 
 
-async def _record_unpaid(view: View, form: ExpenseForm, expenses: ExpenseService) -> Response:
+async def _record_top_up(view: View, form: ExpenseForm, accounts: MoneyAccountService) -> Response:
+    view.require(Scope.PAYMENTS_RECORD)
+    prepaid = next(
+        (each for each in await accounts.in_use(view.tenant_id) if each.is_prepaid), None
+    )
+    if prepaid is None or form.supplier.strip() or form.due or form.order:
+        raise FieldError("category", _("A top-up is paid at once, and belongs to no order."))
+    if form.money_account_id is None:
+        raise FieldError("money_account_id", _("Choose how you paid."))
+    await accounts.move(
+        view.tenant_id,
+        form.money_account_id,
+        prepaid.id,
+        parse_money("amount", form.amount, view.shop.currency),
+        actor=view.caller.name,
+        paid_at=form.moment(view, unless=utc_now()),
+        note=form.note,
+    )
+    return done(_("The move is recorded."))
+
+
+async def _record_unpaid(
+    view: View, form: ExpenseForm, category: ExpenseCategory, expenses: ExpenseService
+) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
     if not form.supplier.strip():
         raise FieldError("supplier", _("Enter whom you owe it."))
     if form.order:
         raise FieldError("order", _("Only a paid expense can belong to an order."))
-    with expense_errors():
-        await expenses.owe(
-            view.tenant_id,
-            parse_money("amount", form.amount, view.shop.currency),
-            supplier=form.supplier,
-            category=form.category,
-            note=form.note,
-            bought_at=form.moment(view, unless=utc_now()),
-            due_at=datetime.combine(form.due, END_OF_DAY, view.zone) if form.due else None,
+    try:
+        with expense_errors():
+            await expenses.owe(
+                view.tenant_id,
+                parse_money("amount", form.amount, view.shop.currency),
+                supplier=form.supplier,
+                category=category,
+                note=form.note,
+                bought_at=form.moment(view, unless=utc_now()),
+                due_at=datetime.combine(form.due, END_OF_DAY, view.zone) if form.due else None,
+                is_distinct=form.is_distinct,
+            )
+    except PossibleDuplicate as similar:
+        return view.fragment(
+            "console/payments/similar_debt.html",
+            supplier=similar.data["supplier"],
+            entered=form.model_dump(mode="json", exclude_defaults=True),
         )
     return done(_("Your debt is recorded."))
 

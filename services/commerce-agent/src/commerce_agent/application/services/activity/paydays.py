@@ -32,6 +32,7 @@ async def take_back_payday(uow: UnitOfWork, step: PaydaySet, undoing: Undoing) -
         step.before,
         collect_later=first.before.collect_later,
         due_at=first.before.due_at,
+        agreed_due_at=first.before.agreed_due_at,
         rest_asked_at=first.before.rest_asked_at,
     )
     await restore_standing(uow, replace(step, before=before), undoing)

@@ -2,8 +2,6 @@
 
 from collections.abc import Mapping
 from dataclasses import replace
-from datetime import timedelta
-from typing import Final
 from uuid import UUID
 
 from commerce_agent.application.services.conversations.in_books import InBooks
@@ -15,12 +13,9 @@ from commerce_agent.domain.entities.proposals.content import (
     ProposedRefund,
 )
 from commerce_agent.domain.entities.proposals.proposal import SAME_OCCASION
-from commerce_agent.domain.entities.supplier_debt import SupplierDebt
+from commerce_agent.domain.entities.supplier_debt import SAME_PURCHASE_WITHIN, SupplierDebt
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.payments import EARLIEST_PAYMENT
-
-_SAME_EXPENSE_WITHIN: Final = timedelta(days=3)
-"""A bank line can have the date of the next working day."""
 
 
 async def find_further(
@@ -41,8 +36,8 @@ async def _find_expense(uow: UnitOfWork, proposed: ProposedExpense, supplier_id:
     amount = proposed.paid or proposed.total
     if amount is None:
         return books
-    start = proposed.at - _SAME_EXPENSE_WITHIN
-    end = proposed.at + _SAME_EXPENSE_WITHIN
+    start = proposed.at - SAME_PURCHASE_WITHIN
+    end = proposed.at + SAME_PURCHASE_WITHIN
     similar = await uow.proposals.expenses_of(
         amount, start, end, supplier_id=supplier_id, with_proposed=books.exceeds_debt(proposed)
     )

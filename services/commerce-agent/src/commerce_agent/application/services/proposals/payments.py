@@ -35,7 +35,6 @@ from commerce_agent.domain.services.proposals.payment_plans import (
     PaymentPlan,
     amount_to_book,
     plan_payment,
-    with_earlier_payday,
     with_payday,
 )
 from commerce_agent.domain.services.proposals.plan_answers import CardAnswer, with_answer
@@ -192,7 +191,6 @@ def _planned(review: ProposalReview, proposed: ProposedPayment) -> ProposalRevie
         plan = with_payday(plan, proposed.pay_by, books.order, books.debts)
     else:
         raise BadReceipt("The order takes all of this money.", field="old_debt")
-    plan = with_earlier_payday(plan, proposed.pay_by)
     return replace(
         review, order=books.order, total=amount, plan=plan, held_shares=shares, problem=None
     )

@@ -158,7 +158,8 @@ def _is_unsure_sale(review: ProposalReview, proposed: ProposedOrder) -> bool:
     has_other_sum = any(each.kind in sums for each in review.differences)
     lacks_stated = has_other_sum and OtherTerms.STATED not in review.on_terms
     lacks_claimed = proposed.claimed is not None and OtherTerms.CLAIMED not in review.on_terms
-    return proposed.is_unconfirmed or proposed.has_unclear_amount or lacks_stated or lacks_claimed
+    lacks_answer = proposed.is_unconfirmed or proposed.may_be_greeting
+    return lacks_answer or proposed.has_unclear_amount or lacks_stated or lacks_claimed
 
 
 def _about_order(

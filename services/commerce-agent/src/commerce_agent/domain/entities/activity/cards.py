@@ -33,7 +33,7 @@ class CardMatched(CardStep):
 
 @dataclass(frozen=True, kw_only=True)
 class CardReplaced(CardStep):
-    """The money of a dismissed order, or of a purchase entered by hand, became a card of its own."""
+    """The money of a dismissed order, or of a known purchase, became a card of its own."""
 
     kind: ClassVar[str] = "card_replaced"
 

@@ -53,6 +53,8 @@ class Settlement(OrderState):
     """True if a refunded order's payment was reversed by the provider, not refunded by staff."""
     due_at: datetime | None = None
     """When the rest is due. An order that is part-paid or collected later always has one."""
+    agreed_due_at: datetime | None = None
+    """The day to pay that was agreed without credit. No default takes its place."""
     rest_asked_at: datetime | None = None
     payment_known_at: datetime | None = None
     """When money last came, or staff last dealt with what is unpaid."""
@@ -596,7 +598,7 @@ class Settlement(OrderState):
 
     def keep_payment_deadline(self, due_at: datetime | None) -> None:
         """Take over an agreed day to pay, such as that of the replaced order's balance."""
-        self.due_at = due_at
+        self.due_at = self.agreed_due_at = due_at
 
     def assign_courier_account(self, account_id: MoneyAccountId) -> None:
         self.courier_account_id = account_id
@@ -687,7 +689,8 @@ class Settlement(OrderState):
         if self.is_on_credit or self.is_part_paid:
             self._start_credit(at)
         else:
-            self.due_at = self.rest_asked_at = None
+            self.due_at = None if self.kind.rules.expires else self.agreed_due_at
+            self.rest_asked_at = None
             if self.called_off is None or self.expires_at is None:
                 is_begun = self.fulfilment_status is not FulfilmentStatus.UNFULFILLED
                 expires = self.kind.rules.expires and not is_begun

@@ -58,7 +58,7 @@ class UnconfirmedDelivery(Fulfilment):
     @property
     def is_due_on_delivery(self) -> bool:
         """True if the rest is due only because the goods are, and not on a day that was agreed."""
-        return self.due_at is not None and self.due_at == self._planned_for
+        return self.due_at not in (None, self.agreed_due_at) and self.due_at == self._planned_for
 
     @property
     def _planned_for(self) -> datetime | None:

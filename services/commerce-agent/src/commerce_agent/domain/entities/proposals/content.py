@@ -105,6 +105,8 @@ class ProposedOrder:
     """The pictures, voice notes and quoted posts that give an amount which code cannot prove."""
     is_unconfirmed: bool = False
     """True if the customer ordered it from the AI, which placed nothing. Staff are asked."""
+    may_be_greeting: bool = False
+    """True if the shop's only answer may be its phone's automatic one. Staff are asked."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

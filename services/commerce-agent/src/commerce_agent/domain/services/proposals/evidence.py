@@ -5,6 +5,7 @@ its numbers. The errors are written for the model, which may correct its proposa
 """
 
 from collections.abc import Iterable, Sequence, Set
+from dataclasses import replace
 from decimal import Decimal
 from itertools import takewhile
 from uuid import UUID
@@ -34,6 +35,11 @@ def of_staff(lines: Iterable[TranscriptLine]) -> list[TranscriptLine]:
     """Return staff's lines to this customer. A broadcast states prices, but agrees to nothing."""
     own = (line for line in lines if line.by == "staff")
     return [line for line in own if not (line.is_deleted or line.is_broadcast)]
+
+
+def with_guesses_as_staffs(lines: Lines) -> list[TranscriptLine]:
+    """Count the lines that were only guessed to be the phone's greeting as staff's."""
+    return [replace(line, by="staff") if line.may_be_staffs else line for line in lines]
 
 
 def of_customer(lines: Iterable[TranscriptLine]) -> list[TranscriptLine]:
@@ -106,8 +112,9 @@ def require_current(decisive: Lines) -> None:
 def require_sale(quoted: Lines, earlier: Sequence[Proposal], *, is_change: bool) -> None:
     """Raise `Unfounded` unless staff took part, and no earlier order has used these messages."""
     if not of_staff(quoted):
-        refusal = Unfounded if any(line.may_be_staffs for line in quoted) else NothingNew
-        raise refusal("It quotes no message of staff. The customer's words alone are not enough.")
+        raise NothingNew(
+            "It quotes no message of staff. The customer's words alone are not enough."
+        )
     require_current(quoted)
     require_unused(quoted, earlier, is_change=is_change)
 

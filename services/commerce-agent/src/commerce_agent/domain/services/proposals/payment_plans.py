@@ -65,18 +65,8 @@ def with_payday(
     if named not in staying:
         reached = {order.id for order in plan.orders}
         staying += [debt for debt in debts if debt.owes_rest and debt.id not in reached]
-    postponed = [order for order in staying if order.due_at is None or order.due_at < pay_by]
+    postponed = [order for order in staying if order.due_at != pay_by]
     return replace(plan, pay_by=pay_by, postponed=postponed) if postponed else plan
-
-
-def with_earlier_payday(plan: PaymentPlan, pay_by: datetime | None) -> PaymentPlan:
-    """Let the day hold for the order whose rest stays due, also if that was due later."""
-    if pay_by is None or not (plan.rest and plan.orders) or plan.old_debt:
-        return plan
-    order = plan.orders[-1]
-    if order.due_at is None or order.due_at <= pay_by:
-        return plan
-    return replace(plan, pay_by=pay_by, postponed=[*plan.postponed, order])
 
 
 def orders_to_pay(

@@ -58,7 +58,7 @@ class TranscriptLine:
     """True for a file without a caption or a transcript. Its text only describes it."""
     is_broadcast: bool = False
     may_be_staffs: bool = False
-    """True if it counts as the phone's greeting, which can be a wrong guess."""
+    """True if only its speed or its repetition makes it the phone's greeting."""
     is_earlier: bool = False
     """True if it is from before the number was linked."""
     is_deleted: bool = False

@@ -16,6 +16,7 @@ class Standing:
     payment_method: PaymentMethod | None = None
     collect_later: bool = False
     due_at: datetime | None = None
+    agreed_due_at: datetime | None = None
     rest_asked_at: datetime | None = None
     collected_at: datetime | None = None
     hand_over_proposed_at: datetime | None = None

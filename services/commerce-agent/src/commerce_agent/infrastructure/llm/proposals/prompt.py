@@ -175,7 +175,8 @@ def _chat_lines(chat: ChatToRead) -> Iterator[str]:
         mark += " broadcast" if line.is_broadcast else ""
         mark += " spoken" if line.is_spoken else ""
         mark += " edited" if line.changed_at and not line.is_deleted else ""
-        yield f"{number}. {_time(chat, line.at)}{mark} {as_result({line.by: text})}"
+        author = "staff or automatic" if line.may_be_staffs else line.by
+        yield f"{number}. {_time(chat, line.at)}{mark} {as_result({author: text})}"
 
 
 def _books(chat: ChatToRead) -> Iterator[str]:

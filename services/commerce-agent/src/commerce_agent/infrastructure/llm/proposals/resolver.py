@@ -29,10 +29,12 @@ from commerce_agent.domain.services.proposals.evidence import (
     UnwrittenAmount,
     has_staffs_word,
     of_customer,
+    of_staff,
     require_current,
     require_sale,
     require_unused,
     with_claims,
+    with_guesses_as_staffs,
     without_closing_lines,
 )
 from commerce_agent.domain.services.proposals.further import find_renewed
@@ -159,15 +161,23 @@ class Resolver:
             if proposal not in (changed, *ending) and proposal.id not in self._withdrawn
         ]
         ending_lines = self.chat.ending.lines if self.chat.ending else None
+        chat = self.chat
+        agreeing = quoted
+        may_be_greeting = not of_staff(quoted) and any(line.may_be_staffs for line in quoted)
+        if may_be_greeting:
+            chat = replace(chat, transcript=with_guesses_as_staffs(chat.transcript))
+            agreeing = with_guesses_as_staffs(quoted)
         if ending_lines is None:
-            require_sale(quoted, others, is_change=changed is not None)
+            require_sale(agreeing, others, is_change=changed is not None)
         elif any(line in ending_lines for line in quoted):
             require_unused(quoted, others, is_change=changed is not None)
         else:
             raise NothingNew("Its messages are older than the last order or answer of staff.")
-        reader = OrderReader(self.chat, self.context, self.products, self.has_refused_amount)
-        content, lines = await reader.read(given, quoted, changed)
-        content = replace(content, is_unconfirmed=ending_lines is not None)
+        reader = OrderReader(chat, self.context, self.products, self.has_refused_amount)
+        content, lines = await reader.read(given, agreeing, changed)
+        content = replace(
+            content, is_unconfirmed=ending_lines is not None, may_be_greeting=may_be_greeting
+        )
 
         if not isinstance(changed, Proposal):
             return self._add(content, lines)

@@ -88,6 +88,7 @@ orders = Table(
     Column("write_offs", JSONB, nullable=False, server_default=text("'[]'")),
     Column("deposit", BigInteger, nullable=False, server_default="0"),
     timestamp_column("due_at"),
+    timestamp_column("agreed_due_at"),
     timestamp_column("rest_asked_at"),
     Column("ready_on", Date),
     timestamp_column("ready_at"),

@@ -241,10 +241,14 @@ def _receipt_of(line: BankLine, **answers: Any) -> RecordForm:
 
 @router.get("/expense")
 async def expense_dialog(
-    view: CurrentView, line: Line, debts: Service[SupplierDebtQueries]
+    view: CurrentView,
+    line: Line,
+    debts: Service[SupplierDebtQueries],
+    accounts: Service[MoneyAccountService],
 ) -> Response:
     return view.fragment(
         "console/money/bank/expense.html",
+        prepaid=[each for each in await accounts.in_use(view.tenant_id) if each.is_prepaid],
         line=line,
         categories=ExpenseCategory,
         supplier_debts=await debts.owed(view.tenant_id),
