@@ -35,7 +35,7 @@ STORED = {
     "payments": "method, captured, unapplied, refunded",
     "expenses": "amount, category, method, account, note",
     "supplier_entries": "amount, category, due_at",
-    "variants": "stock",
+    "stock_movements": "kind, on_hand, reserved",
     "proposals": "kind, status",
     "sends": "body",
 }
@@ -107,10 +107,12 @@ async def claimed_day(sale):
 
 
 async def two_accounts(sale):
-    accounts = [ACCOUNT, ACCOUNT | {"bank": "BRI", "number": "555"}]
-    await sale.work.must("PUT", "/payment-settings", {"bank_accounts": accounts})
+    accounts = [ACCOUNT, ACCOUNT | {"bank": "BRI", "number": "55555"}]
+    await sale.work.must(
+        "PUT", "/payment-methods", {"methods": ["bank_transfer"], "bank_accounts": accounts}
+    )
     payment = await sale.payment(await sale.tab(90_000), 90_000, "bank_transfer")
-    return Case(payment, ["method"], {"method": "bank_transfer", "paid_into": "BRI 555"})
+    return Case(payment, ["method"], {"method": "bank_transfer", "paid_into": "BRI 55555"})
 
 
 async def too_much(sale):

@@ -18,8 +18,8 @@ PROPOSALS = (
         name="question-is-a-line",
         breaks="the evening's one tap books money that only the customer claims",
         file="services/gateway/src/gateway/interface/console/proposals/lines.py",
-        old="if content.is_question or not card.has_one_way:",
-        new="if not card.has_one_way:",
+        old="if asked or card.sources",
+        new="if card.sources",
         tests=(
             "tests/integration/gateway/work/test_evening_lines.py"
             "::test_a_payment_that_asks_is_never_recorded_with_the_rest",

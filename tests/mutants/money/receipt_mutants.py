@@ -41,7 +41,7 @@ RECEIPTS = (
         name="outdated-card-waives",
         breaks="a card waives a larger rest than it showed",
         file=f"{AGENT}/domain/services/proposals/plan_answers.py",
-        old="chosen.due != difference.due.amount",
+        old="chosen.due not in (None, difference.due.amount)",
         new="False",
         tests=(f"{ANSWERS}::test_an_outdated_card_waives_nothing",),
         says='assert "does not fit" in',

@@ -5,8 +5,8 @@ Events and deliveries are renamed too, so that those which still wait reach thei
 
 from alembic import op
 
-revision = "0210"
-down_revision = "0209"
+revision = "0211"
+down_revision = "0210"
 
 _EVENTS = {
     "proposal.asked": "proposal.created",
