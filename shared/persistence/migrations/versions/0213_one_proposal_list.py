@@ -5,8 +5,8 @@ Events and deliveries are renamed too, so that those which still wait reach thei
 
 from alembic import op
 
-revision = "0211"
-down_revision = "0210"
+revision = "0213"
+down_revision = "0212"
 
 _EVENTS = {
     "proposal.asked": "proposal.created",

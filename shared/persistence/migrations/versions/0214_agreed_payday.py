@@ -2,8 +2,8 @@
 
 from alembic import op
 
-revision = "0212"
-down_revision = "0211"
+revision = "0214"
+down_revision = "0213"
 
 # Without money or credit, only an agreement gives an order a day.
 _AGREED = """
