@@ -21,7 +21,6 @@ from shared.config.settings import PlatformSettings
 from shared.health.alert_routes import read_route_problems
 from shared.health.backups import read_backup_problems
 from shared.health.bank_feeds import read_feed_problems
-from shared.health.invoice_fees import read_invoice_fees
 from shared.health.models import read_model_problems
 from shared.health.presence import presence_problems
 from shared.health.problems import Problem, ProblemKind, Severity
@@ -32,6 +31,7 @@ from shared.health.standby import standby_problems
 from shared.health.waha_age import WahaAge
 from shared.health.waiting import prefer_named_causes, read_waiting_problems
 from shared.health.webhook_endpoints import read_endpoint_problems
+from shared.health.xendit_setup import read_xendit_setup
 from shared.kernel.ids import TenantId
 from shared.messaging.heartbeats import WORKERS, read_beat_ages, stalled_among
 from shared.messaging.port import Queue
@@ -49,7 +49,7 @@ _ShopReader: TypeAlias = Callable[
 _SHOP_READERS: Final[Sequence[_ShopReader]] = (
     read_waiting_problems,
     read_service_problems,
-    read_invoice_fees,
+    read_xendit_setup,
     read_shutdown_problems,
     read_endpoint_problems,
 )

@@ -30,6 +30,7 @@ class ProblemKind(StrEnum):
     MODEL_FAILING = auto()
     MODEL_BYPASSED = auto()
     SERVICE_FAILING = auto()
+    XENDIT_SETUP = auto()
     PHONE_SILENCED = auto()
     PHONE_LINK_EXPIRING = auto()
     SESSION_NOT_STOPPED = auto()
@@ -49,8 +50,6 @@ class ProblemKind(StrEnum):
     COPY_RETRYING = auto()
     MEDIA_MISSING = auto()
     TASKS_STALLED = auto()
-    XENDIT_INVOICES = auto()
-    XENDIT_FALLBACK = auto()
     NO_ALERT_ROUTE = auto()
     NO_COPY = auto()
     OLD_RELEASE = auto()
@@ -74,10 +73,6 @@ class ProblemKind(StrEnum):
     @property
     def is_about_feed(self) -> bool:
         return self.startswith("feed_")
-
-    @property
-    def is_about_xendit(self) -> bool:
-        return self.startswith("xendit_")
 
     @property
     def severity(self) -> Severity:
@@ -116,8 +111,6 @@ _FAILING_DOCTOR: Final = (
 )
 _ADVICE: Final = (
     ProblemKind.NO_ALERT_ROUTE,
-    ProblemKind.XENDIT_INVOICES,
-    ProblemKind.XENDIT_FALLBACK,
     ProblemKind.OLD_WAHA,
     ProblemKind.NO_COPY,
     ProblemKind.OLD_RELEASE,
@@ -279,13 +272,11 @@ _ENGLISH: Final = {
     ProblemKind.OLD_WAHA: Wording(
         "The WhatsApp connector (WAHA) is over four months old",
         "WhatsApp can lock out old versions.", "Ask a technician to install the newest WAHA."),
-    ProblemKind.XENDIT_INVOICES: Wording(
-        "Payment links use Xendit's old API", "Xendit charges about US$250 a month for that.",
-        "Open Settings › Ways to pay, and choose Move to Xendit's current API."),
-    ProblemKind.XENDIT_FALLBACK: Wording(
-        "A payment link had to use Xendit's old API",
-        "Xendit charges about US$250 a month for that.",
-        "Ask Xendit about Payment Sessions for your account and currency, or use another account."),
+    ProblemKind.XENDIT_SETUP: Wording(
+        "Your Xendit settings need a change",
+        "Links are now payment sessions instead of invoices, so customers may get none.",
+        "Ask Xendit to switch on Payment Sessions, then follow the steps in Settings › Ways to pay."
+    ),
 }  # fmt: skip
 _INDONESIAN: Final = {
     ProblemKind.SERVER_REPLACED: Wording(
@@ -378,11 +369,9 @@ _INDONESIAN: Final = {
     ProblemKind.OLD_WAHA: Wording(
         "Penghubung WhatsApp (WAHA) sudah lebih dari empat bulan",
         "WhatsApp bisa menolak versi lama.", "Minta teknisi memasang WAHA terbaru."),
-    ProblemKind.XENDIT_INVOICES: Wording(
-        "Link pembayaran memakai API lama Xendit", "Biayanya sekitar Rp4,5 juta per bulan.",
-        "Buka Pengaturan › Cara bayar, lalu pilih Pindah ke API Xendit terbaru."),
-    ProblemKind.XENDIT_FALLBACK: Wording(
-        "Link pembayaran terpaksa memakai API lama Xendit",
-        "Biayanya sekitar Rp4,5 juta per bulan.",
-        "Tanyakan Payment Session untuk akun dan mata uang Anda ke Xendit, atau pakai akun lain."),
+    ProblemKind.XENDIT_SETUP: Wording(
+        "Pengaturan Xendit Anda perlu diubah",
+        "Link kini memakai Payment Session, bukan invoice, jadi bisa gagal dibuat.",
+        "Minta Xendit mengaktifkan Payment Session, lalu ikuti langkah di Pengaturan › Cara bayar."
+    ),
 }  # fmt: skip

@@ -47,11 +47,11 @@ async def create():
 @pytest.mark.quick
 @pytest.mark.parametrize(
     ("account", "kind"),
-    [("midtrans", "snap"), ("xendit", "session"), ("xendit", "invoice")],
+    [("midtrans", "snap"), ("xendit", "session")],
     indirect=["account"],
 )
 async def test_a_page_is_opened_and_not_paid_yet(connect, create, kind):
-    gateway = connect(uses_invoices=kind == "invoice")
+    gateway = connect()
     await assert_unpaid(gateway, *await create(gateway))
 
 

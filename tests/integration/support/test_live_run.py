@@ -73,7 +73,6 @@ async def test_every_provider_passes_and_nothing_stays_open(machine):
     assert {page.status for page in midtrans.pages.values() if not page.is_cancelled} == {"expire"}
     payments = [*xendit.sessions.values(), *xendit.requests.values()]
     assert {each["status"] for each in payments} == {"CANCELED"}
-    assert len(xendit.made("POST", "/expire!")) == 1
     assert [order["status"] for order in biteship.orders.values()] == ["cancelled"]
     assert moota.webhooks == []
     assert [len(llm.requests) - len(llm.refusals) for llm in models] == [5] * len(MODELS)
@@ -85,7 +84,7 @@ async def test_failures_are_reported_with_their_cause_and_without_secrets(machin
     basic = b64encode(f"{xendit.key}:".encode()).decode()
     echo = f"Bad channel for {xendit.key}, {basic}, 0812-3000-0001 at {xendit.url}/x?t=1"
     xendit.fault("/sessions", Status(400, {"error_code": "API_VALIDATION_ERROR", "message": echo}))
-    xendit.fault("/expire!", Status(500))
+    xendit.fault("/cancel", Status(500))
     biteship.fault("/v1/orders", Status(502, done=True))
     llm.script(Fault(401, message=f"Wrong key {machine.variables['LIVE_GROQ_KEY']}"))
 
@@ -93,7 +92,7 @@ async def test_failures_are_reported_with_their_cause_and_without_secrets(machin
 
     assert status == 1
     assert "API_VALIDATION_ERROR: Bad channel for [secret], [secret], [number] at [url]" in output
-    assert "FAILED  cleaning up after: a page is opened and not paid yet (invoice)" in output
+    assert "FAILED  cleaning up after: a code waits for its amount" in output
     assert "ModelKeyInvalid at " in output
     assert "waha: skipped, not set: LIVE_WAHA_KEY, LIVE_WAHA_URL, LIVE_WAHA_SESSION," in output
     private = [v for k, v in machine.variables.items() if not k.endswith("MODEL")]

@@ -90,6 +90,9 @@ class FakeMidtrans(FakeProvider):
         """Pick a way to pay. After a failed try that begins a new transaction."""
         page = self.pages[order_id]
         assert not page.is_cancelled, "the page was cancelled: nobody can pay on it"
+        offered = page.body.get("enabled_payments")
+        if offered and method in _BY_TRANSACTION_ID_ONLY:
+            assert {method, f"{method}_va"} & {*offered}, "the page does not offer this method"
         if page.status in ("deny", "failure"):
             self.earlier_tries.append(replace(page))
             page.transaction_id = str(uuid4())

@@ -1,7 +1,7 @@
-"""Xendit as a real HTTP server: invoices, their list and expiry, refunds, webhooks.
+"""Xendit as a real HTTP server: invoices, their list and expiry, refunds, disputes, webhooks.
 
     async with FakeXendit() as xendit:
-        ... a shop with its server at xendit.url and its key xendit.key makes an invoice
+        xendit.add_invoice(reference, 125_000)     # the platform makes none, so there is no route
         xendit.pay(reference)                      # or amount=…; xendit.end_page(reference)
         headers, body = xendit.webhook(reference)
         assert xendit.money(reference) == 125_000
@@ -49,6 +49,9 @@ class FakeXendit(FakeProvider):
         self.max_refunds_per_page = 50
         self.invoice_fee: int | None = None
         """The ``fees_paid_amount`` of a paid invoice, which not every invoice has."""
+        self.disputes: dict[str, Json] = {}
+        """By reference."""
+        self.may_read_disputes = True
         self._first_told: dict[str, Json] = {}
 
     # -- what the customer does -----------------------------------------------------------------
@@ -66,9 +69,25 @@ class FakeXendit(FakeProvider):
 
     def pay_in_store(self, external_id: str, amount: int) -> None:
         """Another system of the shop makes an invoice in the same account, and it is paid."""
-        body = {"external_id": external_id, "amount": amount, "currency": "IDR"}
-        self._create(body | {"invoice_duration": 600})
+        self.add_invoice(external_id, amount)
         self.pay(external_id)
+
+    def add_invoice(self, external_id: str, amount: int) -> FakeInvoice:
+        invoice = FakeInvoice(external_id, amount, {"currency": "IDR", "invoice_duration": 3600})
+        self.invoices[invoice.id] = invoice
+        return invoice
+
+    def dispute(self, reference: str, status: str, amount: int) -> tuple[dict[str, str], bytes]:
+        """Raise or decide a dispute. Returns its webhook. The payment's own status stays."""
+        terminal = f"{amount}.00" if status in ("WON", "LOST") else None
+        dispute = self.disputes.setdefault(reference, {"id": f"mi-dspt-{uuid4()}"})
+        dispute |= {
+            "status": status,
+            "currency": "IDR",
+            "amount": {"initial": f"{amount}.00", "terminal": terminal},
+            "reference_id": reference,
+        }
+        return self._signed({"event": f"dispute.{status.lower()}", **dispute})
 
     def refund_in_dashboard(self, reference: str, amount: int) -> tuple[dict[str, str], bytes]:
         """Refund under a ``reference_id`` of Xendit's own. Returns the webhook about it."""
@@ -106,8 +125,8 @@ class FakeXendit(FakeProvider):
 
     async def answer(self, call: ProviderCall) -> tuple[int, Any]:
         match call.method, call.path.strip("/").split("/"):
-            case "POST", ["v2", "invoices"]:
-                return 200, self._create(call.json)
+            case "GET", ["v1", "disputes"]:
+                return 200, self._list_disputes(call.query)
             case "GET", ["v2", "invoices"]:
                 return 200, [self._told(each) for each in self.of(call.query["external_id"])]
             case "POST", ["invoices", wanted, "expire!"] if wanted in self.invoices:
@@ -118,23 +137,11 @@ class FakeXendit(FakeProvider):
                 return 200, self._refund(call.headers["idempotency-key"], call.json)
         raise Refusal(404, {"error_code": "INVOICE_NOT_FOUND_ERROR", "message": "not found"})
 
-    def _create(self, body: Json) -> Json:
-        wrong = [
-            name
-            for name, holds in (
-                ("external_id", 1 <= len(body["external_id"]) <= 255),
-                ("amount", body["amount"] > 0),
-                ("invoice_duration", type(body["invoice_duration"]) is int),
-                ("items", len(body.get("items", ())) <= 75),
-            )
-            if not holds
-        ]
-        if wrong:
-            errors = [{"path": name, "message": "invalid"} for name in wrong]
-            raise Refusal(400, {"error_code": "API_VALIDATION_ERROR", "errors": errors})
-        invoice = FakeInvoice(body["external_id"], body["amount"], body)
-        self.invoices[invoice.id] = invoice
-        return self._told(invoice)
+    def _list_disputes(self, query: Json) -> Json:
+        if not self.may_read_disputes:
+            raise Refusal(403, {"error_code": "RESTRICTED_ACCESS", "message": "restricted"})
+        found = [each for name, each in self.disputes.items() if query.get("search", "") in name]
+        return {"data": found, "pagination": {"next_cursor": None, "has_more": False}}
 
     def _expire(self, invoice: FakeInvoice) -> Json:
         if invoice.status != "PENDING":

@@ -79,6 +79,8 @@ class FakeXenditPayments(FakeXendit):
                 each["status"] = "EXPIRED"
 
     def refund_in_dashboard(self, reference: str, amount: int) -> tuple[dict[str, str], bytes]:
+        if self.of(reference):
+            return super().refund_in_dashboard(reference, amount)
         key = str(uuid4())
         request_id = self.request(reference)["payment_request_id"]
         body = {"payment_request_id": request_id, "reference_id": key, "amount": amount}

@@ -16,7 +16,7 @@ from shared.kernel.ids import new_id
 from shared.kernel.money import Money
 
 
-def gateway_of(account, http, key=None, *, uses_invoices=False) -> PaymentGateway:
+def gateway_of(account, http, key=None) -> PaymentGateway:
     """Connect as the platform does. Never as production, which keeps Midtrans on its sandbox."""
     keys = AccountKeys(
         tenant_id=new_id(),
@@ -24,7 +24,6 @@ def gateway_of(account, http, key=None, *, uses_invoices=False) -> PaymentGatewa
         provider=PaymentProvider(account.provider),
         is_production=False,
         secret_key=key or account.key,
-        uses_invoices=uses_invoices,
     )
     server = {f"{account.provider}_server": account.url}
     return PaymentProviders(http=http, sandbox=None, base_url="", **server).connect(keys)

@@ -65,7 +65,7 @@ class Shop:
         account = {"provider": self.provider_name, "name": "Utama", "is_production": False}
         account["secret_key"] = self.provider.key
         if self.provider_name == "xendit":
-            account |= {"webhook_secret": self.provider.token, "uses_invoices": False}
+            account |= {"webhook_secret": self.provider.token}
         created = await self.call("POST", "/v1/crm/payment-accounts", account)
         self.payment_webhook = created["webhook_url"]
 

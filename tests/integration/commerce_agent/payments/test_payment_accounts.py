@@ -3,14 +3,11 @@
 import asyncio
 from datetime import UTC, datetime
 from functools import partial
-from types import SimpleNamespace
 from typing import Any
-from unittest.mock import AsyncMock
 
 import pytest
 
 from commerce_agent.application.services.payments.payment_account_service import (
-    PaymentAccountConnection,
     PaymentAccountService,
 )
 from commerce_agent.domain.entities.payments.account import (
@@ -24,7 +21,6 @@ from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.payments import PaymentProvider
 from commerce_agent.domain.value_objects.text import BadText
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from gateway.interface.controllers.crm.payments.account_controller import PaymentAccountCreate
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
@@ -107,23 +103,6 @@ async def test_deactivated_default_account_is_not_replaced_by_the_sandbox(
     assert await accounts.ensure_sandbox(tenant) is None
     with pytest.raises(PaymentAccountOff):
         await accounts.update(tenant, real.id, is_default=True)
-
-
-async def test_only_the_console_gives_a_xendit_account_sessions_unasked(accounts, test_database):
-    tenant = await rows.a_tenant(test_database)
-    keys = {"is_production": False, "secret_key": "xnd_development_x", "webhook_secret": "token"}
-    body = PaymentAccountCreate(provider="xendit", name="REST", **keys)
-    probe = SimpleNamespace(admit=AsyncMock(return_value=None))
-
-    await accounts.create(tenant, **body.model_dump())
-    await accounts.create(tenant, provider=PaymentProvider.XENDIT, name="Environment", **keys)
-    await PaymentAccountConnection(accounts, probe).connect(tenant, PaymentProvider.XENDIT, **keys)
-
-    made = {
-        each.name: (each.uses_invoices, each.has_invoice_fallback)
-        for each in await accounts.list(tenant)
-    }
-    assert made == {"REST": (True, True), "Environment": (True, True), "Xendit": (False, False)}
 
 
 async def test_a_shop_gets_one_sandbox_however_many_ask(

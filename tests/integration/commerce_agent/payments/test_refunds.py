@@ -8,7 +8,7 @@ from commerce_agent.domain.value_objects.pricing import NothingToRestock, Refund
 from tests.support.commerce.payments.shop import PRICE, record
 from tests.support.commerce.payments.shop import payment_env as payment_env
 from tests.support.commerce.payments.wired_shop import wire
-from tests.support.fakes.fake_xendit import FakeXendit
+from tests.support.fakes.fake_xendit_payments import FakeXenditPayments
 
 
 def refund(shop, order, units=0, **more):
@@ -26,7 +26,7 @@ async def paid(shop, quantity=3):
 @pytest.fixture
 async def slow_provider(payment_env):
     """A shop with an order of three units that Xendit collected, and whose refunds take time."""
-    async with wire(payment_env, FakeXendit()) as wired:
+    async with wire(payment_env, FakeXenditPayments()) as wired:
         shop = wired.payment_env
         wired.fake.refunds_take_time = True
         order, payment = await shop.started(3)

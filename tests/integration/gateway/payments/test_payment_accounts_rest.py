@@ -57,7 +57,7 @@ async def test_an_account_is_connected_changed_and_forgotten_and_tells_no_key(
         "active": True,
         "is_default": True,
         "simulated_only": False,
-        "uses_invoices": False,
+        "needs_setup": False,
         "fee": 0,
         "fee_percent": 0,
         "version": 1,

@@ -58,7 +58,7 @@ async def shop(platform, monkeypatch):
     monkeypatch.setattr("shared.health.checks.RELEASE_DATE", utc_now().date())
     for table in ("heartbeats", "off_server_backup", "queue_messages", "alert_senders"):
         await platform.db.execute(f"DELETE FROM {table}")
-    await platform.db.execute("UPDATE payment_accounts SET uses_invoices = false")
+    await platform.db.execute("UPDATE payment_accounts SET needs_setup = false")
     await platform.db.execute("DELETE FROM model_health")
     await platform.db.execute("DELETE FROM service_failures")
     await platform.db.execute("DELETE FROM backup_schedule")
@@ -762,7 +762,7 @@ async def test_little_disk_warns_the_owner_on_every_page(platform, shop, monkeyp
     assert (state, "3000 MB are free" in told) == (State.NOTE, True)
 
 
-async def test_the_owner_is_told_what_xendit_costs(platform, shop):
+async def test_the_owner_is_told_what_xendit_costs_and_needs(platform, shop):
     owner = await a_browser(platform, shop, "owner")
     text = await page(platform, shop, "settings/payment-methods")
     for fact in ("Recommended for a small shop", "(KTP)", "At least US$50", "registered business"):
@@ -770,22 +770,16 @@ async def test_the_owner_is_told_what_xendit_costs(platform, shop):
 
     url = "/v1/crm/payment-accounts"
     key = await a_key(platform.db, shop)
-    xendit = {"provider": "xendit", "is_default": True}
-    test = {"name": "Uji", "is_production": False, "secret_key": "xnd_development_x"}
-    assert (await platform.http.post(url, headers=key, json=xendit | test)).is_success
+    xendit = {"provider": "xendit", "name": "Toko", "is_default": True}
+    live = {"is_production": True, "secret_key": "xnd_production_x"}
+    assert (await platform.http.post(url, headers=key, json=xendit | live)).is_success
     assert await found(platform) == []
 
-    live = {"name": "Toko", "is_production": True, "secret_key": "xnd_production_x"}
-    created = await platform.http.post(url, headers=key, json=xendit | live)
+    await platform.db.execute("UPDATE payment_accounts SET needs_setup = tenant_id = $1", shop.id)
     await platform.check_health()
-    assert owner.titles == ["Link pembayaran memakai API lama Xendit"]
-    assert "that costs about US$250" in await page(platform, shop, "settings/payment-methods")
+    assert owner.titles == ["Pengaturan Xendit Anda perlu diubah"]
+    assert "switch on Payment Sessions" in await page(platform, shop, "settings/payment-methods")
     assert "payment-methods#accounts" in await page(platform, shop, "health")
-    assert [state for state, _ in await doctor(platform)] == [State.NOTE]
-
-    moved = {"uses_invoices": False}
-    await platform.http.patch(created.headers["location"], headers=key, json=moved)
-    assert await found(platform) == []
 
 
 async def test_wahas_age_counts_from_the_version_that_it_reports(platform, shop, monkeypatch):

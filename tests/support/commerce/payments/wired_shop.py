@@ -10,6 +10,8 @@ from commerce_agent.application.services.payments.payment_account_service import
     PaymentAccountService,
 )
 from commerce_agent.application.services.payments.webhooks import PaymentWebhookHandler
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.value_objects.payments import PaymentProvider
 from commerce_agent.infrastructure.payment.payment_gateways import (
     PaymentProviders,
@@ -46,6 +48,18 @@ class WiredShop[F: FakeProvider]:
     async def notify(self, reference: str, /, **changes: Any) -> None:
         await self.receive(self.fake.webhook(reference, **changes))
 
+    async def invoiced(self) -> tuple[Order, Payment]:
+        """An order with an open Xendit invoice, as an upgrade leaves it."""
+        order, payment = await self.payment_env.started()
+        del self.fake.sessions[payment.provider_id]
+        invoice = self.fake.add_invoice(payment.reference, payment.amount.amount)
+        await self.payment_env.db.execute(
+            "UPDATE payments SET provider_id = $1, is_invoice = true WHERE id = $2",
+            invoice.id,
+            payment.id,
+        )
+        return order, await self.payment_env.payment(payment)
+
     async def wait(self, **time: float) -> None:
         """Let time pass, and run the worker."""
         await self.payment_env.later(**time)
@@ -66,7 +80,6 @@ async def wire[F: FakeProvider](payment_env: PaymentEnv, fake: F) -> AsyncIterat
         secret_key=fake.key,
         webhook_secret=token,
         is_default=True,
-        uses_invoices=type(fake) is FakeXendit,
     )
     async with fake, aclosing(ProviderHttp([fake.host])) as http:
         providers = PaymentProviders(

@@ -9,6 +9,7 @@ from commerce_agent.application.services.orders.debt_reminders import DebtRemind
 from commerce_agent.application.services.orders.debts import DebtService
 from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.application.services.orders.opening_balances import OpeningBalanceService
+from commerce_agent.application.services.orders.receipts import ReceiptService
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.application.services.payments.payment_account_service import PaymentAccountProbe
@@ -39,6 +40,7 @@ def build_payments(resources: Resources, checks: PaymentStatusSync) -> PaymentSe
     overviews = SqlOrderOverviews(database)
     receivables = SqlReceivableQueries(database)
     debt_queries = SqlDebtQueries(database)
+    debts = DebtService(overviews, debt_queries)
 
     return PaymentServices(
         payments=PaymentService(uow, gateways, checks, random.Random()),
@@ -52,10 +54,11 @@ def build_payments(resources: Resources, checks: PaymentStatusSync) -> PaymentSe
         deposits=DepositService(uow),
         receivables=receivables,
         debt_queries=debt_queries,
-        debts=DebtService(receivables, overviews, manual_payments, debt_queries),
+        debts=debts,
+        receipts=ReceiptService(manual_payments, debts),
         debt_reminders=DebtReminderService(uow, debt_queries, overviews),
         opening_balances=OpeningBalanceService(uow),
         payment_accounts=gateways.accounts,
-        payment_probe=PaymentAccountProbe(gateways),
+        payment_probe=PaymentAccountProbe(gateways, uow),
         sandbox_page=SandboxPage(gateways.providers.sandbox, gateways.accounts, notification),
     )

@@ -10,7 +10,6 @@ from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.infrastructure.payment.midtrans_client import MidtransClient
 from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
 from commerce_agent.infrastructure.payment.xendit_client import XenditClient
-from commerce_agent.infrastructure.payment.xendit_payments_client import XenditPaymentsClient
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.agent import ask
 from tests.support.commerce.payments.settings import offer_every_method
@@ -51,8 +50,7 @@ def recap_at(open_shop, gateways):
 def client_of(fake, http):
     if isinstance(fake, FakeMidtrans):
         return MidtransClient(http, server_key=fake.key, server=fake.url)
-    invoices = XenditClient(http, secret_key=fake.key, callback_token=fake.token, server=fake.url)
-    return XenditPaymentsClient(invoices=invoices, uses_invoices=False)
+    return XenditClient(http, secret_key=fake.key, callback_token=fake.token, server=fake.url)
 
 
 async def say(chat_env, text):

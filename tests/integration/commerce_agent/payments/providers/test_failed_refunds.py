@@ -11,15 +11,15 @@ from commerce_agent.domain.entities.payment import Payment, RefundInProgress
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 from tests.support.commerce.payments.shop import PRICE, PaymentEnv
 from tests.support.commerce.payments.wired_shop import wire
-from tests.support.fakes.fake_xendit import FakeXendit
+from tests.support.fakes.fake_xendit_payments import FakeXenditPayments
 
-Paid: TypeAlias = tuple[PaymentEnv, FakeXendit, Payment]
+Paid: TypeAlias = tuple[PaymentEnv, FakeXenditPayments, Payment]
 
 
 @pytest_asyncio.fixture(loop_scope="session")
 async def paid(payment_env: PaymentEnv) -> AsyncIterator[Paid]:
     """An order that was paid by Xendit, whose refunds take time."""
-    async with wire(payment_env, FakeXendit()) as shop:
+    async with wire(payment_env, FakeXenditPayments()) as shop:
         shop.fake.refunds_take_time = True
         order, payment = await shop.payment_env.started()
         shop.fake.pay(payment.reference)

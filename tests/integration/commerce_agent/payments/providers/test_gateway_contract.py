@@ -40,7 +40,7 @@ from tests.support import rows
 from tests.support.fakes.fake_midtrans import FakeMidtrans
 from tests.support.fakes.fake_provider import FakeProvider
 from tests.support.fakes.fake_waha import Hang, Reset, Status
-from tests.support.fakes.fake_xendit import FakeXendit
+from tests.support.fakes.fake_xendit_payments import FakeXenditPayments
 from tests.support.live.payment_pages import a_page, assert_unknown, assert_unpaid, rupiah
 from tests.support.servers.postgres import TestDatabase
 
@@ -110,7 +110,7 @@ async def midtrans() -> AsyncIterator[Wired]:
 
 @pytest_asyncio.fixture(loop_scope="session")
 async def xendit() -> AsyncIterator[Wired]:
-    async with FakeXendit() as fake, aclosing(ProviderHttp([fake.host])) as http:
+    async with FakeXenditPayments() as fake, aclosing(ProviderHttp([fake.host])) as http:
         yield Wired(connected(fake, http), OverHttp(fake))
 
 
@@ -135,7 +135,7 @@ def wired(request: pytest.FixtureRequest) -> Wired:
     return made
 
 
-def connected(fake: FakeMidtrans | FakeXendit, http: ProviderHttp) -> PaymentGateway:
+def connected(fake: FakeMidtrans | FakeXenditPayments, http: ProviderHttp) -> PaymentGateway:
     is_midtrans = isinstance(fake, FakeMidtrans)
     providers = PaymentProviders(
         http=http,
@@ -164,9 +164,9 @@ async def test_asked_again_there_is_still_one_page_to_pay_on(wired: Wired) -> No
     page = a_page()
     await wired.gateway.create_transaction(page)
 
-    await wired.gateway.create_transaction(page)
+    made = await wired.gateway.create_transaction(page)
     await wired.outside.pay(page.reference)
-    status = await wired.gateway.expire(page.reference)
+    status = await wired.gateway.expire(page.reference, made.provider_id)
 
     assert (status.state, status.amount) == (TransactionState.PAID, rupiah(125_000))
 
@@ -187,6 +187,7 @@ async def test_paid_transaction_reports_its_amount_and_time(wired: Wired) -> Non
     assert abs(status.paid_at - datetime.now(UTC)) < timedelta(minutes=5)
 
 
+@pytest.mark.parametrize("wired", ["midtrans", "sandbox"], indirect=True)
 async def test_a_reference_that_was_paid_makes_no_second_page(wired: Wired) -> None:
     page = a_page()
     await wired.gateway.create_transaction(page)
@@ -202,10 +203,10 @@ async def test_unknown_reference_has_the_state_unknown(wired: Wired) -> None:
 
 async def test_a_page_whose_time_is_over_is_expired(wired: Wired) -> None:
     page = a_page()
-    await wired.gateway.create_transaction(page)
+    made = await wired.gateway.create_transaction(page)
     await wired.outside.end_page(page.reference)
 
-    status = await wired.gateway.check_transaction_status(page.reference)
+    status = await wired.gateway.check_transaction_status(page.reference, made.provider_id)
 
     assert status.state is TransactionState.EXPIRED
 
@@ -214,9 +215,11 @@ async def test_money_goes_back_once_for_each_key(wired: Wired) -> None:
     page = a_page()
     made = await wired.gateway.create_transaction(page)
     await wired.outside.pay(page.reference)
-    refund = partial(wired.gateway.refund, page.reference, reason="salah kirim")
+    refund = partial(
+        wired.gateway.refund, page.reference, reason="salah kirim", provider_id=made.provider_id
+    )
 
-    part = await refund(rupiah(25_000), key="r1", provider_id=made.provider_id)
+    part = await refund(rupiah(25_000), key="r1")
     again = await refund(rupiah(25_000), key="r1")
     with pytest.raises(ProviderRefused):
         await refund(rupiah(100_001), key="r2")
@@ -275,7 +278,7 @@ def test_a_page_that_no_provider_would_make_does_not_exist() -> None:
 Away: TypeAlias = tuple[FakeProvider, PaymentGateway]
 
 
-@pytest_asyncio.fixture(loop_scope="session", params=[FakeMidtrans, FakeXendit])
+@pytest_asyncio.fixture(loop_scope="session", params=[FakeMidtrans, FakeXenditPayments])
 async def away(
     request: pytest.FixtureRequest,
 ) -> AsyncIterator[Away]:
@@ -326,14 +329,19 @@ async def test_creating_a_page_succeeds_after_a_lost_response(
 ) -> None:
     fake, gateway = away
     page = a_page()
-    fake.fault("/transactions" if isinstance(fake, FakeMidtrans) else "/nothing", Reset(done=True))
-    if isinstance(fake, FakeXendit):
-        fake.fault("/v2/invoices", Status(200, []), Reset(done=True))
+    fake.fault("/transactions" if isinstance(fake, FakeMidtrans) else "/sessions", Reset(done=True))
 
     with pytest.raises(ProviderUnavailable):
         await gateway.create_transaction(page)
     made = await gateway.create_transaction(page)
 
     assert made.url
-    if isinstance(fake, FakeXendit):
-        assert [invoice.id for invoice in fake.of(page.reference)] == [made.provider_id]
+
+
+async def test_without_a_public_address_midtrans_offers_only_what_polling_finds(midtrans) -> None:
+    page = a_page()
+    await midtrans.gateway.create_transaction(page)
+
+    for method in ("dana", "danamon", "bsi", "seabank"):
+        with pytest.raises(AssertionError, match="does not offer"):
+            midtrans.outside.provider.pay(page.reference, method=method)

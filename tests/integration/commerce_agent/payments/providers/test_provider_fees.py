@@ -2,7 +2,7 @@
 
 from commerce_agent.application.ports.payments.gateway import TransactionState
 from tests.support.commerce.payments.wired_shop import wire
-from tests.support.fakes.fake_xendit import FakeXendit
+from tests.support.fakes.fake_xendit_payments import FakeXenditPayments
 
 RATE = "UPDATE payment_accounts SET fee = 2000, fee_basis_points = 290"
 
@@ -30,9 +30,9 @@ async def test_the_shops_rate_is_booked_once_and_undone_by_a_reversal(payment_en
 
 
 async def test_a_reported_fee_replaces_the_rate_and_stays_after_a_refund(payment_env):
-    async with wire(payment_env, FakeXendit()) as shop:
+    async with wire(payment_env, FakeXenditPayments()) as shop:
         await payment_env.db.execute(RATE)
-        _, payment = await shop.payment_env.started()
+        _, payment = await shop.invoiced()
         shop.fake.invoice_fee = 4_440
         shop.fake.pay(payment.reference)
         await shop.notify(payment.reference)

@@ -30,12 +30,12 @@ from tests.support import rows
 from tests.support.commerce.payments.shop import PaymentEnv
 from tests.support.fakes.fake_midtrans import FakeMidtrans
 from tests.support.fakes.fake_provider import FakeProvider
-from tests.support.fakes.fake_xendit import FakeXendit
+from tests.support.fakes.fake_xendit_payments import FakeXenditPayments
 
 
 @pytest_asyncio.fixture(loop_scope="session")
 async def providers() -> AsyncIterator[dict[PaymentProvider, FakeProvider]]:
-    async with FakeMidtrans() as midtrans, FakeXendit() as xendit:
+    async with FakeMidtrans() as midtrans, FakeXenditPayments() as xendit:
         yield {PaymentProvider.MIDTRANS: midtrans, PaymentProvider.XENDIT: xendit}
 
 
@@ -56,7 +56,7 @@ async def test_an_order_is_paid_and_refunded_and_both_books_say_the_same(
         name="Toko",
         is_production=False,
         secret_key=fake.key if fake else "kunci",
-        webhook_secret=fake.token if isinstance(fake, FakeXendit) else None,
+        webhook_secret=fake.token if isinstance(fake, FakeXenditPayments) else None,
         is_default=True,
     )
     hosts = [each.host for each in providers.values()]

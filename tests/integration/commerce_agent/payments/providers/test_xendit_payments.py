@@ -1,4 +1,4 @@
-"""Payments at Xendit as its documentation describes them, from the link to the ledger."""
+"""Xendit's invoices: none is made, but the existing ones are paid, expired and refunded."""
 
 from collections.abc import AsyncIterator
 
@@ -9,20 +9,20 @@ from shared.kernel.json_codec import decode_json, encode_json
 from tests.support.commerce.payments.shop import PaymentEnv
 from tests.support.commerce.payments.wired_shop import WiredShop, wire
 from tests.support.fakes.fake_waha import Status
-from tests.support.fakes.fake_xendit import FakeXendit
+from tests.support.fakes.fake_xendit_payments import FakeXenditPayments
 
-Shop = WiredShop[FakeXendit]
+Shop = WiredShop[FakeXenditPayments]
 TOTAL = 130_000
 
 
 @pytest_asyncio.fixture(loop_scope="session")
 async def shop(payment_env: PaymentEnv) -> AsyncIterator[Shop]:
-    async with wire(payment_env, FakeXendit()) as wired:
+    async with wire(payment_env, FakeXenditPayments()) as wired:
         yield wired
 
 
 async def a_paid_payment(shop):
-    _, payment = await shop.payment_env.started()
+    _, payment = await shop.invoiced()
     shop.fake.pay(payment.reference)
     await shop.notify(payment.reference)
     return payment
@@ -30,6 +30,33 @@ async def a_paid_payment(shop):
 
 async def refunded(shop, payment):
     return (await shop.payment_env.payment(payment)).balance.refunded
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("has_webhooks", [True, False])
+async def test_an_open_invoice_is_paid_once_and_refunded(shop: Shop, has_webhooks):
+    env = shop.payment_env
+    _, payment = await shop.invoiced()
+    shop.fake.pay(payment.reference)
+    behind = {"reference_id": payment.reference, "request_amount": TOTAL, "channel_code": "QRIS"}
+    shop.fake.requests["pr-1"] = behind | {"payment_request_id": "pr-1", "status": "SUCCEEDED"}
+
+    if has_webhooks:
+        await shop.receive(shop.fake.capture_webhook(payment.reference))
+        await shop.notify(payment.reference)
+    await shop.wait(minutes=6)
+    await env.payments.refund(env.tenant_id, payment.id, amount=5_000, actor="Ani")
+
+    assert await env.money() == {"captured": TOTAL, "refunded": -5_000, "allocated": -125_000}
+    assert (shop.fake.money(payment.reference), await env.tickets()) == (125_000, [])
+
+
+async def test_a_cancelled_order_expires_its_invoice(shop: Shop):
+    order, payment = await shop.invoiced()
+
+    await shop.payment_env.orders.cancel(shop.payment_env.tenant_id, order.id, actor="Ani")
+
+    assert [invoice.status for invoice in shop.fake.of(payment.reference)] == ["EXPIRED"]
 
 
 @pytest.mark.parametrize("envelopes", [1, 2])
@@ -51,13 +78,13 @@ async def test_money_under_any_unknown_reference_opens_a_ticket(shop: Shop, refe
 
     await shop.notify(reference)
 
-    [ticket] = await shop.payment_env.db.fetch("SELECT subject, description FROM tickets")
-    assert ticket["subject"] == "A payment of Rp30.000 that belongs to no order"
+    [ticket] = await shop.payment_env.db.fetch("SELECT description FROM tickets")
+    assert shop.fake.made("GET", "/v2/invoices") == []
     assert reference in ticket["description"]
 
 
 async def test_a_paid_webhook_that_the_invoice_does_not_confirm_opens_a_ticket(shop: Shop):
-    order, payment = await shop.payment_env.started()
+    order, payment = await shop.invoiced()
 
     await shop.notify(payment.reference, status="PAID")
 
@@ -119,7 +146,7 @@ async def test_an_unreadable_refund_opens_a_ticket(shop: Shop, field: str):
 
 
 async def test_an_invoice_without_a_currency_is_in_the_one_it_was_made_in(shop: Shop):
-    order, payment = await shop.payment_env.started()
+    order, payment = await shop.invoiced()
     shop.fake.pay(payment.reference)
     shop.fake.of(payment.reference)[0].body["currency"] = None
 

@@ -6,13 +6,10 @@ import pytest
 import pytest_asyncio
 
 from commerce_agent.application.ports.payments.gateway import AccountRefused, ProviderRefused
-from shared.health.checks import read_health
 from tests.support.commerce.payments.methods import started
 from tests.support.commerce.payments.wired_shop import wire
 from tests.support.fakes.fake_waha import Delay, Status
 from tests.support.fakes.fake_xendit_payments import FakeXenditPayments
-
-GO_LIVE = "UPDATE payment_accounts SET is_production = true WHERE provider = 'xendit'"
 
 
 @pytest_asyncio.fixture(loop_scope="session")
@@ -57,11 +54,6 @@ async def test_a_code_that_cannot_be_cancelled_gets_a_ticket(shop):
     assert "It can still be paid" in await ticket(shop)
 
 
-async def fee_problems(env):
-    health = await read_health(env.database, None)
-    return [problem.kind for problem in health.of_all_shops() if problem.kind.is_about_xendit]
-
-
 async def test_a_refused_expiry_gets_a_shorter_session_and_later_another(shop):
     env = shop.payment_env
     shop.fake.longest_session = timedelta(minutes=45)
@@ -92,8 +84,7 @@ async def test_staff_are_told_if_every_expiry_is_refused(shop):
     assert shop.fake.invoices == {}
 
 
-async def test_an_account_without_the_fallback_never_calls_the_legacy_api(shop):
-    await shop.payment_env.db.execute("UPDATE payment_accounts SET has_invoice_fallback = false")
+async def test_an_account_without_sessions_never_calls_the_legacy_api(shop):
     shop.fake.fault("/sessions", Status(404, body={"error_code": "NOT_FOUND"}))
     of_her_website = b'{"id": "65f0a1", "external_id": "web-1", "status": "PAID"}'
 
@@ -104,16 +95,3 @@ async def test_an_account_without_the_fallback_never_calls_the_legacy_api(shop):
     await shop.wait(minutes=10)
 
     assert [call.path for call in shop.fake.calls if "invoices" in call.path] == []
-
-
-async def test_a_fallback_to_an_invoice_is_reported_for_a_month(shop):
-    env = shop.payment_env
-    await env.db.execute(GO_LIVE)
-    assert await fee_problems(env) == []
-    shop.fake.fault("/sessions", Status(404, body={"error_code": "NOT_FOUND"}))
-
-    await env.started()
-
-    assert (len(shop.fake.invoices), await fee_problems(env)) == (1, ["xendit_fallback"])
-    await env.later(days=32)
-    assert await fee_problems(env) == []

@@ -77,8 +77,8 @@ class PaymentAccountRepository(Protocol):
         """Add a new account. The commit may raise `PaymentAccountNameTaken`."""
         ...
 
-    async def record_invoice_fallback(self, account_id: PaymentAccountId) -> None:
-        """Record that a link just became an invoice unasked. The account keeps its version."""
+    async def confirm_setup(self, account_id: PaymentAccountId) -> None:
+        """Clear `PaymentAccount.needs_setup`. The account keeps its version."""
         ...
 
     async def remove(self, account: PaymentAccount) -> None:

@@ -58,6 +58,11 @@ _DUPLICATE_ORDER_ID: Final = re.compile(
     r"order_id.*(sudah digunakan|already|taken|used)", re.IGNORECASE
 )
 _NO_FUNDS = 414
+_FOUND_BY_ORDER_ID: Final = (
+    "credit_card", "gopay", "shopeepay", "other_qris", "bca_va", "bni_va", "bri_va", "permata_va",
+    "cimb_va", "other_va", "echannel", "indomaret", "alfamart", "akulaku", "kredivo",
+)  # fmt: skip
+"""Snap's methods that polling finds. Only a notification names a DANA or BI-SNAP payment's id."""
 
 
 class MidtransClient:
@@ -81,7 +86,8 @@ class MidtransClient:
 
         ``signature_key`` is accepted for notifications in addition to the server key. ``server``
         replaces Midtrans' base URLs. ``notification_url`` overrides the dashboard's URL for these
-        payments only, so a shop's website can keep using the dashboard's.
+        payments only, so a shop's website can keep using the dashboard's. Without it, pages offer
+        only the methods that need no notification.
         """
         self._http = http
         self._notification_url = notification_url
@@ -97,7 +103,8 @@ class MidtransClient:
     async def create_transaction(self, page: PaymentPage) -> Transaction:
         if page.method is not None:
             return await self._charge(page, page.method)
-        response = await self._create(f"{self._snap_url}/snap/v1/transactions", _snap_request(page))
+        body = _snap_request(page, is_notified=self._notification_url is not None)
+        response = await self._create(f"{self._snap_url}/snap/v1/transactions", body)
         link = read_text(response.body, "redirect_url")
         if response.status == 201 and link:
             return Transaction(url=link, page_token=read_text(response.body, "token"))
@@ -230,7 +237,7 @@ def _error_messages(response: ProviderResponse) -> str:
     return "; ".join(map(str, messages)) if isinstance(messages, list) else ""
 
 
-def _snap_request(page: PaymentPage) -> dict[str, Any]:
+def _snap_request(page: PaymentPage, *, is_notified: bool) -> dict[str, Any]:
     opens_at, minutes = _lifetime(page)
     fields: dict[str, Any] = {
         # without a start time, a bank transfer's expiry starts when the customer selects it
@@ -238,6 +245,8 @@ def _snap_request(page: PaymentPage) -> dict[str, Any]:
         "page_expiry": {"unit": "minute", "duration": minutes},
         "credit_card": {"secure": True},
     }
+    if not is_notified:
+        fields["enabled_payments"] = _FOUND_BY_ORDER_ID
     if page.return_url:
         fields["callbacks"] = {"finish": page.return_url}
     return _request(page, fields)

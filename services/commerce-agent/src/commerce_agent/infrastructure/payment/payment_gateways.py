@@ -23,7 +23,6 @@ from commerce_agent.infrastructure.payment.sandbox_client import SandboxClient
 from commerce_agent.infrastructure.payment.sandbox_payments import SqlSandboxPayments
 from commerce_agent.infrastructure.payment.watched_gateway import WatchedGateway
 from commerce_agent.infrastructure.payment.xendit_client import XenditClient
-from commerce_agent.infrastructure.payment.xendit_payments_client import XenditPaymentsClient
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.config.settings import PlatformSettings
 from shared.health.service_calls import UNWATCHED, OutsideService, ServiceCall, ServiceWatch
@@ -78,17 +77,12 @@ class PaymentProviders:
                     notification_url=self._midtrans_notification_url(account),
                 )
             case PaymentProvider.XENDIT:
-                invoices = XenditClient(
+                return XenditClient(
                     self.http,
                     secret_key=account.secret_key,
                     callback_token=account.webhook_secret,
                     is_production=account.is_production,
                     server=self.xendit_server,
-                )
-                return XenditPaymentsClient(
-                    invoices=invoices,
-                    uses_invoices=account.uses_invoices,
-                    has_invoice_fallback=account.has_invoice_fallback,
                 )
             case PaymentProvider.SANDBOX:
                 return SandboxClient(

@@ -1,21 +1,21 @@
-"""Xendit client for invoices, its legacy hosted payment pages."""
+"""Xendit client: payment sessions for links, payment requests for codes."""
 
 import hmac
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
+from dataclasses import replace
 from typing import Any, Final
-from urllib.parse import quote, urlencode
+from urllib.parse import quote
 
 from commerce_agent.application.ports.payments.gateway import (
     Notification,
     PaymentPage,
     ProviderRefused,
     ProviderUnavailable,
-    ReferenceTaken,
     Transaction,
     TransactionState,
     TransactionStatus,
 )
-from commerce_agent.infrastructure.payment.provider_http import TIMEOUT, ProviderHttp
+from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
 from commerce_agent.infrastructure.payment.wire import (
     read_event,
     read_id,
@@ -23,34 +23,54 @@ from commerce_agent.infrastructure.payment.wire import (
     read_nested,
     read_reference,
     read_text,
-    write_amount,
 )
 from commerce_agent.infrastructure.payment.xendit_api import (
     SERVER,
     XenditApi,
     error_reason,
-    listed_objects,
     parse_time,
+)
+from commerce_agent.infrastructure.payment.xendit_disputes import add_disputes
+from commerce_agent.infrastructure.payment.xendit_invoices import XenditInvoices, read_invoice_event
+from commerce_agent.infrastructure.payment.xendit_payments_wire import (
+    COUNTRIES,
+    our_reference,
+    payment_request_body,
+    read_code,
+    read_dispute_event,
+    read_payment_event,
+    session_body,
+    session_ends,
 )
 from commerce_agent.infrastructure.payment.xendit_refunds import XenditRefunds
 from shared.kernel.money import Money
 
-_MAX_ITEMS: Final = 75
+_SESSION = "ps-"
+_REQUEST = "pr-"
+"""How Xendit's ids begin. An invoice's id has no prefix."""
+_REQUESTS: Final = "/v3/payment_requests"
+_VERSION: Final = {"api-version": "2024-11-11"}
+_NO_SESSION: Final = _SESSION + "0" * 24
 _STATES: Final[Mapping[str, TransactionState]] = {
-    "PAID": TransactionState.PAID,
-    "SETTLED": TransactionState.PAID,
+    "ACTIVE": TransactionState.PENDING,
     "PENDING": TransactionState.PENDING,
+    "REQUIRES_ACTION": TransactionState.PENDING,
+    "ACCEPTING_PAYMENTS": TransactionState.PENDING,
+    "AUTHORIZED": TransactionState.PENDING,
+    "COMPLETED": TransactionState.PAID,
+    "SUCCEEDED": TransactionState.PAID,
+    "FAILED": TransactionState.FAILED,
+    "CANCELED": TransactionState.CANCELLED,
     "EXPIRED": TransactionState.EXPIRED,
 }
-"""In order of precedence: of two invoices with one reference, the paid one counts."""
-_DASHBOARD_TEST_REFERENCE: Final = "invoice_123124123"
+"""The statuses of sessions and of payment requests."""
 
 
 class XenditClient:
-    """A `PaymentGateway` for one Xendit secret key, which also selects test or live mode.
+    """A `PaymentGateway` for one Xendit account. A payment's id decides which API is asked.
 
-    Xendit does not guarantee that ``external_id`` is unique. The reference is therefore looked up
-    before an invoice is created, and every operation considers all invoices with that reference.
+    Sessions and payment requests cannot be found by reference. If the response to a create call is
+    lost, a second object is created; nobody has the first one's link or code, so nobody pays it.
     """
 
     def __init__(
@@ -63,55 +83,102 @@ class XenditClient:
         server: str | None = None,
     ) -> None:
         """Without ``callback_token`` every webhook is rejected. ``server`` overrides the URL."""
-        self.api = XenditApi(http, secret_key, server or SERVER)
+        self.is_production = is_production
+        self._api = XenditApi(http, secret_key, server or SERVER)
+        self._invoices = XenditInvoices(self._api, is_production)
         self._token = callback_token
-        self._is_production = is_production
-
-    @property
-    def is_production(self) -> bool:
-        return self._is_production
 
     async def create_transaction(self, page: PaymentPage) -> Transaction:
-        for invoice in await self._invoices(page.reference):
-            if read_text(invoice, "status") != "PENDING":
-                raise ReferenceTaken
-            return _transaction(invoice)
-        response = await self.api.request("POST", "/v2/invoices", json=_invoice(page))
-        if response.status >= 400:
-            raise ProviderRefused(reason=error_reason(response))
-        return _transaction(response.body)
+        if page.method is not None:
+            body = payment_request_body(page, page.method)
+            response = await self._api.request("POST", _REQUESTS, json=body, headers=_VERSION)
+            if response.status >= 400:
+                raise ProviderRefused(reason=error_reason(response))
+            return read_code(response.body, page.method)
+        if page.amount.currency not in COUNTRIES:
+            raise ProviderRefused(reason=f"No payment sessions in {page.amount.currency}")
+        return await self._create_session(page)
 
     async def check_transaction_status(
         self, reference: str, provider_id: str = ""
     ) -> TransactionStatus:
-        for invoice in await self._invoices(reference):
-            return await self._status(invoice)
-        return TransactionStatus(
-            reference=reference,
-            state=TransactionState.UNKNOWN,
-            is_production=self._is_production,
-            raw={},
+        if _is_invoice(provider_id):
+            status = await self._invoices.status(reference)
+        else:
+            status = await self._status(reference, provider_id)
+        return await add_disputes(self._api, status)
+
+    async def _status(self, reference: str, provider_id: str) -> TransactionStatus:
+        # Without an id there is nothing to find, but the request still tests the key.
+        session, request = await self._load(provider_id or _NO_SESSION)
+        # Money can reach a session's virtual account after the session has ended.
+        source = request if not session or _state(request) is TransactionState.PAID else session
+        if not source:
+            return TransactionStatus(
+                reference=reference,
+                state=TransactionState.UNKNOWN,
+                is_production=self.is_production,
+                raw={},
+            )
+        state = _state(source)
+        written = read_text(source, "status")
+        currency = read_text(source, "currency") or "IDR"
+        amount = read_text(source, "request_amount") or read_text(source, "amount")
+        request_id = read_id(source, "payment_request_id")
+        is_paid = state is TransactionState.PAID
+        status = TransactionStatus(
+            reference=our_reference(read_text(session or request, "reference_id")),
+            state=state,
+            amount=read_money(amount, currency),
+            # One payment has one id, whether its session or its request is asked.
+            provider_id=request_id if is_paid and request_id else provider_id,
+            method=read_text(request, "channel_code").lower().replace("_virtual_account", "_va"),
+            unreadable="" if written in _STATES else f"Xendit sent an unknown status: {written}.",
+            is_production=self.is_production,
+            paid_at=parse_time(read_text(source, "updated")) if is_paid else None,
+            raw=source,
         )
+        if not request_id:
+            return status
+        return await self._refunds(request_id, status.reference).add_to(status, currency)
 
     async def cancel(self, reference: str, provider_id: str = "") -> TransactionStatus:
-        """Expire the invoice, because Xendit cannot cancel one."""
         return await self.expire(reference, provider_id)
 
     async def expire(self, reference: str, provider_id: str = "") -> TransactionStatus:
-        for invoice in await self._invoices(reference):
-            if read_text(invoice, "status") == "PENDING":
-                # fails if it was paid in the meantime; the status will show it
-                await self.api.request(
-                    "POST", f"/invoices/{quote(read_text(invoice, 'id'))}/expire!"
-                )
-        return await self.check_transaction_status(reference)
+        """Cancel the session and its payment request, because neither can be expired early."""
+        if _is_invoice(provider_id):
+            await self._invoices.expire(reference)
+            return await self.check_transaction_status(reference, provider_id)
+        session, request = await self._load(provider_id or _NO_SESSION)
+        responses = []
+        if _state(session) is TransactionState.PENDING:
+            path = f"/sessions/{quote(provider_id)}/cancel"
+            responses.append(await self._api.request("POST", path))
+        if _state(request) is TransactionState.PENDING:
+            path = f"{_REQUESTS}/{quote(read_id(request, 'payment_request_id'))}/cancel"
+            responses.append(await self._api.request("POST", path, headers=_VERSION))
+        status = await self.check_transaction_status(reference, provider_id)
+        # Either call also fails if the customer has just paid, which the status shows.
+        errors = [error_reason(each) for each in responses if each.status >= 400]
+        if errors and status.state is TransactionState.PENDING:
+            return replace(
+                status, unreadable=f"It can still be paid. Cancelling failed: {errors[0]}"
+            )
+        return status
 
     async def refund(
         self, reference: str, amount: Money, *, key: str, reason: str, provider_id: str = ""
     ) -> TransactionStatus:
-        invoice: dict[str, Any] = next(iter(await self._invoices(reference)), {})
-        await self._refunds(invoice, reference).refund(amount, key=key, reason=reason)
-        return await self.check_transaction_status(reference)
+        if _is_invoice(provider_id):
+            await self._invoices.refund(reference, amount, key=key, reason=reason)
+            return await self.check_transaction_status(reference, provider_id)
+        _, request = await self._load(provider_id or _NO_SESSION)
+        request_id = read_id(request, "payment_request_id")
+        if not request_id:
+            raise ProviderRefused(reason="Xendit has no payment request for this payment")
+        await self._refunds(request_id, reference).refund(amount, key=key, reason=reason)
+        return await self.check_transaction_status(reference, provider_id)
 
     def is_genuine(self, headers: Mapping[str, str], body: bytes) -> bool:
         """Check the callback token. It is static and does not sign the body."""
@@ -119,104 +186,72 @@ class XenditClient:
         return bool(self._token) and hmac.compare_digest(str(self._token).encode(), given)
 
     def parse_notification(self, headers: Mapping[str, str], body: bytes) -> Notification:
-        """Parse an invoice webhook, or a refund or session event."""
         payload = read_event(body)
+        event = read_text(payload, "event")
         # the documentation's refund events have a second envelope inside the first
-        inner = read_nested(payload, "data", "data") or read_nested(payload, "data")
-        if "external_id" in payload or not inner:
-            invoice_id = read_id(payload, "id")
-            reference = read_reference(payload, "external_id", allow_foreign=bool(invoice_id))
-            is_paid = _STATES.get(read_text(payload, "status")) is TransactionState.PAID
-            is_test = reference == _DASHBOARD_TEST_REFERENCE
-            return Notification(reference, invoice_id, reports_settlement=is_paid and not is_test)
-        if invoice_id := read_id(inner, "invoice_id"):
-            return Notification("", invoice_id)  # a refund's reference_id is arbitrary
-        return Notification(read_reference(inner, "reference_id"))
+        data = read_nested(payload, "data", "data") or read_nested(payload, "data")
+        if event.startswith("dispute."):
+            return read_dispute_event(event, data or payload)
+        if event.startswith("payment"):
+            return read_payment_event(event, data)
+        if "external_id" in payload or not data:
+            return read_invoice_event(payload)
 
-    async def _invoices(self, reference: str) -> Sequence[dict[str, Any]]:
-        """List the invoices with this reference, in order of precedence."""
-        query = urlencode({"external_id": reference, "limit": 10})
-        response = await self.api.request("GET", f"/v2/invoices?{query}")
+        # A refund's reference_id is arbitrary, unless it was requested here.
+        if invoice_id := read_id(data, "invoice_id"):
+            return Notification("", invoice_id)
+        request_id = read_id(data, "payment_request_id")
+        if request_id and "key" not in read_nested(data, "metadata"):
+            return Notification("", request_id)
+        return Notification(read_reference(data, "reference_id"))
+
+    async def _create_session(self, page: PaymentPage) -> Transaction:
+        for closes_at in session_ends(page):
+            body = session_body(replace(page, closes_at=closes_at))
+            response = await self._api.request("POST", "/sessions", json=body)
+            is_expiry_refused = response.status == 400 and "expir" in error_reason(response).lower()
+            if not is_expiry_refused:
+                break
+
+        if response.status == 404:
+            raise ProviderRefused(reason="Ask Xendit to switch on payment sessions")
         if response.status >= 400:
             raise ProviderRefused(reason=error_reason(response))
-        order = list(_STATES)
-        return sorted(
-            (
-                invoice
-                for invoice in listed_objects(response)
-                if invoice.get("external_id") == reference
-            ),
-            key=lambda invoice: (
-                order.index(read_text(invoice, "status"))
-                if read_text(invoice, "status") in _STATES
-                else len(order)
-            ),
-        )
 
-    async def _status(self, invoice: dict[str, Any]) -> TransactionStatus:
-        status = read_text(invoice, "status")
-        unit = _currency(invoice)
-        state = _STATES.get(status, TransactionState.PENDING)
-        unreadable = "" if status in _STATES else f"Xendit sent an unknown status: {status}."
-        paid = read_text(invoice, "paid_amount") or read_text(invoice, "amount")
-        reference = read_text(invoice, "external_id")
-        found = TransactionStatus(
-            reference=reference,
-            state=state,
-            amount=read_money(paid, unit),
-            provider_fee=read_money(read_text(invoice, "fees_paid_amount"), unit),
-            unreadable=unreadable,
-            provider_id=read_text(invoice, "id"),
-            method=read_text(invoice, "payment_channel") or read_text(invoice, "payment_method"),
-            is_production=self._is_production,
-            paid_at=parse_time(read_text(invoice, "paid_at")),
-            raw=invoice,
-        )
-        return await self._refunds(invoice, reference).add_to(found, unit)
+        url = read_text(response.body, "payment_link_url")
+        session_id = read_id(response.body, "payment_session_id")
+        if not url or not session_id:
+            raise ProviderUnavailable("Xendit created a session but returned no URL")
+        return Transaction(url=url, provider_id=session_id, closes_at=closes_at)
 
-    def _refunds(self, invoice: dict[str, Any], reference: str) -> XenditRefunds:
-        return XenditRefunds(self.api, "invoice_id", read_text(invoice, "id"), reference)
+    async def _load(self, provider_id: str) -> tuple[dict[str, Any], dict[str, Any]]:
+        """Fetch a session and its latest payment request, or a request alone. Empty if unknown."""
+        session = {}
+        request_id = provider_id
+        if provider_id.startswith(_SESSION):
+            session = await self._get(f"/sessions/{quote(provider_id)}")
+            request_id = read_id(session, "payment_request_id")
+        if not request_id:
+            return session, {}
+        return session, await self._get(f"{_REQUESTS}/{quote(request_id)}", _VERSION)
+
+    async def _get(self, path: str, headers: Mapping[str, str] | None = None) -> dict[str, Any]:
+        response = await self._api.request("GET", path, headers=headers)
+        if response.status == 404:
+            return {}
+        if response.status >= 400:
+            raise ProviderRefused(reason=error_reason(response))
+        return response.body
+
+    def _refunds(self, request_id: str, reference: str) -> XenditRefunds:
+        return XenditRefunds(self._api, "payment_request_id", request_id, reference)
 
 
-def _invoice(page: PaymentPage) -> dict[str, Any]:
-    lifetime = page.closes_at - page.opens_at - TIMEOUT  # counted from when the call arrives
-    body: dict[str, Any] = {
-        "external_id": page.reference,
-        "amount": write_amount(page.amount),
-        "currency": page.amount.currency,
-        "description": page.description,
-        "invoice_duration": int(lifetime.total_seconds()),
-        # no notification preference: Xendit would write to the customer by itself
-        "should_send_email": False,
-        "locale": "id",
-        "metadata": {"currency": page.amount.currency},
-    }
-    if page.customer_name:
-        body["customer"] = {"given_names": page.customer_name[:255]}
-    if page.return_url:
-        body |= {"success_redirect_url": page.return_url, "failure_redirect_url": page.return_url}
-    # items are for display only, and the page cannot show a discount
-    if len(page.items) <= _MAX_ITEMS and all(i.unit_price.amount >= 0 for i in page.items):
-        body["items"] = [
-            {
-                "reference_id": item.code[:255],
-                "name": item.name[:255] or item.code,
-                "price": write_amount(item.unit_price),
-                "quantity": item.quantity,
-            }
-            for item in page.items
-        ]
-    return body
+def _is_invoice(provider_id: str) -> bool:
+    return bool(provider_id) and not provider_id.startswith((_SESSION, _REQUEST))
 
 
-def _transaction(invoice: dict[str, Any]) -> Transaction:
-    url = read_text(invoice, "invoice_url")
-    if not url:
-        raise ProviderUnavailable("Xendit created an invoice but returned no URL")
-    return Transaction(url=url, provider_id=read_text(invoice, "id"))
-
-
-def _currency(invoice: dict[str, Any]) -> str:
-    """Read an invoice's currency. The field is optional, so the metadata repeats it."""
-    noted = read_text(read_nested(invoice, "metadata"), "currency")
-    return read_text(invoice, "currency") or noted or "IDR"
+def _state(found: dict[str, Any]) -> TransactionState:
+    if not found:
+        return TransactionState.UNKNOWN
+    return _STATES.get(read_text(found, "status"), TransactionState.PENDING)

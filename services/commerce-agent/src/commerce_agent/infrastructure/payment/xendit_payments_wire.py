@@ -93,10 +93,6 @@ def our_reference(reference: str) -> str:
     return found[1] if found else reference
 
 
-def is_made_here(data: dict[str, Any]) -> bool:
-    return _MARK in read_nested(data, "metadata")
-
-
 def read_payment_event(event: str, data: dict[str, Any]) -> Notification:
     """Parse a session, payment or payment request event. Raises `ProviderRefused`."""
     request_id = read_id(data, "payment_request_id")
@@ -107,7 +103,18 @@ def read_payment_event(event: str, data: dict[str, Any]) -> Notification:
         provider_id,
         transaction_id=request_id,
         reports_settlement=event in ("payment.capture", "payment_session.completed"),
+        confirms_setup=event.startswith("payment_session.") and _is_made_here(data),
     )
+
+
+def read_dispute_event(event: str, dispute: dict[str, Any]) -> Notification:
+    """Parse a dispute's event. Raises `ProviderRefused`."""
+    reference = read_reference(dispute, "reference_id", allow_foreign=True)
+    return Notification(our_reference(reference), reports_dispute=event != "dispute.won")
+
+
+def _is_made_here(data: dict[str, Any]) -> bool:
+    return _MARK in read_nested(data, "metadata")
 
 
 def _common(page: PaymentPage) -> dict[str, Any]:

@@ -150,8 +150,8 @@ FOR EACH ROW EXECUTE FUNCTION audit_row(
 CREATE TRIGGER audit_payment_account AFTER INSERT OR DELETE OR UPDATE ON payment_accounts
 FOR EACH ROW EXECUTE FUNCTION audit_row(
     'payment_account', 'name',
-    'name provider is_production active is_default simulated_only uses_invoices fee fee_basis_points',
-    'tenant_id id version created_at has_invoice_fallback invoice_fallback_at');
+    'name provider is_production active is_default simulated_only fee fee_basis_points',
+    'tenant_id id version created_at has_invoice_fallback invoice_fallback_at uses_invoices needs_setup');
 
 CREATE TRIGGER audit_bank_feed AFTER INSERT OR DELETE OR UPDATE ON bank_feeds
 FOR EACH ROW EXECUTE FUNCTION audit_row(

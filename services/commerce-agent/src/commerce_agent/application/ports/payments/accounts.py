@@ -20,8 +20,6 @@ class AccountKeys:
     is_production: bool
     secret_key: str = field(repr=False)
     webhook_secret: str | None = field(default=None, repr=False)
-    uses_invoices: bool = True
-    has_invoice_fallback: bool = True
 
 
 def webhook_path(

@@ -148,8 +148,6 @@ class Transaction:
     """The code that `PaymentPage.method` asked for. Only the sandbox gives a ``url`` too."""
     closes_at: datetime | None = None
     """When the provider ends the page, if that may be before `PaymentPage.closes_at`."""
-    is_invoice_fallback: bool = False
-    """True for a Xendit invoice in place of a session. Its owner must be told of the fee."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -168,7 +166,7 @@ class TransactionStatus:
     refunded: Money | None = None
     """The total refunded so far."""
     refunds_unavailable: bool = False
-    """True if the separate request for refunds failed, so that ``refunded`` is unknown."""
+    """True if a separate request for refunds or disputes failed, so that those are unknown."""
     provider_id: str = ""
     """The transaction's own id, which distinguishes two payments under one reference."""
     method: str = ""
@@ -195,6 +193,10 @@ class Notification:
     ``provider_id`` in later calls."""
     reports_settlement: bool = False
     """The webhook says that money came. Staff get a ticket if the status does not confirm it."""
+    reports_dispute: bool = False
+    """The webhook says that the customer disputes the payment. Staff get a ticket."""
+    confirms_setup: bool = False
+    """Its arrival shows that the account makes pages and sends their webhooks here."""
 
 
 class PaymentGateway(Protocol):

@@ -88,9 +88,14 @@ class PaymentOutcome:
             return
         if state is TransactionState.DISPUTED:
             await self._dispute()
-        elif self.payment.status is PaymentStatus.DISPUTED and state is TransactionState.PAID:
+        elif self.payment.status is PaymentStatus.DISPUTED and self._ends_dispute:
             self.payment.keep_disputed(at=self.at)
         await self._record_refunds()
+
+    @property
+    def _ends_dispute(self) -> bool:
+        is_kept = self.answer.state in (TransactionState.PAID, TransactionState.PARTLY_REFUNDED)
+        return is_kept and not self.answer.refunds_unavailable
 
     async def _receive(self, money: Money) -> None:
         issue = find_payment_issue(self.order, money, self.payment.amount)

@@ -3,6 +3,7 @@
 import secrets
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
+from datetime import timedelta
 from itertools import chain, count
 from typing import Final
 
@@ -10,6 +11,7 @@ from commerce_agent.application.ports.payments.accounts import AccountKeys, Paym
 from commerce_agent.application.ports.payments.gateway import (
     AccountRefused,
     PaymentGateway,
+    PaymentPage,
     ProviderRefused,
     ProviderUnavailable,
 )
@@ -28,6 +30,7 @@ from commerce_agent.domain.value_objects.text import require_secret
 from shared.kernel.clock import Clock
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import TenantId, new_id
+from shared.kernel.money import Money
 from shared.security.crypto import KeyRing, TenantCipher
 
 TABLE: Final = "payment_accounts"
@@ -60,8 +63,6 @@ class PaymentAccountSecrets:
             webhook_secret=None
             if account.webhook_secret_ciphertext is None
             else self._decrypt(account.webhook_secret_ciphertext, WEBHOOK_SECRET, account.id),
-            uses_invoices=account.uses_invoices,
-            has_invoice_fallback=account.has_invoice_fallback,
         )
 
     def _decrypt(self, ciphertext: bytes, column: str, account_id: PaymentAccountId) -> str:
@@ -69,6 +70,8 @@ class PaymentAccountSecrets:
 
 
 SANDBOX_NAME = "Sandbox"
+_TEST_AMOUNT: Final = 10_000
+_TEST_PAGE_LIFETIME: Final = timedelta(minutes=30)
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,16 +93,13 @@ class PaymentAccountService:
         webhook_secret: str | None = None,
         is_default: bool | None = None,
         simulated_only: bool = False,
-        uses_invoices: bool = True,
         fee: int = 0,
         fee_percent: float = 0,
-        has_invoice_fallback: bool = True,
     ) -> PaymentAccount:
         """Connect a payment account.
 
         Unless ``is_default`` says otherwise, the shop's first account becomes the default, and so
         does a sandbox that replaces the automatic one. The account for test orders does not count.
-        A Xendit account makes invoices by default, because sessions need other webhooks.
 
         Raises:
             BadPaymentAccount, BadText: the settings are invalid.
@@ -120,11 +120,9 @@ class PaymentAccountService:
                 if webhook_secret is None
                 else _encrypt(cipher, WEBHOOK_SECRET, webhook_secret, account_id),
                 simulated_only=simulated_only,
-                has_invoice_fallback=has_invoice_fallback,
+                fee=fee,
+                fee_basis_points=Percent.parse(fee_percent).basis_points,
                 at=self.now(),
-            )
-            account.start_with_terms(
-                uses_invoices=uses_invoices, fee=fee, fee_rate=Percent.parse(fee_percent)
             )
             others = [each for each in await uow.payment_accounts.all() if not each.is_for_tests]
             if provider is PaymentProvider.SANDBOX and not simulated_only:
@@ -202,7 +200,6 @@ class PaymentAccountService:
         is_default: bool | None = None,
         simulated_only: bool | None = None,
         expected_version: int | None = None,
-        uses_invoices: bool | None = None,
         fee: int | None = None,
         fee_percent: float | None = None,
     ) -> PaymentAccount:
@@ -235,7 +232,6 @@ class PaymentAccountService:
                 active=active,
                 is_default=False if is_default is False else None,
                 simulated_only=False if is_default and simulated_only is None else simulated_only,
-                uses_invoices=uses_invoices,
                 fee=fee,
                 fee_rate=None if fee_percent is None else Percent.parse(fee_percent),
             )
@@ -295,19 +291,50 @@ def _encrypt(
     return cipher.encrypt(secret, column=column, account_id=account_id)
 
 
+def _test_reference() -> str:
+    return f"test-{secrets.token_hex(8)}"
+
+
 @dataclass(frozen=True, slots=True)
 class PaymentAccountProbe:
     gateways: PaymentGateways
+    uow: UnitOfWorkFactory
 
     async def ask(self, tenant_id: TenantId, account_id: PaymentAccountId) -> DomainError | None:
         """Test the key and return the provider's error, or ``None`` if the key works.
 
-        The test requests the status of a nonexistent payment, which requires authentication.
+        The test requests the status of a nonexistent payment, which requires authentication. An
+        account that `PaymentAccount.needs_setup` must also make a page, which ends that state.
 
         Raises:
             PaymentAccountNotFound: there is no such account.
         """
-        return await self._ask(await self.gateways.open(tenant_id, account_id))
+        gateway = await self.gateways.open(tenant_id, account_id)
+        async with self.uow(tenant_id) as uow:
+            account = await uow.payment_accounts.get(account_id)
+            tenant = await uow.tenants.get(tenant_id)
+            at = await uow.now()
+        if not account.needs_setup:
+            return await self._ask(gateway)
+
+        page = PaymentPage(
+            reference=_test_reference(),
+            amount=Money(_TEST_AMOUNT, tenant.currency),
+            items=(),
+            description="Test",
+            opens_at=at,
+            closes_at=at + _TEST_PAGE_LIFETIME,
+        )
+        try:
+            made = await gateway.create_transaction(page)
+            await gateway.cancel(page.reference, made.provider_id)
+        except (AccountRefused, ProviderRefused, ProviderUnavailable) as problem:
+            return problem
+
+        async with self.uow(tenant_id) as uow:
+            await uow.payment_accounts.confirm_setup(account_id)
+            await uow.commit()
+        return None
 
     async def admit(self, keys: AccountKeys) -> DomainError | None:
         """Test keys before they are stored. Raises `AccountRefused` instead of returning it."""
@@ -320,7 +347,7 @@ class PaymentAccountProbe:
 
     async def _ask(self, gateway: PaymentGateway) -> DomainError | None:
         try:
-            await gateway.check_transaction_status(f"test-{secrets.token_hex(8)}")
+            await gateway.check_transaction_status(_test_reference())
         except (AccountRefused, ProviderRefused, ProviderUnavailable) as problem:
             return problem
         return None
@@ -352,7 +379,6 @@ class PaymentAccountConnection:
             provider=provider,
             is_production=is_production,
             secret_key=secret_key,
-            uses_invoices=False,
         )
         problem = await self.probe.admit(keys)
         others = await self.accounts.list(tenant_id)
@@ -366,8 +392,6 @@ class PaymentAccountConnection:
             secret_key=secret_key,
             webhook_secret=webhook_secret,
             is_default=not any(each.is_default and each.is_production for each in others),
-            uses_invoices=False,  # the console lists the webhooks that sessions need
-            has_invoice_fallback=False,
         )
         return problem
 

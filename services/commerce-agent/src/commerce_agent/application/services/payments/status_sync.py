@@ -243,7 +243,7 @@ class PaymentStatusSync:
                 return None
             at = await uow.now()
             if result.page is not None:
-                await _record_page(uow, payment, result.page, at)
+                _record_page(payment, result.page, at)
             elif result.answer is not None:
                 answer = result.answer
                 if await _belongs_to_other_payment(uow, payment, answer):
@@ -367,7 +367,7 @@ def _reason(error: DomainError) -> str:
     return str(error.data.get("reason") or error.detail)
 
 
-async def _record_page(uow: UnitOfWork, payment: Payment, page: Transaction, at: datetime) -> None:
+def _record_page(payment: Payment, page: Transaction, at: datetime) -> None:
     payment.open(
         url=page.url,
         provider_id=page.provider_id,
@@ -376,8 +376,6 @@ async def _record_page(uow: UnitOfWork, payment: Payment, page: Transaction, at:
         closes_at=page.closes_at,
         at=at,
     )
-    if page.is_invoice_fallback and payment.account_id is not None:
-        await uow.payment_accounts.record_invoice_fallback(payment.account_id)
 
 
 async def _record_rejection(

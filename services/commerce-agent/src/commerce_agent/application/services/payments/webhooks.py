@@ -58,6 +58,10 @@ class PaymentWebhookHandler:
         except ProviderRefused as error:
             await self._settle(claim, inbox_id, InboxState.PARKED, error.code)
             return
+        if notification.confirms_setup:
+            async with self.uow(claim.tenant_id) as uow:
+                await uow.payment_accounts.confirm_setup(account_id)
+                await uow.commit()
         if await self._schedule_check(claim, event, notification, gateway.is_production):
             return
         if not notification.reference:
@@ -101,6 +105,8 @@ class PaymentWebhookHandler:
             payment = await uow.payments.get(found.id)
             if payment.is_production == is_production:  # any account may notify
                 await _record_notification(uow, payment, notification)
+                if notification.reports_dispute:  # the key may lack the right to read disputes
+                    await escalate_to_staff(uow, order, payment, PaymentIssue.DISPUTED)
                 await uow.tx.enqueue(check_task(payment.id))
                 await uow.inbox.settle(event.id, InboxState.STORED)
             else:
@@ -162,6 +168,8 @@ async def _record_notification(
 ) -> None:
     """Store what the next check needs: the transaction to ask about, and what it must confirm."""
     transaction_id = notification.transaction_id
+    if transaction_id and payment.is_invoice:
+        return  # the payment request behind an invoice would count as a second payment
     if transaction_id and not await uow.payment_log.belongs_to_another(transaction_id, payment.id):
         payment.add_transaction(transaction_id)
     if notification.reports_settlement:

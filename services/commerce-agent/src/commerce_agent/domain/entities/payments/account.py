@@ -64,10 +64,8 @@ class PaymentAccount(Aggregate):
     simulated_only: bool = False
     """Only simulated customers get its links, because the shop did not request this sandbox."""
     version: int = 1
-    uses_invoices: bool = False
-    """A Xendit account whose payment links are legacy invoices instead of payment sessions."""
-    has_invoice_fallback: bool = True
-    """At Xendit, a link becomes an invoice where a session is impossible."""
+    needs_setup: bool = False
+    """A Xendit account that made invoices, and is not yet known to work with payment sessions."""
     fee: int = 0
     """The provider's fee for each payment, in minor units, besides `fee_basis_points` of it."""
     fee_basis_points: int = 0
@@ -84,7 +82,8 @@ class PaymentAccount(Aggregate):
         secret_key_ciphertext: bytes,
         webhook_secret_ciphertext: bytes | None = None,
         simulated_only: bool = False,
-        has_invoice_fallback: bool = True,
+        fee: int = 0,
+        fee_basis_points: int = 0,
         at: datetime,
     ) -> PaymentAccount:
         """Create an account. The caller generates the id because the secrets are encrypted for it.
@@ -104,7 +103,8 @@ class PaymentAccount(Aggregate):
             secret_key_ciphertext=secret_key_ciphertext,
             webhook_secret_ciphertext=webhook_secret_ciphertext,
             simulated_only=simulated_only,
-            has_invoice_fallback=has_invoice_fallback,
+            fee=fee,
+            fee_basis_points=fee_basis_points,
         )
         account._record(
             PaymentAccountAdded(
@@ -142,7 +142,6 @@ class PaymentAccount(Aggregate):
         active: bool | None = None,
         is_default: bool | None = None,
         simulated_only: bool | None = None,
-        uses_invoices: bool | None = None,
         fee: int | None = None,
         fee_rate: Percent | None = None,
     ) -> None:
@@ -164,7 +163,6 @@ class PaymentAccount(Aggregate):
             "active": active,
             "is_default": is_default if will_be_active else False,
             "simulated_only": simulated_only,
-            "uses_invoices": uses_invoices if self.provider is PaymentProvider.XENDIT else None,
             "fee": fee,
             "fee_basis_points": None if fee_rate is None else fee_rate.basis_points,
         }
@@ -182,9 +180,3 @@ class PaymentAccount(Aggregate):
                     tenant_id=self.tenant_id, occurred_at=at, account_id=self.id, fields=fields
                 )
             )
-
-    def start_with_terms(self, *, uses_invoices: bool, fee: int, fee_rate: Percent) -> None:
-        """Give a new account its kind of checkout page and its fees. There is no event."""
-        self.uses_invoices = uses_invoices and self.provider is PaymentProvider.XENDIT
-        self.fee = fee
-        self.fee_basis_points = fee_rate.basis_points

@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from sqlalchemy import delete, func, insert, select, update
+from sqlalchemy import delete, insert, select, update
 from sqlalchemy.exc import IntegrityError
 from sqlalchemy.ext.asyncio import AsyncConnection
 
@@ -68,9 +68,9 @@ class SqlPaymentAccountRepository(TenantStore):
         except IntegrityError as error:
             raise PaymentAccountInUse from error
 
-    async def record_invoice_fallback(self, account_id: PaymentAccountId) -> None:
+    async def confirm_setup(self, account_id: PaymentAccountId) -> None:
         own = update(payment_accounts).filter_by(tenant_id=self._tenant_id, id=account_id)
-        await self._connection.execute(own.values(invoice_fallback_at=func.platform_now()))
+        await self._connection.execute(own.filter_by(needs_setup=True).values(needs_setup=False))
 
     async def flush(self) -> list[DomainEvent]:
         try:
@@ -102,7 +102,13 @@ def _to_row(account: PaymentAccount) -> Row:
     return to_row(
         account,
         payment_accounts,
-        but=("created_at", "invoice_fallback_at"),
+        but=(
+            "created_at",
+            "needs_setup",
+            "uses_invoices",
+            "has_invoice_fallback",
+            "invoice_fallback_at",
+        ),
         provider=account.provider.value,
     )
 

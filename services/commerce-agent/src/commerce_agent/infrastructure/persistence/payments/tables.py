@@ -32,6 +32,8 @@ payment_accounts = Table(
     Column("webhook_secret_ciphertext", LargeBinary),
     Column("active", Boolean, nullable=False, server_default=text("true")),
     Column("is_default", Boolean, nullable=False, server_default=text("false")),
+    Column("needs_setup", Boolean, nullable=False, server_default=text("false")),
+    # Unused. 0.8.0 reads these three, and runs on this schema while it is being replaced.
     Column("uses_invoices", Boolean, nullable=False, server_default=text("false")),
     Column("has_invoice_fallback", Boolean, nullable=False, server_default=text("true")),
     timestamp_column("invoice_fallback_at"),
@@ -86,6 +88,7 @@ payments = Table(
     Column("refund_reason", Text, nullable=False, server_default=""),
     Column("refunds_dropped", Integer, nullable=False, server_default="0"),
     Column("page_token", Text, nullable=False, server_default=""),
+    Column("is_invoice", Boolean, nullable=False, server_default=text("false")),
     Column("code_method", Text),
     Column("code", Text, nullable=False, server_default=""),
     Column("biller_code", Text, nullable=False, server_default=""),

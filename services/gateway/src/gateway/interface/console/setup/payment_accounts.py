@@ -7,7 +7,7 @@ from typing import Annotated, Literal
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.ports.payments.gateway import AccountRefused
+from commerce_agent.application.ports.payments.gateway import AccountRefused, ProviderRefused
 from commerce_agent.application.services.payments.payment_account_service import (
     PaymentAccountService,
 )
@@ -121,6 +121,9 @@ async def set_fee(
 async def check_keys(view: CurrentView, account_id: PaymentAccountId) -> Response:
     with _key_errors(""):
         if problem := await view.payment_probe.ask(view.tenant_id, account_id):
+            if isinstance(problem, ProviderRefused):
+                reason = problem.data.get("reason", "")
+                raise FieldError("secret_key", _("The provider refuses: %(reason)s", reason=reason))
             raise problem
     return done(_("The key works"))
 
@@ -129,12 +132,6 @@ async def check_keys(view: CurrentView, account_id: PaymentAccountId) -> Respons
 async def use_account(view: CurrentView, account_id: PaymentAccountId) -> Response:
     await view.payment_accounts.update(view.tenant_id, account_id, active=True, is_default=True)
     return done(_("New payments go to this account"))
-
-
-@router.post("/{account_id}/use-sessions")
-async def use_sessions(view: CurrentView, account_id: PaymentAccountId) -> Response:
-    await view.payment_accounts.update(view.tenant_id, account_id, uses_invoices=False)
-    return done(_("New payment links use Xendit's current API"))
 
 
 @router.post("/{account_id}/switch-off")

@@ -40,9 +40,9 @@ _SIMULATED = (
     "Only simulator customers get its payment links. True for the sandbox account that a "
     "shop gets automatically."
 )
-_INVOICES = (
-    "Xendit only: payment links are legacy invoices instead of payment sessions. Open payments "
-    "are not affected by a change. Send `false`: Xendit charges a monthly fee for invoices."
+_NEEDS_SETUP = (
+    "A Xendit account that made invoices. Have payment sessions switched on and their webhooks "
+    "sent to `webhook_url`, then test the account."
 )
 _FEE = (
     "The provider keeps `fee`, in minor units, plus `fee_percent` of each payment. This is booked "
@@ -66,7 +66,6 @@ class PaymentAccountCreate(RequestBody):
         ),
     )
     simulated_only: bool = Field(default=False, description=_SIMULATED)
-    uses_invoices: bool = Field(default=True, description=_INVOICES)
     fee: Fee = 0
     fee_percent: FeePercent = 0
 
@@ -84,7 +83,6 @@ class PaymentAccountUpdate(RequestBody):
     simulated_only: bool | None = Field(
         default=None, description=f"{_SIMULATED} If left out, `is_default: true` turns it off."
     )
-    uses_invoices: bool | None = Field(default=None, description=_INVOICES)
     fee: Fee | None = None
     fee_percent: FeePercent | None = None
 
@@ -100,7 +98,7 @@ class PaymentAccountResponse(ResponseBody):
     version: int
     webhook_url: str = Field(description="Where the provider sends its notifications.")
     simulated_only: bool = Field(default=False, description=_SIMULATED)
-    uses_invoices: bool = Field(default=False, description=_INVOICES)
+    needs_setup: bool = Field(description=_NEEDS_SETUP)
     fee: Fee = 0
     fee_percent: FeePercent = 0
 
@@ -221,8 +219,12 @@ async def delete_payment_account(
 async def test_payment_account(
     account_id: PaymentAccountId, tenant: Writer, probe: Service[PaymentAccountProbe]
 ) -> AccountTestResponse:
-    """Test a payment account's key with the provider. No money is moved."""
+    """Test a payment account's key with the provider. No money is moved.
+
+    If the account `needs_setup`, a payment session is made and cancelled. Success ends that state.
+    """
     problem = await probe.ask(tenant, account_id)
     if problem is None:
         return AccountTestResponse(ok=True)
-    return AccountTestResponse(ok=False, code=problem.code, detail=problem.detail)
+    detail = problem.data.get("reason") or problem.detail
+    return AccountTestResponse(ok=False, code=problem.code, detail=detail)
