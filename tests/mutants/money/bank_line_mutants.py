@@ -11,7 +11,7 @@ FIRST_BUTTON = (
 RANKING = f"{SOURCE}/domain/services/bank_lines/ranking.py"
 COUNTING = f"{SOURCE}/domain/services/bank_lines/counting.py"
 MATCHER = "tests/integration/commerce_agent/bank_lines/test_matcher.py"
-WIDER = "tests/integration/commerce_agent/bank_lines/test_wider_matching.py"
+SELF_BOOKING = "tests/integration/commerce_agent/bank_lines/test_self_booking.py"
 LINKS = "tests/integration/commerce_agent/bank_lines/test_links.py"
 PRIVATE = "tests/integration/gateway/bank_page/test_private_lines.py"
 CANDIDATES = "tests/integration/gateway/bank_page/test_candidates.py"
@@ -40,7 +40,7 @@ BANK_LINES = (
         file=PAYING,
         old="return is_recent and ",
         new="return ",
-        tests=(f"{WIDER}::test_a_transfer_pays_an_order_for_a_day_after_its_expiry",),
+        tests=(f"{SELF_BOOKING}::test_a_transfer_pays_an_order_for_a_day_after_its_expiry",),
         says="== standing",
     ),
     Mutant(
@@ -49,7 +49,7 @@ BANK_LINES = (
         file=f"{SOURCE}/domain/services/bank_lines/qris_settlements.py",
         old=" if total <= held",
         new="",
-        tests=(f"{WIDER}::test_receipts_are_settled_once",),
+        tests=(f"{SELF_BOOKING}::test_receipts_are_settled_once",),
         says="assert await balances(shop)",
     ),
     Mutant(

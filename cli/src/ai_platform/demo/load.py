@@ -200,7 +200,6 @@ class DemoLoader:
         service = PaymentSettingsService(self.tenants.uow)
         if (await service.get(tenant_id)).is_link_only:
             await service.save(tenant_id, payment_of(shop.name).with_transfer_codes())
-            await service.choose_wider_matching(tenant_id, on=True)
         if self.knowledge is not None:
             await self.knowledge.seed(tenant_id, shop.faq)
         await seed_price_lists(self.tenants.uow, tenant_id, shop)

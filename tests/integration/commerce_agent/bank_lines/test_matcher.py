@@ -180,7 +180,7 @@ async def test_a_line_without_a_time_counts_from_the_start_of_its_day(shop, orde
 
 
 @pytest.mark.parametrize("is_pending", [False, True])
-@pytest.mark.parametrize(("seconds_after_order", "is_paid"), [(-2, False), (0, True)])
+@pytest.mark.parametrize(("seconds_after_order", "is_paid"), [(-1202, False), (0, True)])
 async def test_or_from_the_last_complete_reading_that_lacked_it(
     shop, order, is_pending, seconds_after_order, is_paid
 ):
@@ -266,8 +266,8 @@ async def test_a_test_order_is_neither_paid_nor_suggested(shop, order):
     await shop.db.execute("UPDATE orders SET is_test = false")  # it holds real stock
 
 
-async def test_an_expired_order_is_only_suggested(shop, order):
-    await passes(shop, hours=4)
+async def test_an_order_that_expired_days_ago_is_only_suggested(shop, order):
+    await passes(shop, hours=30)
 
     line = await transfer(shop, order.total.amount)
 

@@ -81,14 +81,14 @@ async def test_a_transfer_soon_after_the_order_pays_it_once(store, moota):
     await store.notify(lines)
     await store.poll()
     assert await store.amounts() == [order["total"]["amount"]]
-    assert len(moota.made("POST", "/refresh")) == 1
 
 
 @pytest.mark.parametrize("state", [{}, {"in_progress": True}, {"login_retry": 1}])
 async def test_a_transfer_that_may_be_older_than_the_order_does_not_pay_it(store, moota, state):
+    bank = moota.banks[NUMBER]
+    bank.read_at -= timedelta(minutes=20)
     await store.connect(refreshes=False)
     order = await store.order()
-    bank = moota.banks[NUMBER]
     if state:  # a reading after the order that has not ended, or has failed
         moota.read_bank()
         vars(bank).update(state)
@@ -187,7 +187,7 @@ async def test_each_failure_is_a_health_problem_that_clears_by_itself(store, moo
     assert await store.poll() is None
 
     moota.has_points = False
-    await store.order()
+    await store.prove(await store.order())
     assert await store.poll() == "feed_stopped"
     moota.read_bank()
     assert await store.poll() is None
@@ -245,7 +245,7 @@ async def test_an_unreadable_line_is_a_problem_and_holds_up_no_other(store, moot
 @pytest.mark.parametrize("status", [422, 429])
 async def test_a_refresh_that_is_refused_for_another_reason_is_no_problem(store, moota, status):
     await store.connect()
-    await store.order()
+    await store.prove(await store.order())
     moota.fault("/refresh", Status(status, {"message": "Coba lagi nanti."}))
 
     assert [await store.poll(), await store.poll()] == [None, None]

@@ -78,6 +78,7 @@ async def test_a_line_is_refused_as_what_it_cannot_be(bank):
 async def test_a_qris_settlement_empties_the_qris_account_and_books_its_fee(bank):
     await bank.record(await bank.placed(), 112_000, method="qris")
     line = await bank.reports("111215.50", QRIS_SETTLEMENT)
+    await bank.does(line, "undo")  # it has booked itself
     assert await bank.suggestion(line) == "From QRIS, fee Rp784"
 
     await bank.does(line, "move", account=(await bank.account("qris"))["id"], fee="784")

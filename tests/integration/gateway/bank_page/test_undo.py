@@ -29,9 +29,7 @@ async def coded(bank):
     """The shop with unique codes and two accounts."""
     accounts = [ACCOUNT, ACCOUNT | {"bank": "BRI", "number": SAVINGS}]
     settings = {"methods": ["bank_transfer", "cash"], "bank_accounts": accounts}
-    await bank.must(
-        "PUT", "/payment-methods", settings | {"unique_amount": True, "wider_matching": True}
-    )
+    await bank.must("PUT", "/payment-methods", settings | {"unique_amount": True})
     return bank
 
 
@@ -72,10 +70,10 @@ async def tap(bank, path, **form):
     return response
 
 
-async def imports(bank, file, number=OWN):
+async def imports(bank, file, number=OWN, **query):
     url = f"{bank.api.base}/bank-lines/import"
     response = await bank.api.http.post(
-        url, content=file, params={"account_number": number}, headers=bank.api.key
+        url, content=file, params={"account_number": number, **query}, headers=bank.api.key
     )
     assert response.status_code == 200, response.text
     return await newest(bank)
@@ -120,7 +118,7 @@ async def test_the_right_accounts_line_pays_the_order_that_the_wrong_one_had_tak
     order = await coded.placed()
     file = unnumbered(moved(-500), moved(order["total"]["amount"]))
     wrong = await imports(coded, file, SAVINGS)
-    await imports(coded, file)
+    await imports(coded, file, import_anyway=True)
 
     await undo(coded, wrong)
     await coded.run_tasks()
@@ -173,9 +171,6 @@ async def test_a_line_that_stays_gets_the_text_and_balance_of_its_other_statemen
 
 
 async def test_a_programs_line_is_undone_with_its_settlement_and_can_be_sent_again(bank):
-    methods = await bank.must("GET", "/payment-methods")
-    wider = {name: methods[name] for name in ("methods", "bank_accounts")}
-    await bank.must("PUT", "/payment-methods", wider | {"wider_matching": True})
     await bank.record(await bank.placed(), 112_000, method="qris")
     before = await state(bank)
     now = datetime.now(ZoneInfo("Asia/Jakarta")) + timedelta(seconds=5)

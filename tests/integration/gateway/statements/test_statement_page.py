@@ -50,12 +50,6 @@ async def test_a_refusal_names_the_row_in_indonesian(http, api, owner):
     assert "Baris 11 tidak bisa dibaca: &#39;tiga&#39; bukan nominal." in refused.text
 
 
-async def test_a_file_without_signs_asks_whether_all_is_money_in(http, api, owner):
-    text = "Tanggal,Deskripsi,Ref,Nominal\n03/11/2026,Kopi,TRX123,Rp52.500"
-
-    assert "Import all as money in" in (await send(http, owner, text, account=NUMBER)).text
-
-
 def wallet(received="Terima Uang", *, has_balances=False):
     lines = [
         ("Tanggal,Deskripsi,Status,Tipe,Nominal", "Saldo"),
@@ -78,8 +72,8 @@ async def test_a_program_explains_the_words_of_a_type_column(http, api):
             url, content=text, params={"account_number": NUMBER, **query}, headers=api.key
         )
 
-    assumed = (await upload(wallet(), dry_run=True)).json()
-    assert "money_in_assumed" in [warning["code"] for warning in assumed["warnings"]]
+    asked = (await upload(wallet(), dry_run=True)).json()
+    assert asked["data"]["unknown_directions"] == ["KIRIM UANG", "Terima Uang"]
     assert (await upload(wallet(), direction="Kirim Uang")).json()["code"] == "bad_import_option"
     partly = (await upload(wallet(), direction="kirim uang=out")).json()
     assert (partly["code"], partly["data"]["unknown_directions"]) == (
@@ -203,5 +197,7 @@ async def test_a_file_without_a_number_is_noticed_in_another_account(http, api, 
     assert f"Lines of this file are already in BCA {NUMBER}." in elsewhere.text
     assert "Import anyway" in elsewhere.text
     assert "Import anyway" not in again.text + other.text
-    warnings = {warning["code"]: warning["count"] for warning in by_program.json()["warnings"]}
-    assert warnings["in_other_account"] == 1
+    assert (by_program.json()["code"], by_program.json()["data"]["count"]) == (
+        "in_other_account",
+        1,
+    )

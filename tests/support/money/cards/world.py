@@ -46,7 +46,7 @@ class ChatWorld(Timeline):
 
     async def open(self):
         await super().open()
-        methods = {"methods": [TRANSFER, CASH], "bank_accounts": [ACCOUNT], "wider_matching": True}
+        methods = {"methods": [TRANSFER, CASH], "bank_accounts": [ACCOUNT]}
         await self.must("PUT", "/payment-methods", methods)
         no_fee = {"shipping": SELLING["shipping"] | {"service_fee": 0}}
         await self.must("PUT", "/selling", SELLING | no_fee)

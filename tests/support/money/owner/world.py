@@ -45,7 +45,7 @@ class World(Timeline):
     async def open(self):
         await super().open()
         methods = {"methods": ["bank_transfer", "cod", "cash"], "bank_accounts": [ACCOUNT]}
-        await self.must("PUT", "/payment-methods", methods | {"wider_matching": True})
+        await self.must("PUT", "/payment-methods", methods)
         free_delivery = {"shipping": {"flat_fee": 0}, "most_per_line": 999}
         await self.must("PUT", "/selling", SELLING | free_delivery)
         variant = {"sku": "KUE", "price": _UNIT_PRICE, "stock": 900_000}

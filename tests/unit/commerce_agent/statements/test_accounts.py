@@ -31,7 +31,7 @@ def account_of(file, accounts, chosen=""):
     return choose_account(accounts, layout=report.layout, number=number, chosen_number=chosen)
 
 
-GENERIC = "Tanggal;Keterangan;Jumlah\n14/11/2026;TRANSFER;5000\n"
+GENERIC = "Tanggal;Keterangan;Jumlah\n14/11/2026;TRANSFER;-5000\n"
 
 
 @pytest.mark.parametrize(

@@ -8,6 +8,7 @@ import pytest
 
 from commerce_agent.application.services.imports.header import MissingColumn
 from commerce_agent.application.services.imports.statements.dates import read_time
+from commerce_agent.application.services.imports.statements.directions import ALL_LINES
 from tests.support.bank import statements as files
 from tests.support.bank.statements import MOVEMENTS, NUMBER, as_csv, cells_of, movement
 from tests.support.commerce.import_files import a_workbook, statement
@@ -113,7 +114,7 @@ def test_a_summary_may_leave_out_the_pending_lines():
 
 def days_of(*cells, period="", today=date(2027, 1, 20)):
     rows = [[f"Periode : {period}"], ["Tanggal", "Keterangan", "Jumlah"]]
-    rows += [[cell, "TRANSFER", 1000] for cell in cells]
+    rows += [[cell, "TRANSFER", -1000] for cell in cells]
     return statement(a_workbook(Mutasi=rows), today=today).values("date")
 
 
@@ -149,7 +150,7 @@ def test_a_column_of_dates_is_read_as_a_whole(cells, period, days):
     ],
 )
 def test_a_time_keeps_its_zone_and_midnight_is_no_time(written, time):
-    parsed = statement(f"Date;Description;Amount\n{written};TRANSFER;5000\n")
+    parsed = statement(f"Date;Description;Amount\n{written};TRANSFER;-5000\n")
 
     assert parsed.values("date", "time") == [("2026-11-14", time)]
 
@@ -169,7 +170,9 @@ def test_a_time_keeps_its_zone_and_midnight_is_no_time(written, time):
     ],
 )
 def test_an_amount_has_its_sign(written, amount):
-    parsed = statement(f"Date;Description;Amount\n14/11/2026;TRANSFER;{written}\n")
+    parsed = statement(
+        f"Date;Description;Amount\n14/11/2026;TRANSFER;{written}\n", directions={ALL_LINES: 1}
+    )
 
     assert list(map(Decimal, parsed.values("amount"))) == [Decimal(amount)]
 

@@ -30,8 +30,8 @@ def a_line(amount=50_000, text="TRSF CR", at=AT + MINUTE):
     return as_line(amount, at, SHOP, text=text)
 
 
-def pays(line, order, *, is_wider):
-    settings = PaymentSettings(bank_accounts=(ACCOUNT,), wider_matching=is_wider)
+def pays(line, order):
+    settings = PaymentSettings(bank_accounts=(ACCOUNT,))
     shop = replace(SHOP, payment_settings=settings)
     return pays_by_itself(line, order, shop, ACCOUNT.number, at=line.created_at)
 
@@ -67,24 +67,19 @@ def first_button(line, *found):
     return first_action(line, ranked(line, *found), None, couriers_hold_money=False)
 
 
-@pytest.mark.parametrize(
-    ("late_by", "is_wider", "is_paid"),
-    [(DAY, True, True), (DAY + MINUTE, True, False), (MINUTE, None, False)],
-)
-def test_wider_matching_pays_an_order_for_a_day_after_its_expiry(late_by, is_wider, is_paid):
+@pytest.mark.parametrize(("late_by", "is_paid"), [(DAY, True), (DAY + MINUTE, False)])
+def test_a_line_pays_an_order_for_a_day_after_its_expiry(late_by, is_paid):
     order = placed(50_000, code=394)
     order.expire(at=order.expires_at)
 
-    assert pays(a_line(50_394, at=order.expires_at + late_by), order, is_wider=is_wider) is is_paid
+    assert pays(a_line(50_394, at=order.expires_at + late_by), order) is is_paid
 
 
-@pytest.mark.parametrize(
-    ("minutes", "is_wider", "is_paid"), [(20, True, True), (21, True, False), (1, None, False)]
-)
-def test_wider_matching_trusts_a_reading_from_just_before_the_order(minutes, is_wider, is_paid):
+@pytest.mark.parametrize(("minutes", "is_paid"), [(20, True), (21, False)])
+def test_a_reading_from_just_before_the_order_is_trusted(minutes, is_paid):
     line = replace(a_line(50_394), not_before=AT - minutes * MINUTE)
 
-    assert pays(line, placed(50_000, code=394), is_wider=is_wider) is is_paid
+    assert pays(line, placed(50_000, code=394)) is is_paid
 
 
 def test_a_private_line_pays_and_links_nothing():
@@ -92,9 +87,9 @@ def test_a_private_line_pays_and_links_nothing():
     private = replace(line, private_at=AT)
     order = placed(50_000, code=394)
 
-    assert pays(line, order, is_wider=True)
+    assert pays(line, order)
     assert is_linked(line, receipt_of_sari(line))
-    assert not pays(private, order, is_wider=True)
+    assert not pays(private, order)
     assert not is_linked(private, receipt_of_sari(line))
 
 

@@ -19,9 +19,12 @@ from commerce_agent.application.services.imports.options import (
     ListKind,
     ParseRequest,
 )
-from commerce_agent.application.services.imports.report import FileReport, FileWarning
+from commerce_agent.application.services.imports.report import FileReport
 from commerce_agent.application.services.imports.statements.accounts import choose_account
-from commerce_agent.application.services.imports.statements.errors import BadStatement
+from commerce_agent.application.services.imports.statements.errors import (
+    BadStatement,
+    InOtherAccount,
+)
 from commerce_agent.application.services.imports.statements.reader import read_account_number
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.bank_line import BankLine
@@ -51,7 +54,7 @@ class StatementImport:
     result: ReadingResult
     report: FileReport
     also_in: MoneyAccount | None = None
-    """Another account that has some of the same lines, if the file does not name its own."""
+    """Another account that has some of the same lines, with ``import_anyway``."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,12 +78,15 @@ class StatementService:
         options: ImportOptions,
         account_number: str = "",
         password: str = "",
+        import_anyway: bool = False,
         dry_run: bool = False,
     ) -> StatementImport:
         """Store and match all of a statement's lines, or none.
 
         Raises:
             BadStatement: a row cannot be read, or the balances do not follow from the lines.
+            DirectionRequired: nothing shows whether the lines are money in or out.
+            InOtherAccount: another account has some of the lines, unless ``import_anyway``.
             OtherAccount, AccountRequired: see `choose_account`.
             PasswordRequired, WrongFilePassword: the file is locked.
             UnreadableFile, MissingColumn, BadImportOption: see `SheetFiles.parse`.
@@ -120,15 +126,17 @@ class StatementService:
             chosen_number=account_number,
         )
         reading = _to_reading(account, lines, report, zone=zone, today=today)
-        result = await self.bank_lines.add(tenant_id, reading, dry_run=dry_run)
+        result = None
         also_in = None
-        if not report.details["account_number"]:
-            also_in, count = await self._find_copies(tenant_id, result.lines)
-            if also_in is not None:
-                detail = f"some of these lines are already in the account {also_in.name}"
-                report.warnings.append(
-                    FileWarning(code="in_other_account", detail=detail, rows=[], count=count)
-                )
+        if not report.details["account_number"]:  # so the caller may have chosen the wrong one
+            result = await self.bank_lines.add(tenant_id, reading, dry_run=True)
+            also_in, count = await self._find_copies(
+                tenant_id, result.lines if result.added else []
+            )
+            if also_in is not None and not import_anyway:
+                raise InOtherAccount(account_id=str(also_in.id), count=count)
+        if result is None or not dry_run:
+            result = await self.bank_lines.add(tenant_id, reading, dry_run=dry_run)
         return StatementImport(
             applied=not dry_run, account=account, result=result, report=report, also_in=also_in
         )

@@ -96,8 +96,6 @@ class PaymentSettings:
     """Add a few rupiah to transfer and QRIS totals, so that no two open orders have the same."""
     unique_amount_qris: bool = True
     """False leaves QRIS totals without the unique amount."""
-    wider_matching: bool | None = None
-    """More bank lines book themselves. ``None`` is off, in a shop that has not chosen yet."""
     cash_rounding: int = 0
     """Cash and COD totals are rounded to this many rupiah; zero for not at all."""
     cod: CodRule = field(default_factory=CodRule)
@@ -122,11 +120,6 @@ class PaymentSettings:
     def is_link_only(self) -> bool:
         """True if customers have no choice to make. Orders then name no method."""
         return self.methods == (PaymentMethod.LINK,)
-
-    @property
-    def offers_wider_matching(self) -> bool:
-        """True if the shop was set up without that choice, so that the console asks for it."""
-        return self.wider_matching is None and bool(self.bank_accounts)
 
     def hold(self, method: PaymentMethod | None, link_hold: timedelta) -> timedelta:
         """Return how long an unpaid order with this method reserves its stock."""

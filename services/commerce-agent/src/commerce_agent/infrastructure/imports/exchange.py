@@ -34,6 +34,7 @@ from commerce_agent.application.services.imports.report import (
 from commerce_agent.application.services.imports.statements.errors import (
     BadStatement,
     BrokenBalance,
+    DirectionRequired,
     PasswordRequired,
     WrongFilePassword,
 )
@@ -54,7 +55,7 @@ _ERRORS: Final = {
     kind.code: kind
     for kind in (
         *(UnreadableFile, MissingColumn, BadImportOption),
-        *(BadStatement, BrokenBalance, PasswordRequired, WrongFilePassword),
+        *(BadStatement, BrokenBalance, DirectionRequired, PasswordRequired, WrongFilePassword),
     )
 }
 

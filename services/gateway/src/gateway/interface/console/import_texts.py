@@ -145,9 +145,6 @@ _WARNINGS: Final = {
     "year_assumed": N_("The file's dates have no year. Check the year below."),
     "no_balances": N_("The file has no balances, so a missing line would not be noticed."),
     "other_accounts": N_("The file has several accounts or pockets. Only this one is read."),
-    "money_in_assumed": N_(
-        "The file does not say which lines are money out. Import it only if all are money in."
-    ),
     "no_rows": N_("The file has no rows below its column names."),
     "encoding_guessed": N_("Check that letters with accents were read correctly."),
 }

@@ -75,9 +75,8 @@ class ImportOptions:
     counts_stock: bool | None = None
     """With suggestions, the owner's answer to "Do you count stock?" for this file."""
     directions: Mapping[str, int] = field(default_factory=dict)
-    """For a statement: 1 for each word of its type column that means money in, -1 for out."""
-    asks_directions: bool = False
-    """Refuse a statement without signs if a column has words that may give them."""
+    """For a statement: 1 for each word of its type column that means money in, -1 for out.
+    The key `ALL_LINES` gives the direction of a file that has none of its own."""
     updates_shop: bool = False
     """With suggestions: read every sheet, and treat the file as `ListUpdate` describes."""
     judges_list: bool = False

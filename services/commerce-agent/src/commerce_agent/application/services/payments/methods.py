@@ -63,15 +63,6 @@ class PaymentSettingsService:
             await uow.commit()
         return _with_all_holds(tenant)
 
-    async def choose_wider_matching(self, tenant_id: TenantId, *, on: bool) -> None:
-        """Answer the offer of wider matching. An earlier choice stays."""
-        async with self.uow(tenant_id) as uow:
-            tenant = await uow.tenants.get(tenant_id)
-            if tenant.payment_settings.wider_matching is None:
-                settings = replace(tenant.payment_settings, wider_matching=on)
-                tenant.set_payment_settings(settings, at=await uow.now())
-                await uow.commit()
-
 
 def _with_all_holds(tenant: Tenant) -> PaymentSettings:
     return replace(tenant.payment_settings, holds={m: tenant.hold(m) for m in PaymentMethod})

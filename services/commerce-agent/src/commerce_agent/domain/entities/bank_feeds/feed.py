@@ -72,11 +72,7 @@ class BankFeed:
     is_webhook_registered: bool = False
     """The platform has created the webhook at the feed, so the owner need not."""
     refreshes: bool = True
-    """The feed is asked to read the bank when a transfer's proof comes.
-
-    Without wider matching, it is also asked after each order with a unique code. Its lines have no
-    reliable time, so only that reading proves that a transfer is not older than the order.
-    """
+    """The feed is asked to read the bank when a transfer's proof comes."""
     accounts: tuple[FeedAccount, ...] = ()
     poll_at: datetime
     polled_at: datetime | None = None

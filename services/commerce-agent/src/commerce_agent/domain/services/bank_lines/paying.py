@@ -11,7 +11,6 @@ from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.payments.unique_codes import coded_amounts
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 
 _READ_BEFORE_ORDER: Final = timedelta(minutes=20)
@@ -69,27 +68,27 @@ def pays_by_itself(
     offered = [account.number for account in settings.bank_accounts]
     return (
         may_be_transfer(line)
-        and (awaits_transfer(order) or _takes_late_transfer(order, settings, at))
+        and (awaits_transfer(order) or _takes_late_transfer(order, at))
         and account_number in offered
         and line.whole_amount in coded_amounts(order)
-        and (is_not_older(line, order.confirmed_at) or _was_just_absent(line, order, settings))
+        and (is_not_older(line, order.confirmed_at) or _was_just_absent(line, order))
         # A receipt for it may be among what the restore has lost.
         and not tenant.awaits_review(order.confirmed_at)
     )
 
 
-def _takes_late_transfer(order: Order, settings: PaymentSettings, at: datetime) -> bool:
+def _takes_late_transfer(order: Order, at: datetime) -> bool:
     """Check for an order that has just expired. Booking finds out whether its stock is there."""
-    if not (settings.wider_matching and order.has_expired and order.is_payable):
+    if not (order.has_expired and order.is_payable):
         return False
     since = order.expires_at or order.proof_at  # a late proof has reserved the stock again
     is_recent = since is not None and at - since <= _PAID_AFTER_EXPIRY
     return is_recent and order.payment_method is PaymentMethod.BANK_TRANSFER
 
 
-def _was_just_absent(line: BankLine, order: Order, settings: PaymentSettings) -> bool:
+def _was_just_absent(line: BankLine, order: Order) -> bool:
     """Check that the bank lacked a line shortly before the order, and nothing shows it is older."""
-    if not settings.wider_matching or line.booked_at or order.confirmed_at is None:
+    if line.booked_at or order.confirmed_at is None:
         return False
     is_read_later = line.created_at >= order.confirmed_at
     return is_read_later and is_not_older(line, order.confirmed_at - _READ_BEFORE_ORDER)

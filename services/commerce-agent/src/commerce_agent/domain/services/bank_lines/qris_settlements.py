@@ -9,7 +9,6 @@ from commerce_agent.domain.entities.bank_line import BankLine, LineOrigin
 from commerce_agent.domain.services.bank_lines.dating import POSTING_DELAY, BankCalendar
 from commerce_agent.domain.services.bank_lines.moves import qris_fee
 from commerce_agent.domain.services.bank_lines.origins import is_marked_by_bank
-from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 
 BOOKED_WITHIN: Final = timedelta(days=62)
 """An older settlement is left to staff. This covers last month's statement."""
@@ -22,10 +21,10 @@ class QrisReceipt(NamedTuple):
     at: datetime
 
 
-def settlement_gross(line: BankLine, settings: PaymentSettings) -> int | None:
+def settlement_gross(line: BankLine) -> int | None:
     """Return what customers paid, if the line is a settlement that may book itself."""
     is_open = line.origin is LineOrigin.QRIS and line.is_open_to_matcher and not line.is_by_hand
-    if settings.wider_matching and is_open and is_marked_by_bank(line.text, ()):
+    if is_open and is_marked_by_bank(line.text, ()):
         return line.whole_amount + (qris_fee(line) or 0)
     return None
 

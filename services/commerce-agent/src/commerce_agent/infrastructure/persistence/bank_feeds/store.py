@@ -8,12 +8,11 @@ from sqlalchemy import and_, delete, exists, func, literal_column, select
 from sqlalchemy.dialects.postgresql import insert
 
 from commerce_agent.domain.entities.bank_feeds.feed import REFRESH_INTERVAL, BankFeed, FeedAccount
-from commerce_agent.domain.services.pricing import ChargeKind
-from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.payments.tables import payment_proofs
+from commerce_agent.domain.services.pricing import ChargeKind
 from shared.health.problems import ProblemKind
 from shared.persistence.mapping import from_row, to_row
 from shared.persistence.tables import bank_feeds, tenants
@@ -26,12 +25,6 @@ _IS_TRANSFER_ORDER: Final = and_(
     ~orders.c.is_test,
 )
 _HAS_CODE: Final = orders.c.charges.contains([{"kind": ChargeKind.UNIQUE_AMOUNT.value}])
-_HAS_NEW_ORDER: Final = exists(orders.c.id).where(
-    _IS_TRANSFER_ORDER,
-    _HAS_CODE,
-    orders.c.confirmed_at > _LAST_REFRESH,
-    orders.c.status == OrderStatus.CONFIRMED,
-)
 _HAS_NEW_PROOF: Final = exists(orders.c.id).where(
     _IS_TRANSFER_ORDER,
     payment_proofs.c.tenant_id == orders.c.tenant_id,
@@ -39,11 +32,10 @@ _HAS_NEW_PROOF: Final = exists(orders.c.id).where(
     payment_proofs.c.status == literal_column("'waiting'"),  # a literal, for the partial index
     payment_proofs.c.created_at > _LAST_REFRESH,
 )
-_HAS_WIDER_MATCHING: Final = tenants.c.payment_settings.contains({"wider_matching": True})
 _NEEDS_REFRESH: Final = and_(
     bank_feeds.c.refreshes,
     func.coalesce(bank_feeds.c.refreshed_at <= func.platform_now() - REFRESH_INTERVAL, True),
-    _HAS_NEW_PROOF | (~_HAS_WIDER_MATCHING & _HAS_NEW_ORDER),
+    _HAS_NEW_PROOF,
 )
 _IS_DUE: Final = bank_feeds.c.poll_at <= func.platform_now()
 FEEDS_TO_POLL: Final = (

@@ -78,7 +78,6 @@ def payment_settings_row(settings: PaymentSettings) -> Row:
         "qris_image": settings.qris_image,
         "unique_amount": settings.unique_amount,
         "unique_amount_qris": settings.unique_amount_qris,
-        **({} if settings.wider_matching is None else {"wider_matching": settings.wider_matching}),
         "cash_rounding": settings.cash_rounding,
         **deposit_settings_row(settings.deposits),
         "cod": {
@@ -101,7 +100,6 @@ def to_payment_settings(stored: Mapping[str, Any]) -> PaymentSettings:
         qris_image=stored["qris_image"],
         unique_amount=stored["unique_amount"],
         unique_amount_qris=stored.get("unique_amount_qris", True),
-        wider_matching=stored.get("wider_matching"),
         cash_rounding=stored.get("cash_rounding", 0),
         deposits=to_deposit_settings(stored),
         cod=CodRule(

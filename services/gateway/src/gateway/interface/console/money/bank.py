@@ -26,7 +26,6 @@ from commerce_agent.application.services.bank_lines.matching.comparisons import 
 from commerce_agent.application.services.bank_lines.matching.private_lines import PrivateLineService
 from commerce_agent.application.services.bank_lines.matching.service import BankLineService
 from commerce_agent.application.services.money_accounts.service import MoneyAccountService
-from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.application.services.proposals.requests import ReadingRequests
 from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.entities.money_account import AccountKind, MoneyAccount
@@ -69,7 +68,6 @@ async def bank_page(
     service: Service[BankLineService],
     lines: Service[BankLineQueries],
     private: Service[PrivateLineService],
-    payment_settings: Service[PaymentSettingsService],
     readings: Service[ReadingRequests],
     account: MoneyAccountId | None = None,
     line: UUID | None = None,
@@ -108,7 +106,6 @@ async def bank_page(
     any_line = await lines.list(tenant_id, BankLineFilter(account_id=account), limit=1)
     return await view.page(
         "console/money/bank/page.html",
-        payment_settings=await payment_settings.get(tenant_id),
         banks=banks,
         comparison=comparison,
         has_lines=bool(any_line.data),

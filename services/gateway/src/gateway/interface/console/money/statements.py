@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 from io import BytesIO
-from typing import Annotated
+from typing import Annotated, Literal
 from uuid import UUID
 
 from fastapi import Form, Response, UploadFile
@@ -16,10 +16,12 @@ from pydantic import Field
 
 from commerce_agent.application.services.imports.header import MissingColumn
 from commerce_agent.application.services.imports.options import ImportOptions, ListKind
-from commerce_agent.application.services.imports.statements.directions import SIGNS
+from commerce_agent.application.services.imports.statements.directions import ALL_LINES, SIGNS
 from commerce_agent.application.services.imports.statements.errors import (
     AccountRequired,
     BadStatement,
+    DirectionRequired,
+    InOtherAccount,
     OtherAccount,
     PasswordRequired,
     WrongFilePassword,
@@ -59,6 +61,9 @@ class StatementForm(FormModel):
     )
     """The words of a type column that the page has asked about."""
     direction_column: str = Field(default="", max_length=limits.RAW_TEXT)
+    direction: Literal["", "in", "out"] = ""
+    """That of all lines, if the file gives none."""
+    import_anyway: bool = False
     save: bool = False
 
 
@@ -93,12 +98,18 @@ async def upload_statement(
     words = form.words if asked and not is_declined else []
     meanings = {word: str(fields.get(f"word-{number}", "")) for number, word in enumerate(words)}
     directions = {word: SIGNS[meaning] for word, meaning in meanings.items() if meaning in SIGNS}
-    options = ImportOptions(columns=mapping, directions=directions, asks_directions=not is_declined)
-    step = partial(_step, view, digest, meanings=meanings, direction_column=asked)
+    direction = form.direction if is_checked else ""
+    if direction:
+        directions[ALL_LINES] = SIGNS[direction]
+    options = ImportOptions(columns=mapping, directions=directions)
+    is_saved = form.save and is_checked
+    step = partial(
+        _step, view, digest, meanings=meanings, direction_column=asked, direction=direction
+    )
 
     try:
         with (
-            errors_on("account", AccountRequired, OtherAccount),
+            errors_on("account", AccountRequired, OtherAccount, InOtherAccount),
             errors_on("password", WrongFilePassword),
         ):
             imported = await statements.import_file(
@@ -107,7 +118,8 @@ async def upload_statement(
                 options=options,
                 account_number=form.account,
                 password=form.password,
-                dry_run=not (form.save and is_checked),
+                import_anyway=form.import_anyway or not is_saved,  # the preview asks
+                dry_run=not is_saved,
             )
     except PasswordRequired as error:
         if "password" in fields:
@@ -121,9 +133,13 @@ async def upload_statement(
         return step(import_texts.unclear_columns(error.data), asks=True)
     except BadStatement as error:
         columns = import_texts.unclear_columns(error.data)
-        if "unknown_directions" not in error.data:
+        name = error.data.get("direction_column")  # empty for a column without a name
+        if isinstance(error, DirectionRequired) and (
+            name is None or (is_declined and name == asked)
+        ):
+            return step(columns, asks_direction=True)
+        if name is None:
             return step(columns, problem=error_message(error))
-        name = str(error.data["direction_column"])
         unknown = dict.fromkeys(error.data["unknown_directions"], "")
         columns = [replace(c, field="direction") if c.name == name else c for c in columns]
         return step(columns, meanings=meanings | unknown, direction_column=name)
@@ -143,5 +159,5 @@ def _step(view: View, digest: str, columns: Sequence[FileColumn], **values: obje
         columns=columns[: limits.IMPORT_COLUMNS],
         kind=ListKind.STATEMENT,
         texts=import_texts,
-        **{"asks": False, "problem": "", "imported": None, **values},
+        **{"asks": False, "asks_direction": False, "problem": "", "imported": None, **values},
     )

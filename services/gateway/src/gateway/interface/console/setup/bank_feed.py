@@ -47,12 +47,10 @@ async def connect_feed(
     view: CurrentView,
     form: Annotated[FeedForm, Form()],
     feeds: Service[BankFeedService],
-    methods: Service[PaymentSettingsService],
 ) -> Response:
     view.require(Scope.BANK_READ)
     view.require(Scope.PAYMENTS_RECORD)
     view.caller.require_confirmation()
-    is_new = await feeds.find(view.tenant_id) is None
     with errors_by_field():
         await feeds.connect(
             view.tenant_id,
@@ -60,8 +58,6 @@ async def connect_feed(
             webhook_secret=form.webhook_secret or None,
             refreshes=form.refreshes,
         )
-    if is_new:
-        await methods.choose_wider_matching(view.tenant_id, on=True)
     return done(_("Moota is connected."), reload=True)
 
 

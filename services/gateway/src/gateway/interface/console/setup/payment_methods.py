@@ -8,7 +8,6 @@ from typing import Annotated, Final, Literal
 from fastapi import Form, Response, UploadFile
 from pydantic import Field
 
-from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.domain.services.pricing import MAX_FEE
 from commerce_agent.domain.value_objects.deposits import (
     MAX_DUE_DAYS,
@@ -29,9 +28,8 @@ from commerce_agent.domain.value_objects.payments import (
     PaymentProvider,
 )
 from commerce_agent.domain.value_objects.text import BadText
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
+from gateway.interface.console.forms import FieldError, FormModel, errors_on, parse_money
 from gateway.interface.console.pricing.deposits import deposit_input, parse_deposit
 from gateway.interface.console.pricing.fields import parse_percent
 from gateway.interface.console.routing import console_router
@@ -64,7 +62,6 @@ class MethodsForm(FormModel):
     qris_image: UploadFile | str | None = None
     unique_amount: bool = False
     unique_amount_qris: bool = False
-    wider_matching: bool | None = None
     cash_rounding: int = 0
     cod_percent: str = Field(default="", max_length=limits.AMOUNT)
     cod_fee: str = Field(default="", max_length=limits.AMOUNT)
@@ -131,7 +128,6 @@ async def save_methods(view: CurrentView, form: Annotated[MethodsForm, Form()]) 
         qris_image=image,
         unique_amount=form.unique_amount,
         unique_amount_qris=form.unique_amount_qris,
-        wider_matching=_wider_matching(form, current),
         cash_rounding=form.cash_rounding,
         cod=_cod_rule(form, view.shop.currency),
     )
@@ -141,23 +137,6 @@ async def save_methods(view: CurrentView, form: Annotated[MethodsForm, Form()]) 
         await view.payment_settings.save(view.tenant_id, settings)
         await view.deposits.save_settings(view.tenant_id, deposits)
     return step_done(view, _("Payment methods saved"))
-
-
-@router.post("/wider-matching")
-async def choose_wider_matching(
-    view: CurrentView, on: bool, methods: Service[PaymentSettingsService]
-) -> Response:
-    await methods.choose_wider_matching(view.tenant_id, on=on)
-    return done(_("Payment methods saved"), reload=True)
-
-
-def _wider_matching(form: MethodsForm, current: PaymentSettings) -> bool | None:
-    """Return the form's choice or the saved one. A shop that is being set up starts with it on."""
-    if form.wider_matching is not None:
-        return form.wider_matching
-    if current.wider_matching is None and not current.bank_accounts:
-        return True
-    return current.wider_matching
 
 
 def _hold_options(current: int) -> list[tuple[int, str]]:

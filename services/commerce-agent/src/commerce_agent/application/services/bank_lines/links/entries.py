@@ -227,9 +227,6 @@ async def retry_settlements(uow: UnitOfWork) -> None:
 
 async def open_settlements(uow: UnitOfWork) -> list[UUID]:
     """Return the ids of the QRIS settlements that may still book themselves."""
-    tenant = await uow.tenants.get(uow.tx.tenant_id)
-    if not tenant.payment_settings.wider_matching:
-        return []
     return await uow.qris_settlements.unexplained(since=await uow.now() - BOOKED_WITHIN)
 
 

@@ -38,7 +38,7 @@ async def book_settlements(uow: UnitOfWork) -> list[BankLine]:
 
     booked = []
     for line in lines:
-        gross = settlement_gross(line, tenant.payment_settings)
+        gross = settlement_gross(line)
         if not gross or gross not in settleable_sums(line, receipts, held, calendar):
             continue
         if not await _may_be_recorded(uow, line, gross):

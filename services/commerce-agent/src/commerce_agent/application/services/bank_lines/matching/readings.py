@@ -96,9 +96,7 @@ async def store_reading(
         account.id, incoming, first_day=first_day, last_day=last_day
     )
     known = find_known(incoming, stored)
-    settings = tenant.payment_settings
-    if settings.wider_matching:
-        await _disregard_remarks(uow, incoming, known, settings)
+    await _disregard_remarks(uow, incoming, known, tenant.payment_settings)
     bounds_before = {line.id: line.not_before for line in stored}
     import_id = None if reading.source is LineSource.FEED else new_id()
     for line in incoming:
@@ -120,7 +118,7 @@ async def store_reading(
     ]
     linked = await _link_or_mark(uow, account, unexplained, untried) if unexplained else 0
     for line in untried:
-        if settlement_gross(line, settings):
+        if settlement_gross(line):
             line.queue_for_matching()
     added = [line for line in incoming if line.id not in known]
     await leave_to_staff(uow, [line for line in added if not line.awaits_match])

@@ -39,6 +39,12 @@ def is_negative(cell: Cell | None, currency: str) -> bool:
     return cell is not None and _split(cell, currency)[0] < 0
 
 
+def is_marked(cell: Cell | None, currency: str) -> bool:
+    """Check for an amount that names its direction, as ``+2.500`` and ``2,500.00 CR`` do."""
+    text = bare_number(str(cell), currency)
+    return text.startswith("+") or _MARKED.fullmatch(text) is not None
+
+
 def is_amount(cell: Cell | None, currency: str) -> bool:
     return cell is not None and bool(possible_values(_split(cell, currency)[1]))
 

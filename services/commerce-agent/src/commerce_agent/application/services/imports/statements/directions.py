@@ -13,6 +13,8 @@ from shared.kernel.errors import Detail
 
 SIGNS: Final = {"in": 1, "out": -1}
 """The values with which a caller explains a word."""
+ALL_LINES: Final = ""
+"""Stands in place of a word for a direction that every line has."""
 _WORD: Final = re.compile(r"(?!.*\d\d)[^\W\d_].*", re.DOTALL)
 
 
@@ -20,7 +22,8 @@ class Directions:
     """Reads the usual marks, and the words that the caller has explained."""
 
     def __init__(self, explained: Mapping[str, int]) -> None:
-        self._explained = {_key(word): sign for word, sign in explained.items()}
+        self._explained = {_key(word): sign for word, sign in explained.items() if word}
+        self.of_all_lines = explained.get(ALL_LINES)
 
     def read(self, cell: Cell | None) -> int | None:
         return self._explained.get(_key(cell)) or read_direction(cell)
@@ -39,14 +42,15 @@ def count_words(cells: Sequence[Cell | None]) -> int:
 
 
 def parse_directions(pairs: Iterable[str]) -> dict[str, int]:
-    """Read ``WORD=in`` and ``WORD=out`` pairs. Raises `BadImportOption`."""
+    """Read ``WORD=in`` and ``WORD=out``, or ``in`` or ``out`` alone. Raises `BadImportOption`."""
     directions = {}
     for pair in pairs:
         word, _, meaning = (part.strip() for part in pair.rpartition("="))
-        if not word or meaning.lower() not in SIGNS:
+        if meaning.lower() not in SIGNS:
             raise BadImportOption(
                 Detail(
-                    "write a direction as WORD=in or WORD=out, not %(pair)s", pair=repr(pair[:60])
+                    "write a direction as in, out, WORD=in or WORD=out, not %(pair)s",
+                    pair=repr(pair[:60]),
                 )
             )
         directions[word] = SIGNS[meaning.lower()]

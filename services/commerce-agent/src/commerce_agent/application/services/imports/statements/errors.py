@@ -13,6 +13,22 @@ class BrokenBalance(BadStatement):
     message = "The balances of this statement do not follow from its lines."
 
 
+class DirectionRequired(BadStatement):
+    """``data['unknown_directions']`` has the words of any column that may say it."""
+
+    code = "direction_required"
+    message = "This statement does not say whether its lines are money in or money out."
+
+
+class InOtherAccount(Invalid):
+    """``data['account_id']`` is that account, and ``data['count']`` the lines that it has."""
+
+    code = "in_other_account"
+    message = (
+        "Lines of this file are already in another account, so their money could be recorded twice."
+    )
+
+
 class OtherAccount(Invalid):
     code = "other_account"
     message = "This statement is of another account."

@@ -16,6 +16,7 @@ from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.application.services.imports.statements.amounts import (
     AmountReader,
     is_amount,
+    is_marked,
     is_negative,
 )
 from commerce_agent.application.services.imports.statements.balances import (
@@ -28,7 +29,7 @@ from commerce_agent.application.services.imports.statements.dates import (
     read_days,
     read_period,
 )
-from commerce_agent.application.services.imports.statements.directions import Directions
+from commerce_agent.application.services.imports.statements.directions import ALL_LINES, Directions
 from commerce_agent.application.services.imports.statements.entries import (
     AMOUNT_FIELDS,
     Contents,
@@ -38,6 +39,7 @@ from commerce_agent.application.services.imports.statements.entries import (
 from commerce_agent.application.services.imports.statements.errors import (
     BadStatement,
     BrokenBalance,
+    DirectionRequired,
 )
 from commerce_agent.application.services.imports.statements.labels import Label, Stated
 from commerce_agent.domain.services.imports.cells import BadCell, Cell
@@ -60,6 +62,8 @@ class StatementReader:
         self._request = request
         self._warnings = warnings
         self._directions = Directions(request.options.directions)
+        sign = self._directions.of_all_lines
+        self._sign_of_all = sign if sign and not _has_signs(contents, request.currency) else 1
         self._stated_figures = [
             stated
             for stated in self._contents.stated
@@ -179,7 +183,7 @@ class StatementReader:
         if amount is None:
             raise BadCell("it has no amount")
         if not self._contents.has_directions:
-            return amount
+            return amount * self._sign_of_all
         sign = self._directions.read(entry.cells.get("direction"))
         if sign is None:
             raise BadCell("it does not say whether the money came in or went out")
@@ -210,15 +214,15 @@ class StatementReader:
             self._warnings.add(
                 "no_balances", "the file has no balances, so a missing line would not be noticed"
             )
-            if self.assumes_money_in:
-                self._warnings.add(
-                    "money_in_assumed", "no amount has a sign, so every line is read as money in"
-                )
 
     @property
-    def assumes_money_in(self) -> bool:
-        """True if neither a sign nor a balance shows that the lines are money in."""
-        return not (self._has_balances or _has_signs(self._contents, self._request.currency))
+    def has_proven_signs(self) -> bool:
+        """True if the balances confirm every line's sign. The first needs the balance before it."""
+        if all(
+            line.balance_before is not None and line.balance is not None for line in self._lines
+        ):
+            return True
+        return self._has_balances and Label.OPENING in self._figures
 
 
 def read_statement(
@@ -226,8 +230,8 @@ def read_statement(
 ) -> StatementReader:
     """Read the statement in a CSV file or a workbook. Raises `BadStatement`."""
     contents = Contents(table.entries, table.stated, "direction" in table.fields)
-    may_ask = request.options.asks_directions and not _has_signs(contents, request.currency)
-    type_column = table.find_type_column() if may_ask else None
+    is_clear = ALL_LINES in request.options.directions or _has_signs(contents, request.currency)
+    type_column = None if is_clear else table.find_type_column()
     try:
         reader = StatementReader(contents, request, warnings)
     except BadStatement as error:
@@ -240,7 +244,7 @@ def read_statement(
             if column.field == "direction" and table.unknown_directions(column):
                 error.data |= _words_of(column, table)
         raise
-    if type_column and reader.assumes_money_in:
+    if not (is_clear or reader.has_proven_signs):
         raise _question_about(type_column, table, header)
     return reader
 
@@ -248,12 +252,13 @@ def read_statement(
 def _has_signs(contents: Contents, currency: str) -> bool:
     amounts = [entry.cells.get("amount") for entry in contents.entries]
     has_spending = any(is_negative(cell, currency) for cell in amounts)
-    return contents.has_directions or has_spending or None in amounts
+    are_marked = all(is_marked(cell, currency) for cell in amounts)
+    return contents.has_directions or has_spending or are_marked or None in amounts
 
 
-def _question_about(column: Column, table: Entries, header: Header) -> BadStatement:
-    message = "This statement does not say whether its lines are money in or money out."
-    return BadStatement(message, **header.describe(), **_words_of(column, table))
+def _question_about(column: Column | None, table: Entries, header: Header) -> DirectionRequired:
+    words = _words_of(column, table) if column else {}
+    return DirectionRequired(**header.describe(), **words)
 
 
 def _words_of(column: Column, table: Entries) -> dict[str, object]:

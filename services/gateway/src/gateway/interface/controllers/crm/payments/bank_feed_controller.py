@@ -22,11 +22,7 @@ from gateway.interface.schemas.common import RequestBody, ResponseBody, from_att
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
-_REFRESHES = (
-    "Moota is asked to read the bank when a transfer's proof comes, which needs points. Without "
-    "`wider_matching`, it is also asked after each transfer order: otherwise a transfer that is "
-    "made before Moota's next regular reading is only suggested."
-)
+_REFRESHES = "Moota is asked to read the bank when a transfer's proof comes, which needs points."
 
 
 class BankFeedBody(RequestBody):

@@ -27,7 +27,6 @@ from gateway.interface.controllers.crm.orders.responses import OrderRoute
 from gateway.interface.errors import errors
 from gateway.interface.http.files import file_body
 from gateway.interface.http.fresh_caller import FRESH_CALLER
-from gateway.interface.nested_fields import is_left_out_unless_set
 from gateway.interface.schemas.common import RequestBody
 from gateway.interface.schemas.money import MinorUnitsInput, MoneyInput
 from gateway.interface.schemas.orders import OrderResponse
@@ -85,14 +84,6 @@ class PaymentMethodsBody(RequestBody):
         description="`false` leaves QRIS totals without the unique amount. If left out, it is"
         " unchanged while `unique_amount` stays on, and otherwise `true`.",
     )
-    wider_matching: bool | None = Field(
-        default=None,
-        exclude_if=is_left_out_unless_set,
-        description="An exact coded transfer also pays its order despite the payer's remark, within"
-        " a day after expiry, and if a reading at most 20 minutes before the order lacked it. A"
-        " QRIS settlement that equals its receipts is booked. Unchanged if left out. It is `null`,"
-        " and off, until the shop has chosen.",
-    )
     cash_rounding: MinorUnitsInput | None = Field(
         default=None,
         description="Round cash and COD totals to the nearest `100` or `500` rupiah, or `0` for"
@@ -108,7 +99,6 @@ class PaymentMethodsBody(RequestBody):
         cod = self.cod
         on_qris = self.unique_amount_qris
         rounding = self.cash_rounding
-        wider = self.wider_matching
         if on_qris is None:
             on_qris = current.unique_amount_qris or not current.unique_amount
         rate = current.cod.rate if cod.percent is None else Percent.parse(cod.percent)
@@ -120,7 +110,6 @@ class PaymentMethodsBody(RequestBody):
             qris_image=qris_image,
             unique_amount=self.unique_amount,
             unique_amount_qris=on_qris,
-            wider_matching=current.wider_matching if wider is None else wider,
             cash_rounding=current.cash_rounding if rounding is None else rounding,
             cod=CodRule(fee=cod.fee, rate=rate, limit=cod.limit, area=Area.parse(cod.area)),
         )
@@ -142,7 +131,6 @@ class PaymentMethodsResponse(PaymentMethodsBody):
             ],
             unique_amount=settings.unique_amount,
             unique_amount_qris=settings.unique_amount_qris if settings.unique_amount else None,
-            wider_matching=settings.wider_matching,
             cash_rounding=settings.cash_rounding,
             cod=CodBody(
                 fee=cod.fee, percent=cod.rate.number, limit=cod.limit, area=list(cod.area.entries)

@@ -75,14 +75,14 @@ async def import_bank_lines(
         Query(
             max_length=limits.DIRECTION_WORDS,
             description="Explain a word of the file's type column as `WORD=in` or `WORD=out`, "
-            "such as `Kirim Uang=out`. Repeat it for each word.",
+            "such as `Kirim Uang=out`. Repeat it for each word. `in` or `out` alone is the "
+            "direction of all lines in a file that has none of its own.",
         ),
     ] = None,
     dry_run: DryRun = False,
-    all_or_nothing: Annotated[
-        bool,
-        Query(description="Has no effect: a statement is imported whole or not at all."),
-    ] = True,
+    import_anyway: Annotated[
+        bool, Query(description="Import lines although another account has the same ones.")
+    ] = False,
 ) -> StatementImportResponse:
     """Add and match the lines of a PDF, CSV or Excel statement. Known lines are not added again.
 
@@ -91,11 +91,9 @@ async def import_bank_lines(
 
     Returns 422, and stores nothing, with `broken_balance` or `bad_statement`, which name the `row`;
     `other_account` or `account_required`; `password_required` or `wrong_file_password`;
-    `unreadable_file`, `missing_column` or `bad_import_option`. A `bad_statement` lists in
-    `unknown_directions` the words that need a `direction`.
-
-    The warning `in_other_account` says that a file without an account number has lines that
-    another account already has. A dry run shows it before anything is stored.
+    `unreadable_file`, `missing_column` or `bad_import_option`. `direction_required` needs
+    `direction`, and so does a `bad_statement` that lists words in `unknown_directions`.
+    `in_other_account` means that the file names no account, and another one has some of its lines.
     """
     async with spooled_body(request) as file:
         imported = await statements.import_file(
@@ -104,6 +102,7 @@ async def import_bank_lines(
             options=replace(options, directions=parse_directions(direction or ())),
             account_number=account_number,
             password=_as_utf8(file_password),
+            import_anyway=import_anyway,
             dry_run=dry_run,
         )
     result = imported.result

@@ -1,4 +1,4 @@
-"""What books itself only with wider matching, and what still does not."""
+"""Late transfers, remarks and QRIS settlements: what books itself, and what does not."""
 
 import asyncio
 from datetime import timedelta
@@ -31,23 +31,15 @@ __all__ = ["payment_env", "shop"]
 PRICE = 65_000
 
 
-async def switch(shop, *, on):
+@pytest.fixture(autouse=True)
+async def methods(shop):
     await offer_every_method(
-        shop.orders.uow,
-        shop.tenant_id,
-        unique_amount=True,
-        unique_amount_qris=False,
-        wider_matching=on,
+        shop.orders.uow, shop.tenant_id, unique_amount=True, unique_amount_qris=False
     )
 
 
-@pytest.fixture(autouse=True)
-async def wider_matching(shop):
-    await switch(shop, on=True)
-
-
 @pytest.fixture
-async def order(shop, wider_matching):
+async def order(shop, methods):
     return await placed(shop, "bank_transfer")
 
 
@@ -87,15 +79,14 @@ async def balances(shop):
         return [await uow.qris_settlements.balance(ids[kind]) for kind in ("qris", "bank")]
 
 
-@pytest.mark.parametrize("on", [pytest.param(True, marks=pytest.mark.quick), False])
-async def test_a_payers_remark_does_not_keep_her_order_unpaid(shop, order, on):
-    await switch(shop, on=on)
+@pytest.mark.quick
+async def test_a_payers_remark_does_not_keep_her_order_unpaid(shop, order):
     incoming = await a_transfer(shop, order.total.amount, "TRSF E-BANKING CR ga jadi cod SARI")
 
-    assert (await read(shop, incoming)).paid == on
+    assert (await read(shop, incoming)).paid == 1
 
     [repeated] = (await read(shop, incoming)).lines
-    assert repeated.origin == (None if on else "payout")
+    assert repeated.origin is None
 
 
 async def test_a_remark_does_not_keep_a_line_from_its_recorded_receipt(shop, order):
@@ -229,13 +220,11 @@ async def test_a_settlement_of_a_few_sen_does_not_stop_the_matcher(shop, order):
     assert (await read(shop, sen, await a_transfer(shop, order.total.amount))).paid == 1
 
 
-@pytest.mark.parametrize("on", [True, False])
-async def test_a_settlement_without_a_fee_books_itself_but_a_remark_does_not(shop, on):
-    await switch(shop, on=on)
+async def test_a_settlement_without_a_fee_books_itself_but_a_remark_does_not(shop):
     await sell_by_qris(shop)
 
     assert not (await transfer(shop, PRICE, text="TRSF E-BANKING CR ganti qris RINA")).is_explained
-    assert (await transfer(shop, PRICE, text="QRIS 0001 TOKO DEWI")).is_explained == on
+    assert (await transfer(shop, PRICE, text="QRIS 0001 TOKO DEWI")).is_explained
 
 
 async def test_a_preview_holds_no_line_while_it_waits_for_an_order(shop, order):
