@@ -250,8 +250,6 @@ class HttpSettings(Group):
     """Enables simulated customers. They pay in the sandbox if the shop has no payment account."""
     demo_enabled: bool = False
     """Creates demo credentials. Rejected together with a non-loopback host."""
-    cash_book_lists_expenses: bool = True
-    """False lists only payments in the API's cash book, as 0.3.0 did, unless kinds are chosen."""
     api_shows_nested_fields: bool = True
     """False leaves out the response fields that the schemas of 0.5.0 and 0.6.0 forbid."""
     import_detects_sale_prices: bool = True

@@ -52,9 +52,9 @@ def current_actor() -> AuditActor:
     return AUDIT_ACTOR.get() or AuditActor(kind=ActorKind.SYSTEM)
 
 
-def is_in_console() -> bool:
-    """Check that the current request is a member's in the console, and not a program's."""
-    return current_actor().via is Via.CONSOLE
+def is_staff_request() -> bool:
+    """Check that the current request is a member's or an API key's, and no worker's step."""
+    return current_actor().kind in (ActorKind.MEMBER, ActorKind.API_KEY)
 
 
 def member_actor(member_id: UUID, name: str) -> AuditActor:

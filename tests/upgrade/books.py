@@ -40,7 +40,8 @@ async def read_day(read, day: date):
     """Return the rows of each report for a day, and the cash book's totals."""
     period = f"?from={day}&to={day}"
     found = {name: (await read(f"/reports/{name}{period}"))["data"] for name in _REPORTS}
-    totals = (await read(f"/reports/cash-book{period}"))["totals"]
+    kinds = "receipt,refund,reversal,expense"
+    totals = (await read(f"/reports/cash-book{period}&kinds={kinds}"))["totals"]
     del totals["by_day"]  # its keys are dates, which move with the installation
     return _plain(found | {"cash-book": totals})
 

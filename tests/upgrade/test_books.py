@@ -9,7 +9,7 @@ import pytest
 from ai_platform.backup.installation import temporary_server
 from ai_platform.embedded.data_dir import DataDir
 from ai_platform.embedded.prepare import prepare_database
-from commerce_agent.application.ports.cash_book import CashBookFilter
+from commerce_agent.application.ports.cash_book import PAYMENT_KINDS, CashBookFilter, CashEntryKind
 from commerce_agent.application.ports.reports import Metric
 from commerce_agent.application.services.reports.sales_rows import SalesRow
 from commerce_agent.domain.value_objects.reports.period import Period
@@ -81,7 +81,12 @@ async def test_a_payment_that_a_release_reversed_is_no_sale(postgres, release):
             assert await totals.refresh(tenant, seconds=60)
             found = await totals.by_day(tenant, list(Metric), MARCH)
             entries = await book.entries(
-                tenant, MARCH, "Asia/Jakarta", CashBookFilter(), limit=50, cursor=None
+                tenant,
+                MARCH,
+                "Asia/Jakarta",
+                CashBookFilter(kinds=PAYMENT_KINDS | {CashEntryKind.EXPENSE}),
+                limit=50,
+                cursor=None,
             )
     finally:
         await postgres.drop(db)
@@ -123,7 +128,13 @@ async def test_the_orders_that_a_release_stored_keep_their_figures(release, old_
                 for _, metric, key, value in await totals.by_day(tenant, list(Metric), week):
                     sums[metric, key] += value
                 cash += sum(
-                    s.amount for s in await book.sums(tenant, week, "UTC", CashBookFilter())
+                    s.amount
+                    for s in await book.sums(
+                        tenant,
+                        week,
+                        "UTC",
+                        CashBookFilter(kinds=PAYMENT_KINDS | {CashEntryKind.EXPENSE}),
+                    )
                 )
                 for order in (await SqlOrderQueries(database).list(tenant)).data:
                     orders[str(order.id)] = order

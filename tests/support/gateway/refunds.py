@@ -61,7 +61,8 @@ class RefundingShop(CorrectingShop):
 
     async def cash(self):
         """Return the cash book's entries without the expenses, oldest first."""
-        entries = (await self.must("GET", "/reports/cash-book"))["data"]
+        kinds = "receipt,refund,reversal,expense"
+        entries = (await self.must("GET", f"/reports/cash-book?kinds={kinds}"))["data"]
         return [
             (each["kind"], each["amount"]["amount"], each["method"], each["account"])
             for each in reversed(entries)

@@ -36,6 +36,7 @@ from tests.support.gateway.app import a_key
 from tests.support.gateway.orders import OrdersApi
 from tests.support.gateway.packing import PackingShop
 from tests.support.gateway.payments import ACCOUNT
+from tests.support.gateway.surplus import surplus_gets_a_ticket
 
 
 class Unheard:
@@ -224,12 +225,14 @@ class WorkShop(PackingShop):
         order = await self.placed()
         money = order["total"] | {"amount": 500_000}
         receipt = {"method": "cash", "amount": money, "allow_overpayment": True}
-        await self.must("POST", f"/orders/{order['id']}/record-payment", receipt)
+        with surplus_gets_a_ticket():
+            await self.must("POST", f"/orders/{order['id']}/record-payment", receipt)
         await self.must("POST", f"/orders/{order['id']}/ship", {})
 
     async def cancelled_with_deposit(self):
         order = await self.paid(amount=30_000)
-        await self.must("POST", f"/orders/{order['id']}/cancel", {})
+        with surplus_gets_a_ticket():
+            await self.must("POST", f"/orders/{order['id']}/cancel", {})
 
     async def failed_booking(self):
         order = await self.paid()

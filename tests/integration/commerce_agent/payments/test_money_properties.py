@@ -40,7 +40,7 @@ from ai_platform.audit import (
 )
 from ai_platform.audit.audit import audit_database
 from ai_platform.audit.rules import Bounds
-from commerce_agent.application.ports.cash_book import CashBookFilter
+from commerce_agent.application.ports.cash_book import PAYMENT_KINDS, CashBookFilter, CashEntryKind
 from commerce_agent.application.ports.reports import Metric
 from commerce_agent.application.services.reports.profit_rows import GrossProfitRow
 from commerce_agent.application.services.reports.sales_rows import ChargesRow, SalesRow
@@ -196,7 +196,12 @@ async def read_books(shop, period):
     other = [total for total in other if total.metric != Metric.LATE_EXPENSES]  # not a booked fact
     for day, metric, key, value in (*figures, *expenses, *other):
         days[day]["report"][metric, key] += value
-    which = shop.tenant_id, period, ZONE, CashBookFilter()
+    which = (
+        shop.tenant_id,
+        period,
+        ZONE,
+        CashBookFilter(kinds=PAYMENT_KINDS | {CashEntryKind.EXPENSE}),
+    )
     for each in await book.sums(*which):
         method = None if each.kind == "expense" else METHODS.get(each.method, "link")
         days[each.day]["cash"][each.kind, method] += each.amount

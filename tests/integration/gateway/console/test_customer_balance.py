@@ -47,10 +47,10 @@ async def sends(db, shop):
 
 async def test_she_owes_her_receivables_but_not_what_a_courier_holds(shirts, owner, gateway_db):
     overpaid = await shirts.placed(L=1)
-    await shirts.pay(overpaid, 130_000, "bank_transfer", allow_overpayment=True)
     with_courier = await shirts.do(await shirts.sent_cod(L=1), "deliver")
     late = await on_credit(shirts, M=3)
     await shirts.pay(late, 50_000, allow_partial=True)
+    await shirts.pay(overpaid, 130_000, "bank_transfer", allow_overpayment=True)
     await gateway_db.execute(
         "UPDATE orders SET due_at = now() - interval '3 days' WHERE id = $1", late["id"]
     )

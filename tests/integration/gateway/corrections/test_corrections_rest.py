@@ -96,7 +96,6 @@ async def test_a_cheaper_order_leaves_money_that_can_be_refunded(clothes):
     assert (done["order"]["status"], done["surplus"]) == ("paid", rupiah(200_000))
     assert await clothes.stock(M, L) == [(50, 0), (49, 0)]
     assert "Kelebihan bayar *Rp200.000*" in (await news())[0]
-    assert await clothes.open_tickets() == ["unapplied"]
     await clothes.refund(order, amount=200_000)
     assert (await clothes.order(order))["amount_paid"] == done["order"]["total"]
     assert await clothes.open_tickets() == []

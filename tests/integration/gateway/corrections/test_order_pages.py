@@ -12,6 +12,7 @@ from tests.support.console import PHONE, page_problems
 from tests.support.gateway.app import a_member
 from tests.support.gateway.console import HOSTILE, console_member, opened_dialogs, text_of
 from tests.support.gateway.served import served
+from tests.support.gateway.surplus import surplus_gets_a_ticket
 
 LINK = re.compile(
     r'(?:href|hx-get)="(/console/(?:orders|customers|returns|tickets|payments|packing)[^"#]*)"'
@@ -88,7 +89,8 @@ async def test_nothing_holds_the_id_of_a_hidden_chat(http, clothes, gateway_db, 
     )
     await rows.an_inbound(gateway_db, chat)
     overpaid = {"method": "cash", "amount": order["total"], "allow_overpayment": True}
-    await clothes.must("POST", f"{path}/record-payment", overpaid)
+    with surplus_gets_a_ticket():
+        await clothes.must("POST", f"{path}/record-payment", overpaid)
     await clothes.must("POST", f"{path}/ship", {})
     item = {"line_id": order["lines"][0]["id"], "quantity": 1, "reason": "too_small"}
     await clothes.must("POST", "/returns", {"order_id": order["id"], "items": [item]})

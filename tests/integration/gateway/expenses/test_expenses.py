@@ -41,7 +41,7 @@ async def book(store, query="", headers=None):
 
 async def totals(store):
     """Return the net, the expenses and the balance."""
-    total = (await book(store))["totals"]["total"]
+    total = (await book(store, "?kinds=receipt,refund,reversal,expense"))["totals"]["total"]
     return tuple(total[name]["amount"] for name in ("net", "expenses", "balance"))
 
 
@@ -133,7 +133,7 @@ async def test_a_bookings_charge_and_a_withheld_fee_both_count(store, owner):
     order = await store.placed(method="cod")
     await store.move(await store.book(order), "delivered")
 
-    await receive(store, order, 107_500, fee=idr(2_500))
+    await receive(store, order, 107_500, fee=idr(2_500), fee_includes_shipping=False)
 
     spent = await grouped(store, "category", "expenses")
     assert spent == {"shipping": 24_400, "fees": 2_500}
@@ -250,8 +250,8 @@ async def test_a_payout_asks_whether_its_fee_has_the_booked_shipping(store, is_i
     ("fee", "is_included", "expenses"),
     [
         pytest.param(27_400, True, 27_400, marks=pytest.mark.quick),
-        (27_400, None, 51_800),
-        (3_000, None, 27_400),
+        (27_400, False, 51_800),
+        (3_000, False, 27_400),
         (20_000, True, 24_400),
     ],
 )
@@ -262,8 +262,8 @@ async def test_a_remittance_on_its_order_counts_booked_shipping_once(
     await store.move(await store.book(order), "delivered")  # 24_400 is booked
     url = f"/orders/{order['id']}"
     body = {"method": "bank_transfer", "amount": order["total"]["amount"] - fee, "fee": fee}
-    if is_included is not None:
-        body["fee_includes_shipping"] = is_included
+    is_problem(await store.api.ask("POST", f"{url}/record-payment", body), 422, "fee_unclear")
+    body["fee_includes_shipping"] = is_included
 
     for _ in range(2):
         payment = await store.must("POST", f"{url}/record-payment", body)

@@ -15,7 +15,7 @@ from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
 from shared.kernel.money import Money
 from shared.persistence.database import open_database
-from tests.support.gateway.app import a_key, a_member, is_problem, running, settings_for
+from tests.support.gateway.app import a_key, a_member, is_problem
 from tests.support.gateway.bookings import biteship as biteship
 from tests.support.gateway.bookings import http as http
 from tests.support.gateway.bookings import store as store
@@ -280,12 +280,12 @@ async def test_dated_entries_change_balances_then_and_the_cash_book_today(books)
     assert await books.balances(days_ago(39)) == await books.balances() == {}
 
 
-async def test_newer_kinds_come_only_on_request(books, store):
+async def test_all_kinds_are_listed_unless_some_are_chosen(books, store):
     await books.receive("cash")
     await books.move("cash", BCA, 100_000, fee=1_000)
     await books.income(BCA, 5_000)
 
-    assert await books.kinds() == {"receipt": 1, "expense": 1}
+    assert await books.kinds() == await books.kinds("kinds=all")
     assert await books.kinds("kinds=all") == {"receipt": 1, "expense": 1, "move": 2, "income": 1}
     assert await books.kinds("kinds=receipt,income") == {"receipt": 1, "income": 1}
     assert await books.kinds("kinds=move&kinds=income&kind=move") == {"move": 2}
@@ -293,8 +293,8 @@ async def test_newer_kinds_come_only_on_request(books, store):
         "move": 1,
         "income": 1,
     }
-    assert len(await books.sheet()) == 2
-    for query, balance in (("", 109_000), ("kinds=all", 114_000), ("kinds=receipt", TOTAL)):
+    assert len(await books.sheet()) == 5
+    for query, balance in (("", 114_000), ("kinds=all", 114_000), ("kinds=receipt", TOTAL)):
         total = (await books.book(query))["totals"]["total"]
         assert (total["net"]["amount"], total["balance"]["amount"]) == (TOTAL, balance)
     is_problem(await books.ask("GET", "/reports/cash-book?kinds=x"), 422, "validation_failed")
@@ -303,14 +303,8 @@ async def test_newer_kinds_come_only_on_request(books, store):
     rest = await books.book(f"kinds=all&cursor={first['next_cursor']}")
     assert first["data"] + rest["data"] == (await books.book("kinds=all"))["data"]
 
-    async with running(settings_for(store.db, cash_book_lists_expenses=False)) as older:
-        for query, kind in (("", "receipt"), ("?kind=expense", "expense")):
-            url = f"{store.api.base}/reports/cash-book{query}"
-            page = (await older.get(url, headers=store.api.key)).json()
-            assert [entry["kind"] for entry in page["data"]] == [kind]
 
-
-async def test_only_the_scope_reads_balances_and_newer_kinds(books, store, http):
+async def test_only_the_scope_reads_balances_and_moves(books, store, http):
     await books.must("PATCH", "/agent-rights", {"take_cash": True})
     await books.income("cash", 987_654)
     _, cashier = await a_member(store.db, store.shop)

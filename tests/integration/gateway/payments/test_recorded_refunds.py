@@ -126,7 +126,7 @@ async def test_money_that_its_order_no_longer_needs_is_unapplied(store):
 
     assert (await store.undo(payment)).json()["unapplied"] == rupiah(20_000)
 
-    assert await store.open_tickets() == ["unapplied"]
+    assert await store.open_tickets() == []
 
 
 @pytest.mark.parametrize("way", ["cash", BCA])

@@ -175,7 +175,7 @@ async def test_a_covered_debt_is_not_overdue_until_her_money_is_refunded(sale, h
 
 
 @pytest.mark.parametrize("is_program", [False, True])
-async def test_only_a_programs_cancellation_opens_a_ticket(sale, is_program):
+async def test_a_cancellation_keeps_her_money_without_a_ticket(sale, is_program):
     order = await sale.order()
     await sale.tap(order)
     await sale.tap(await sale.payment(order, 50_000))
@@ -185,8 +185,8 @@ async def test_only_a_programs_cancellation_opens_a_ticket(sale, is_program):
     else:
         await post(sale, f"orders/{order}/cancel", reason="Changed her mind")
 
-    assert await sale.stored("tickets", "status") == (["open"] if is_program else [])
-    assert (TO_RETURN in await home(sale)) == is_program
+    assert await sale.stored("tickets", "status") == []
+    assert TO_RETURN not in await home(sale)
     assert "You hold for this customer Rp50.000" in await her_page(sale)
 
 

@@ -320,7 +320,6 @@ async def test_a_refund_after_the_cancellation_returns_the_held_money_once(sale)
     await sale.further(ProposedRefund, order_id=order)
     await sale.record_all()
     assert await sale.stored("payments", "refunded, unapplied") == [(150_000, 0)]
-    assert await sale.stored("tickets", "status") == ["resolved"]
 
     again = await sale.further(ProposedRefund, order_id=order, amount=150_000)
     assert await sale.tap(again) == "nothing_to_refund"

@@ -11,7 +11,7 @@ from tests.support.browser import open_browser
 from tests.support.commerce.own_number.cards import sale as sale
 from tests.support.console import PHONE, page_problems
 from tests.support.counter import placed
-from tests.support.gateway.app import a_customer, a_key, is_problem
+from tests.support.gateway.app import a_customer
 from tests.support.gateway.console import console_member, copied, text_of
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.orders import orders_api as orders_api
@@ -73,17 +73,13 @@ async def test_recorded_sales_are_owed_whatever_became_of_their_goods(sale, http
         assert await listed(work) == left
 
 
-async def test_a_program_opts_in_to_paying_what_is_no_receivable(sale, http, gateway_db):
-    shop = sale.work.shop
-    key = await a_key(gateway_db, shop)
+async def test_a_programs_payment_pays_a_debt_that_is_no_receivable(sale):
     unpaid = await record(sale, 2)
     url = f"/customers/{sale.customer}/record-payment"
     body = {"method": "cash", "amount": 50_000}
 
     assert (await sale.work.must("GET", "/receivables"))["count"] == 0
-    refused = await http.post(f"/v1/crm/tenants/{shop.id}{url}", json=body, headers=key)
-    is_problem(refused, 409, "nothing_to_pay")
-    await sale.work.must("POST", url, body | {"all_debts": True})
+    await sale.work.must("POST", url, body)
 
     assert await listed(sale.work) == {unpaid: 150_000}
 
@@ -114,7 +110,7 @@ async def test_what_is_a_customers_debt_and_what_is_not(shirts, http, owner, gat
     page = await text_of(http, OWED, owner)
     assert "Rp150.000 not handed over" in page
 
-    body = {"method": "cash", "amount": idr(435_000), "all_debts": True}
+    body = {"method": "cash", "amount": idr(435_000)}
     await shirts.must("POST", f"/customers/{shirts.customer}/record-payment", body)
     assert await sums_shown(http, owner, shirts.customer) == {None, "Rp0"}
     receivables = await shirts.must("GET", "/receivables")

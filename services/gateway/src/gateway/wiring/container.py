@@ -80,6 +80,7 @@ from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.application.services.orders.export import OrderExport
 from commerce_agent.application.services.orders.opening_balances import OpeningBalanceService
 from commerce_agent.application.services.orders.order_service import OrderService
+from commerce_agent.application.services.orders.receipts import ReceiptService
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.methods import PaymentSettingsService
@@ -386,6 +387,7 @@ class PaymentServices:
     receivables: ReceivableQueries
     debt_queries: DebtQueries
     debts: DebtService
+    receipts: ReceiptService
     debt_reminders: DebtReminderService
     opening_balances: OpeningBalanceService
     payment_accounts: PaymentAccountService

@@ -7,6 +7,7 @@ import pytest
 from shared.kernel.ids import new_id
 from tests.support.gateway.console import INDONESIAN, field_errors, text_of
 from tests.support.gateway.orders import orders_api as orders_api
+from tests.support.gateway.surplus import surplus_gets_a_ticket
 
 
 @pytest.mark.quick
@@ -109,9 +110,9 @@ async def test_unapplied_money_outlasts_its_ticket_until_it_is_refunded(
     tickets = []
     refunds = []
     for order in (await orders_api.confirmed(), await orders_api.confirmed()):
-        amount = {"amount": 150_000, "currency": "IDR"}
-        over = {"method": "qris", "amount": amount, "allow_overpayment": True}
-        await orders_api.must("POST", f"/orders/{order['id']}/record-payment", over)
+        over = {"method": "qris", "amount": 150_000, "allow_overpayment": True}
+        with surplus_gets_a_ticket():
+            await orders_api.must("POST", f"/orders/{order['id']}/record-payment", over)
         ticket = await gateway_db.fetchval(
             "SELECT id FROM tickets WHERE order_id = $1", order["id"]
         )

@@ -30,9 +30,7 @@ class CashEntryKind(StrEnum):
 PAYMENT_KINDS: Final = frozenset(
     {CashEntryKind.RECEIPT, CashEntryKind.REFUND, CashEntryKind.REVERSAL}
 )
-"""The kinds of release 0.3.0, each of which has a payment and a customer."""
-DEFAULT_KINDS: Final = PAYMENT_KINDS | {CashEntryKind.EXPENSE}
-"""The kinds of release 0.4.0. A newer kind is listed only on request."""
+"""The kinds that have a payment and a customer."""
 ALL_KINDS: Final = frozenset(CashEntryKind)
 NO_ACCOUNT: Final = MoneyAccountId(UUID(int=0))
 """Stands in a filter for the entries that name no account."""
@@ -42,7 +40,7 @@ NO_ACCOUNT: Final = MoneyAccountId(UUID(int=0))
 class CashBookFilter:
     """``None`` matches everything; an empty account or member matches entries without one."""
 
-    kinds: frozenset[CashEntryKind] = DEFAULT_KINDS
+    kinds: frozenset[CashEntryKind] = ALL_KINDS
     method: str | None = None
     account: str | None = None
     member: str | None = None

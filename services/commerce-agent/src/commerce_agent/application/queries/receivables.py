@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Protocol
 
-from commerce_agent.application.queries.page import MAX_PAGE_SIZE, Page
+from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.value_objects.ids import CustomerId, MoneyAccountId, OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from shared.kernel.ids import TenantId
@@ -89,19 +89,3 @@ class ReceivableQueries(Protocol):
     async def couriers(self, tenant_id: TenantId) -> Sequence[CourierDebt]:
         """List the couriers that have ever held money of the shop, by name."""
         ...
-
-
-async def receivables_of(
-    queries: ReceivableQueries, tenant_id: TenantId, customer_id: CustomerId
-) -> list[Receivable]:
-    """Read all pages of one customer's receivables."""
-    rows: list[Receivable] = []
-    cursor = None
-    while True:
-        owed = await queries.list(
-            tenant_id, customer_id=customer_id, limit=MAX_PAGE_SIZE, cursor=cursor
-        )
-        rows += owed.page.data
-        cursor = owed.page.next_cursor
-        if cursor is None:
-            return rows

@@ -21,6 +21,7 @@ from commerce_agent.application.services.orders.steps import noting
 from commerce_agent.application.services.orders.transitions import deliver_order
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.booking import ReceiptOptions, book_receipts
+from commerce_agent.application.services.payments.cod.kept_shipping import kept_shipping
 from commerce_agent.application.services.payments.corrections import reverse_receipt
 from commerce_agent.application.services.payments.receipts import BadReceipt, find_account
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -31,7 +32,6 @@ from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.payments.courier_payout import (
     BadPayout,
     CourierPayout,
-    FeeUnclear,
     PayoutNotReversible,
     SettledParcel,
 )
@@ -42,7 +42,6 @@ from commerce_agent.domain.services.payments.courier_payouts import (
     require_whole_parcels,
     total_of,
 )
-from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.ids import CourierPayoutId, MoneyAccountId
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentStatus, check_paid_at
 from commerce_agent.domain.value_objects.text import line, optional_line
@@ -283,18 +282,12 @@ async def _lock_courier(
 
 async def _kept_shipping(uow: UnitOfWork, new: NewPayout, parcels: Sequence[CodParcel]) -> int:
     """Return the part of the fee that the parcels' bookings have already made an expense."""
-    if not new.fee or new.fee_includes_shipping is False:
+    if not new.fee:
         return 0
     shipments = await uow.shipments.latest_of([parcel.order_id for parcel in parcels])
     charged = sum(each.price or 0 for each in shipments.values() if each.status.is_live)
-    if charged and new.fee_includes_shipping is None:
-        message = Detail(
-            "The shipping of these parcels, %(shipping)s, is already an expense. Say whether the"
-            " fee includes it.",
-            shipping=format_money(Money(charged, new.amount.currency), "en"),
-        )
-        raise FeeUnclear(message, shipping=charged)
-    return min(charged, new.fee)
+    fee = Money(new.fee, new.amount.currency)
+    return kept_shipping(charged, fee, is_included=new.fee_includes_shipping)
 
 
 async def _divide_fee(

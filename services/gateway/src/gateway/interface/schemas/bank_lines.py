@@ -29,12 +29,13 @@ from commerce_agent.application.services.payments.booking import ReceiptOptions
 from commerce_agent.domain.entities.bank_line import BankLine, LineOrigin, LinkKind
 from commerce_agent.domain.services.bank_lines.candidates import Candidate
 from commerce_agent.domain.services.bank_lines.ranking import certain_candidate
+from commerce_agent.domain.services.payments.differences import Answer
 from commerce_agent.domain.value_objects.bank_readings import BankReading, IncomingLine, LineSource
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody, from_attributes
 from gateway.interface.schemas.money import MoneyInput
-from gateway.interface.schemas.receipts import PaidOrder
+from gateway.interface.schemas.receipts import ANSWER, PaidOrder
 from shared.kernel import limits
 from shared.kernel.money import Money
 
@@ -149,8 +150,9 @@ class BankLineApplication(RequestBody):
         default=False,
         description="Let a near amount settle the orders, or correct the recorded payments to it.",
     )
+    answer: Answer | None = Field(default=None, description=ANSWER)
     allow_partial: bool = Field(default=False, description="Accept less than is due.")
-    allow_overpayment: bool = Field(default=False, description="Book a surplus as unapplied.")
+    allow_overpayment: bool = Field(default=False, description="Keep a surplus for the customer.")
     as_unapplied: bool = Field(default=False, description="Book all of it as the customer's.")
     honour_voucher: bool = Field(default=False, description="Pay although the voucher is used up.")
 
@@ -162,6 +164,8 @@ class BankLineApplication(RequestBody):
             raise ValueError("give either orders or entry_ids")
         if len(self.claims()) < len(self.orders):
             raise ValueError("name each order once")
+        if self.answer and (not self.orders or any(each.amount for each in self.orders)):
+            raise ValueError("give answer with orders that have no amounts")
         return self
 
     def claims(self) -> dict[OrderId, Money | None]:

@@ -5,6 +5,7 @@ from typing import Self
 from pydantic import Field, model_validator
 
 from commerce_agent.application.services.payments.booking import ReceiptOptions
+from commerce_agent.domain.services.payments.differences import Answer
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from gateway.interface.schemas.common import Moment, RequestBody
@@ -14,14 +15,18 @@ from shared.kernel.money import Money
 
 _PAID_AT = "The date on the bank's statement. The books count the day on which it is recorded."
 _PAID_INTO = "The number or the bank of one of the shop's accounts."
-_OVERPAYMENT = "Accept more than is due, and book the rest as unapplied."
+_OVERPAYMENT = "Accept more than is due, and keep the rest for the customer."
 _NEAR = (
     "Let anything from what is due without its unique code up to the next Rp1.000 settle it. The"
     " difference becomes a `rounding` charge. Cash is not rounded up."
 )
 _SHIPPING = (
     "Whether a courier's `fee` includes the charges of the COD parcels' bookings, which then count"
-    " once."
+    " once. Needed with a fee if they have any."
+)
+ANSWER = (
+    "What a difference from what is due is: one of the `answers` in the `data` of `amount_too_low`"
+    " or `amount_too_high`. With `debts`, a surplus beyond them all needs `allow_overpayment`."
 )
 _UNAPPLIED = "Pay nothing with it: it is the customer's until it is refunded or applied."
 _HONOUR = "Pay an expired order although its voucher has been used up since."
@@ -36,10 +41,11 @@ class _Receipt(RequestBody):
     allow_overpayment: bool = Field(default=False, description=_OVERPAYMENT)
     allow_partial: bool = Field(default=False, description="Accept less than is due.")
     accept_near: bool = Field(default=False, description=_NEAR)
+    answer: Answer | None = Field(default=None, description=ANSWER)
     fee: AmountInput | None = Field(
         default=None, description="What a courier or a bank kept. It counts as paid."
     )
-    fee_includes_shipping: bool = Field(default=False, description=_SHIPPING)
+    fee_includes_shipping: bool | None = Field(default=None, description=_SHIPPING)
     paid_at: Moment | None = Field(default=None, description=_PAID_AT)
     paid_into: str | None = Field(
         default=None,
@@ -54,6 +60,7 @@ class _Receipt(RequestBody):
             allow_overpayment=self.allow_overpayment,
             allow_partial=self.allow_partial,
             accept_near=self.accept_near,
+            answer=self.answer,
             fee=self.fee.money() if self.fee else None,
             fee_includes_shipping=self.fee_includes_shipping,
             paid_at=self.paid_at,
@@ -75,10 +82,6 @@ class DebtPaymentRecord(_Receipt):
     """Money for a customer's debts."""
 
     allow_partial: bool = Field(default=True, description="Let it pay a part of a debt.")
-    all_debts: bool = Field(
-        default=False,
-        description="Pay what `…/debts` lists, as the console does, instead of the receivables.",
-    )
 
 
 class ProofApproval(RequestBody):
@@ -91,6 +94,7 @@ class ProofApproval(RequestBody):
     allow_overpayment: bool = Field(default=False, description=_OVERPAYMENT)
     as_unapplied: bool = Field(default=False, description=_UNAPPLIED)
     accept_near: bool = Field(default=False, description=_NEAR)
+    answer: Answer | None = Field(default=None, description=ANSWER)
     paid_at: Moment | None = Field(default=None, description=_PAID_AT)
     paid_into: str | None = Field(default=None, max_length=limits.PAID_INTO, description=_PAID_INTO)
     honour_voucher: bool = Field(default=False, description=_HONOUR)
@@ -119,6 +123,8 @@ class SharedPaymentRecord(_Receipt):
     def _check_orders(self) -> Self:
         if len(self.claims()) < len(self.orders):
             raise ValueError("name each order once")
+        if self.answer and any(each.amount for each in self.orders):
+            raise ValueError("give either answer or the orders' amounts")
         return self
 
     def claims(self) -> dict[OrderId, Money | None]:

@@ -62,7 +62,7 @@ from commerce_agent.domain.services.payments.rules import PaymentIssue
 from commerce_agent.domain.value_objects.ids import CustomerId, MoneyAccountId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import ManualMethod
-from shared.kernel.audit_actor import is_in_console
+from shared.kernel.audit_actor import is_staff_request
 from shared.kernel.errors import Conflict, Detail
 from shared.kernel.money import Money
 
@@ -82,14 +82,14 @@ class ReceiptOptions(TypedDict, total=False):
     """The account that it counts in, for a parcel that a courier's payout settles."""
     fee: Money | None
     """What a courier or a bank kept. It pays the order like the amount, and is written off."""
-    fee_includes_shipping: bool
-    """For `ManualPaymentService`, which then calls `offset_kept_shipping`."""
+    fee_includes_shipping: bool | None
+    """Whether `fee` has the charges of the parcels' bookings. It is needed if they have any."""
     answer: Answer | None
     """Staff's answer about the difference from what is due. It sets the options that book it."""
     accept_near: bool
     """Let a near amount settle what is due. It then counts as no part and no surplus."""
     accept_earlier: bool
-    """For a candidate that a program accepts: do the same if it `settles_as_earlier`."""
+    """For a bank line's candidate: do the same if it `settles_as_earlier`."""
     allow_partial: bool
     """Book less than is due. The deposit that was asked for does not need it."""
     waive_rest: bool
@@ -100,7 +100,7 @@ class ReceiptOptions(TypedDict, total=False):
     as_unapplied: bool
     """Book all of it as unapplied, whatever the placed order's status."""
     keep_unapplied: bool
-    """Keep unapplied money for the customer, without a ticket, also outside the console."""
+    """Keep unapplied money for the customer, without a ticket."""
     held: HeldShares
     """The held money that staff saw deducted from what is due. It is booked first."""
     honour_voucher: bool
@@ -172,7 +172,7 @@ async def book_receipts(
         await _leave_unapplied(uow, orders[0], payments[0], options)
     if line is not None and "bank_line" not in options:
         await bank_links.link_receipts(uow, line, payments)
-    if is_in_console():
+    if is_staff_request():
         await settle_covered(uow, orders, actor=actor)
     if not ("bank_line" in options or "courier_account_id" in options):  # a line has asked
         await warn_of_kept_money(uow, orders[0], payments[0])

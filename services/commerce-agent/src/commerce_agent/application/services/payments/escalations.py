@@ -18,7 +18,7 @@ from commerce_agent.domain.value_objects.ids import CustomerId, PaymentAccountId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
 from commerce_agent.domain.value_objects.ticket_texts import SystemText
 from shared.channels.attention import Attention
-from shared.kernel.audit_actor import is_in_console
+from shared.kernel.audit_actor import is_staff_request
 from shared.kernel.ids import ConversationId
 from shared.kernel.money import Money
 
@@ -101,12 +101,11 @@ async def leave_unapplied(uow: UnitOfWork, order: Order, payment: Payment) -> No
 
 
 async def may_keep(uow: UnitOfWork, order: Order, payment: Payment) -> bool:
-    """Check that money which pays no order needs no ticket, because a member sees it arise.
+    """Check that money which pays no order needs no ticket, because the shop's own step freed it.
 
-    A program relies on the ticket, and a walk-in has no balance. A payment with an unsolved ticket
-    may hold money that nobody has seen.
+    A walk-in has no balance. A payment with an unsolved ticket may hold money that nobody has seen.
     """
-    if not is_in_console() or order.is_walk_in:
+    if not is_staff_request() or order.is_walk_in:
         return False
     own = await uow.tickets.unsolved_of_order(payment.order_id)
     if any(each.links.payment_id == payment.id and issue_of(each) in _UNAPPLIED for each in own):

@@ -89,6 +89,7 @@ class ManualPaymentService:
             AmountTooLow, AmountTooHigh, BadFee, BadReceipt, CurrencyMismatch, BadText: bad input.
             OutOfStock: the order expired, and its items have been sold since.
             VoucherRefused: the order expired, and its voucher has been used up since.
+            FeeUnclear: the fee may include shipping that is already an expense.
             PayoutTooHigh: its courier has already paid out a part of this money.
             VersionConflict: the order has other payments than expected.
         """
@@ -117,8 +118,9 @@ class ManualPaymentService:
             parcels = [order.id for order in orders.values() if order.awaits_payout]
             payments = await book_receipts(uow, wanted, method, amount, actor, options, self.rng)
             fee = options.get("fee")
-            if fee and parcels and options.get("fee_includes_shipping"):
-                await offset_kept_shipping(uow, parcels, fee.amount)
+            if fee and fee.amount and parcels:
+                is_included = options.get("fee_includes_shipping")
+                await offset_kept_shipping(uow, parcels, fee, is_included=is_included)
             await uow.commit()
         await self.close_links(tenant_id, claims)
         return payments

@@ -117,7 +117,7 @@ class MoneyDifference:
     @property
     def _may_be_fee(self) -> bool:
         """Only a courier keeps a fee from cash. One that still holds the money has a payout."""
-        if all(order.awaits_payout for order in self.orders):
+        if any(order.awaits_payout for order in self.orders):
             return False
         is_cod = any(order.payment_method is PaymentMethod.COD for order in self.orders)
         is_passed_on = is_cod or self.method is not ManualMethod.CASH

@@ -8,11 +8,11 @@ from sqlalchemy import and_, delete, exists, func, literal_column, select
 from sqlalchemy.dialects.postgresql import insert
 
 from commerce_agent.domain.entities.bank_feeds.feed import REFRESH_INTERVAL, BankFeed, FeedAccount
+from commerce_agent.domain.services.pricing import ChargeKind
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.payments.tables import payment_proofs
-from commerce_agent.domain.services.pricing import ChargeKind
 from shared.health.problems import ProblemKind
 from shared.persistence.mapping import from_row, to_row
 from shared.persistence.tables import bank_feeds, tenants

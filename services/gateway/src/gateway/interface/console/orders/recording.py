@@ -18,19 +18,17 @@ from commerce_agent.application.services.payments.booking import AlreadyPaid, Re
 from commerce_agent.application.services.payments.payment_service import NothingToPay
 from commerce_agent.application.services.payments.receipts import BadReceipt
 from commerce_agent.domain.entities.order import Order, OrderNotFound
+from commerce_agent.domain.entities.payments.courier_payout import FeeUnclear
 from commerce_agent.domain.entities.payments.proof import ProofStatus
 from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.entities.voucher import VoucherRefused
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
-from commerce_agent.domain.services.payments.debts import by_age, outstanding_of, reached_by
-from commerce_agent.domain.services.payments.deposits import deposit_shares
+from commerce_agent.domain.services.payments.debts import by_age, outstanding_of
 from commerce_agent.domain.services.payments.differences import (
     Answer,
     MoneyDifference,
-    find_difference,
 )
-from commerce_agent.domain.services.payments.held_money import HeldShares, left_after_held
-from commerce_agent.domain.services.payments.near_amounts import settles_in_full
+from commerce_agent.domain.services.payments.receipt_plan import ReceiptPlan, plan_receipt
 from commerce_agent.domain.services.payments.receipt_shares import AmountTooHigh, AmountTooLow
 from commerce_agent.domain.value_objects.bank_readings import UNKNOWN_TIME
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
@@ -98,8 +96,6 @@ class RecordForm(ReceiptFields, Answers):
     amount: str = Field(max_length=limits.AMOUNT)
     fee: str = Field(default="", max_length=limits.AMOUNT)
     note: str = Field(default="", max_length=limits.PAYMENT_NOTE)
-    allow_overpayment: bool = False
-    """No page sends it. It stays because 0.2.0 made this class public."""
     as_unapplied: bool = False
     line: UUID | None = None
     """The bank line that is being recorded, for the form of a courier's payout."""
@@ -115,47 +111,32 @@ class SharedForm(RecordForm):
 class _Entry:
     """The money that a member has entered, and their answers about it."""
 
-    method: ManualMethod
     amount: Money
     fee: Money
-    orders: Sequence[Order]
-    """The orders that it pays, after ``held``."""
-    held: HeldShares
-    owed: Money
-    """What is due on them, and on any debts that an instalment does not reach."""
-    difference: MoneyDifference | None
+    plan: ReceiptPlan
     subject: str
     """Identifies these figures, as `Answers.asked` does."""
     answers: set[FormAnswer]
     is_unapplied: bool
-    pays_in_turn: bool
-    """The money pays one order after another, and what it does not reach stays due."""
-
-    @property
-    def came(self) -> int:
-        return self.amount.amount + self.fee.amount
 
     @property
     def answer(self) -> Answer | None:
         """The answer that books the difference. An answer that is not on offer does not count."""
-        offered = self.difference.answers if self.difference else []
+        offered = self.plan.difference.answers if self.plan.difference else []
         return next((answer for answer in offered if answer in self.answers), None)
 
     @property
-    def pays_in_full(self) -> bool:
-        return settles_in_full(self.orders, self.came, self.method)
-
-    @property
-    def is_part(self) -> bool:
-        """True for a deposit, an instalment, or a part payment that was answered so."""
-        is_short = self.came < outstanding_of(self.orders).amount and not self.pays_in_full
-        return is_short and (self.difference is None or self.answer is Answer.PART)
+    def claims(self) -> Mapping[OrderId, Money | None]:
+        if self.is_unapplied:
+            return dict.fromkeys(order.id for order in self.plan.orders)
+        return self.plan.claims(self.answer)
 
     @property
     def rest(self) -> Money:
         """What the customer still owes afterwards."""
-        settled = self.came if self.is_part else outstanding_of(self.orders).amount
-        return Money(self.owed.amount - settled, self.owed.currency)
+        plan = self.plan
+        settled = plan.came if plan.is_part(self.answer) else outstanding_of(plan.orders)
+        return Money(plan.owed.amount - settled.amount, settled.currency)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -281,7 +262,7 @@ async def record_receipt(
     try:
         obstacle = await _book(view, record, entry, options)
     except (AmountTooLow, AmountTooHigh) as error:
-        if entry.difference is None or entry.answer:
+        if entry.plan.difference is None or entry.answer:
             raise FieldError("amount", error_message(error)) from error
         obstacle = None
     else:
@@ -301,7 +282,7 @@ async def first_question(
     if not (orders and all(order.is_payable for order in orders)):
         return None
     entry = await _read_entry(view, form, orders, pays_in_turn=pays_in_turn)
-    return await _question(view, form, entry, None) if entry.difference else None
+    return await _question(view, form, entry, None) if entry.plan.difference else None
 
 
 async def other_debts(view: View, orders: Sequence[Order]) -> list[Order]:
@@ -330,42 +311,31 @@ async def _read_entry(
     fee = parse_money("fee", form.fee or "0", first.currency)
     came = Money(amount + fee.amount, first.currency)
     held = await view.manual_payments.held_for(orders)
-    is_expected = pays_in_turn or form.method is ManualMethod.CASH
-    shares = held.shares_beside(came.amount, form.method, orders, is_expected=is_expected)
-    named = orders
-    orders = left_after_held(named, shares)
-    due = outstanding_of(orders).amount
-    subject = f"{form.method} {amount} {fee.amount} {due} {first.id} {len(orders)}"
-    answers = set(form.answer if form.asked == subject else ())
-
-    others = await other_debts(view, named) if came.amount > due else []
-    debts = left_after_held(others, held.covered)
-    if Answer.DEBTS in answers:
-        shares |= held.covering(others)
-        orders = [*orders, *debts]
-        debts = []
-        pays_in_turn = True
-    difference = find_difference(
+    plan_with = partial(
+        plan_receipt,
         orders,
         came,
         form.method,
+        held,
         in_turn=pays_in_turn,
-        other_debts=debts,
         may_lower_bill=view.caller.may(Scope.PAYMENTS_RECORD),
+        is_net=pays_in_turn or form.method is ManualMethod.CASH,
     )
-    is_unapplied = form.as_unapplied or "unapplied" in answers
+    plan = plan_with()
+    due = plan.owed.amount
+    subject = f"{form.method} {amount} {fee.amount} {due} {first.id} {len(plan.open_orders)}"
+    answers = set(form.answer if form.asked == subject else ())
+
+    if came.amount > due:
+        others = await other_debts(view, orders)
+        plan = plan_with(other_debts=others, pays_other_debts=Answer.DEBTS in answers)
     return _Entry(
-        method=form.method,
         amount=Money(amount, first.currency),
         fee=fee,
-        orders=reached_by(came.amount, orders) if pays_in_turn else orders,
-        owed=outstanding_of(orders),
-        difference=difference,
+        plan=plan,
         subject=subject,
         answers=answers,
-        is_unapplied=is_unapplied,
-        held={} if is_unapplied else shares,
-        pays_in_turn=pays_in_turn,
+        is_unapplied=form.as_unapplied or "unapplied" in answers,
     )
 
 
@@ -390,21 +360,13 @@ def _receipt_options(
         paid_into=form.account,
         fee=None if entry.is_unapplied else entry.fee,
         answer=entry.answer,
-        held=entry.held,
-        accept_near=not form.allow_overpayment,
-        allow_overpayment=form.allow_overpayment,
-        allow_partial=entry.is_part,
+        held={} if entry.is_unapplied else entry.plan.held,
+        accept_near=True,
+        allow_partial=entry.plan.is_part(entry.answer),
         as_unapplied=entry.is_unapplied,
         honour_voucher="honour" in entry.answers,
         expected_receipts=form.receipts,
     )
-
-
-def _claims(entry: _Entry) -> Mapping[OrderId, Money | None]:
-    """Return each order's share if the money pays deposits. Otherwise booking divides it."""
-    may_be_deposits = entry.is_part and not (entry.is_unapplied or entry.pays_in_turn)
-    shares = deposit_shares(entry.orders, entry.came) if may_be_deposits else None
-    return shares or dict.fromkeys(order.id for order in entry.orders)
 
 
 def _recorded_message(entry: _Entry) -> str:
@@ -420,12 +382,13 @@ async def _question(
 ) -> _Question:
     receipts = None
     if form.receipts is None:
-        receipts = len(await receipts_of(view, entry.orders[0].id))
+        receipts = len(await receipts_of(view, entry.plan.orders[0].id))
 
-    may_be_payout = entry.came < entry.owed.amount and view.caller.may(Scope.PAYMENTS_RECORD)
+    is_short = entry.plan.came.amount < entry.plan.owed.amount
+    may_be_payout = is_short and view.caller.may(Scope.PAYMENTS_RECORD)
     return _Question(
         obstacle=obstacle,
-        difference=None if obstacle else entry.difference,
+        difference=None if obstacle else entry.plan.difference,
         subject=entry.subject,
         answers=entry.answers,
         receipts=receipts,
@@ -435,10 +398,10 @@ async def _question(
 
 def _payout_url(form: RecordForm, entry: _Entry) -> str | None:
     """Return the address of the payout's form with these figures, if couriers have the money."""
-    if not all(order.awaits_payout for order in entry.orders):
+    if not all(order.awaits_payout for order in entry.plan.orders):
         return None
     values = {
-        "order": [order.id for order in entry.orders],
+        "order": [order.id for order in entry.plan.orders],
         "amount": entry.amount.amount,
         "day": form.paid_at,
         "line": form.line,
@@ -454,10 +417,10 @@ async def _book(
 
     Raises `AmountTooLow` or `AmountTooHigh` for a difference that has no answer yet.
     """
-    claims = _claims(entry)
+    claims = entry.claims
     try:
         await record(
-            claims, method=entry.method, amount=entry.amount, actor=view.caller.name, **options
+            claims, method=entry.plan.method, amount=entry.amount, actor=view.caller.name, **options
         )
     except (AlreadyPaid, NothingToPay, OutOfStock, VoucherRefused) as error:
         if len(claims) > 1:
@@ -475,6 +438,9 @@ async def _book(
         return "paid" if isinstance(error, AlreadyPaid) else "ended"
     except BadReceipt as error:
         raise FieldError(str(error.data["field"]), error_message(error)) from error
+    except FeeUnclear as error:
+        message = _("This fee may include the shipping. Record the money as a courier's payout.")
+        raise FieldError("fee", message) from error
     except VersionConflict as error:
         message = _("This order has a new payment. Close this and look at it before you go on.")
         raise FieldError("", message) from error

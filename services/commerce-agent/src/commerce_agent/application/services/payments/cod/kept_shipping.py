@@ -11,14 +11,33 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.expense import Expense, ExpenseSource
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.write_off import WriteOffKind
+from commerce_agent.domain.entities.payments.courier_payout import FeeUnclear
+from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.ids import OrderId
+from shared.kernel.errors import Detail
 from shared.kernel.ids import new_id
+from shared.kernel.money import Money
 
 
-async def offset_kept_shipping(uow: UnitOfWork, parcels: Sequence[OrderId], fee: int) -> None:
-    """Take back the charges of the parcels' bookings that a remittance's fee includes."""
+def kept_shipping(charged: int, fee: Money, *, is_included: bool | None) -> int:
+    """Return the part of a courier's fee that bookings have ``charged``. Raises `FeeUnclear`."""
+    if charged and is_included is None:
+        message = Detail(
+            "The shipping of these parcels, %(shipping)s, is already an expense. Say whether the"
+            " fee includes it.",
+            shipping=format_money(Money(charged, fee.currency), "en"),
+        )
+        raise FeeUnclear(message, shipping=charged)
+    return min(charged, fee.amount) if is_included else 0
+
+
+async def offset_kept_shipping(
+    uow: UnitOfWork, parcels: Sequence[OrderId], fee: Money, *, is_included: bool | None
+) -> None:
+    """Take back the bookings' charges that a remittance's fee includes. Raises `FeeUnclear`."""
     charges = await _charges(uow, parcels)
-    left = fee
+    charged = sum(charge.amount for charge in charges.values())
+    left = kept_shipping(charged, fee, is_included=is_included)
     for order_id, charge in charges.items():
         kept = min(charge.amount, left)
         left -= kept

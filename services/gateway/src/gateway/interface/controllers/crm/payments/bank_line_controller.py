@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from datetime import date
+from functools import partial
 from typing import Annotated
 from uuid import UUID
 
@@ -11,8 +12,10 @@ from commerce_agent.application.queries.bank_line_queries import BankLineFilter,
 from commerce_agent.application.services.bank_lines.matching.private_lines import PrivateLineService
 from commerce_agent.application.services.bank_lines.matching.service import BankLineService
 from commerce_agent.domain.entities.bank_line import BankLine
+from commerce_agent.domain.value_objects.payments import ManualMethod
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, current_caller
 from gateway.domain.entities.api_key import Scope
+from gateway.interface.controllers.crm.payments.recording import CurrentRecording
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.bank_lines import (
@@ -128,6 +131,7 @@ async def apply_bank_line(
     tenant: BankRecorder,
     caller: CurrentCaller,
     service: Service[BankLineService],
+    recording: CurrentRecording,
 ) -> BankLineResponse:
     """Pay orders with a line, link it to recorded entries, or accept one of its candidates.
 
@@ -139,8 +143,12 @@ async def apply_bank_line(
     if body.candidate:
         line = await service.accept(tenant, line_id, body.candidate, actor=caller.name)
     elif body.orders:
-        line = await service.pay_orders(
-            tenant, line_id, body.claims(), actor=caller.name, **body.options()
+        line = await service.get(tenant, line_id)
+        line.require_unexplained()
+        book = partial(service.pay_orders, tenant, line_id, actor=caller.name)
+        transfer = ManualMethod.BANK_TRANSFER
+        line = await recording.record(
+            tenant, body.claims(), transfer, line.money, book, body.options()
         )
     else:
         line = await service.link(

@@ -1,19 +1,24 @@
 """Routes for money that staff collect themselves: payment proofs, cash and COD."""
 
+from collections.abc import Iterable
 from datetime import datetime
-from typing import Annotated
+from typing import Annotated, Unpack
 
 from fastapi import APIRouter, Depends, Request, Response
 from pydantic import Field
 
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.payment_checks import ProofOverview, UnmatchedOverview
+from commerce_agent.application.services.payments.booking import ReceiptOptions
+from commerce_agent.application.services.payments.proofs import PaymentProofService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payments.proof import ProofNotFound, ProofStatus
+from commerce_agent.domain.services.payments.proof_matching import proof_method
 from commerce_agent.domain.value_objects.ids import CustomerId, MessageId, OrderId
 from gateway.crm.dependencies import Collector, CurrentCaller, PathTenant, Service, get_container
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.controllers.crm.orders.responses import OrderRoute
+from gateway.interface.controllers.crm.payments.recording import CurrentRecording
 from gateway.interface.errors import errors
 from gateway.interface.http.files import file_response
 from gateway.interface.schemas import common
@@ -160,7 +165,8 @@ async def approve_payment_proof(
     order_id: OrderId,
     tenant: Checker,
     caller: CurrentCaller,
-    request: Request,
+    proofs: Service[PaymentProofService],
+    recording: CurrentRecording,
     body: ProofApproval | None = None,
 ) -> Order:
     """Accept an order's waiting proofs, and record the money that arrived.
@@ -171,10 +177,19 @@ async def approve_payment_proof(
     body = body or ProofApproval()
     if body.honour_voucher:
         caller.require(Scope.PAYMENTS_RECORD)
-    amount = body.amount.money() if body.amount else None
-    return await get_container(request).payment_proofs.approve(
-        tenant, order_id, actor=caller.name, amount=amount, **body.options()
-    )
+    overview = await recording.overviews.get(tenant, order_id)
+    order = overview.order
+    asked = overview.to_pay.due_now if order.due_now.amount else order.total
+    amount = body.amount.money() if body.amount else asked
+
+    async def book(claims: Iterable[OrderId], **options: Unpack[ReceiptOptions]) -> Order:
+        debts = [key for key in claims if key != order_id]
+        return await proofs.approve(
+            tenant, order_id, actor=caller.name, amount=amount, other_debts=debts, **options
+        )
+
+    method = proof_method(order)
+    return await recording.record(tenant, {order_id: None}, method, amount, book, body.options())
 
 
 @router.post(

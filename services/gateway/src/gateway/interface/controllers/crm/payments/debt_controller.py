@@ -1,11 +1,15 @@
 """Routes for customers' debts: their list, opening balances, and a payment for the oldest first."""
 
+from functools import partial
+
 from fastapi import APIRouter
 
 from commerce_agent.application.queries.customer_queries import CustomerQueries
 from commerce_agent.application.queries.debts import DebtQueries
 from commerce_agent.application.services.orders.debts import DebtService
 from commerce_agent.application.services.orders.opening_balances import OpeningBalanceService
+from commerce_agent.application.services.orders.receipts import NewReceipt, ReceiptService
+from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from gateway.crm.dependencies import CurrentCaller, Service
@@ -104,16 +108,21 @@ async def record_debt_payment(
     caller: CurrentCaller,
     customers: Service[CustomerQueries],
     debts: Service[DebtService],
+    payments: Service[ManualPaymentService],
+    receipts: Service[ReceiptService],
 ) -> PaymentResponse:
-    """Record one payment that settles a customer's receivables, the oldest first.
+    """Record one payment that settles a customer's debts, the oldest first.
 
     Opening balances come first, and parcels whose courier collects money are left out. Returns 409
     `nothing_to_pay` without a debt, and 422 `amount_too_high` for more than all of them. Send an
     `Idempotency-Key`, or a retry books the money again.
     """
     customer = await customers.get(tenant, customer_id)
-    owed = await debts.of_customer(tenant, customer.id, only_receivables=not body.all_debts)
-    payment = await debts.pay(
-        owed, method=body.method, amount=body.amount.money(), actor=caller.name, **body.options()
+    owed = await debts.of_customer(tenant, customer.id)
+    amount = body.amount.money()
+    book = partial(
+        payments.record_many, tenant, method=body.method, amount=amount, actor=caller.name
     )
+    new = NewReceipt(orders=owed, method=body.method, amount=amount, in_turn=True)
+    [payment] = await receipts.record(new, book, **body.options())
     return PaymentResponse.of(payment)

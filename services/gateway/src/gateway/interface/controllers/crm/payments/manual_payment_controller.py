@@ -1,13 +1,16 @@
 """Routes for payments taken outside a provider: cash, bank transfer and static QRIS."""
 
+from functools import partial
 from typing import Annotated
 
 from fastapi import APIRouter, Depends, Request
 
+from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
-from gateway.crm.dependencies import Collector, CurrentCaller, PathTenant, get_container
+from gateway.crm.dependencies import Collector, CurrentCaller, PathTenant, Service, get_container
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.controllers.crm.orders.responses import OrderRoute, order_response
+from gateway.interface.controllers.crm.payments.recording import CurrentRecording
 from gateway.interface.errors import errors
 from gateway.interface.schemas.common import PageOf
 from gateway.interface.schemas.orders import OrderResponse, chosen_notify
@@ -29,14 +32,21 @@ Cashier = Annotated[TenantId, Depends(Collector(Right.TAKE_CASH))]
 
 @router.post("/orders/{order_id}/record-payment", responses=errors(409))
 async def record_payment(
-    order_id: OrderId, body: PaymentRecord, tenant: Cashier, caller: CurrentCaller, request: Request
+    order_id: OrderId,
+    body: PaymentRecord,
+    tenant: Cashier,
+    caller: CurrentCaller,
+    payments: Service[ManualPaymentService],
+    recording: CurrentRecording,
 ) -> PaymentResponse:
     """Record a payment taken outside a provider. It pays the order and closes its payment link.
 
     Returns 409 `already_paid` for a paid order, 409 `nothing_to_pay` for a draft, cancelled or
     refunded order, 409 `out_of_stock` if the order expired and its items are gone, and 422
-    `amount_too_low` or `amount_too_high` if the amount is not what is due. Send an
-    `Idempotency-Key` with `allow_partial` or `as_unapplied`, or a retry books the money again.
+    `amount_too_low` or `amount_too_high` if the amount is not what is due. Send one of their
+    `data.answers` as `answer`. Money that the shop keeps for the customer pays what is missing.
+    Send an `Idempotency-Key` with `allow_partial` or `as_unapplied`, or a retry books
+    the money again.
 
     A `fee` can be at most half of the amount plus the fee. A waiting proof counts as approved,
     unless the money settles a cash or COD order, or is cash that is a part, a balance or unapplied.
@@ -44,17 +54,17 @@ async def record_payment(
     unless the bank has a second line of it.
 
     For a COD parcel, more than its courier still holds returns 422 `payout_too_high`. Use
-    `…/courier-payouts` if a payout has left money over.
+    `…/courier-payouts` if a payout has left money over. A `fee` on a booked parcel returns 422
+    `fee_unclear` without `fee_includes_shipping`.
     """
     if not body.method.is_taken_at_counter or body.paid_into or body.fee or body.honour_voucher:
         caller.require(Scope.PAYMENTS_RECORD)
-    payment = await get_container(request).manual_payments.record(
-        tenant,
-        order_id,
-        method=body.method,
-        amount=body.amount.money(),
-        actor=caller.name,
-        **body.options(),
+    amount = body.amount.money()
+    book = partial(
+        payments.record_many, tenant, method=body.method, amount=amount, actor=caller.name
+    )
+    [payment] = await recording.record(
+        tenant, {order_id: None}, body.method, amount, book, body.options()
     )
     return PaymentResponse.of(payment)
 
@@ -100,7 +110,11 @@ async def waive_rest(
 
 @router.post("/payments/record", responses=errors(409))
 async def record_shared_payment(
-    body: SharedPaymentRecord, tenant: Recorder, caller: CurrentCaller, request: Request
+    body: SharedPaymentRecord,
+    tenant: Recorder,
+    caller: CurrentCaller,
+    payments: Service[ManualPaymentService],
+    recording: CurrentRecording,
 ) -> PageOf[PaymentResponse]:
     """Record one transfer or courier's remittance for several orders.
 
@@ -110,15 +124,14 @@ async def record_shared_payment(
     With `allow_partial` the last order gets less. A fee is shared in proportion. A remittance for
     several customers cannot be overpaid.
     """
-    payments = await get_container(request).manual_payments.record_many(
-        tenant,
-        body.claims(),
-        method=body.method,
-        amount=body.amount.money(),
-        actor=caller.name,
-        **body.options(),
+    amount = body.amount.money()
+    book = partial(
+        payments.record_many, tenant, method=body.method, amount=amount, actor=caller.name
     )
-    return PageOf(data=[PaymentResponse.of(each) for each in payments], next_cursor=None)
+    recorded = await recording.record(
+        tenant, body.claims(), body.method, amount, book, body.options()
+    )
+    return PageOf(data=[PaymentResponse.of(each) for each in recorded], next_cursor=None)
 
 
 @router.post("/payments/{payment_id}/apply", responses=errors(409))

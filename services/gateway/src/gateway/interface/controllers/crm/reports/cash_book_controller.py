@@ -11,7 +11,6 @@ from pydantic import BeforeValidator, Field
 
 from commerce_agent.application.ports.cash_book import (
     ALL_KINDS,
-    DEFAULT_KINDS,
     PAYMENT_KINDS,
     CashBookFilter,
     CashEntry,
@@ -62,7 +61,8 @@ Kinds = Annotated[
     BeforeValidator(_split_at_commas),
     Query(
         description="The kinds to list, total and download, separated by commas, or `all`. By"
-        " default `receipt,refund,reversal,expense`. The others need the scope `bank:read`."
+        " default all that the caller may see: any but `receipt`, `refund`, `reversal` and"
+        " `expense` needs the scope `bank:read`."
     ),
 ]
 
@@ -84,7 +84,7 @@ def sees_own_entries_only(caller: Caller) -> bool:
 
 def kinds_for(caller: Caller) -> frozenset[CashEntryKind]:
     """Return the kinds of entry that the caller may see."""
-    return ALL_KINDS if caller.may(Scope.BANK_READ) else DEFAULT_KINDS
+    return ALL_KINDS if caller.may(Scope.BANK_READ) else PAYMENT_KINDS | {CashEntryKind.EXPENSE}
 
 
 def visible_to(caller: Caller, which: CashBookFilter) -> CashBookFilter:
@@ -121,12 +121,11 @@ async def download_booked_orders(
 
 
 def _chosen_kinds(
-    request: Request, kind: CashEntryKind | None, kinds: Kinds
+    caller: Caller, kind: CashEntryKind | None, kinds: Kinds
 ) -> frozenset[CashEntryKind]:
-    """Return the kinds that pass both parameters or, without either, the server's default."""
+    """Return the kinds that pass both parameters or, without either, all that may be seen."""
     if not (kind or kinds):
-        has_expenses = get_container(request).settings.http.cash_book_lists_expenses
-        return DEFAULT_KINDS if has_expenses else PAYMENT_KINDS
+        return kinds_for(caller)
     listed = ALL_KINDS if not kinds or "all" in kinds else frozenset(map(CashEntryKind, kinds))
     return listed & {kind} if kind else listed
 
@@ -170,13 +169,12 @@ async def get_cash_book(
 
     A member who may take cash but not read reports gets only their own entries.
 
-    Without `kind` and `kinds`, expenses are listed unless `CASH_BOOK_LISTS_EXPENSES` is false. A
-    move has an entry for each account. In a file with `kinds=all`, `account_change` adds up to what
+    A move has an entry for each account. In a file with all kinds, `account_change` adds up to what
     each `money_account` gained, and `transfer_total` is the bank's amount of a receipt's whole
     transfer.
     """
     which = CashBookFilter(
-        kinds=_chosen_kinds(request, kind, kinds),
+        kinds=_chosen_kinds(caller, kind, kinds),
         method=method,
         account=account,
         member=member,
