@@ -1,5 +1,7 @@
 """Compare the rows that a release wrote with those of today's schema."""
 
+import re
+
 from tests.upgrade.release import CHATS, RELEASE_0_1, RELEASE_0_3
 
 
@@ -14,6 +16,10 @@ def migrated_columns(release, table, row):
         return {"total_spent"}  # it counted shared money twice
     if table == "products":
         return {"search"}  # generated from the other columns
+    if table == "proposals" and "asked_order_id" in str(row["content"]):
+        return {"content"}  # a question has its order in the usual place
+    if re.search(r"proposal\.(asked|answered|further_)", str(row)):
+        return {"name", "type", "events", "version"}  # an event, a delivery or a subscription
     if "WULAN" in str(row):  # what release 0.2 left of an erased customer
         return {"body", "refund_reason"}
     return {"version_num"} if table == "alembic_version" else set()

@@ -422,6 +422,8 @@ class TestRelease06(WithBankLines):
         recorded = grocery.facts["books"]
         kinds = sorted(each["kind"] for each in recorded["proposals"])
         assert kinds == ["order", "payment", "payment", "reply"]
+        for proposal in recorded["proposals"]:
+            proposal["review"].pop("uses", None)  # a payment has only one plan
         assert grocery.books["debts"].keys() == recorded["debts"].keys()
         assert as_recorded(grocery.books, recorded) == recorded
 
@@ -652,6 +654,18 @@ class TestRelease08(WithStall):
 
         texts = await until(lambda: upgraded.servers.waha.texts(DEPOSIT_CHAT))
         assert "DP-nya sudah dikonfirmasi" in "".join(texts)
+
+    async def test_its_open_cards_book_with_the_first_answers(self, kiosk):
+        for name in ("expense", "question", "old_debt", "no_order"):
+            cards = {card["id"]: card for card in await kiosk.get("/proposals")}
+            card = cards[kiosk.facts["proposal_ids"][name]]
+            body = {}
+            for question in card["review"]["questions"]:
+                body |= question["answers"][0]["body"]
+
+            accepted = await kiosk.call("POST", f"/proposals/{card['id']}/accept", body)
+
+            assert accepted.json()["status"] == "accepted"
 
     async def test_a_step_of_the_release_can_be_undone(self, kiosk):
         await kiosk.call("POST", f"/activity/{kiosk.facts['payment_step']}/undo")
