@@ -107,7 +107,7 @@ COLUMNS = {
     "price_lists": "name",
     "products": "name category description images option_groups deposit axes search variant_words",
     "prompt_templates": "name body description",
-    "push_subscriptions": "endpoint p256dh auth_ciphertext name error",
+    "push_subscriptions": "endpoint p256dh auth_ciphertext name error session_digest",
     "quick_replies": "shortcut content category team image",
     "search_synonyms": "word means",
     "second_factors": "secret_ciphertext recovery_digests",
