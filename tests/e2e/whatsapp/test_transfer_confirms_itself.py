@@ -1,7 +1,5 @@
 """From a chat to the packing list with no person: Moota reports the transfer."""
 
-from datetime import datetime
-
 from tests.support.bank.fake_moota import NUMBER, SESSION, TOKEN, USERNAME, FakeMoota
 from tests.support.commerce.connected_shop import WahaCustomer
 from tests.support.fakes.fake_llm import CallTools
@@ -31,18 +29,10 @@ async def says(customer, text, expected):
 
 
 async def place_order(customer):
-    """Order in the chat, and wait until Moota has read the bank for that order."""
     shop = customer.shop
     await says(customer, f"pesan kopi 2, kirim ke {ADDRESS}", "Kode unik")
     await says(customer, "iya", NUMBER)
     [order] = (await shop.call("GET", "/orders?status=confirmed"))["data"]
-
-    async def is_bank_read():
-        [account] = (await shop.call("GET", "/bank-feed"))["accounts"]
-        times = (account["read_at"], order["confirmed_at"])
-        return all(times) and datetime.fromisoformat(times[0]) > datetime.fromisoformat(times[1])
-
-    await until(is_bank_read)
     return order
 
 
@@ -66,6 +56,7 @@ async def test_a_reported_and_a_missed_transfer_reach_the_packing_list(
             await shop.call("PUT", "/payment-methods", methods)
             await shop.call("PUT", "/delivery-rules", ZONES)
             await shop.call("PUT", "/bank-feed", {"token": TOKEN})
+            await until(lambda: stack.database.fetchval("SELECT polled_at FROM bank_feeds"))
             customer = WahaCustomer(shop, waha)
 
             first = await place_order(customer)
@@ -75,9 +66,6 @@ async def test_a_reported_and_a_missed_transfer_reach_the_packing_list(
             assert (await stack.http.post(url, content=body, headers=headers)).status_code == 200
             await until(lambda: is_packed_and_thanked(customer, first))
 
-            await stack.database.execute(
-                "UPDATE bank_feeds SET refreshed_at = refreshed_at - interval '1 minute'"
-            )
             second = await place_order(customer)
             moota.transfer(second["total"]["amount"])
             moota.read_bank()  # its webhook is lost
