@@ -42,7 +42,7 @@ PROMISES = [
     ("cancel_request", REQUEST, "order_requests.cancel"),
     ("return_request", RETURN, "order_requests.return order_requests.undecided"),
     ("returned_parcel", RETURN, "returns.surplus"),
-    ("overpayment", MONEY, "orders.surplus payments.spare payments.mismatch"),
+    ("overpayment", MONEY, "payments.spare payments.mismatch"),
     ("overpayment", MONEY, "order_notifications.surplus order_notifications.order.unmatched"),
     ("cancelled_with_deposit", MONEY, "order_notifications.owed"),
     ("paid", "Parcels to pack", "order_notifications.order.paid orders.nothing_due"),
