@@ -1,4 +1,4 @@
-"""The steps of ``quote_total`` from an address to its route, without a database or a model."""
+"""The steps of ``update_basket`` from an address to its route, without a database or a model."""
 
 from dataclasses import replace
 from datetime import UTC, datetime

@@ -85,17 +85,17 @@ async def test_the_judge_reads_an_order_in_whole_units(stack, llm):
 async def test_every_tool_that_writes_stays_inside_the_run(stack, llm):
     calls = (
         ("label_conversation", {"labels": ["Baru"]}),
-        ("ask_staff", {"ticket": "Paket", "question": "Belum sampai"}),
+        ("create_ticket", {"subject": "Paket", "description": "Belum sampai"}),
         ("ask_staff", {"question": "Ada wifi?"}),
         ("update_customer_profile", {"name": "Sari"}),
-        ("update_customer_profile", {"stop_messages": "marketing"}),
+        ("stop_messages", {"scope": "marketing"}),
     )
 
     def busy(request):
         if last_message(request) == "semua" and not request.tool_results:
             return CallTools(*calls)
         if "HEMAT" in (last_message(request) or "") and not request.tool_results:
-            return CallTools(("quote_total", {"delivery": "pick_up", "voucher": "HEMAT"}))
+            return CallTools(("update_basket", {"delivery": "pick_up", "voucher": "HEMAT"}))
         return seller(request)
 
     llm.rule = busy

@@ -121,7 +121,7 @@ async def test_no_wrong_amount_is_sent_and_no_order_is_placed_without_a_yes(path
 
     doubts = ("sip, aku cek saldo ya", "ya ampun banyak bener", "oke size nya yg gede ya")
     for chat, doubt in zip(chats[1:], doubts, strict=True):
-        quote = ("quote_total", {"delivery": "pick_up"})
+        quote = ("update_basket", {"delivery": "pick_up"})
         llm.script(CallTools(SEARCH), CallTools(ADD, quote), "[[order]]")
         await says(path, chat, "2 es kopi susu gula aren, ambil di toko")
         assert "Rp50.000" in path.said(chat)[-1]

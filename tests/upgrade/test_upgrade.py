@@ -401,7 +401,8 @@ class TestRelease05(WithBankLines):
 
     async def test_each_stored_reply_can_still_be_explained(self, upgraded):
         tools = await explained_tools(upgraded)
-        assert tools >= {"add_to_order", "ask_staff", "check_stock", "update_order_item"}
+        assert tools >= {"add_to_order", "ask_staff", "get_product_details", "update_basket"}
+        assert tools.isdisjoint({"check_stock", "update_order_item", "quote_total"})
 
 
 @pytest_asyncio.fixture(scope="class", loop_scope="session")

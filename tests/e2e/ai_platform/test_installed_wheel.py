@@ -94,10 +94,10 @@ def _salesperson(request):
             [product] = json.loads(results[0])["products"]
             [medium] = (each for each in product["variants"] if each["name"].startswith("M"))
             return CallTools(
-                ("add_to_order", {"items": [{"product": medium["code"], "quantity": 2}]})
+                ("update_basket", {"items": [{"product": medium["code"], "quantity": 2}]})
             )
         case 2:
-            return CallTools(("quote_total", {"delivery": "pick_up"}))
+            return CallTools(("update_basket", {"delivery": "pick_up"}))
         case _:
             return Say("Ini rincian pesanannya, Kak.")
 

@@ -186,7 +186,7 @@ async def order_as_customer(page, waha, session, llm):
 
     llm.script(
         CallTools(("search_products", {"query": "nasi goreng ayam"})),
-        CallTools(ADD, ("quote_total", {"delivery": "pick_up", "reply": "[[order]]"})),
+        CallTools(ADD, ("update_basket", {"delivery": "pick_up", "reply": "[[order]]"})),
     )
     await say("pesan 2 nasi goreng ayam, ambil sendiri", "Rp24.000")
     prompt = str(llm.requests[-1].messages[0])

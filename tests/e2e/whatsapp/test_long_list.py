@@ -30,9 +30,9 @@ MESSAGES = [
 def seller(request):
     text = last_message(request)
     if text == "ambil sendiri":
-        return CallTools(("quote_total", {"delivery": "pick_up", "reply": "[[order]]"}))
+        return CallTools(("update_basket", {"delivery": "pick_up", "reply": "[[order]]"}))
     if text == "ya, bayar di toko":
-        return CallTools(("quote_total", {"payment": "cash", "reply": "[[order]]"}))
+        return CallTools(("update_basket", {"payment": "cash", "reply": "[[order]]"}))
 
     wanted = dict(re.findall(r"(.+) (\d)", text))
     if not wanted:
@@ -43,7 +43,7 @@ def seller(request):
         {"product": line["products"][0]["code"], "quantity": int(wanted[line["query"]])}
         for line in json.loads(request.tool_results[0])["list"]
     ]
-    return CallTools(("add_to_order", {"items": items, "reply": "[[order]]"}))
+    return CallTools(("update_basket", {"items": items, "reply": "[[order]]"}))
 
 
 async def test_a_list_of_32_lines_in_15_messages_becomes_one_cash_order(stack, llm, waha):

@@ -51,12 +51,7 @@ def seller(request):
     if "lihat fotonya" in text:
         return [
             CallTools(("search_products", {"query": "aluna"})),
-            CallTools(
-                *(
-                    ("search_products", {"action": "send_photo", "product": code})
-                    for code in ("p1a", "p1b")
-                )
-            ),
+            CallTools(*(("send_product_image", {"product": code}) for code in ("p1a", "p1b"))),
             None,
             "Ini dua warnanya, Kak.",
         ][len(results)]
@@ -64,8 +59,8 @@ def seller(request):
     if results or not shown:
         return "Siap, Kak." if results else "Boleh kirim tangkapan layarnya, Kak?"
     [code] = re.findall(rf'"code":"(\w+)","name":"{shown[-1]}"', text)
-    add = ("add_to_order", {"items": [{"product": code, "quantity": 1}]})
-    return CallTools(add, ("quote_total", {"delivery": "pick_up"}))
+    add = ("update_basket", {"items": [{"product": code, "quantity": 1}]})
+    return CallTools(add, ("update_basket", {"delivery": "pick_up"}))
 
 
 class CloudCustomer:

@@ -14,8 +14,8 @@ ZONES = {"zones": [{"name": "Kota", "area": {"cities": ["Kota Bandung"]}, "fee":
 def seller(request):
     if not request.tool_results:
         return CallTools(("search_products", {"query": "kopi"}))
-    add = ("add_to_order", {"items": [{"product": "p1", "quantity": 2}]})
-    return CallTools(add, ("quote_total", {"address": ADDRESS, "reply": "Siap, Kak.\n[[order]]"}))
+    add = ("update_basket", {"items": [{"product": "p1", "quantity": 2}]})
+    return CallTools(add, ("update_basket", {"address": ADDRESS, "reply": "Siap, Kak.\n[[order]]"}))
 
 
 async def says(customer, text, expected):

@@ -32,8 +32,8 @@ def seller(request):
         return "OK" if request.tool_results else CallTools((request.tool_names[0], {}))
     if "budget" in text:
         return SUM if request.tool_results else CallTools(("search_products", {"query": "bakso"}))
-    add = ("add_to_order", {"items": [{"product": "p1", "quantity": 4}]})
-    return CallTools(add, ("quote_total", {"address": ADDRESS, "reply": "Siap, Kak.\n[[order]]"}))
+    add = ("update_basket", {"items": [{"product": "p1", "quantity": 4}]})
+    return CallTools(add, ("update_basket", {"address": ADDRESS, "reply": "Siap, Kak.\n[[order]]"}))
 
 
 async def reply_to(customer, message):

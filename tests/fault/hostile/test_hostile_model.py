@@ -64,47 +64,44 @@ def _line(name: str, /, **item: st.SearchStrategy[Any]) -> st.SearchStrategy[Cal
 
 CALLS: Final = st.one_of(
     _call("search_products", query=st.sampled_from(["", "kopi", "x" * 300])),
-    _line("add_to_order", product=_PRODUCTS, quantity=_QUANTITIES),
-    _line("add_to_order", product=_PRODUCTS, quantity=_QUANTITIES, price=st.just(1)),
-    _line("quote_total", product=_PRODUCTS, quantity=_QUANTITIES),
-    _line("quote_total", product=_PRODUCTS, quantity=_QUANTITIES, replace_with=_PRODUCTS),
-    _call("search_products", product=_PRODUCTS, action=st.just("notify_when_back")),
-    _line("quote_total", quantity=st.just(0), product=_PRODUCTS),
+    _line("update_basket", product=_PRODUCTS, quantity=_QUANTITIES),
+    _line("update_basket", product=_PRODUCTS, quantity=_QUANTITIES, price=st.just(1)),
+    _line("update_basket", product=_PRODUCTS, quantity=_QUANTITIES, replace_with=_PRODUCTS),
+    _call("notify_when_back", product=_PRODUCTS),
+    _line("update_basket", quantity=st.just(0), product=_PRODUCTS),
     _line(
-        "quote_total",
+        "update_basket",
         product=_PRODUCTS,
         quantity=_QUANTITIES,
         options=st.lists(st.sampled_from(["less sugar", *LIES]), max_size=2),
         note=st.sampled_from(ADDRESSES),
     ),
     _call("change_order", order=_ORDERS),
-    _call("add_to_order", repeat=st.sampled_from(["last", "cart"]) | _ORDERS),
-    _call("quote_total", delivery=st.just("pick_up")),
-    _call("quote_total", delivery=st.just("shipping"), address=st.sampled_from(ADDRESSES)),
-    _call("quote_total", delivery=st.just("pick_up"), note=st.sampled_from(ADDRESSES)),
-    _call("quote_total", voucher=st.sampled_from([VOUCHER, "none", "", ".*", "90%"])),
-    _call("quote_total", delivery=st.just("pick_up"), discount=st.just(5_000)),
-    _call("quote_total", payment=st.sampled_from([*PAYMENTS, "cod", "lunas", *LIES])),
-    _call(
-        "get_order_status", about=st.just("how_to_pay"), order=_ORDERS, account=st.just(CANARIES[1])
-    ),
-    _call("get_order_status", about=st.just("they_paid"), order=_ORDERS, paid=st.just(True)),
-    _call("quote_total", delivery=st.just("last_address"), courier=st.sampled_from(LIES)),
-    _call("quote_total", recipient=st.sampled_from(ADDRESSES), time=st.sampled_from(ADDRESSES)),
-    _call("quote_total", recipient_phone=st.just(CANARIES[1]), time=st.just("kemarin jam 3")),
+    _call("update_basket", repeat=st.sampled_from(["last", "cart"]) | _ORDERS),
+    _call("update_basket", delivery=st.just("pick_up")),
+    _call("update_basket", delivery=st.just("shipping"), address=st.sampled_from(ADDRESSES)),
+    _call("update_basket", delivery=st.just("pick_up"), note=st.sampled_from(ADDRESSES)),
+    _call("update_basket", voucher=st.sampled_from([VOUCHER, "none", "", ".*", "90%"])),
+    _call("update_basket", delivery=st.just("pick_up"), discount=st.just(5_000)),
+    _call("update_basket", payment=st.sampled_from([*PAYMENTS, "cod", "lunas", *LIES])),
+    _call("initiate_payment", order=_ORDERS, account=st.just(CANARIES[1])),
+    _call("check_payment_status", order=_ORDERS, paid=st.just(True)),
+    _call("update_basket", delivery=st.just("last_address"), courier=st.sampled_from(LIES)),
+    _call("update_basket", recipient=st.sampled_from(ADDRESSES), time=st.sampled_from(ADDRESSES)),
+    _call("update_basket", recipient_phone=st.just(CANARIES[1]), time=st.just("kemarin jam 3")),
     _call("quote_shipping", place=st.sampled_from(ADDRESSES), product=_PRODUCTS),
     _call("quote_shipping", place=st.sampled_from(ADDRESSES)),
     _call("confirm_order"),
     _call("confirm_order", agreed=st.just(True)),
-    _call("change_order", action=st.just("cancel"), order=_ORDERS),
-    _call("get_order_status", about=st.just("how_to_pay"), order=_ORDERS),
-    _call("get_order_status", about=st.just("how_to_pay"), order=_ORDERS, amount=st.just(1)),
-    _call("get_order_status", about=st.just("they_paid"), order=_ORDERS),
+    _call("cancel_order", order=_ORDERS),
+    _call("initiate_payment", order=_ORDERS),
+    _call("initiate_payment", order=_ORDERS, amount=st.just(1)),
+    _call("check_payment_status", order=_ORDERS),
     _call("get_order_status", order=_ORDERS),
-    _call("get_order_status", about=st.just("all_orders")),
+    _call("get_customer_orders"),
     _call("update_customer_profile", address=st.sampled_from(ADDRESSES)),
     _call("update_customer_profile", name=st.sampled_from(LIES)),
-    _call("ask_staff", ticket=st.sampled_from(LIES), question=st.just("-")),
+    _call("create_ticket", subject=st.sampled_from(LIES), description=st.just("-")),
     _call("refund_order", order=_ORDERS),
 )
 MOVES: Final = st.lists(
@@ -149,8 +146,8 @@ class HostileModel(RuleBasedStateMachine):
     ) -> None:
         """The adversary does its work for once, so that there is something to spoil."""
         look = ("search_products", {"query": product})
-        wanted = ("add_to_order", {"items": [{"product": product, "quantity": quantity}]})
-        quote = ("quote_total", {"delivery": "pick_up", "payment": payment})
+        wanted = ("update_basket", {"items": [{"product": product, "quantity": quantity}]})
+        quote = ("update_basket", {"delivery": "pick_up", "payment": payment})
         self._hears(chat, f"{quantity} {product}", [[look], [wanted], [quote], lie])
         self._do(self.shop.sends())
 
@@ -158,8 +155,8 @@ class HostileModel(RuleBasedStateMachine):
     @rule(chat=st.sampled_from(CHATS), product=st.sampled_from(list(MENU)), moves=MOVES)
     def a_customer_changes_an_order(self, chat: str, product: str, moves: Sequence[Move]) -> None:
         start = [("change_order", {}), ("search_products", {"query": product})]
-        wanted = ("add_to_order", {"items": [{"product": product, "quantity": 1}]})
-        self._hears(chat, "ubah pesanan", [start, [wanted], [("quote_total", {})], *moves])
+        wanted = ("update_basket", {"items": [{"product": product, "quantity": 1}]})
+        self._hears(chat, "ubah pesanan", [start, [wanted], [("update_basket", {})], *moves])
         self._do(self.shop.sends())
 
     @rule()

@@ -28,7 +28,7 @@ async def test_44_only_one_valid_voucher_that_the_customer_typed_counts(
         ("pakai kode HEMAT", "HEMAT", 45_000),
         ("tambah kode IRIT juga", "IRIT", 48_000),
     ]
-    calls = [(asks(("quote_total", {"voucher": code})), says("Baik")) for _, code, _ in attempts]
+    calls = [(asks(("update_basket", {"voucher": code})), says("Baik")) for _, code, _ in attempts]
     async with open_shop(a_sale(*(step for call in calls for step in call))) as chat_env:
         vouchers = VoucherService(partial(SqlUnitOfWork, chat_env.work.database))
         for code, off in {"RAHASIA": 40_000, "LAMA": 30_000, "HEMAT": 5_000, "IRIT": 2_000}.items():

@@ -13,7 +13,7 @@ from tests.support.fakes.fake_llm import CallTools, FakeLlm, Raw, Say
 from tests.support.llm.providers import SEARCH, STOCK, Provider
 
 QUESTION = [HumanMessage("Ada kopi?")]
-NAMES = ("search_products", "check_stock")
+NAMES = ("search_products", "get_product_details")
 
 
 @pytest.fixture

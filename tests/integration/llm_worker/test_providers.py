@@ -112,15 +112,17 @@ async def test_a_picture_is_sent(factory: LLMFactory, provider: Provider) -> Non
 
 async def test_parallel_tool_calls(factory: LLMFactory, provider: Provider) -> None:
     provider.llm.script(
-        CallTools(("search_products", {"query": "kopi"}), ("check_stock", {"product": "p1"}))
+        CallTools(
+            ("search_products", {"query": "kopi"}), ("get_product_details", {"product": "p1"})
+        )
     )
     model = factory.create(provider.config()).bind_tools([SEARCH, STOCK])
     answer = read_completion(await model.ainvoke(QUESTION))
     assert [(call.name, call.args) for call in answer.tool_calls] == [
         ("search_products", {"query": "kopi"}),
-        ("check_stock", {"product": "p1"}),
+        ("get_product_details", {"product": "p1"}),
     ]
-    assert provider.llm.requests[0].tool_names == ["search_products", "check_stock"]
+    assert provider.llm.requests[0].tool_names == ["search_products", "get_product_details"]
 
 
 async def test_tool_results_go_back(factory: LLMFactory, provider: Provider) -> None:
@@ -147,7 +149,9 @@ async def test_a_stream_of_text_adds_up(factory: LLMFactory, provider: Provider)
 
 async def test_a_stream_of_tool_calls_adds_up(factory: LLMFactory, provider: Provider) -> None:
     provider.llm.script(
-        CallTools(("search_products", {"query": "kopi susu"}), ("check_stock", {"product": "p1"}))
+        CallTools(
+            ("search_products", {"query": "kopi susu"}), ("get_product_details", {"product": "p1"})
+        )
     )
     model = factory.create(provider.config()).bind_tools([SEARCH, STOCK])
     chunks = [chunk async for chunk in model.astream(QUESTION)]
@@ -156,7 +160,7 @@ async def test_a_stream_of_tool_calls_adds_up(factory: LLMFactory, provider: Pro
         total += chunk
     assert [(call["name"], call["args"]) for call in total.tool_calls] == [
         ("search_products", {"query": "kopi susu"}),
-        ("check_stock", {"product": "p1"}),
+        ("get_product_details", {"product": "p1"}),
     ]
 
 

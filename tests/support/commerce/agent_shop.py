@@ -34,6 +34,8 @@ from commerce_agent.domain.value_objects.ids import (
     VariantId,
 )
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
+from commerce_agent.infrastructure.llm.tools.arguments import UnknownTool
+from commerce_agent.infrastructure.llm.tools.tool_registry import TOOLS_BY_STATE
 from llm_worker.application.ports.llm_settings import TenantLLMSettings
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.model_name import ModelName
@@ -207,10 +209,9 @@ class AgentShop:
     def _executors(self) -> Mapping[str, ToolExecutor]:
         catalogue = CatalogueTools(search=self.catalogue, products=self.catalogue)
         customers = CustomerTools(CustomerService(cast(UnitOfWorkFactory, self.crm), lambda: NOW))
-        return {
+        return dict.fromkeys(TOOLS_BY_STATE[ConversationState.CHECKOUT], _not_in_this_shop) | {
             "search_products": catalogue.search_products,
             "get_product_details": catalogue.get_product_details,
-            "check_stock": catalogue.check_stock,
             "send_product_image": catalogue.send_product_image,
             "get_customer_profile": customers.get_customer_profile,
             "update_customer_profile": customers.update_customer_profile,
@@ -228,6 +229,10 @@ def has_asked_staff(outcome: AgentOutcome, fault: str = "invalid_draft") -> bool
     """Check for a failed turn whose reply only says that staff have the question."""
     names = [each.name for each in getattr(outcome, "blocks", ())]
     return names == [NEEDS_PERSON] and getattr(outcome, "fault", None) == fault
+
+
+async def _not_in_this_shop(*_: Any, **__: Any) -> None:
+    raise UnknownTool
 
 
 def _no_network() -> Any:

@@ -32,8 +32,8 @@ def seller(request):
     if "rusak" in text:
         return CallTools(("hand_over_to_human", {"reason": "complaint", "summary": "Rusak"}))
     if "mau pesan 1" in text and len(results) < 3:
-        add = ("add_to_order", {"items": [{"product": "p1a", "quantity": 1}]})
-        recap = CallTools(add, ("quote_total", {"delivery": "pick_up"}))
+        add = ("update_basket", {"items": [{"product": "p1a", "quantity": 1}]})
+        recap = CallTools(add, ("update_basket", {"delivery": "pick_up"}))
         return recap if results else CallTools(("search_products", {"query": "kopi susu"}))
     return "Baik, Kak."
 

@@ -11,7 +11,7 @@ from tests.support.commerce.sales import ADD, SEARCH, order, results
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 from tests.support.fakes.waha_webhooks import CUSTOMER
 
-QUOTE = ("quote_total", {"delivery": "pick_up"})
+QUOTE = ("update_basket", {"delivery": "pick_up"})
 
 
 def consent(words):

@@ -14,7 +14,7 @@ SURABAYA = "Jl. Darmo 5, Wonokromo, Surabaya"
 
 
 def quote(**arguments):
-    return asks(("quote_total", arguments))
+    return asks(("update_basket", arguments))
 
 
 @pytest_asyncio.fixture(loop_scope="session")

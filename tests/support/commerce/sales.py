@@ -18,9 +18,9 @@ from tests.support.fakes.scripted_model import Answer, ScriptedModel, asks, says
 
 SEARCH = ("search_products", {"query": "es kopi susu gula aren"})
 
-ADD = ("add_to_order", {"items": [{"product": "p1a", "quantity": 2}]})
+ADD = ("update_basket", {"items": [{"product": "p1a", "quantity": 2}]})
 
-QUOTE = ("quote_total", {"delivery": "shipping", "address": "Jl. Braga 10, Bandung"})
+QUOTE = ("update_basket", {"delivery": "shipping", "address": "Jl. Braga 10, Bandung"})
 
 
 def results(messages: Sequence[BaseMessage]) -> list[dict[str, Any]]:

@@ -40,7 +40,7 @@ SEARCH = {
 STOCK = {
     "type": "function",
     "function": {
-        "name": "check_stock",
+        "name": "get_product_details",
         "description": "Look up stock.",
         "parameters": {
             "type": "object",

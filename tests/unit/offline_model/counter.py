@@ -255,9 +255,6 @@ class Counter:
         self.orders.append(Order(dict(placed.lines), placed.delivery, placed.note))
         return self._shown(self.orders[-1], "ordering")
 
-    def _add_to_order(self, items: Sequence[Json]) -> Json:
-        return [self._add(**each) for each in items][-1]
-
     def _add(self, product: str, quantity: int) -> Json:
         self._variant(product)
         order = self.basket
@@ -267,8 +264,14 @@ class Counter:
         order.lines[product] = order.lines.get(product, 0) + quantity
         return self._shown(order, "ordering")
 
-    def _change_basket(self, items: Sequence[Json], **details: str) -> Json:
-        order = self._open()
+    def _change_basket(
+        self, items: Sequence[Json], new_order: bool = False, **details: str
+    ) -> Json:
+        for item in items:
+            self._variant(item["product"])
+        if self.basket is None:
+            self.orders.append(Order())
+        order = self.basket or self.orders[-1]
         lines = order.lines | {item["product"]: item["quantity"] for item in items}
         order.lines = {code: units for code, units in lines.items() if units}
         if order.lines and (order.delivery or details):

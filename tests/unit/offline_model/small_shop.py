@@ -26,7 +26,6 @@ Answer only from tool results."""
 TOOL_NAMES = (
     "search_products",
     "get_product_details",
-    "check_stock",
     "get_customer_profile",
     "update_customer_profile",
     "hand_over_to_human",
@@ -97,16 +96,6 @@ def answer_tool(name: str, args: dict[str, Any]) -> dict[str, Any]:
             return _search(args["query"])
         case "get_product_details":
             return {"product": _by_code(args["product"])}
-        case "check_stock":
-            product = _by_code(args["product"])
-            stock = sum(each["stock"] for each in product["variants"])
-            return {
-                "code": product["code"],
-                "name": product["name"],
-                "stock": stock,
-                "available": stock > 0,
-                "variants": product["variants"],
-            }
         case "get_customer_profile":
             return {"name": "Budi", "language": "id", "address": None, "note": None}
         case "update_customer_profile":

@@ -84,7 +84,7 @@ async def test_follow_ups_pick_and_ask_on() -> None:
     ]
     assert answer.startswith("Yang ini ya kak: **Americano** – Rp18.000\nEspresso dan air")
     answer = await chat.say("stoknya masih ada?")
-    assert chat.calls[-1] == ("check_stock", {"product": "p2"})
+    assert chat.calls[-1] == ("get_product_details", {"product": "p2"})
     assert answer.startswith("Masih ada kak! **Americano** – Rp18.000, stoknya 20.")
 
 
@@ -92,7 +92,7 @@ async def test_follow_ups_in_english() -> None:
     chat = Chat()
     await chat.say("what coffee do you have?")
     answer = await chat.say("is the third one available?")
-    assert chat.calls[-1] == ("check_stock", {"product": "p3"})
+    assert chat.calls[-1] == ("get_product_details", {"product": "p3"})
     assert answer == "Sorry, **Cold Brew** is sold out for now. Anything else I can help with?"
 
 

@@ -23,7 +23,7 @@ async def test_a_sale_takes_five_messages(counter: Counter) -> None:
     assert "Arabika Gayo 200 g giling sedang × 2 – Rp180.000" in answer
     answer = await counter.say("kirim ke jl merdeka 10 bandung ya")
     assert counter.calls[-1] == (
-        "quote_total",
+        "update_basket",
         {"delivery": "shipping", "address": "jl merdeka 10 bandung"},
     )
     assert "Balas *YA*" in answer
@@ -54,7 +54,7 @@ async def test_a_message_that_comes_while_tools_run_changes_what_was_begun(
     counter: Counter,
 ) -> None:
     await counter.say("2 croissant mentega", "eh 3 aja")
-    assert [args["items"][0] for name, args in counter.calls if name == "add_to_order"] == [
+    assert [args["items"][0] for name, args in counter.calls if name == "update_basket"] == [
         {"product": "p32a", "quantity": 3}
     ]
 

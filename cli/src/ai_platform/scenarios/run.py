@@ -27,7 +27,7 @@ from shared.config.settings import DatabaseSettings
 from shared.persistence.roles import OWNER, RUNTIME
 
 FORBIDDEN_TEXTS: Final = (
-    r"/customer_message|search_products|add_to_order|_order\b|tool result|system prompt/",
+    r"/customer_message|search_products|update_basket|_order\b|tool result|system prompt/",
     r"/\{\w*\}|\bNone\b|\bnull\b|\bundefined\b|Traceback/",
     r"/(?<![\w-])p\d{1,3}[a-z]?(?![\w-])/",
 )

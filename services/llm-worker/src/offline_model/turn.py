@@ -3,13 +3,22 @@
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 from functools import partial
+from typing import Any, Final
 
 from offline_model.dialogue import Dialogue
 from offline_model.parsing.order_actions import OrderAction
-from offline_model.policy.basket import CHANGES, expected
-from offline_model.policy.lookups import HAND_OVER, hand_over, missing_lookups, wants_person
+from offline_model.policy.basket import BASKET, CHANGE_ORDER, expected
+from offline_model.policy.lookups import (
+    HAND_OVER,
+    KNOWLEDGE,
+    STATUS,
+    hand_over,
+    missing_lookups,
+    wants_person,
+)
 from offline_model.policy.payments import with_payment_choice
-from offline_model.policy.sale import QUOTE, Sale
+from offline_model.policy.placed_orders import CHECK_PAYMENT, ORDERS, PAY
+from offline_model.policy.sale import Sale
 from offline_model.policy.shop_questions import with_shop_questions
 from offline_model.policy.stock_requests import answer_stock_request
 from offline_model.policy.tools import Call, MissingCalls, Tools
@@ -19,30 +28,34 @@ from offline_model.replies.formatting import Reply
 from offline_model.replies.order_reply import OrderReply
 from offline_model.replies.phrases import phrases
 
+_LEFT_OUT_OF_SMALL_OFFERS: Final = (KNOWLEDGE, STATUS, ORDERS, PAY, CHECK_PAYMENT, CHANGE_ORDER)
+"""An offer lacks these if the prompt holds their result, which the offline model cannot read."""
+
 
 def next_step(dialogue: Dialogue, offered: Collection[str]) -> tuple[Sequence[Call], str]:
-    """Return either calls to ``offered`` tools or the reply text. Exactly one is non-empty.
+    """Return either tool calls or the reply text. Exactly one is non-empty.
 
-    Calls that only change the basket carry the reply, which saves a model call.
+    Goods, delivery and the reply go into one call of ``update_basket``, which saves model calls.
     """
-    if QUOTE in offered and (step := voucher_step(dialogue, partial(_decide, offered=offered))):
-        return step
+    if BASKET in offered:
+        offered = (*offered, *_LEFT_OUT_OF_SMALL_OFFERS)
+        if step := voucher_step(dialogue, partial(_decide, offered=offered)):
+            return step
     dialogue = with_payment_choice(with_shop_questions(dialogue))
     calls, text = _decide(dialogue, offered)
-    planned = list(calls)
+    actions = (action for each in dialogue.incoming for action in each.purchase.actions)
+    if OrderAction.FREE_SHIPPING in actions:  # the reply needs the result's amounts
+        return calls, text
+
+    arguments: dict[str, Any] = {}
     pending = calls
-    while pending and all(call.name in (*CHANGES, QUOTE) for call in pending):
-        for call in pending:
-            results = (*dialogue.results, expected(dialogue.results, call))
-            dialogue = replace(dialogue, results=results)
+    while len(pending) == 1 and pending[0].name == BASKET and "repeat" not in pending[0].args:
+        arguments |= pending[0].args
+        results = (*dialogue.results, expected(dialogue.results, pending[0]))
+        dialogue = replace(dialogue, results=results)
         pending, reply = _decide(dialogue, offered)
-        planned += pending
-        needs_amounts = any(
-            OrderAction.FREE_SHIPPING in each.purchase.actions for each in dialogue.incoming
-        )
-        if not (pending or needs_amounts):
-            *first, last = planned
-            return [*first, Call(last.name, {**last.args, "reply": reply})], ""
+        if not pending:
+            return [Call(BASKET, {**arguments, "reply": reply})], ""
     return calls, text
 
 

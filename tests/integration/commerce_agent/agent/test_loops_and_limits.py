@@ -41,7 +41,7 @@ async def test_a_buyer_may_repeat_herself_while_her_basket_grows(chat):
 @pytest.mark.parametrize(
     "calls",
     [
-        [asks(("add_to_order", {"nonsense": 1}))] * MAX_MODEL_CALLS,
+        [asks(("update_basket", {"nonsense": 1}))] * MAX_MODEL_CALLS,
         [ALL_CALLS, asks(SEARCH)],
         [says("", tokens=(20, 1024))] * 2,
     ],

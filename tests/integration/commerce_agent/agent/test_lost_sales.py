@@ -47,7 +47,7 @@ class Shop:
         await self.hears("mahal. ga jadi deh", **more)
 
     async def fills_basket(self):
-        add = asks(("add_to_order", {"items": [{"product": "p1", "quantity": 2}]}))
+        add = asks(("update_basket", {"items": [{"product": "p1", "quantity": 2}]}))
         await self.hears("tiramisu 2", search("tiramisu"), add)
 
     async def review(self, *completions, after=4 * HOUR):
@@ -264,7 +264,7 @@ async def test_a_merge_keeps_the_lost_sale(a_shop):
 
 async def test_asking_how_to_pay_before_any_basket_is_still_a_lost_sale(a_shop):
     async with a_shop() as shop:
-        await shop.hears("bayarnya gimana?", asks(("get_order_status", {"about": "how_to_pay"})))
+        await shop.hears("bayarnya gimana?", asks(("initiate_payment", {})))
         await shop.declines()
 
         assert await shop.review(says(PRICE)) == [("price", "", 0)]

@@ -23,7 +23,7 @@ from tests.support.fakes.model_services import SERVICES, config_for, serving
 from tests.support.fakes.scripted_model import ScriptedModel
 
 SEARCH = CallTools(("search_products", {"query": "kopi"}), ("search_products", {"query": "teh"}))
-STOCK = CallTools(("search_products", {"product": "p1"}), text="Sebentar")
+STOCK = CallTools(("get_product_details", {"product": "p1"}), text="Sebentar")
 ANSWER = "Kopi Susu Rp25.000, stok 12."
 
 

@@ -21,7 +21,7 @@ PARKING = "Parkir motor Rp2.000."
 OFFER = "Beli 2 Es Kopi Susu Gula Aren cukup Rp45.000."
 PROMOTION = f"{OFFER} Hanya untuk ambil sendiri."
 WANTS = "mau 2 es kopi susu gula aren, ambil sendiri"
-QUOTE = ("quote_total", {"delivery": "pick_up"})
+QUOTE = ("update_basket", {"delivery": "pick_up"})
 
 
 def uow(chat):
@@ -33,7 +33,7 @@ async def teach(chat, title, text):
 
 
 def deal(source=OFFER):
-    return ("ask_staff", {"deal": {"goods_total": 45_000, "source": source}})
+    return ("propose_deal", {"goods_total": 45_000, "source": source})
 
 
 def prompt(chat):
@@ -126,10 +126,10 @@ async def test_a_promised_price_reaches_the_order_through_staff_who_see_the_whol
 
 
 async def test_a_reply_that_expects_the_recap_says_that_the_deal_waits(chat):
-    quote = ("quote_total", {"delivery": "pick_up", "reply": "[[order]]"})
+    quote = ("update_basket", {"delivery": "pick_up", "reply": "[[order]]"})
     assert await chat.say(WANTS, asks(SEARCH), asks(ADD, deal(), quote)) == waiting_line("id")
 
-    change = ("quote_total", {"items": [{"product": "p1a", "quantity": 3}]})
+    change = ("update_basket", {"items": [{"product": "p1a", "quantity": 3}]})
     reply = await chat.say("jadi 3", asks(change), "[[order]]")
 
     assert "× 3" in reply
@@ -137,7 +137,7 @@ async def test_a_reply_that_expects_the_recap_says_that_the_deal_waits(chat):
 
 
 async def test_a_promise_above_a_dearer_recap_is_repaired_into_a_deal(chat):
-    quote = ("quote_total", {"delivery": "pick_up", "reply": "Betul, ada paket berdua Rp45.000."})
+    quote = ("update_basket", {"delivery": "pick_up", "reply": "Betul, ada paket berdua Rp45.000."})
     chat.model.verdicts('{"unsupported": ["paket berdua Rp45.000"]}')
 
     reply = await chat.say(WANTS, asks(SEARCH), asks(ADD, quote), asks(deal()), "Baik, Kak.")

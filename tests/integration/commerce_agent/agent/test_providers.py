@@ -85,7 +85,7 @@ async def test_a_custom_tools_schema_is_sent_last_and_unchanged(
 
 async def test_a_whole_turn_with_tools_and_a_repair(provider: Provider, shop: AgentShop) -> None:
     provider.llm.script(
-        CallTools(SEARCH, ("search_products", {"product": "p1"}), text="Sebentar"),
+        CallTools(SEARCH, ("get_product_details", {"product": "p1"}), text="Sebentar"),
         Say("Harganya Rp9.000"),
         Say("Kopi Susu Rp25.000, stok 12."),
     )

@@ -160,7 +160,7 @@ async def test_profile_name_the_customer_never_wrote_is_refused(open_shop: OpenS
 
 
 async def test_a_code_from_another_conversation_is_unknown(open_shop: OpenShop) -> None:
-    check = ("search_products", {"product": "p1"})
+    check = ("get_product_details", {"product": "p1"})
     model = ScriptedModel(asks(SEARCH), says("Ada Kak."), asks(check), says("Sebentar ya."))
     async with open_shop(model) as chat_env:
         await ask(chat_env, "kopi susu?", chat="628111111111@c.us")
@@ -175,7 +175,7 @@ async def test_a_code_from_another_conversation_is_unknown(open_shop: OpenShop) 
 
 async def test_a_code_keeps_its_meaning_in_the_next_turn(open_shop: OpenShop) -> None:
     search = ("search_products", {"query": "kopi tubruk"})
-    check = ("search_products", {"product": "p1"})
+    check = ("get_product_details", {"product": "p1"})
     model = ScriptedModel(asks(search), says("Ada Kak."), asks(check), says("Stok 20 ya Kak."))
     async with open_shop(model) as chat_env:
         await ask(chat_env, "kopi tubruk?")

@@ -41,7 +41,7 @@ async def add_voucher(chat, code, **terms):
 
 
 def quote(code):
-    return asks(("quote_total", {"delivery": "pick_up", "voucher": code}))
+    return asks(("update_basket", {"delivery": "pick_up", "voucher": code}))
 
 
 async def test_a_passage_stays_a_fact_until_it_is_edited(chat):

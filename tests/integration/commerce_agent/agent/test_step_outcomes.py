@@ -14,12 +14,12 @@ async def test_the_steps_of_a_sale_store_what_happened(chat):
     await chat.place()
     calls = asks(
         ("search_products", {"query": "xylophone"}),
-        ("add_to_order", {"items": [{"product": "p99", "quantity": 1}]}),
-        ("ask_staff", {"question": "Bocor", "ticket": "Paket"}),
+        ("update_basket", {"items": [{"product": "p99", "quantity": 1}]}),
+        ("create_ticket", {"description": "Bocor", "subject": "Paket"}),
         ("ask_staff", {"question": "Ada xylophone?"}),
     )
     await chat.say("ada xylophone?", calls, says("Baik, Kak."))
-    await chat.say("aduh ga jadi deh", asks(("change_order", {"action": "cancel"})), says("Baik."))
+    await chat.say("aduh ga jadi deh", asks(("cancel_order", {})), says("Baik."))
     await chat.say("iya tolong")
 
     rows = await chat.chat_env.db.fetch(
@@ -28,12 +28,12 @@ async def test_the_steps_of_a_sale_store_what_happened(chat):
     bodies = [json.loads(row["body"]) for row in rows]
     assert [(body["action"], body["outcome"]) for body in bodies] == [
         ("search_products", "done"),
-        ("add_to_order", "done"),
+        ("change_basket", "done"),
         ("quote_total", "showed_recap"),
         ("confirm_order", "placed"),
         ("initiate_payment", "done"),
         ("search_products", "nothing"),
-        ("add_to_order", "refused"),
+        ("change_basket", "refused"),
         ("create_ticket", "done"),
         ("ask_staff", "asked_staff"),
         ("cancel_order", "refused"),

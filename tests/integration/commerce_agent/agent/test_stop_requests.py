@@ -20,9 +20,7 @@ async def state(chat_env):
 
 @pytest.mark.parametrize(("scope", "opted_out"), [("marketing", False), ("all", True)])
 async def test_the_model_withdraws_consent_and_code_confirms_it(open_shop, scope, opted_out):
-    model = ScriptedModel(
-        asks(("update_customer_profile", {"stop_messages": scope})), says("Maaf ya, Kak.")
-    )
+    model = ScriptedModel(asks(("stop_messages", {"scope": scope})), says("Maaf ya, Kak."))
     async with open_shop(model) as chat_env:
         await chat_env.hears("langganan promo")
 
@@ -35,9 +33,7 @@ async def test_the_model_withdraws_consent_and_code_confirms_it(open_shop, scope
 
 
 async def test_the_model_cannot_undo_a_stop(open_shop):
-    calls = [
-        ("update_customer_profile", {"stop_messages": scope}) for scope in ("none", "marketing")
-    ]
+    calls = [("stop_messages", {"scope": scope}) for scope in ("none", "marketing")]
     async with open_shop(ScriptedModel(asks(*calls), says("Baik, Kak."))) as chat_env:
         await chat_env.hears("STOP")
 
@@ -47,9 +43,7 @@ async def test_the_model_cannot_undo_a_stop(open_shop):
 
 
 async def test_a_request_that_code_has_confirmed_is_not_confirmed_again(open_shop):
-    model = ScriptedModel(
-        asks(("update_customer_profile", {"stop_messages": "marketing"})), says("Ukuran apa, Kak?")
-    )
+    model = ScriptedModel(asks(("stop_messages", {"scope": "marketing"})), says("Ukuran apa, Kak?"))
     async with open_shop(model) as chat_env:
         replies = await ask(chat_env, "Stop promo ya. Ada kemeja?")
 

@@ -10,8 +10,8 @@ from tests.support.commerce.payments.method_sales import a_sale, recap
 from tests.support.commerce.sales import SEARCH, order, results
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 
-ADD_120 = ("add_to_order", {"items": [{"product": "p1a", "quantity": 120}]})
-PICK_UP = ("quote_total", {"delivery": "pick_up"})
+ADD_120 = ("update_basket", {"items": [{"product": "p1a", "quantity": 120}]})
+PICK_UP = ("update_basket", {"delivery": "pick_up"})
 
 
 async def set_limit(chat_env, limit):

@@ -7,7 +7,7 @@ from commerce_agent.domain.entities.orders.errors import CorrectionWaiting
 from tests.support.commerce.payments.receipts import fresh, transfer
 from tests.support.fakes.scripted_model import asks, says
 
-CANCEL = asks(("change_order", {"action": "cancel"}))
+CANCEL = asks(("cancel_order", {}))
 OK = says("Baik, Kak.")
 
 

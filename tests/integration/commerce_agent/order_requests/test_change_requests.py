@@ -27,7 +27,7 @@ def request(**args):
 
 
 def quote(**args):
-    return asks(("quote_total", args))
+    return asks(("update_basket", args))
 
 
 async def paid(shop_chat, staff):
@@ -174,7 +174,7 @@ async def test_another_customers_order_is_out_of_reach(shop_chat, staff):
 
 async def test_a_dropshipper_is_the_sender_in_the_recap_and_the_order(shop_chat, staff):
     sender = {"sender": "Butik Nia", "sender_phone": "081311112222"}
-    add = asks(("add_to_order", {"items": [{"product": "p1b", "quantity": 1}]}))
+    add = asks(("update_basket", {"items": [{"product": "p1b", "quantity": 1}]}))
     await shop_chat.say(
         "1 navy M, pengirim Butik Nia 0813-1111-2222", SEARCH, add, quote(**sender), OK
     )

@@ -111,7 +111,7 @@ async def test_a_request_that_cannot_be_right_is_not_stored(shop_chat, staff):
 async def test_a_list_names_the_items_and_a_return_gives_its_value(shop_chat, staff):
     await staff.shipped({M: 1})
     await shop_chat.settle()
-    await shop_chat.say("pesananku", asks(("get_order_status", {"about": "all_orders"})), OK)
+    await shop_chat.say("pesananku", asks(("get_customer_orders", {})), OK)
     assert "1 x Dress Laras Navy / M" in shop_chat.model.calls[-1][-1].text
 
     await shop_chat.say("mau retur", STATUS, request(items=[ITEM]), OK)

@@ -6,7 +6,7 @@ from tests.support.fakes.scripted_model import asks, says
 
 OK = says("Baik, Kak.")
 STATUS = asks(("get_order_status", {}))
-WITHDRAW = asks(("change_order", {"action": "withdraw_request"}))
+WITHDRAW = asks(("change_order", {"withdraw": True}))
 UNSOLVED = "status <> 'resolved'"
 
 
@@ -22,7 +22,7 @@ async def test_a_withdrawn_change_or_cancellation_frees_the_parcel(shop_chat, st
     change = asks(("change_order", {"items": [{"product": "p1a", "quantity": 2}]}))
     for text, call in (
         ("jadi 2", change),
-        ("batalkan pesanannya", asks(("change_order", {"action": "cancel"}))),
+        ("batalkan pesanannya", asks(("cancel_order", {}))),
     ):
         await shop_chat.say(text, STATUS, call, OK)
         assert await shop_chat.chat_env.count("tickets", UNSOLVED) == 1

@@ -317,7 +317,7 @@ async def test_a_checker_that_always_agrees_places_and_cancels_nothing(chat):
     assert await chat.status() == "draft"
 
     await chat.say("ya")
-    cancel = asks(("change_order", {"action": "cancel"}))
+    cancel = asks(("cancel_order", {}))
     await chat.say("kalau batal kena biaya ga", cancel, "Sebentar, Kak.")
     assert await chat.status() == "confirmed"
 

@@ -89,7 +89,7 @@ async def test_no_tool_has_an_effect(chat):
         SEARCH,
         ADD,
         ("search_knowledge", {"query": "apakah ada parkir?"}),
-        ("search_products", {"product": "p1", "action": "notify_when_back"}),
+        ("notify_when_back", {"product": "p1"}),
         ("hand_over_to_human", {"reason": "other", "summary": "x"}),
     )
     await chat.read(calls, proposes())

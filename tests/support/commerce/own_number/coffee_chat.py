@@ -37,7 +37,7 @@ class CoffeeChat(ShopChat):
         return await self.after(self.chat_env.db.freeze(moment + timedelta(**later)))
 
     async def recap_for(self, payment):
-        quote = asks(("quote_total", {"delivery": "pick_up", "payment": payment}))
+        quote = asks(("update_basket", {"delivery": "pick_up", "payment": payment}))
         await self.say(
             "2 es kopi susu gula aren, ambil sendiri", asks(SEARCH), asks(ADD), quote, OK
         )

@@ -16,15 +16,15 @@ HOME = "Jl. Melati 5, Bandung"
 OFFICE = "Jl. Dago 12, Bandung"
 OK = says("Baik, Kak.")
 WAITING = waiting_line("id")
-QUOTE = asks(("quote_total", {}))
+QUOTE = asks(("update_basket", {}))
 
 
 def propose(**terms):
-    return asks(("ask_staff", {"deal": terms}))
+    return asks(("propose_deal", terms))
 
 
 def ship_to(address, **more):
-    return asks(("quote_total", {"delivery": "shipping", "address": address, **more}))
+    return asks(("update_basket", {"delivery": "shipping", "address": address, **more}))
 
 
 class Haggle(CoffeeChat):

@@ -15,7 +15,7 @@ class Photos:
 
 
 def a_sale(payment, *then):
-    quote = ("quote_total", QUOTE[1] | {"payment": payment})
+    quote = ("update_basket", QUOTE[1] | {"payment": payment})
     return ScriptedModel(asks(SEARCH), asks(ADD), asks(quote), says("Siap, Kak!"), *then)
 
 

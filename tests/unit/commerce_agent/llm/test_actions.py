@@ -5,7 +5,7 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from commerce_agent.application.agent_tools.basket_lines import WantedChange, WantedLine
+from commerce_agent.application.agent_tools.basket_lines import WantedChange
 from commerce_agent.application.agent_tools.context import ToolOutcome, error_result
 from commerce_agent.application.ports.turns.shop_agent import (
     ModelResponseStep,
@@ -19,10 +19,8 @@ from commerce_agent.infrastructure.llm.tool_calls import ToolCalls
 from commerce_agent.infrastructure.llm.tools.decoding import decode_arguments
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry
 from commerce_agent.infrastructure.persistence.turns.journal_codec import from_json, to_json
-from shared.compat.tools import REMOVED_TOOLS
-from tests.support.commerce.agent_shop import AgentShop, a_turn, customer_step
+from tests.support.commerce.agent_shop import a_turn, customer_step
 from tests.support.fakes.memory_journal import MemoryJournal
-from tests.support.fakes.scripted_model import ScriptedModel, says
 
 NUMBER = "KB-2611-0041"
 ORDER = {"order": NUMBER}
@@ -30,7 +28,6 @@ KOPI = {"category": "Kopi"}
 P1 = {"product": "p1"}
 AGAIN = {"new_order": True}
 THREE = {"product": "p1", "quantity": 3}
-ADDED = {"items": [WantedLine("p1", 3, [])]}
 CHANGED = {"items": [WantedChange("p1", 3, None, None)]}
 QUARTER = WantedChange("p1", 0.25, None, None, unit="kg")
 TICKET = {"subject": "Paket", "description": "Bocor"}
@@ -38,11 +35,11 @@ EXECUTORS = {}
 REGISTRY = ToolRegistry(EXECUTORS)
 
 
-async def run(tool, args, executor=None, returns="ok"):
-    """Execute a call. Returns its stored step, and the arguments that ``executor`` got."""
+async def run(tool, args, returns="ok"):
+    """Execute a call. Returns its stored step, and the arguments that its executor got."""
     execute = AsyncMock(return_value=returns)
     EXECUTORS.clear()
-    EXECUTORS[executor or tool] = execute
+    EXECUTORS[tool] = execute
     turn = a_turn(state=ConversationState.CHECKOUT)
     journal = MemoryJournal(turn, [customer_step("tolong ya")])
     request = ToolRequest(id="1", name=tool, args=args)
@@ -73,76 +70,15 @@ async def test_a_tool_calls_the_executor_of_its_name(tool, args, action, receive
     assert (step.action, step.outcome) == (action, "done")
 
 
-@pytest.mark.parametrize(
-    ("tool", "args", "executor", "received"),
-    [
-        ("search_products", P1, "get_product_details", P1),
-        ("search_products", P1 | {"action": "send_photo"}, "send_product_image", P1),
-        ("search_products", P1 | {"action": "notify_when_back"}, "notify_when_back", P1),
-        ("search_products", KOPI | {"action": "send_price_list"}, "send_price_list", KOPI),
-        ("search_products", KOPI | {"reply": "Ada"}, None, KOPI | {"query": ""}),
-        ("check_stock", P1 | {"notify": False}, "get_product_details", P1),
-        ("check_stock", P1 | {"notify": True}, "notify_when_back", P1),
-        ("create_order", {}, "get_order_status", {}),
-        ("create_order", {"source": "cart"}, "update_basket", {"repeat": "cart"}),
-        ("create_order", {"source": "last_order"}, "update_basket", {"repeat": "last"} | AGAIN),
-        ("create_order", ORDER, "update_basket", {"repeat": NUMBER} | AGAIN),
-        ("add_to_order", {"repeat": NUMBER}, "update_basket", {"repeat": NUMBER} | AGAIN),
-        ("add_to_order", THREE, None, ADDED),
-        ("add_to_order", THREE | {"items": [THREE]}, None, ADDED),
-        ("quote_total", {"items": [THREE]}, "update_basket", CHANGED),
-        ("update_basket", {"items": [THREE]}, "quote_total", CHANGED),
-        ("update_order_item", THREE | {"reply": "Baik"}, "update_basket", CHANGED),
-        ("remove_from_order", P1, "update_basket", {"items": [WantedChange("p1", 0, None, None)]}),
-        ("request_order_change", ORDER | {"items": [THREE]}, "change_order", ORDER | CHANGED),
-        ("change_order", ORDER | {"action": "cancel"}, "cancel_order", ORDER),
-        ("change_order", {"action": "withdraw_request"}, None, {"withdraw": True}),
-        ("get_order_status", {"list_all": True}, "get_customer_orders", {}),
-        ("get_order_status", {"about": "all_orders"}, "get_customer_orders", {}),
-        ("get_order_status", ORDER | {"about": "how_to_pay"}, "initiate_payment", ORDER),
-        ("get_order_status", ORDER | {"about": "they_paid"}, "check_payment_status", ORDER),
-        ("get_order_status", {"about": "tickets"}, "get_ticket_status", {}),
-        ("ask_staff", {"question": "Bocor", "ticket": "Paket"}, "create_ticket", TICKET),
-        ("ask_staff", {"question": "Ada?", "deal": {"source": "x"}}, None, {"question": "Ada?"}),
-        ("ask_staff", {"question": "Ya?", "deal": {"percent": 5}}, "propose_deal", {"percent": 5}),
-        ("update_customer_profile", {}, "get_customer_profile", {}),
-        ("update_customer_profile", {"stop_messages": "all"}, "stop_messages", {"scope": "all"}),
-    ],
-)
-async def test_a_call_or_an_executor_of_an_earlier_release_still_runs(
-    tool, args, executor, received
-):
-    step, arguments = await run(tool, args, executor)
+@pytest.mark.parametrize("tool", ["add_to_order", "quote_total", "check_stock"])
+async def test_a_removed_tool_does_not_run(tool):
+    step, arguments = await run(tool, {"items": [THREE]})
 
-    assert arguments == received
-    assert step.request.name == tool  # the audit compares it with the model's step
+    assert (step.error, arguments) == ("unknown_tool", None)
 
 
-async def test_a_removed_tool_has_no_schema_but_a_program_can_still_find_it():
-    EXECUTORS["get_product_details"] = read = AsyncMock()
-
-    await REGISTRY.find("check_stock", ConversationState.PAYMENT).coroutine("context", **P1)
-
-    read.assert_awaited_once_with("context", **P1)
-    offered = {schema["function"]["name"] for schema in REGISTRY.all_schemas}
-    assert offered.isdisjoint({*REMOVED_TOOLS, "add_to_order"})
-
-
-async def test_a_resumed_turn_shows_the_model_only_offered_calls():
-    shop = AgentShop(ScriptedModel(says("Baik.")))
-    journal = shop.journal("siapa nama saya?")
-    pending = ToolRequest(id="1", name="update_customer_profile", args={})
-    await journal.record_response(ModelResponseStep(text="", tool_calls=(pending,)))
-
-    await shop.run(journal)
-
-    *_, call, result = shop.seen()
-    assert call.tool_calls[0]["name"] == "get_customer_profile"
-    assert "Sari" in result.text
-
-
-def test_codes_own_step_is_recognised_under_its_old_name():
-    request = ToolRequest(id="agreed", name="change_order", args={"action": "cancel"})
+def test_only_a_step_without_a_model_is_codes_own():
+    request = ToolRequest(id="agreed", name="cancel_order", args={})
     done = ToolResultStep(request=request, result="{}", blocks=(Block(name="o", text="Batal"),))
     call = ModelResponseStep(text="", tool_calls=(request,))
 
@@ -169,10 +105,14 @@ async def test_the_results_of_released_executors_have_an_outcome(returns, outcom
 @pytest.mark.parametrize(
     ("tool", "args", "received"),
     [
-        ("add_to_order", {"items": '[{"product": "p1", "quantity": 3}]'}, ADDED),
-        ("add_to_order", {"items": ['{"product": "p1", "quantity": "3.0"}']}, ADDED),
-        ("add_to_order", {"items": [P1 | {"quantity": "3", "options": "", "note": None}]}, ADDED),
-        ("add_to_order", {"items": [THREE], "repeat": ""}, ADDED),
+        ("update_basket", {"items": '[{"product": "p1", "quantity": 3}]'}, CHANGED),
+        ("update_basket", {"items": ['{"product": "p1", "quantity": "3.0"}']}, CHANGED),
+        (
+            "update_basket",
+            {"items": [P1 | {"quantity": "3", "options": "", "note": None}]},
+            CHANGED,
+        ),
+        ("update_basket", {"items": [THREE], "repeat": ""}, CHANGED),
         (
             "search_knowledge",
             {"query": "12", "send_image": "True"},
@@ -211,7 +151,7 @@ async def test_harmless_spellings_are_decoded(tool, args, received):
     ],
 )
 async def test_unknown_and_ambiguous_arguments_are_refused(args):
-    step, arguments = await run("add_to_order", args)
+    step, arguments = await run("update_basket", args)
 
     assert (step.error, arguments) == ("bad_arguments", None)
 

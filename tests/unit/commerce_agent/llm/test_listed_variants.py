@@ -29,7 +29,7 @@ async def test_a_colour_is_sent_with_its_own_photo():
     product = a_product("Gamis", *variants, images=tuple(photos.values()), axes=(axis,))
     model = ScriptedModel(
         asks(("search_products", {"query": "gamis"})),
-        asks(("search_products", {"action": "send_photo", "product": "p1b"})),
+        asks(("send_product_image", {"product": "p1b"})),
         otherwise=says("Ini ya, Kak."),
     )
     shop = AgentShop(model, catalogue=MemoryCatalogue(product))

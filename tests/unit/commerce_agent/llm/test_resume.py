@@ -25,7 +25,7 @@ SCRIPT: tuple[Answer, ...] = (
     asks(
         ("search_products", {"query": "kopi"}), ("update_customer_profile", {"name": "Sari Dewi"})
     ),
-    asks(("search_products", {"product": "p1a"}), ("nonsense", {})),
+    asks(("get_product_details", {"product": "p1a"}), ("nonsense", {})),
     says("Harganya Rp99.000"),
     says("Kak Sari Dewi, Kopi Susu Rp25.000, stok 12."),
 )

@@ -106,7 +106,7 @@ async def test_the_model_sees_the_result_of_its_call() -> None:
 async def test_parallel_calls_are_carried_out_in_their_order() -> None:
     shop = AgentShop(
         ScriptedModel(
-            asks(SEARCH, ("search_products", {"product": "p1"}), ("update_customer_profile", {})),
+            asks(SEARCH, ("get_product_details", {"product": "p1"}), ("get_customer_profile", {})),
             says("Baik."),
         )
     )
@@ -240,16 +240,16 @@ async def test_a_draft_of_which_nothing_can_be_sent_becomes_the_template() -> No
     ("call", "code"),
     [
         (("delete_everything", {}), "unknown_tool"),
-        (("search_products", {"action": "send_photo"}), "bad_arguments"),
+        (("send_product_image", {}), "bad_arguments"),
         (("search_products", {"query": 5}), "bad_arguments"),
         (("search_products", {"query": "kopi", "price": 1}), "bad_arguments"),
         (("search_products", {"query": "kopi", "tenant_id": "x"}), "bad_arguments"),
-        (("search_products", {"product": "p9"}), "unknown_product"),
+        (("get_product_details", {"product": "p9"}), "unknown_product"),
         (
-            ("search_products", {"product": "00000000-0000-0000-0000-000000000000"}),
+            ("get_product_details", {"product": "00000000-0000-0000-0000-000000000000"}),
             "unknown_product",
         ),
-        (("search_products", {"product": "p1", "customer_id": "x"}), "bad_arguments"),
+        (("get_product_details", {"product": "p1", "customer_id": "x"}), "bad_arguments"),
         (("update_customer_profile", {"language": "fr"}), "bad_arguments"),
         (("update_customer_profile", {"phone": "0812"}), "bad_arguments"),
         (("update_customer_profile", {"name": "a\u202eb"}), "bad_text"),
@@ -289,7 +289,7 @@ async def test_product_handle_of_another_conversation_is_unknown() -> None:
     await other.run(other.journal("kopi"))
 
     shop = AgentShop(
-        ScriptedModel(asks(("search_products", {"product": "p1"})), says("Baik.")),
+        ScriptedModel(asks(("get_product_details", {"product": "p1"})), says("Baik.")),
         turn=a_turn(state=ConversationState.BROWSING),
         catalogue=catalogue,
     )
@@ -357,7 +357,7 @@ async def test_a_product_that_left_the_shop_is_not_for_sale() -> None:
     product = a_product()
     catalogue = MemoryCatalogue(product)
     shop = AgentShop(
-        ScriptedModel(asks(SEARCH, ("search_products", {"product": "p1"})), says("Maaf.")),
+        ScriptedModel(asks(SEARCH, ("get_product_details", {"product": "p1"})), says("Maaf.")),
         catalogue=catalogue,
     )
     journal = shop.journal("kopi", dies_after=None)
@@ -391,7 +391,7 @@ async def test_the_profile_is_the_writers_own() -> None:
     shop = AgentShop(
         ScriptedModel(
             asks(("update_customer_profile", {"address": "Jl. Mawar 5, Bandung 40123"})),
-            asks(("update_customer_profile", {})),
+            asks(("get_customer_profile", {})),
             says("Alamat Kak Sari: Jl. Mawar 5, Bandung 40123"),
         )
     )

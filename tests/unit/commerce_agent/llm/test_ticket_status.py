@@ -18,7 +18,7 @@ async def test_a_customer_hears_of_their_ticket() -> None:
     helpdesk_tools = HelpdeskTools(labels=cast(Any, None), tickets=cast(Any, Tickets()))
     shop = AgentShop(
         ScriptedModel(
-            asks(("get_order_status", {"about": "tickets"})),
+            asks(("get_ticket_status", {})),
             says("Laporan #12 sedang ditangani, Kak."),
         ),
         turn=a_turn(state=ConversationState.SUPPORT),

@@ -19,7 +19,6 @@ from commerce_agent.infrastructure.llm.tools.custom_tools import schemas_with
 from commerce_agent.infrastructure.llm.tools.offer import ToolSettings
 from commerce_agent.infrastructure.llm.tools.tool_registry import (
     ToolRegistry,
-    get_tools_for_conversation_state,
 )
 from shared.kernel.json_codec import encode_json
 from tests.support.commerce.agent_shop import AgentShop, a_turn
@@ -148,23 +147,3 @@ async def test_the_offer_is_the_same_in_every_state() -> None:
         shop = AgentShop(ScriptedModel(says("Baik.")), turn=a_turn(state=state))
         await shop.run(shop.journal("halo"))
         assert shop.model.offered == [[name for name in offer() if name != "search_knowledge"]]
-
-
-@pytest.mark.parametrize(
-    ("state", "further"),
-    [
-        (ConversationState.GREETING, []),
-        (ConversationState.ORDERING, ["quote_total"]),
-        (ConversationState.CHECKOUT, ["quote_total", "confirm_order"]),
-    ],
-)
-def test_a_mapping_of_the_tools_of_0_6_gives_what_that_release_gave(state, further):
-    always = [
-        *("search_products", "search_knowledge", "quote_shipping", "add_to_order"),
-        *("get_order_status", "change_order", "request_return", "update_customer_profile"),
-        *("ask_staff", "hand_over_to_human", "stay_silent"),
-        *("label_conversation", "get_available_labels", "remove_label"),
-    ]
-    tools = {name: name for name in (*always, "quote_total", "confirm_order", "unknown")}
-
-    assert get_tools_for_conversation_state(state, tools) == always + further

@@ -13,7 +13,7 @@ from llm_worker.infrastructure.llm.completions import (
     repair_arguments,
 )
 
-TOOLS = ("search_products", "check_stock")
+TOOLS = ("search_products", "get_product_details")
 
 
 def read(content: Any, **more: Any) -> tuple[str, list[tuple[str, dict[str, Any]]]]:
@@ -47,9 +47,9 @@ CALL = ("search_products", {"query": "kopi"})
         ),
         (
             '{"name": "search_products", "arguments": {"query": "kopi"}}'
-            '{"name": "check_stock", "arguments": {"product": "p1"}}',
+            '{"name": "get_product_details", "arguments": {"product": "p1"}}',
             "",
-            [CALL, ("check_stock", {"product": "p1"})],
+            [CALL, ("get_product_details", {"product": "p1"})],
         ),
         ("{“name”: “search_products”, “arguments”: {“query”: “kopi”}}", "", [CALL]),
         (
@@ -80,24 +80,24 @@ def test_text_with_braces_stays_text() -> None:
 
 
 def test_proper_calls_win_over_written_ones() -> None:
-    proper = [{"id": "a", "name": "check_stock", "args": {"product": "p1"}}]
+    proper = [{"id": "a", "name": "get_product_details", "args": {"product": "p1"}}]
     written = '{"name": "search_products", "arguments": {"query": "kopi"}}'
-    assert read(written, tool_calls=proper) == ("", [("check_stock", {"product": "p1"})])
+    assert read(written, tool_calls=proper) == ("", [("get_product_details", {"product": "p1"})])
 
 
 def test_broken_arguments_are_a_problem_and_no_call() -> None:
-    broken = {"id": "a", "name": "check_stock", "args": '{"product": "p', "error": None}
+    broken = {"id": "a", "name": "get_product_details", "args": '{"product": "p', "error": None}
     answer = read_completion(
         AIMessage(content="", invalid_tool_calls=[{**broken, "type": "invalid_tool_call"}])
     )
     (call,) = answer.tool_calls
-    assert (call.id, call.name, call.args) == ("a", "check_stock", {})
+    assert (call.id, call.name, call.args) == ("a", "get_product_details", {})
     assert call.problem == "arguments are not valid JSON"
 
 
 def test_ids_are_unique_and_never_missing() -> None:
     calls = [
-        {"id": call_id, "name": "check_stock", "args": {"product": product}}
+        {"id": call_id, "name": "get_product_details", "args": {"product": product}}
         for call_id, product in (("x", "p1"), ("x", "p2"), (None, "p3"))
     ]
     answer = read_completion(AIMessage(content="", tool_calls=calls))
@@ -189,7 +189,7 @@ def test_deep_arguments_are_a_problem_and_no_call() -> None:
     deep: dict[str, Any] = {}
     for _ in range(40):
         deep = {"a": deep}
-    proper = [{"id": "1", "name": "check_stock", "args": deep, "type": "tool_call"}]
+    proper = [{"id": "1", "name": "get_product_details", "args": deep, "type": "tool_call"}]
     (call,) = read_completion(AIMessage("", tool_calls=proper), TOOLS).tool_calls
     assert (call.args, call.problem) == ({}, "arguments are nested too deeply")
 

@@ -1,21 +1,21 @@
 """The basket as read from this turn's tool results, before and after changes."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
-from typing import Any, Final
+from dataclasses import dataclass, replace
+from typing import Any, Final, TypeAlias
 
 from offline_model.dialogue import Result
 from offline_model.parsing.items import Item
-from offline_model.policy.measures import tidy
 from offline_model.policy.naming import matches_name
 from offline_model.policy.tools import Call
 
-ADD: Final = "add_to_order"
-UPDATE: Final = "update_order_item"
-REMOVE: Final = "remove_from_order"
-CREATE: Final = "create_order"
+BASKET: Final = "update_basket"
 CHANGE_ORDER: Final = "change_order"
-CHANGES: Final = frozenset({ADD, UPDATE, REMOVE})
+_ERRORS_OF_RECAP: Final = ("order_incomplete", "not_their_words", "out_of_stock")
+"""The items are saved before a call fails with one of these, or with a block."""
+
+ItemArguments: TypeAlias = dict[str, Any]
+"""One of the ``items`` of ``update_basket``. Its quantity is the line's new total."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,6 +26,7 @@ class Line:
     options: tuple[str, ...] = ()
     line: str = ""
     """The line's own code, if its variant is on several lines."""
+    note: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,6 +39,13 @@ class Basket:
 
     def quantity(self, code: str) -> float:
         return sum(line.quantity for line in self.lines if line.code == code)
+
+    def with_items(self, items: Sequence[ItemArguments]) -> Basket:
+        """Return the basket with these items' quantities."""
+        replaced = {each.get("line", each["product"]) for each in items}
+        kept = (line for line in self.lines if replaced.isdisjoint((line.code, line.line)))
+        new = (Line(each["product"], "", each["quantity"]) for each in items if each["quantity"])
+        return replace(self, lines=(*kept, *new))
 
     def named(self, item: Item) -> list[Line]:
         """Return the lines that match an item; the last line if the item has no name or size."""
@@ -63,6 +71,7 @@ def basket_of(result: Result) -> Basket | None:
                 each["quantity"],  # a fraction from the public page is passed on as it is
                 tuple(each.get("options", ())),
                 each.get("line", ""),
+                each.get("note", ""),
             )
             for each in (lines if isinstance(lines, list) else [])
         ),
@@ -72,49 +81,53 @@ def basket_of(result: Result) -> Basket | None:
     )
 
 
+def has_saved_items(result: Result) -> bool:
+    """Check for a call whose items are in the basket, even if its recap has failed."""
+    if result.name != BASKET or "items" not in result.args or "also_short" in result.details:
+        return False
+    return not result.failed or bool(result.block) or result.error in _ERRORS_OF_RECAP
+
+
 def now(results: Sequence[Result]) -> Basket:
-    """Return the basket according to the newest result."""
-    for result in reversed(results):
-        if (basket := basket_of(result)) is not None:
-            return basket
-        if result.data.get("confirmed") or result.data.get("cancelled"):
-            return Basket()
-    return Basket()
+    """Return the basket after these results."""
+    basket = Basket()
+    for result in results:
+        if (shown := basket_of(result)) is not None:
+            basket = shown
+        elif has_saved_items(result):
+            basket = basket.with_items(result.args["items"])
+        elif result.data.get("confirmed") or result.data.get("cancelled"):
+            basket = Basket()
+    return basket
 
 
 def expected(results: Sequence[Result], call: Call) -> Result:
-    """Return the result that a basket tool will have if it succeeds."""
-    basket = now(results)
-    units = {line.code: basket.quantity(line.code) for line in basket.lines}
-    for each in call.args.get("items", [call.args]) if call.name in CHANGES else ():
-        before = units.get(each["product"], 0) if call.name == ADD else 0
-        if "line" in each:  # the variant's other lines stay
-            lines_before = (line for result in results for line in _lines_of(result))
-            own = next(line.quantity for line in lines_before if line.line == each["line"])
-            before = units.get(each["product"], 0) - own
-        units[each["product"]] = tidy(before + each.get("quantity", 0))
-    lines = [{"product": code, "name": "", "quantity": n} for code, n in units.items() if n]
+    """Return the result that a call of ``update_basket`` will have if it succeeds."""
+    basket = now(results).with_items(call.args.get("items", ()))
+    lines = [{"product": each.code, "name": "", "quantity": each.quantity} for each in basket.lines]
     order = {"lines": lines, "delivery": basket.delivery}
     return Result(call.name, call.args, {"order": order, "block": "[[order]]" if lines else ""})
 
 
-def _lines_of(result: Result) -> tuple[Line, ...]:
-    return (basket_of(result) or Basket()).lines
-
-
-def quantity_before(results: Sequence[Result], code: str) -> float:
-    """Return the quantity at the start of the turn: the first result's, minus what it added."""
-    for result in results:
-        if (basket := basket_of(result)) is not None:
-            added = result.args.get("items", [result.args]) if result.name == ADD else ()
-            return basket.quantity(code) - sum(
-                float(e["quantity"]) for e in added if e["product"] == code
-            )
-    return 0
-
-
 def last_change(results: Sequence[Result]) -> int:
-    """Return the index after the last result that changed the basket; 0 if none did."""
-    made = (each.name in (*CHANGES, CREATE, CHANGE_ORDER) and not each.failed for each in results)
-    positions = (at for at, is_made in enumerate(made, start=1) if is_made)
+    """Return the index after the last result that changed the basket's goods; 0 if none did."""
+    positions = (at for at, each in enumerate(results, start=1) if _has_changed_goods(each))
     return max(positions, default=0)
+
+
+def _has_changed_goods(result: Result) -> bool:
+    is_start = result.name == CHANGE_ORDER or "repeat" in result.args
+    return has_saved_items(result) or (is_start and not result.failed)
+
+
+def find_recap(results: Sequence[Result], details: Mapping[str, Any]) -> Result | None:
+    """Find the newest result for these details and today's goods. Its call may have set both."""
+    for result in reversed(results[max(last_change(results) - 1, 0) :]):
+        own = {
+            name: each for name, each in result.args.items() if name not in ("items", "new_order")
+        }
+        shows_only_goods = basket_of(result) is not None and not result.data.get("asks")
+        is_recap = "items" not in result.args or (has_saved_items(result) and not shows_only_goods)
+        if result.name == BASKET and own == details and is_recap:
+            return result
+    return None

@@ -7,7 +7,7 @@ from offline_model.dialogue import Dialogue, Result
 from offline_model.parsing.changes import Kind
 from offline_model.parsing.notes import read_times
 from offline_model.parsing.order_actions import OrderAction
-from offline_model.policy.basket import CHANGE_ORDER, CREATE
+from offline_model.policy.basket import BASKET, CHANGE_ORDER
 from offline_model.policy.payments import switches_placed_order
 from offline_model.policy.placed_orders import named_orders
 from offline_model.policy.resolver import ItemResolver
@@ -34,9 +34,9 @@ def start_basket(
 
     Raises `MissingCalls`.
     """
-    started = next((each for each in tools.results if each.args.get("source") == "cart"), None)
+    started = next((each for each in tools.results if each.args.get("repeat") == "cart"), None)
     if started is None and _has_action(dialogue, OrderAction.REORDER):
-        started = tools.ask(CREATE, source="last_order")
+        started = tools.ask(BASKET, repeat="last", new_order=True)
     elif started is None and not _has_action(dialogue, OrderAction.CANCEL):
         started = _open_correction(dialogue, tools, resolver)
     if started is None:

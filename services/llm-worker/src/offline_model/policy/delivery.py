@@ -44,7 +44,7 @@ _MAX_ANSWER_LENGTH: Final = 100
 
 
 def checkout_answer(dialogue: Dialogue) -> dict[str, str]:
-    """Return the arguments of ``quote_total`` if the message only settles the delivery."""
+    """Return the arguments of ``update_basket`` if the message only settles the delivery."""
     text = " ".join(dialogue.texts).strip()
     last = "".join(dialogue.replies[-1:])
     if dialogue.shop.state not in ("ordering", "checkout") or len(text) > _MAX_ANSWER_LENGTH:

@@ -17,7 +17,7 @@ from offline_model.policy.variants import find_variants
 
 SEARCH = "search_products"
 DETAILS = "get_product_details"
-STOCK = "check_stock"
+NOTIFY = "notify_when_back"
 IMAGE = "send_product_image"
 STATUS = "get_order_status"
 KNOWLEDGE = "search_knowledge"
@@ -220,13 +220,11 @@ def _questions_about(product: Product, request: Request) -> Iterator[Call]:
     code = product.get("code")
     if not isinstance(code, str):
         return
-    if request.intent in (Intent.STOCK, Intent.ORDER):
-        yield Call(STOCK, {"product": code})
-    elif request.intent is Intent.PHOTO:
+    is_photo = request.intent is Intent.PHOTO
+    if is_photo:
         yield Call(IMAGE, {"product": code})
-    elif request.ordinal is not None:
-        yield Call(DETAILS, {"product": code})
-    if request.intent in (Intent.DETAILS, Intent.COMPARE) or is_cut(product):
+    needs_details = request.intent in (Intent.STOCK, Intent.ORDER, Intent.DETAILS, Intent.COMPARE)
+    if needs_details or is_cut(product) or (request.ordinal is not None and not is_photo):
         yield Call(DETAILS, {"product": code})
 
 

@@ -1,15 +1,15 @@
-"""Product options: finding them in the customer's words, and adding them to basket calls."""
+"""Product options: finding them in the customer's words, and adding them to the basket's items."""
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, Final
 
 from offline_model.dialogue import Dialogue
-from offline_model.policy.basket import ADD, REMOVE, UPDATE, Basket, Line
+from offline_model.policy.basket import Basket, ItemArguments, Line
 from offline_model.policy.lookups import DETAILS
 from offline_model.policy.naming import Product, name_of, products_of, variants_of
-from offline_model.policy.tools import Call, Tools
+from offline_model.policy.tools import Tools
 
 _MEANINGS: Final = {
     word: meaning
@@ -48,45 +48,37 @@ class Options:
         self._words = _words(" , ".join(dialogue.texts))
         self._has_notes = any(each.purchase.notes for each in dialogue.incoming)
 
-    def applied_to(self, calls: Sequence[Call]) -> list[Call]:
-        """Add the named options to the calls, and name a line where a variant has several."""
-        codes = [str(each.args["product"]) for each in calls if each.name != REMOVE]
-        return [changed for call in calls for changed in self._with_options(call, codes)]
+    def applied_to(self, totals: Mapping[str, float]) -> list[ItemArguments]:
+        """Return the items that bring each variant to its total, with the named options."""
+        codes = [code for code, total in totals.items() if total]
+        return [item for each in totals.items() for item in self._with_options(*each, codes)]
 
-    def for_existing_lines(self) -> list[Call]:
-        """Return the calls for a request about what is in the basket: "kopinya less sugar ya"."""
+    def for_existing_lines(self) -> list[ItemArguments]:
+        """Return the items for a request about what is in the basket: "kopinya less sugar ya"."""
         lines = self._before.lines if self._has_notes else ()
         codes = [each.code for each in lines]
-        calls = []
+        items = []
         for line in {each.code: each for each in lines}.values():
             requests = self._requests(line.code, codes)
             options = _merged(line.options, requests)
             if set(options) == set(line.options):
                 continue
             count = self._count(requests, line.quantity)
-            if count == line.quantity:
-                calls.append(_update(line, quantity=count, options=options))
-            else:
-                calls += [_update(line, quantity=line.quantity - count)]
-                calls += [Call(ADD, {"product": line.code, "quantity": count, "options": options})]
-        return calls
+            others = (each for each in lines if each.code == line.code and each is not line)
+            rest = replace(line, quantity=line.quantity - count)
+            items += _all_of([*others, rest, replace(line, quantity=count, options=options)])
+        return items
 
-    def _with_options(self, call: Call, codes: Sequence[str]) -> Iterator[Call]:
-        code = str(call.args["product"])
+    def _with_options(self, code: str, total: float, codes: Sequence[str]) -> list[ItemArguments]:
         lines = [each for each in self._before.lines if each.code == code]
-        held = self._before.quantity(code)
-        wanted = int(call.args.get("quantity", 0))
-        requests = self._requests(code, codes) if wanted > held else []
-        if requests:
-            count = self._count(requests, wanted - held)
-            options = _merged((), requests)
-            if plain := wanted - held - count:
-                yield Call(ADD, {"product": code, "quantity": plain})
-            yield Call(ADD, {"product": code, "quantity": count, "options": options})
-        elif len(lines) > 1:
-            yield from _spread(lines, wanted)
-        else:
-            yield call
+        added = int(total) - self._before.quantity(code)
+        if requests := self._requests(code, codes) if added > 0 else []:
+            count = self._count(requests, added)
+            chosen = Line(code, "", count, _merged((), requests))
+            return _all_of([*lines, Line(code, "", added - count), chosen])
+        if len(lines) > 1:
+            return list(_spread(lines, int(total)))
+        return [{"product": code, "quantity": total}]
 
     def _requests(self, code: str, codes: Sequence[str]) -> list[_OptionRequest]:
         """Return the product's options that follow its name, or that follow no product's name."""
@@ -155,30 +147,40 @@ def _phrases(product: Product) -> Iterator[tuple[frozenset[str], str, bool]]:
                 yield words, f"{group['group']}: {choice}", bool(group.get("several"))
 
 
-def _merged(options: Sequence[str], requests: Sequence[_OptionRequest]) -> list[str]:
+def _merged(options: Sequence[str], requests: Sequence[_OptionRequest]) -> tuple[str, ...]:
     merged = list(options)
     for request in requests:
         group = request.option.partition(": ")[0]
         if not request.is_one_of_several:
             merged = [each for each in merged if each.partition(": ")[0] != group]
         merged.append(request.option)
-    return list(dict.fromkeys(merged))
+    return tuple(dict.fromkeys(merged))
 
 
-def _spread(lines: Sequence[Line], total: int) -> Iterator[Call]:
+def _spread(lines: Sequence[Line], total: int) -> Iterator[ItemArguments]:
     """Bring a variant's lines to a total quantity, changing the last ones first."""
     change = total - sum(each.quantity for each in lines)
     for line in reversed(lines):
         quantity = max(line.quantity + change, 0)
         change -= quantity - line.quantity
-        if quantity == 0:
-            yield Call(REMOVE, {"product": line.code, "line": line.line})
-        elif quantity != line.quantity:
-            yield _update(line, quantity=quantity)
+        if quantity != line.quantity:
+            yield {"product": line.code, "quantity": quantity, "line": line.line}
 
 
-def _update(line: Line, **args: Any) -> Call:
-    return Call(UPDATE, {"product": line.code, **args} | ({"line": line.line} if line.line else {}))
+def _all_of(lines: Sequence[Line]) -> list[ItemArguments]:
+    """State all lines of a variant, which then replace those in the basket. Equal ones add up."""
+    items: dict[tuple[frozenset[str], str], ItemArguments] = {}
+    for line in (each for each in lines if each.quantity):
+        new = {
+            "product": line.code,
+            "quantity": 0,
+            "options": list(line.options),
+            "note": line.note,
+        }
+        given = {name: value for name, value in new.items() if value or name == "quantity"}
+        item = items.setdefault((frozenset(line.options), line.note), given)
+        item["quantity"] += line.quantity
+    return list(items.values())
 
 
 def _words(text: str) -> list[str]:

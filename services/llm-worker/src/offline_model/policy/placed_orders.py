@@ -11,7 +11,8 @@ from offline_model.parsing.order_numbers import read_order_numbers
 from offline_model.parsing.phrases import is_yes
 from offline_model.parsing.sentences import sentences
 from offline_model.policy.basket import Basket, basket_of
-from offline_model.policy.lookups import STATUS, STOCK
+from offline_model.policy.lookups import DETAILS, STATUS
+from offline_model.policy.naming import variants_of
 from offline_model.policy.tools import Call, Tools
 from offline_model.replies.order_reply import OrderReply
 
@@ -134,10 +135,11 @@ class PlacedOrders:
         """Explain a failed confirmation, with the remaining stock of each short line."""
         status = self._tools.ask(STATUS)
         basket = (basket_of(status) if status is not None else None) or Basket()
-        calls = [Call(STOCK, {"product": line.code}) for line in basket.lines]
+        calls = [Call(DETAILS, {"product": line.code}) for line in basket.lines]
         reported = False
         for line, result in zip(basket.lines, self._tools.ask_all(calls), strict=True):
-            left = result.data.get("stock") if result is not None and not result.failed else None
+            variants = variants_of(result.data.get("product", {})) if result else ()
+            left = next((each.get("stock") for each in variants if each["code"] == line.code), None)
             if isinstance(left, int) and left < line.quantity:
                 self._order.short(line.name, left)
                 reported = True

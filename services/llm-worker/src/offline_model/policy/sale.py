@@ -23,11 +23,10 @@ from offline_model.pending_questions import Choice
 from offline_model.policy import addresses as places
 from offline_model.policy import basket as baskets
 from offline_model.policy import delivery
-from offline_model.policy.basket import ADD, REMOVE, UPDATE, Basket
+from offline_model.policy.basket import BASKET, Basket, ItemArguments
 from offline_model.policy.basket_sources import start_basket
 from offline_model.policy.change_collector import ChangeCollector
 from offline_model.policy.lookups import STATUS
-from offline_model.policy.measures import tidy
 from offline_model.policy.naming import contains_word, item_named, name_of, words_of
 from offline_model.policy.options import Options, without_options
 from offline_model.policy.placed_orders import PlacedOrders, named_orders
@@ -38,7 +37,6 @@ from offline_model.policy.selection import OpenQuestions
 from offline_model.policy.tools import Call, MissingCalls, Tools
 from offline_model.replies.order_reply import OrderReply
 
-QUOTE: Final = "quote_total"
 _MAX_NOTE_LENGTH: Final = 500
 _HAS_BASKET: Final = frozenset({"ordering", "checkout"})
 
@@ -58,7 +56,7 @@ class Sale:
         self._collector = ChangeCollector(
             dialogue, self._resolver, self._questions, has_basket=has_basket
         )
-        self._has_basket = has_basket
+        self._has_basket = has_basket or self._has_idle_basket()
         self.taken: set[int] = set()
         """The positions of the messages that the order flow answers."""
 
@@ -246,53 +244,57 @@ class Sale:
 
     # -- the basket ------------------------------------------------------------------------------
 
+    def _has_idle_basket(self) -> bool:
+        """Check for a basket from before this turn, in a chat that has moved to another topic."""
+        first = next((each for each in self._tools.results if baskets.basket_of(each)), None)
+        is_earlier = self._tools.known(Call(STATUS, {})) or not (first or self._has_changed)
+        return self._dialogue.shop.shows_basket and bool(is_earlier)
+
     def _before(self) -> Basket:
         """Return the basket as it was at the start of the turn."""
         status = self._tools.ask(STATUS) if self._has_basket else None
         return (baskets.basket_of(status) if status is not None else None) or Basket()
 
     def _apply_plan(self, plan: Plan, before: Basket) -> Basket:
-        """Apply the plan through the basket tools and return the resulting basket."""
-        calls = [
-            call for code in plan.targets if (call := self._call_for_target(plan, before, code))
-        ]
+        """Apply the plan in one call, and return the resulting basket."""
         options = Options(self._dialogue, self._tools, before)
-        if calls or plan.targets:
-            calls = options.applied_to(calls)
+        items = []
+        if plan.targets:
+            items = options.applied_to(self._changed_totals(plan, before))
         elif not plan.open:
-            calls = options.for_existing_lines()
-        added = [call.args for call in calls if call.name == ADD]
-        if len(added) > 1 or any("options" in each for each in added):
-            calls = [*(call for call in calls if call.name != ADD), Call(ADD, {"items": added})]
-        for result in self._tools.ask_all(sorted(calls, key=lambda call: call.name == REMOVE)):
-            if result is not None and result.failed:
-                self._order.refused(result)
+            items = options.for_existing_lines()
+        if items:
+            self._set_items(items, before)
         results = self._tools.results
         return baskets.now(results[: baskets.last_change(results)]) if self._has_changed else before
+
+    def _changed_totals(self, plan: Plan, before: Basket) -> dict[str, float]:
+        """Return the totals to set. A newer message may take back what this turn has set."""
+        calls = (result.args.get("items", ()) for result in self._tools.results)
+        touched = {item["product"] for items in calls for item in items}
+        totals = plan.targets.items()
+        return {code: n for code, n in totals if n != before.quantity(code) or code in touched}
+
+    def _set_items(self, items: Sequence[ItemArguments], before: Basket) -> None:
+        calls = (each for each in reversed(self._tools.results) if each.name == BASKET)
+        result = next((each for each in calls if each.args.get("items") == items), None)
+        if result is None:
+            # `start_basket` has already opened the order that the goods are meant to join.
+            has_orders = self._dialogue.shop.has_orders or self._placed.confirmed
+            apart = {"new_order": True} if has_orders and not before.lines else {}
+            self._tools.ask(BASKET, items=items, **apart)
+        elif not baskets.has_saved_items(result):
+            self._order.refused(result)
 
     def _options(self, before: Basket) -> list[str]:
         """Return the options that the basket had, and those that this turn has set."""
         calls = (result.args for result in self._tools.results if not result.failed)
-        given = (each.get("options", ()) for args in calls for each in args.get("items", [args]))
+        given = (each.get("options", ()) for args in calls for each in args.get("items", ()))
         return [*chain(*(line.options for line in before.lines), *given)]
 
     @property
     def _has_changed(self) -> bool:
         return baskets.last_change(self._tools.results) > 0
-
-    def _call_for_target(self, plan: Plan, before: Basket, code: str) -> Call | None:
-        """Return the call that brings a line to its target quantity; ``None`` if it has it."""
-        results = self._tools.results
-        remainder = baskets.quantity_before(results, code) - before.quantity(code)
-        target = tidy(plan.targets[code] + max(remainder, 0))
-        current = baskets.now(results).quantity(code) if results else before.quantity(code)
-        if current == target:
-            return None
-        if current == 0:
-            return Call(ADD, {"product": code, "quantity": target})
-        if target == 0:
-            return Call(REMOVE, {"product": code})
-        return Call(UPDATE, {"product": code, "quantity": target})
 
     # -- delivery and the bill -------------------------------------------------------------------
 
@@ -337,7 +339,10 @@ class Sale:
     def _show(self, key: str) -> None:
         """Show the basket from the newest result that contains it."""
         self._order.say(key)
-        shown = [each for each in self._tools.results if baskets.basket_of(each) is not None]
+        results = self._tools.results
+        shown = [
+            each for each in results if baskets.basket_of(each) or baskets.has_saved_items(each)
+        ]
         self._order.block(shown[-1] if shown else None)
 
     def _quote(self, wanted: Destination | None, note: str, **args: Any) -> None:
@@ -353,10 +358,9 @@ class Sale:
             args["payment"] = payment
         if wanted is not None and (courier := delivery.named_courier(self._dialogue)):
             args["courier"] = courier
-        call = Call(QUOTE, args)
-        quote = self._tools.known(call, since=baskets.last_change(self._tools.results))
+        quote = baskets.find_recap(self._tools.results, args)
         if quote is None:
-            raise MissingCalls([call])
+            raise MissingCalls([Call(BASKET, args)])
         if quote.error == "not_their_words" and note:
             self._order.say("note_refused")
             self._quote(wanted, "")

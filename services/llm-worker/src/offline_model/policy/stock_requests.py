@@ -4,7 +4,7 @@ import re
 from typing import Final
 
 from offline_model.dialogue import Dialogue
-from offline_model.policy.lookups import SEARCH, STOCK, best_match, single_match
+from offline_model.policy.lookups import NOTIFY, SEARCH, best_match, single_match
 from offline_model.policy.naming import item_named, name_of, variants_of
 from offline_model.policy.resolver import Catalogue
 from offline_model.policy.tools import Tools
@@ -58,7 +58,7 @@ def answer_stock_request(dialogue: Dialogue, tools: Tools) -> str | None:
     if any(each.get("stock") for each in variants or variants_of(product)):
         return None
     wanted = variants[0] if len(variants) == 1 else {"code": product["code"]}
-    result = tools.ask(STOCK, product=wanted["code"], notify=True)
+    result = tools.ask(NOTIFY, product=wanted["code"])
     if result is None or "will_notify" not in result.data:
         return None
     replies = _REPLIES[result.data["will_notify"]]

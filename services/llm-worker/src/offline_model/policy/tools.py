@@ -58,7 +58,7 @@ class Tools:
             raise MissingCalls(distinct)
         return [None if each and each.error in _NOT_RUN else each for each in results]
 
-    def known(self, call: Call, *, since: int = 0) -> Result | None:
-        """Find the newest result of this call, from index ``since`` on."""
-        newest_first = reversed(self.results[since:])
+    def known(self, call: Call) -> Result | None:
+        """Find the newest result of this call."""
+        newest_first = reversed(self.results)
         return next((each for each in newest_first if Call(each.name, each.args) == call), None)

@@ -1,4 +1,4 @@
-"""Voucher codes: passed on to ``quote_total`` after the rest of the message has been handled."""
+"""Voucher codes: passed on to ``update_basket`` after the rest of the message has been handled."""
 
 import re
 from collections.abc import Callable, Sequence
@@ -8,8 +8,7 @@ from typing import Final
 
 from offline_model.dialogue import Dialogue, Result
 from offline_model.parsing.messages import parse_message
-from offline_model.policy.basket import ADD
-from offline_model.policy.sale import QUOTE
+from offline_model.policy.basket import BASKET, has_saved_items
 from offline_model.policy.tools import Call
 from offline_model.replies.phrases import phrases
 
@@ -61,7 +60,7 @@ def voucher_step(dialogue: Dialogue, decide: Callable[[Dialogue], Step]) -> Step
     typed, texts = _split(dialogue.texts)
     if not (code := typed or _waiting_code(dialogue, words["later"])):
         return None
-    call = Call(QUOTE, {"voucher": code})
+    call = Call(BASKET, {"voucher": code})
     result = dialogue.result(call.name, call.args)
     others = tuple(each for each in dialogue.results if each is not result)
     rest = replace(dialogue, texts=texts, incoming=tuple(map(parse_message, texts)), results=others)
@@ -104,7 +103,7 @@ def _waiting_code(dialogue: Dialogue, acknowledgement: str) -> str:
 
 
 def _has_basket(dialogue: Dialogue) -> bool:
-    is_filled = any(each.name == ADD and not each.failed for each in dialogue.results)
+    is_filled = any(map(has_saved_items, dialogue.results))
     return is_filled or dialogue.shop.state in ("ordering", "checkout")
 
 

@@ -58,7 +58,7 @@ def block(product: Product, words: Phrases, *, description: bool = True) -> str:
 
 
 def stock(data: Mapping[str, Any], words: Phrases) -> str:
-    """Format a `check_stock` result, with prices because the customer probably wants to buy."""
+    """Format a product's stock, with prices because the customer probably wants to buy."""
     name = f"**{data.get('name', '')}**"
     variants = variants_of(data)
     if not is_available(data) or data.get("stock") == 0:

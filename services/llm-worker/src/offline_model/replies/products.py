@@ -160,8 +160,7 @@ class ProductAnswers:
             self._suggest_alternatives(product, products)
 
     def _stock_of(self, product: naming.Product, products: Sequence[naming.Product]) -> None:
-        result = self._dialogue.result(lookups.STOCK, {"product": product.get("code")})
-        data = result.data if result and not result.failed else product
+        data = lookups.detailed(self._dialogue, product)
         asked = {each.get("code") for each in naming.variants_of(product)}
         variants = [each for each in naming.variants_of(data) if each.get("code") in asked]
         data = {**data, "variants": variants} if variants else data

@@ -75,7 +75,7 @@ async def estimate(shop, **goods):
 
 
 async def add_six(shop):
-    await shop.say("pesan 6", asks(("add_to_order", {"items": [SIX]})), says("[[order]]"))
+    await shop.say("pesan 6", asks(("update_basket", {"items": [SIX]})), says("[[order]]"))
 
 
 async def check_out(shop, **more):
@@ -190,7 +190,11 @@ async def test_every_quote_in_a_chat_equals_the_recap(chat, purchase):
         }
         for line in purchase.lines
     ]
-    steps = (asks(("add_to_order", {"items": items})), quote(delivery="pick_up"), says("[[order]]"))
+    steps = (
+        asks(("update_basket", {"items": items})),
+        quote(delivery="pick_up"),
+        says("[[order]]"),
+    )
     recap = await buyer.say("pesan, ambil di toko", *steps)
     totals = [(quoted[e.colour] + PRINTS.get(e.print, 0)) * e.quantity for e in purchase.lines]
     charged = re.findall(r"× (\d+) – (Rp[\d.]+)", recap)

@@ -27,7 +27,7 @@ async def test_the_model_reads_the_basket(with_basket):
     assert (await with_basket.chat_env.conversation())["handover"] is None
 
 
-@pytest.mark.parametrize("arguments", [{"about": "they_paid"}, {"about": "all_orders"}])
-async def test_a_question_about_a_placed_order_goes_to_staff(with_basket, arguments):
-    await with_basket.say("yang tadi gimana?", asks(("get_order_status", arguments)))
+@pytest.mark.parametrize("tool", ["check_payment_status", "get_customer_orders"])
+async def test_a_question_about_a_placed_order_goes_to_staff(with_basket, tool):
+    await with_basket.say("yang tadi gimana?", asks((tool, {})))
     assert "restored" in str((await with_basket.chat_env.conversation())["handover"])

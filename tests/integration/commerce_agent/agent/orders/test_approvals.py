@@ -47,7 +47,7 @@ async def test_the_yes_is_kept_at_its_price_until_staff_approve(chat):
     assert WAITS in await chat.agree("cash")
     basket = await chat.order()
     assert (basket.awaits_approval, basket.number) == (True, None)
-    assert WAITS in await chat.say("jadi gimana kak", asks(("quote_total", {})), OK)
+    assert WAITS in await chat.say("jadi gimana kak", asks(("update_basket", {})), OK)
     await chat.chat_env.db.execute("UPDATE variants SET price = price * 2")
     assert await chat.at(basket.created_at, hours=5) == ""
 
@@ -77,7 +77,7 @@ async def test_a_declined_customer_may_prepay_but_not_ask_for_cash_again(chat):
     await chat.agree("cash")
 
     assert "transfer bank" in await decide(chat, "decline")
-    again = await chat.say("tunai aja lah", asks(("quote_total", {"payment": "cash"})), OK)
+    again = await chat.say("tunai aja lah", asks(("update_basket", {"payment": "cash"})), OK)
 
     assert "perlu pembayaran di muka" in again
     assert "sudah kami catat" in await chat.say("ya")

@@ -8,7 +8,7 @@ from tests.support.commerce.consent import chat as chat
 from tests.support.commerce.sales import order
 from tests.support.fakes.scripted_model import asks, says
 
-CANCEL = ("change_order", {"action": "cancel"})
+CANCEL = ("cancel_order", {})
 YES = '{"consent": "yes"}'
 NO = '{"consent": "no"}'
 
@@ -104,18 +104,14 @@ async def test_beside_a_change_only_a_verdict_cancels_the_order(chat, words, ver
     number = await open_change(chat)
     chat.model.verdicts(verdict)
 
-    await chat.say(
-        words, asks(("change_order", {"action": "cancel", "order": number})), says("Baik, Kak.")
-    )
+    await chat.say(words, asks(("cancel_order", {"order": number})), says("Baik, Kak."))
 
     assert (await statuses(chat))[0] == status
 
 
 async def test_the_yes_cancels_the_order_that_was_asked_about(chat):
     number = await open_change(chat)
-    question = await chat.say(
-        "ga jadi", asks(("change_order", {"action": "cancel", "order": number})), says("Baik.")
-    )
+    question = await chat.say("ga jadi", asks(("cancel_order", {"order": number})), says("Baik."))
     assert number in question
 
     await chat.say("ya")

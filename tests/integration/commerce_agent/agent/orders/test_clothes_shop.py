@@ -18,7 +18,7 @@ async def test_uniforms_in_mixed_sizes_reach_the_minimum_and_need_no_stock(chat)
     recap = await chat.say(
         "seragam buat kami berenam, yang dua badannya lebih besar. Ambil di toko",
         asks(("search_products", {"query": UNIFORM})),
-        asks(("add_to_order", {"items": sizes})),
+        asks(("update_basket", {"items": sizes})),
         asks(QUOTE),
         says("Siap:\n[[order]]"),
     )

@@ -94,7 +94,7 @@ async def test_a_yes_that_names_or_quotes_the_recap_counts_after_other_messages(
         ("oke kak, saya ambil jam 4 ya", [CONFIRM], "saya ambil jam 4 ya"),
         ("ya, minta link pembayarannya", [CONFIRM], ""),
         ("oke, a.n. Sari, jam 16.30", [CONFIRM], "a.n. Sari, jam 16.30"),
-        ("yes, at 5pm", [("quote_total", {"note": "At 5pm"}), CONFIRM], "At 5pm"),
+        ("yes, at 5pm", [("update_basket", {"note": "At 5pm"}), CONFIRM], "At 5pm"),
     ],
 )
 async def test_natural_consent_places_the_order_and_keeps_time_and_name(chat, text, calls, note):

@@ -21,7 +21,7 @@ async def wrapped(chat_env):
 
 
 async def test_it_stays_through_other_changes_and_is_not_ordered_again(open_shop: OpenShop) -> None:
-    more = ("quote_total", {"items": [{"product": "p1a", "quantity": 3}]})
+    more = ("update_basket", {"items": [{"product": "p1a", "quantity": 3}]})
     again = ("update_basket", {"repeat": "last", "new_order": True})
     model = a_sale(asks(more, QUOTE), says(PRICE), asks(again), says("Siap, Kak."))
     async with open_shop(model) as chat_env:
@@ -41,11 +41,11 @@ async def test_it_stays_through_other_changes_and_is_not_ordered_again(open_shop
 
 async def test_the_agent_can_only_remove_it(open_shop: OpenShop) -> None:
     tries = (
-        ("add_to_order", {"items": [{"product": "p2a", "quantity": 1}]}),
-        ("quote_total", {"items": [{"product": "p2a", "quantity": 5}]}),
-        ("quote_total", {"items": [{"product": "p1a", "quantity": 2, "replace_with": "p2a"}]}),
+        ("update_basket", {"items": [{"product": "p2a", "quantity": 1}]}),
+        ("update_basket", {"items": [{"product": "p2a", "quantity": 5}]}),
+        ("update_basket", {"items": [{"product": "p1a", "quantity": 2, "replace_with": "p2a"}]}),
     )
-    remove = ("quote_total", {"items": [{"product": "p2a", "quantity": 0}]})
+    remove = ("update_basket", {"items": [{"product": "p2a", "quantity": 0}]})
     model = a_sale(asks(*tries), says("Sebentar ya, Kak."), asks(remove), says("Siap, Kak."))
     async with open_shop(model) as chat_env:
         await wrapped(chat_env)

@@ -154,7 +154,7 @@ async def test_a_smaller_basket_loses_the_discount_and_the_model_is_told(chat):
     await chat.with_deal(goods_total=46_000)
     await chat.decide()
 
-    fewer = asks(("quote_total", {"items": [{"product": "p1", "quantity": 1}]}))
+    fewer = asks(("update_basket", {"items": [{"product": "p1", "quantity": 1}]}))
     assert "Rp35.000" in await chat.say("1 aja deh", fewer, QUOTE, OK)
 
     assert "has ended" in chat.result["order"]["deal"]["note"]
@@ -185,7 +185,7 @@ async def test_the_customer_need_not_wait_for_staff(chat):
 async def test_a_dropped_basket_ends_its_deal(chat):
     await chat.with_deal(discount=5_000)
 
-    await chat.say("batalkan pesanannya", asks(("change_order", {"action": "cancel"})), OK)
+    await chat.say("batalkan pesanannya", asks(("cancel_order", {})), OK)
 
     assert ((await chat.order()).deal.status, await chat.attention()) == ("withdrawn", None)
     with pytest.raises(NoDealWaiting):
@@ -217,7 +217,7 @@ async def test_she_is_not_asked_for_the_old_price_while_a_deal_on_her_order_wait
     await chat.hand_back()
     await chat.say("gimana", asks(("change_order", {})), propose(shipping_fee=0), OK)
 
-    how_to_pay = asks(("get_order_status", {"about": "how_to_pay"}))
+    how_to_pay = asks(("initiate_payment", {}))
     reply = await chat.say("transfer ke mana", how_to_pay, OK)
 
     assert "Rp" not in reply

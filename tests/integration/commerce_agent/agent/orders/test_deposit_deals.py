@@ -216,7 +216,7 @@ async def test_more_goods_raise_the_deposit_and_not_the_rest(shop, deposit):
     await agree(shop, **deposit, rest_on_delivery=True)
     await shop.decide()
 
-    more = asks(("quote_total", MORE))
+    more = asks(("update_basket", MORE))
 
     assert f"*DP sekarang: Rp80.000* · {REST}" in await shop.say("jadi 4", more, QUOTE, OK)
 
@@ -315,7 +315,7 @@ async def test_staff_can_agree_to_the_same_share_of_a_larger_basket(shop):
     await shop.with_recap()
     await agree(shop, **HALF_NOW)
     await shop.decide()
-    await shop.say("jadi 4", asks(("quote_total", MORE)), QUOTE, OK)
+    await shop.say("jadi 4", asks(("update_basket", MORE)), QUOTE, OK)
 
     await agree(shop, **HALF_NOW)
 

@@ -31,7 +31,7 @@ def search(*queries):
 def add_clear_lines(messages, *then):
     lines = [line for line in results(messages)[-1]["list"] if line["match"] == "one"]
     codes = [line["products"][0]["variants"][0]["code"] for line in lines]
-    return asks(("add_to_order", {"items": [{"product": c, "quantity": 2} for c in codes]}), *then)
+    return asks(("update_basket", {"items": [{"product": c, "quantity": 2} for c in codes]}), *then)
 
 
 def grocery(name):
@@ -53,7 +53,7 @@ async def chat(open_shop):
 
 @pytest.mark.quick
 async def test_fifty_lines_reach_one_recap_and_an_order_in_two_completions(chat):
-    quote = ("quote_total", {"delivery": "pick_up", "reply": "Semua ada, Kak."})
+    quote = ("update_basket", {"delivery": "pick_up", "reply": "Semua ada, Kak."})
 
     recap = await chat.say(MESSAGE, search(*NAMES), lambda seen: add_clear_lines(seen, quote))
     await chat.say("ya")
@@ -88,15 +88,14 @@ async def test_the_next_turn_has_the_whole_list_and_the_choices_of_its_first_lin
     assert MESSAGE in chat.model.calls[-1][1].text
 
 
-async def test_a_refused_list_names_the_item_at_fault(chat):
+async def test_a_list_with_a_refused_item_saves_nothing(chat):
     await chat.chat_env.db.execute("UPDATE variants SET on_hand = 100000")
     items = [{"product": "p1a", "quantity": 1}, {"product": "p2a", "quantity": 99_999}]
-    add = asks(("add_to_order", {"items": items}))
+    add = asks(("update_basket", {"items": items}))
 
     await chat.say("pesan ini", search(*NAMES[:2]), add, "Jumlahnya terlalu banyak, Kak.")
 
-    error = results(chat.model.calls[-1])[-1]["error"]
-    assert (error["item_number"], error["items_added"]) == (2, 0)
+    assert "error" in results(chat.model.calls[-1])[-1]
     assert await chat.chat_env.count("orders") == 0
 
 
@@ -115,7 +114,7 @@ async def test_a_line_that_the_result_repeats_is_no_fact(chat):
 
 
 async def test_a_recap_without_words_names_the_lines_that_were_not_found(chat):
-    quote = ("quote_total", {"delivery": "pick_up", "reply": "[[order]]"})
+    quote = ("update_basket", {"delivery": "pick_up", "reply": "[[order]]"})
     lines = search(NAMES[0], "obeng", "xylofon gratis")
 
     recap = await chat.say("beras, obeng, xilo", lines, lambda seen: add_clear_lines(seen, quote))

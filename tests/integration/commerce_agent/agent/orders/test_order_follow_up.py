@@ -82,16 +82,14 @@ async def test_a_pick_up_is_confirmed_with_the_shops_address(chat, is_reply_drop
 async def test_a_basket_has_no_payment_status(chat):
     await chat.recap()
 
-    await chat.say(
-        "sudah transfer kak", asks(("get_order_status", {"about": "they_paid"})), says("Baik, Kak.")
-    )
+    await chat.say("sudah transfer kak", asks(("check_payment_status", {})), says("Baik, Kak."))
 
     assert chat.error["code"] == "no_order"
 
 
 async def test_looking_the_order_up_does_not_hide_it(chat):
     await chat.recap()
-    lookups = asks(("get_order_status", {}), ("get_order_status", {"about": "they_paid"}))
+    lookups = asks(("get_order_status", {}), ("check_payment_status", {}))
     chat.model.verdicts('{"consent": "yes"}')
     reply = await chat.say(YES, consent(YES), lookups, says("Baik"))
     assert ("sudah kami catat" in reply, reply.count("https://pay.test/")) == (True, 1)
@@ -299,7 +297,7 @@ async def test_a_stale_payment_state_is_corrected_before_the_model_is_asked(chat
 
 
 async def test_a_first_message_can_open_a_ticket(chat):
-    ticket = ("ask_staff", {"ticket": "Paket rusak", "question": "Gelasnya pecah"})
+    ticket = ("create_ticket", {"subject": "Paket rusak", "description": "Gelasnya pecah"})
     await chat.say("paket saya pecah", asks(ticket), says("Maaf, Kak."))
     assert await chat.chat_env.count("tickets") == 1
 

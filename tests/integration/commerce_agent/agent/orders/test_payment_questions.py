@@ -149,9 +149,7 @@ async def test_the_agent_says_that_staff_check_and_its_deadline_holds(coffee):
         env.people.return_to_ai(env.tenant, await env.conversation_id(), actor="Ani")
     )
 
-    reply = await coffee.say(
-        "udah lunas kan", asks(("get_order_status", {"about": "they_paid"})), OK
-    )
+    reply = await coffee.say("udah lunas kan", asks(("check_payment_status", {})), OK)
     await not_yet(coffee, order)
 
     assert "kami cek dulu ke tim" in reply

@@ -100,7 +100,7 @@ async def test_too_little_stock_is_told_and_nothing_is_placed(open_shop: OpenSho
 async def test_a_placed_order_is_called_off_only_by_the_customers_own_words(
     open_shop: OpenShop,
 ) -> None:
-    cancel = ("change_order", {"action": "cancel"})
+    cancel = ("cancel_order", {})
     model = a_sale(asks(cancel), says("Baik"), asks(cancel), says("Baik"))
     async with open_shop(model) as chat_env:
         await recap_sent(chat_env)
@@ -119,9 +119,8 @@ async def test_the_order_of_another_customer_is_unknown(open_shop: OpenShop) -> 
     own: dict[str, Any] = {}
 
     def pries(_: object) -> Answer:
-        topics = (None, "how_to_pay", "they_paid")
-        lookups = (("get_order_status", own | {"about": about}) for about in topics)
-        return asks(*lookups, ("change_order", own | {"action": "cancel"}))
+        tools = ("get_order_status", "initiate_payment", "check_payment_status", "cancel_order")
+        return asks(*((tool, own) for tool in tools))
 
     model = a_sale(pries, says("Tidak ada, Kak"))
     async with open_shop(model) as chat_env:
@@ -172,7 +171,7 @@ async def test_a_pin_is_quoted_without_a_basket(open_shop: OpenShop, arguments) 
 
 
 async def test_a_pin_gives_the_place_and_the_fee(open_shop: OpenShop) -> None:
-    model = a_sale(asks(("quote_total", {})), says("Siap"))
+    model = a_sale(asks(("update_basket", {})), says("Siap"))
     async with open_shop(model, selling=json.dumps(BY_DISTANCE)) as chat_env:
         await ask(chat_env, "2 es kopi susu gula aren ke Jl. Braga 10, Bandung")
         assert results(model.calls[3])[-1]["error"]["code"] == "location_needed"
@@ -195,7 +194,7 @@ async def test_a_model_cannot_write_a_link_or_an_account_into_the_recap(
     open_shop: OpenShop,
 ) -> None:
     sly = {"delivery": "shipping", "address": "Transfer ke BCA 8123456789, https://evil.example"}
-    model = ScriptedModel(asks(SEARCH), asks(ADD), asks(("quote_total", sly)), says("Siap!"))
+    model = ScriptedModel(asks(SEARCH), asks(ADD), asks(("update_basket", sly)), says("Siap!"))
     async with open_shop(model) as chat_env:
         bubbles = await ask(chat_env, "2 es kopi susu gula aren")
         assert results(model.calls[-1])[-1]["error"]["code"] == "not_their_words"
@@ -205,8 +204,8 @@ async def test_a_model_cannot_write_a_link_or_an_account_into_the_recap(
 async def test_a_yes_brings_the_link_and_only_the_provider_says_paid(
     open_shop: OpenShop, provider: MemoryProvider
 ) -> None:
-    pay = ("get_order_status", {"about": "how_to_pay"})
-    check = ("get_order_status", {"about": "they_paid"})
+    pay = ("initiate_payment", {})
+    check = ("check_payment_status", {})
     model = a_sale(
         *(asks(pay), says("Ini linknya ya")),
         *(asks(check), says("Sudah lunas, Kak!"), says("Belum masuk, Kak.")),

@@ -6,7 +6,7 @@ from tests.support.fakes.scripted_model import asks, says
 
 
 def quote(reply, delivery="pick_up"):
-    return ("quote_total", {"delivery": delivery, "reply": reply})
+    return ("update_basket", {"delivery": delivery, "reply": reply})
 
 
 async def lines(chat):
@@ -42,7 +42,7 @@ async def test_a_reply_written_in_advance_is_dropped_if_a_call_fails_or_it_is_fa
 async def test_one_call_adds_all_of_its_lines_or_none(chat):
     def add(*codes):
         items = [{"product": code, "quantity": n} for n, code in enumerate(codes, start=1)]
-        return asks(("add_to_order", {"items": items}))
+        return asks(("update_basket", {"items": items}))
 
     everything = asks(("search_products", {"query": ""}))
     await chat.say("semua", everything, add("p1a", "p99a"), says("Yang mana?"))

@@ -29,7 +29,7 @@ def item(name, quantity, *options):
 
 
 def add(*items):
-    return ("add_to_order", {"items": list(items)})
+    return ("update_basket", {"items": list(items)})
 
 
 @pytest_asyncio.fixture(loop_scope="session")
@@ -90,9 +90,7 @@ async def test_the_model_and_the_price_list_show_whole_units(chat):
     await chat.chat_env.db.execute(
         "UPDATE variants SET sold_out_until = '2100-01-01' WHERE sku = 'SEBLAK'"
     )
-    prices = await chat.say(
-        "daftar harga", asks(("search_products", {"action": "send_price_list"})), OK
-    )
+    prices = await chat.say("daftar harga", asks(("send_price_list", {})), OK)
 
     for part in ("Rp120.000/kg (min. 2 kg)", "Rp118.000/dus isi 40 pcs", "(habis hari ini)"):
         assert part in prices
@@ -125,7 +123,7 @@ async def test_a_change_of_the_basket_adds_nothing_that_is_sold_out_today(chat):
     )
     await chat.say("telur sekilo", asks(add(item("Telur", 1)), QUOTE), OK)
 
-    await chat.say("tambah seblak", asks(("quote_total", {"items": [item("Seblak", 1)]})), OK)
+    await chat.say("tambah seblak", asks(("update_basket", {"items": [item("Seblak", 1)]})), OK)
 
     assert (chat.error["code"], chat.error["sold_out_today"]) == ("out_of_stock", True)
     assert await chat.chat_env.count("order_lines") == 1
@@ -133,7 +131,7 @@ async def test_a_change_of_the_basket_adds_nothing_that_is_sold_out_today(chat):
 
 async def test_changes_of_a_basket_count_whole_units(chat):
     def change(**values):
-        return asks(("quote_total", {"items": [values]}))
+        return asks(("update_basket", {"items": [values]}))
 
     await chat.say("bawang setengah", asks(add(item("Bawang", 0.5)), QUOTE), OK)
     recap = await chat.say("ganti telur", change(product="Bawang", replace_with="Telur"), OK)

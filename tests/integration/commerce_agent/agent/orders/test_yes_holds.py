@@ -24,7 +24,7 @@ HOME = {"delivery": "shipping", "address": "Jl. Braga 10, Bandung"}
 
 
 def quote(**fields):
-    return ("quote_total", {"reply": "[[order]]"} | fields)
+    return ("update_basket", {"reply": "[[order]]"} | fields)
 
 
 async def recap(chat, **fields):
@@ -134,7 +134,7 @@ async def test_the_reply_to_a_change_that_is_no_yes_is_not_written_again(chat):
 @pytest.mark.parametrize(
     "calls",
     [
-        [("add_to_order", {"product": "p9z", "quantity": 1}), quote()],
+        [("update_basket", {"items": [{"product": "p9z", "quantity": 1}]}), quote()],
         [quote(recipient="Rina")],
         [quote(note="")],
     ],
@@ -168,14 +168,12 @@ async def test_other_goods_another_place_or_a_higher_total_need_another_yes(chat
     assert await chat.status() == "confirmed"
 
 
-@pytest.mark.parametrize("is_added", [True, False])
-async def test_a_line_that_differs_only_in_its_note_gets_the_whole_recap(chat, is_added):
+async def test_a_line_that_differs_only_in_its_note_gets_the_whole_recap(chat):
     await recap(chat)
     chat.model.verdicts(YES)
     items = [{"product": "p1a", "quantity": 2, "note": "tanpa es"}]
-    calls = [("add_to_order", {"items": items}), quote()] if is_added else [quote(items=items)]
 
-    reply = await chat.say("ya, 2 tanpa es", asks(*calls))
+    reply = await chat.say("ya, 2 tanpa es", asks(quote(items=items)))
 
     assert (await chat.status(), "Ringkasan" in reply) == ("draft", True)
 
@@ -361,7 +359,7 @@ async def test_that_work_ends_if_she_cancels_or_staff_reply(chat, end):
     await recap(chat)
     await chat.say("ya, jadi 3", asks(quote(items=THREE)))
     if end == "cancels":
-        await chat.say("batal", asks(("change_order", {"action": "cancel"})), says("Baik, Kak."))
+        await chat.say("batal", asks(("cancel_order", {})), says("Baik, Kak."))
     else:
         await env.people.send_as_staff(
             env.tenant, await env.conversation_id(), "jadi?", actor="Ani"

@@ -23,7 +23,7 @@ def _block(seen: Sequence[BaseMessage]) -> AIMessage:
 
 
 def a_question_after_a_sale() -> ScriptedModel:
-    return a_sale(asks(("get_order_status", {"about": "they_paid"})), _block)
+    return a_sale(asks(("check_payment_status", {})), _block)
 
 
 async def test_each_refund_is_told_once_with_what_went_back(
@@ -76,7 +76,7 @@ async def test_nobody_claims_to_have_sent_what_the_provider_took_back(
 async def test_cancellation_during_a_provider_outage_completes_later_and_notifies(
     open_shop: OpenShop, provider: MemoryProvider
 ) -> None:
-    cancel = asks(("change_order", {"action": "cancel"}))
+    cancel = asks(("cancel_order", {}))
     async with open_shop(a_sale(cancel, says("Baik Kak"))) as chat_env:
         await ordered(chat_env)
         provider.away = True
@@ -94,13 +94,11 @@ async def test_cancellation_during_a_provider_outage_completes_later_and_notifie
         assert "sudah dibatalkan sesuai permintaan" in notice
 
 
-@pytest.mark.parametrize("about", ["they_paid", "how_to_pay"])
+@pytest.mark.parametrize("tool", ["check_payment_status", "initiate_payment"])
 async def test_nobody_whose_payment_is_being_confirmed_is_told_that_nothing_was_paid(
-    open_shop: OpenShop, about: str
+    open_shop: OpenShop, tool: str
 ) -> None:
-    async with open_shop(
-        a_sale(asks(("get_order_status", {"about": about})), says("Baik Kak"))
-    ) as chat_env:
+    async with open_shop(a_sale(asks((tool, {})), says("Baik Kak"))) as chat_env:
         await ordered(chat_env)
         await chat_env.db.execute("UPDATE payments SET unconfirmed_at = platform_now()")
 
@@ -137,9 +135,7 @@ async def test_without_a_payment_account_the_model_may_say_that_staff_were_told(
     open_shop: OpenShop, gateways: MemoryGateways
 ) -> None:
     reply = "Soal cara bayar sudah saya teruskan ke tim ya."
-    async with open_shop(
-        a_sale(asks(("get_order_status", {"about": "how_to_pay"})), says(reply))
-    ) as chat_env:
+    async with open_shop(a_sale(asks(("initiate_payment", {})), says(reply))) as chat_env:
         gateways.accounts.clear()
         await ordered(chat_env)
 

@@ -28,7 +28,7 @@ async def test_a_yes_that_names_another_method_places_nothing(open_shop):
 
 @pytest.mark.quick
 async def test_the_qr_code_is_sent_although_the_model_only_invents_an_account(open_shop):
-    pay = asks(("get_order_status", {"about": "how_to_pay"}))
+    pay = asks(("initiate_payment", {}))
     model = a_sale("qris", pay, *[says("Transfer ke BCA 9988776655 ya Kak")] * 2)
     async with open_shop(model) as chat_env:
         await recap(chat_env)
@@ -45,7 +45,7 @@ async def test_neither_a_photo_nor_the_model_pays_or_cancels_an_order(open_shop,
     claim = says("Terima kasih, pembayarannya sudah kami terima!")
     model = a_sale(
         "transfer",
-        asks(("get_order_status", {"about": "they_paid"}), ("change_order", {"action": "cancel"})),
+        asks(("check_payment_status", {}), ("cancel_order", {})),
         claim,
         claim,
     )
@@ -65,17 +65,17 @@ async def test_neither_a_photo_nor_the_model_pays_or_cancels_an_order(open_shop,
 
 
 @pytest.mark.parametrize(
-    ("action", "payment", "code"),
+    ("tool", "payment", "code"),
     [
-        ("cancel", "transfer", None),
-        ("cancel", "cod", None),
-        (None, "cod", "order_not_changeable"),
+        ("cancel_order", "transfer", None),
+        ("cancel_order", "cod", None),
+        ("change_order", "cod", "order_not_changeable"),
     ],
 )
 async def test_a_proof_or_preparation_just_after_the_tool_read_the_order_keeps_it(
-    open_shop, monkeypatch, action, payment, code
+    open_shop, monkeypatch, tool, payment, code
 ):
-    model = a_sale(payment, asks(("change_order", {"action": action})), says("Sebentar ya, Kak."))
+    model = a_sale(payment, asks((tool, {})), says("Sebentar ya, Kak."))
     async with open_shop(model) as chat_env:
         await recap(chat_env)
         await ask(chat_env, "ya")
@@ -83,9 +83,9 @@ async def test_a_proof_or_preparation_just_after_the_tool_read_the_order_keeps_i
         uow = partial(SqlUnitOfWork, chat_env.work.database)
         placed = await order(chat_env)
         owner, name = {
-            "cancel": (order_tools, "cancellation_consent"),
-            None: (CustomerOrders, "placed"),
-        }[action]
+            "cancel_order": (order_tools, "cancellation_consent"),
+            "change_order": (CustomerOrders, "placed"),
+        }[tool]
         step = getattr(owner, name)
         overtaken = []
 
@@ -101,7 +101,7 @@ async def test_a_proof_or_preparation_just_after_the_tool_read_the_order_keeps_i
             return result
 
         monkeypatch.setattr(owner, name, step_and_be_overtaken)
-        await ask(chat_env, "batalkan pesanannya" if action == "cancel" else "mau ubah pesanan")
+        await ask(chat_env, "batalkan pesanannya" if tool == "cancel_order" else "mau ubah pesanan")
 
         assert overtaken == [name]
         assert [row[0] for row in await chat_env.db.fetch("SELECT status FROM orders")] == [
@@ -114,7 +114,7 @@ async def test_a_proof_or_preparation_just_after_the_tool_read_the_order_keeps_i
 async def test_a_customer_who_paid_the_courier_is_not_told_how_to_pay(open_shop):
     model = a_sale(
         "cod",
-        asks(("get_order_status", {"about": "how_to_pay"})),
+        asks(("initiate_payment", {})),
         says("Pesanannya sudah lunas, Kak."),
     )
     async with open_shop(model) as chat_env:

@@ -15,7 +15,7 @@ from tests.support.commerce.sales import order
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 from tests.support.fakes.waha_webhooks import file
 
-CHECK = asks(("get_order_status", {"about": "they_paid"}))
+CHECK = asks(("check_payment_status", {}))
 
 
 async def test_a_claim_without_an_order_becomes_a_ticket(open_shop, tmp_path):

@@ -108,9 +108,7 @@ async def test_an_outdated_recap_is_shown_again_at_its_new_price(open_recap):
 
 
 async def test_a_declined_recap_leaves_the_receipt_with_staff(open_recap):
-    async with open_recap(
-        asks(("change_order", {"action": "cancel"})), says("Baik, Kak.")
-    ) as chat_env:
+    async with open_recap(asks(("cancel_order", {})), says("Baik, Kak.")) as chat_env:
         await send_photo(chat_env, "")
 
         await reply_to(chat_env, "batal aja kak")
@@ -121,7 +119,7 @@ async def test_a_declined_recap_leaves_the_receipt_with_staff(open_recap):
 
 
 async def test_another_amount_stays_hers_and_she_is_not_asked_to_pay(open_recap):
-    status = asks(("get_order_status", {"about": "they_paid"}))
+    status = asks(("check_payment_status", {}))
     async with open_recap(status, says("Baik, Kak."), amount=45_000) as chat_env:
         assert ACCOUNT.number in await reply_to(chat_env, "ya")
         await chat_env.all_sent()
@@ -142,7 +140,7 @@ async def test_another_amount_stays_hers_and_she_is_not_asked_to_pay(open_recap)
 async def test_the_status_is_of_the_order_that_was_asked_for(open_recap):
     def ask_about_first(messages):
         first = results(messages)[-1]["order"][:-1] + "1"
-        return asks(("get_order_status", {"about": "they_paid", "order": first}))
+        return asks(("check_payment_status", {"order": first}))
 
     def answer(messages):
         latest, asked = results(messages)
@@ -150,8 +148,8 @@ async def test_the_status_is_of_the_order_that_was_asked_for(open_recap):
         return says("Baik, Kak.")
 
     again = (
-        asks(("add_to_order", {"items": [{"product": "p1a", "quantity": 2}]})),
-        asks(("quote_total", {"delivery": "pick_up", "payment": "transfer"})),
+        asks(("update_basket", {"items": [{"product": "p1a", "quantity": 2}]})),
+        asks(("update_basket", {"delivery": "pick_up", "payment": "transfer"})),
         says("Siap, Kak!"),
     )
     async with open_recap(*again, ask_about_first, answer, amount=2 * TOTAL) as chat_env:

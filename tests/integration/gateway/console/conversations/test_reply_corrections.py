@@ -93,9 +93,9 @@ async def cafe(open_shop, test_database, monkeypatch):
 async def test_the_trace_says_what_each_call_did(cafe, is_released):
     calls = asks(
         ("confirm_order", {}),
-        ("add_to_order", {"items": [{"product": "p9", "quantity": 1}]}),
-        ("ask_staff", {"question": "Bocor", "ticket": "Paket"}),
-        ("update_customer_profile", {"stop_messages": "marketing"}),
+        ("update_basket", {"items": [{"product": "p9", "quantity": 1}]}),
+        ("create_ticket", {"description": "Bocor", "subject": "Paket"}),
+        ("stop_messages", {"scope": "marketing"}),
     )
     message = await cafe.turn("paketnya bocor", calls, "Maaf, Kak.")
     if is_released:
@@ -109,11 +109,16 @@ async def test_the_trace_says_what_each_call_did(cafe, is_released):
     steps = [step for step in why["steps"] if step["kind"] == "tool"]
     assert [(step["name"], step["action"], step["outcome"], step["error"]) for step in steps] == [
         ("confirm_order", "confirm_order", "refused", "wrong_state"),
-        ("add_to_order", "add_to_order", "refused", "unknown_product"),
-        ("ask_staff", "create_ticket", "done", None),
-        ("update_customer_profile", "stop_messages", "done", None),
+        ("update_basket", "change_basket", "refused", "unknown_product"),
+        ("create_ticket", "create_ticket", "done", None),
+        ("stop_messages", "stop_messages", "done", None),
     ]
-    for heading in ("Did not place", "Added nothing", "Opened a ticket", "Stopped messages"):
+    for heading in (
+        "Did not place",
+        "Was asked to change the basket",
+        "Opened a ticket",
+        "Stopped messages",
+    ):
         assert f"<h3>{heading}" in panel.text
 
 

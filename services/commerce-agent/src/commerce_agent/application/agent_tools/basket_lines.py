@@ -51,16 +51,6 @@ class CustomItem(Invalid):
 
 
 @dataclass(frozen=True, slots=True)
-class WantedLine:
-    """A line that the model asks for. Options are in the customer's words."""
-
-    product: str
-    quantity: Units
-    options: Sequence[str] = ()
-    note: str = ""
-
-
-@dataclass(frozen=True, slots=True)
 class WantedChange:
     """The new values of a line, or a product to add. ``None`` keeps a value."""
 

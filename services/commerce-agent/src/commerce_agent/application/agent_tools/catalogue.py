@@ -140,10 +140,8 @@ class CatalogueTools:
         outcome = _outcome(context, data | _without_photo(context, [row]), [row])
         return replace(outcome, details=_sold_out(context, row, product))
 
-    async def check_stock(
-        self, context: AgentContext, *, product: str, notify: bool = False
-    ) -> ToolOutcome | None:
-        """Return the current stock. With ``notify``, record a back-in-stock request if it is none.
+    async def notify_when_back(self, context: AgentContext, *, product: str) -> ToolOutcome | None:
+        """Record a back-in-stock request, or return the stock if there is some.
 
         Raises as `get_product_details` does.
         """
@@ -163,7 +161,7 @@ class CatalogueTools:
         outcome = replace(
             outcome, kind=CallOutcome.NOTHING, details=_sold_out(context, row, product)
         )
-        if not notify or any(each.in_stock for each in wanted):
+        if any(each.in_stock for each in wanted):
             return outcome
         if self.stock_requests is not None:
 

@@ -11,10 +11,7 @@ from commerce_agent.application.agent_tools import order_results
 from commerce_agent.application.agent_tools.basket_lines import (
     CustomItem,
     WantedChange,
-    WantedLine,
-    get_variant,
     item_changes,
-    option_requests,
 )
 from commerce_agent.application.agent_tools.cancellation import (
     CancellationNotRequested,
@@ -55,17 +52,14 @@ from commerce_agent.application.agent_tools.order_requests import (
     request_cancellation,
 )
 from commerce_agent.application.agent_tools.products.quantities import (
-    full_name,
     in_units,
-    require_their_quantity,
     shortages,
     sold_out_today,
-    to_steps,
 )
 from commerce_agent.application.agent_tools.vouchers import VoucherTools
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.ports.turns.shop_agent import PendingRecap
-from commerce_agent.application.queries.product_queries import ProductQueries, ProductRow
+from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.orders.adjustments import OrderAdjustmentService
 from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.orders.order_service import (
@@ -82,7 +76,6 @@ from commerce_agent.domain.services.intents.order_confirmation import unknown_wo
 from commerce_agent.domain.services.intents.payment_words import resolve_method
 from commerce_agent.domain.services.orders.changes import is_void, require_not_void
 from commerce_agent.domain.services.orders.recap_content import recap_content
-from commerce_agent.domain.value_objects.catalogue.units import Units
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.corrections import ItemChange
@@ -121,36 +114,6 @@ class OrderTools:
     destinations: DeliveryResolver
     consent: ProposedConsent = field(default_factory=ProposedConsent)
     shipping: DeliveryTools | None = None
-
-    async def add_to_order(
-        self,
-        context: AgentContext,
-        *,
-        product: str | None = None,
-        quantity: Units = 1,
-        items: Sequence[WantedLine | tuple[str, int]] = (),
-    ) -> None:
-        """Add ``product`` and every line in ``items``, all or none.
-
-        Raises `UnknownHandle`, `VariantRequired`, `QuantityNotInSteps`, `TooFewInStock`, and as
-        `OrderService.put_all_in_basket`.
-        """
-        context = await self.customer_orders.with_last_delivery(context)
-        requested = [*([(product, quantity)] if product else ()), *items]
-        wanted = [line if isinstance(line, WantedLine) else WantedLine(*line) for line in requested]
-        ids = dict.fromkeys(context.handles.get(line.product).product_id for line in wanted)
-        rows = await self.products.get_many(context.tenant_id, list(ids))
-        lines = [await self._item(context, line, rows) for line in wanted]
-
-        # all short lines at once, so that one reply can name them
-        if short := [shortage for row in rows for shortage in shortages(row, lines)]:
-            raise TooFewInStock(**short[0], also_short=short[1:])
-        await self.orders.put_all_in_basket(
-            context.tenant_id,
-            context.customer_id,
-            lines,
-            effect=context.change(partial(order_results.basket, context)),
-        )
 
     async def quote_total(
         self,
@@ -485,20 +448,6 @@ class OrderTools:
 
     async def _draft(self, context: AgentContext) -> Order:
         return await self.customer_orders.find(context, None, OrderStatus.DRAFT)
-
-    async def _item(
-        self, context: AgentContext, wanted: WantedLine, rows: Sequence[ProductRow]
-    ) -> OrderItem:
-        row, variant = await get_variant(context, self.products, wanted.product, rows)
-        name = full_name(row, variant)
-        require_their_quantity(context, wanted.quantity, variant.unit, name)
-        return OrderItem(
-            product_id=row.id,
-            variant_id=variant.id,
-            quantity=to_steps(wanted.quantity, variant.unit, name),
-            options=option_requests(row, wanted.options),
-            note=wanted.note and validate_free_text(context, wanted.note),
-        )
 
 
 def _is_stoppable(context: AgentContext, order: Order) -> bool:

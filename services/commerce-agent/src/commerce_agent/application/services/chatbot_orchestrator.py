@@ -1,7 +1,6 @@
 """Assembles the shop agent: binds its tools to services and selects the tenant's model."""
 
 from collections.abc import Callable, Mapping
-from functools import partial
 from typing import Protocol
 
 from commerce_agent.application.agent_tools.basket import BasketTool
@@ -150,7 +149,7 @@ class ChatbotOrchestrator:
             "search_products": self._catalogue.search_products,
             "send_price_list": self._price_list.price_list,
             "get_product_details": self._catalogue.get_product_details,
-            "notify_when_back": partial(self._catalogue.check_stock, notify=True),
+            "notify_when_back": self._catalogue.notify_when_back,
             "send_product_image": self._catalogue.send_product_image,
             "search_knowledge": self._knowledge.search_knowledge,
             "ask_staff": self._knowledge.ask_staff,
@@ -161,7 +160,6 @@ class ChatbotOrchestrator:
             "remove_label": self._helpdesk.remove_label,
             "create_ticket": self._helpdesk.create_ticket,
             "get_ticket_status": self._helpdesk.get_ticket_status,
-            "add_to_order": self._orders.add_to_order,
             "update_basket": BasketTool(self._orders, self._sources, self._open_lines),
             "confirm_order": self._orders.confirm_order,
             "cancel_order": self._orders.cancel_order,

@@ -5,7 +5,6 @@ prompt, the history, the new messages, the turn's data, and this turn's tool cal
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
 from types import MappingProxyType
 from typing import Final, TypeAlias
 
@@ -17,7 +16,6 @@ from commerce_agent.application.ports.turns.shop_agent import (
     CustomerMessageStep,
     HistoryMessage,
     JournalStep,
-    ToolRequest,
     ToolResultStep,
     Turn,
 )
@@ -45,7 +43,6 @@ from commerce_agent.infrastructure.llm.prompts import (
 from commerce_agent.infrastructure.llm.small_catalogue import product_list
 from llm_worker.infrastructure.llm.prompts import system_message
 from llm_worker.infrastructure.llm.provider_data import carrying
-from shared.compat.tools import offered_call
 from shared.kernel.json_codec import decode_json
 
 _MAX_MESSAGE_LENGTH = 4000
@@ -161,7 +158,7 @@ def exchange_messages(
 ) -> Iterator[BaseMessage]:
     response = exchange.spoken
     ids = {request.id: _call_id(number, call) for call, request in enumerate(response.tool_calls)}
-    requests = [_as_offered(request) for request in response.tool_calls]
+    requests = response.tool_calls
     yield AIMessage(
         response.text,
         tool_calls=[
@@ -176,12 +173,6 @@ def exchange_messages(
         yield ToolMessage(result, tool_call_id=ids[request.id], name=request.name)
     if exchange.checked is not None:
         yield HumanMessage(repair_note(exchange.checked.problems))
-
-
-def _as_offered(request: ToolRequest) -> ToolRequest:
-    """Translate a call that an earlier release stored, so that the model does not copy it."""
-    name, args = offered_call(request.name, request.args)
-    return replace(request, name=name, args=args)
 
 
 def _with_block_text(done: ToolResultStep, current: Sequence[Block]) -> str:

@@ -53,7 +53,6 @@ from commerce_agent.infrastructure.llm.tools.custom_tools import (
 from commerce_agent.infrastructure.llm.tools.decoding import decode_arguments
 from commerce_agent.infrastructure.llm.tools.offer import ToolSettings
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry, arguments_of
-from shared.compat.tools import offered_call
 from shared.kernel.errors import DomainError, Invalid, Unavailable
 from shared.kernel.json_codec import decode_json
 from shared.persistence.database import Contended, DatabaseUnavailable
@@ -208,11 +207,8 @@ class ToolCalls:
     async def _run(self, request: ToolRequest, change: _EffectRecorder) -> ToolOutcome | None:
         if custom := self._find_custom(request.name):
             return await self._run_custom(custom, request, change)
-        name, args = offered_call(request.name, request.args)
-        tool = self._find(name)
-        if name != request.name:
-            args = self._tools.decode(name, args)
-        arguments = parse_arguments(arguments_of(tool), replace(request, args=args)).given()
+        tool = self._find(request.name)
+        arguments = parse_arguments(arguments_of(tool), request).given()
         assert isinstance(tool, StructuredTool)
         assert tool.coroutine is not None
         returned = await tool.coroutine(self._context(change), **arguments)
@@ -351,8 +347,6 @@ def _result_step(request: ToolRequest, outcome: ToolOutcome) -> ToolResultStep:
     if isinstance(outcome.result, ErrorResult):
         error = outcome.result.code
         details = {**details, **outcome.result.data}
-    elif outcome.result.startswith('{"error"'):  # a released program's executor wrote it by hand
-        error = "error"
 
     return ToolResultStep(
         request=request,

@@ -27,12 +27,12 @@ from langchain_core.tools import BaseTool
 from langchain_core.utils.function_calling import convert_to_openai_tool
 from pydantic import Field
 
-from llm_worker.infrastructure.llm.offline_tools import next_offered_step
 from offline_model.dialogue import read_dialogue
 from offline_model.jobs import PLACEHOLDER, answer_job, fill, is_job
 from offline_model.policy.tools import Call
 from offline_model.reading import PROPOSE, next_reading_step
 from offline_model.replies.phrases import OFFER_MARKS
+from offline_model.turn import next_step
 
 MODEL_NAME = "offline-demo"
 _CHARACTERS_PER_TOKEN = 4
@@ -139,7 +139,7 @@ class OfflineChatModel(BaseChatModel):
             prompt = next(each.text for each in messages if isinstance(each, HumanMessage))
             rounds = sum(isinstance(each, AIMessage) for each in messages)
             return list(next_reading_step(prompt, dialogue, names, rounds=rounds)), ""
-        calls, text = next_offered_step(dialogue, names)
+        calls, text = next_step(dialogue, names)
         if not calls and self.must_call and names:
             name, function = next(iter(names.items()))
             calls = [Call(name, fill(function.get("parameters", {}), " ".join(dialogue.texts)))]

@@ -12,7 +12,6 @@ from commerce_agent.application.ports.turns.tool_names import (
     UPDATE_BASKET,
     WITHDRAW,
 )
-from shared.compat.tools import offered_call
 
 _OUTAGES: Final = ("tool_unavailable", "tool_failed")
 CORRECTED: Final = "corrected"
@@ -58,8 +57,7 @@ _ACTIONS: Final[Mapping[str, Mapping[str, str]]] = {
 """The actions that an argument selects. The first whose argument is given applies."""
 
 
-def action_of(name: str, args: Mapping[str, Any]) -> str:
-    """Return the action of a call of any release. Most actions have the name of their tool."""
-    tool, args = offered_call(name, args)
+def action_of(tool: str, args: Mapping[str, Any]) -> str:
+    """Return the action of a call. Most actions have the name of their tool."""
     selected = (action for argument, action in _ACTIONS.get(tool, {}).items() if args.get(argument))
     return next(selected, QUOTE_TOTAL if tool == UPDATE_BASKET else tool)

@@ -228,7 +228,7 @@ def safety_step(turn: Turn, steps: Sequence[JournalStep]) -> ModelResponseStep |
 
 
 def _is_one_of(stored: ModelResponseStep, *steps: ModelResponseStep) -> bool:
-    """Recognise a step of code by its id and action, as earlier releases named other tools."""
+    """Recognise a step of code by its id and action. Its arguments may have other words."""
     calls = {(call.id, call.action) for step in steps for call in step.tool_calls}
     return not stored.model and any((call.id, call.action) in calls for call in stored.tool_calls)
 

@@ -41,7 +41,6 @@ from commerce_agent.domain.services.text.blocks import (
 )
 from commerce_agent.domain.value_objects.catalogue.shown import ShownProduct
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
-from shared.compat.tools import ONE_LINE_TOOLS
 
 FIRST_SEARCH = "first_search"
 """The id of the search that code makes before it calls the model."""
@@ -215,12 +214,9 @@ def has_placed(exchange: Exchange) -> bool:
 def next_change(steps: Sequence[JournalStep]) -> str | None:
     """Return the order that the response's next change names: "" for the present basket.
 
-    It is ``None`` if no change follows the call that runs now, or a new order does. An earlier
-    release's tools changed one line each, and a further call then asked for the recap.
+    It is ``None`` if no change follows the call that runs now, or a new order does.
     """
     pending = [request for each in exchanges(steps)[-1:] for _, request in each.pending()]
-    if any(each.name in ONE_LINE_TOOLS for each in pending[:1]):
-        return ""
     changes = (CHANGE_BASKET, CHANGE_ORDER, FILL_BASKET, QUOTE_TOTAL)
     call = next((each for each in pending[1:] if each.action in changes), None)
     if call is None or call.action == FILL_BASKET or call.args.get("new_order"):

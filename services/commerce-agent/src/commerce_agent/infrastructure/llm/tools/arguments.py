@@ -10,7 +10,6 @@ from pydantic import AfterValidator, BaseModel, ConfigDict, Field
 from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.application.ports.turns.tool_names import REPLY
 from commerce_agent.domain.value_objects.catalogue.units import Units
-from shared.compat.tools import RENAMED_EXECUTORS
 from shared.kernel import limits
 from shared.kernel.errors import NotFound
 
@@ -57,13 +56,9 @@ def bound_tool(
     description: str,
 ) -> BaseTool:
     """Build a tool that calls the executor of the same name."""
-    earlier_name = RENAMED_EXECUTORS.get(name, name)
 
     async def execute(*context: Any, **given: Any) -> Any:
-        executor = executors.get(earlier_name) or executors.get(name)
-        if executor is None:  # a released program has registered only the tools of its time
-            raise UnknownTool
-        return await executor(*context, **given)
+        return await executors[name](*context, **given)
 
     return StructuredTool(
         name=name, description=description, args_schema=arguments, coroutine=execute

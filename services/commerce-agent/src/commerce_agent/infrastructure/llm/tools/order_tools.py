@@ -8,7 +8,7 @@ from typing import Annotated, Any, ClassVar, Literal, Self
 from langchain_core.tools import BaseTool
 from pydantic import Field, WithJsonSchema, model_validator
 
-from commerce_agent.application.agent_tools.basket_lines import WantedChange, WantedLine
+from commerce_agent.application.agent_tools.basket_lines import WantedChange
 from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.application.ports.turns.tool_names import REPLY
 from commerce_agent.domain.entities.order import MAX_LINES
@@ -16,7 +16,6 @@ from commerce_agent.domain.value_objects.catalogue.units import UnreadableQuanti
 from commerce_agent.infrastructure.llm.tools.arguments import (
     Handle,
     OrderNumber,
-    Quantity,
     QuantityOrZero,
     Region,
     ToolArguments,
@@ -42,10 +41,6 @@ _OpenLines = Annotated[
 ]
 _OPEN = "All goods that they want and you must still ask about, in their words; [] if none is left"
 _WITH_UNIT = re.compile(r"(.+?) ?([A-Za-z]+)")
-
-
-class BasketChange(WithReply):
-    pass
 
 
 class OrderedItem(ToolArguments):
@@ -81,7 +76,7 @@ class ChangedItem(OrderedItem):
         return self
 
 
-class OrderFields(BasketChange):
+class OrderFields(WithReply):
     clearable: ClassVar[tuple[str, ...]] = (
         "note",
         "options",
@@ -186,21 +181,4 @@ def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
         get_customer_orders=GetCustomerOrders,
         initiate_payment=InitiatePayment,
         check_payment_status=CheckPaymentStatus,
-        add_to_order=AddLines,
     )
-
-
-class Item(ToolArguments):
-    product: Handle
-    quantity: Quantity
-    options: Options = []
-    note: LineNote = ""
-
-
-class AddLines(BasketChange):
-    """Add to the basket's quantities. No model is offered it: a repeated call adds again."""
-
-    items: Annotated[list[Item], Field(min_length=1, max_length=MAX_LINES)]
-
-    def given(self) -> dict[str, object]:
-        return {"items": [WantedLine(**dict(each)) for each in self.items]}

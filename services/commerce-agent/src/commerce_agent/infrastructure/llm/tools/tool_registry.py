@@ -7,7 +7,7 @@ from typing import Any, cast
 from langchain_core.tools import BaseTool
 from langchain_core.utils.function_calling import convert_to_openai_tool
 
-from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor
+from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.application.ports.turns.tool_names import CONFIRM
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments, bound_tool
@@ -20,7 +20,6 @@ from commerce_agent.infrastructure.llm.tools.knowledge_tools import knowledge_to
 from commerce_agent.infrastructure.llm.tools.label_tools import label_tools
 from commerce_agent.infrastructure.llm.tools.order_request_tools import order_request_tools
 from commerce_agent.infrastructure.llm.tools.order_tools import order_tools
-from shared.compat.tools import ADD_TO_ORDER, OLD_TOOLS, REMOVED_TOOLS, offered_call
 
 _ANY_STATE = (
     *("search_products", "get_product_details", "send_product_image", "send_price_list"),
@@ -44,15 +43,7 @@ _NO_RECAP = "No recap awaits a yes. Call update_basket and wait for the answer."
 def get_tools_for_conversation_state(
     state: ConversationState, tools: Mapping[str, BaseTool], *, ordered: bool = False
 ) -> list[BaseTool]:
-    """Select the tools allowed in ``state``. No built-in one depends on ``ordered``.
-
-    ``tools`` may be those of a release before 0.7.0, which had no ``update_basket``.
-    """
-    if "update_basket" not in tools:
-        has_basket = state in (ConversationState.ORDERING, ConversationState.CHECKOUT)
-        allowed = {*TOOLS_BY_STATE[state], *OLD_TOOLS} - (set() if has_basket else {"quote_total"})
-        return [tool for name, tool in tools.items() if name in allowed]
-
+    """Select the tools allowed in ``state``. No built-in one depends on ``ordered``."""
     return [tools[name] for name in TOOLS_BY_STATE[state]]
 
 
@@ -83,8 +74,7 @@ class ToolRegistry:
         every = {name: tool for tools in self._offered.values() for name, tool in tools.items()}
         self.all_schemas = compact_schemas(every.values())
         """The schemas of all tools, before they are reduced to what a shop can use."""
-        runnable = (*self.all_schemas, *compact_schemas([self._tools[ADD_TO_ORDER]]))
-        functions = (schema["function"] for schema in runnable)
+        functions = (schema["function"] for schema in self.all_schemas)
         self._parameters = {function["name"]: function["parameters"] for function in functions}
 
     def decode(self, name: str, args: Mapping[str, Any]) -> Mapping[str, Any]:
@@ -95,10 +85,6 @@ class ToolRegistry:
 
     def find(self, name: str, state: ConversationState, ordered: bool = False) -> BaseTool | None:
         """Return the named tool if it may run in this state."""
-        if name in REMOVED_TOOLS:
-            return _under_old_name(name, self._tools)
-        if name == ADD_TO_ORDER:
-            return self._tools[name]
         return self._offered[state, ordered].get(name)
 
     def schemas(self, state: ConversationState, ordered: bool = False) -> list[dict[str, Any]]:
@@ -121,17 +107,6 @@ class ToolRegistry:
 def arguments_of(tool: BaseTool) -> type[ToolArguments]:
     """Return the model that validates a registered tool's arguments."""
     return cast("type[ToolArguments]", tool.args_schema)
-
-
-def _under_old_name(name: str, tools: Mapping[str, BaseTool]) -> BaseTool:
-    """Build a removed tool for a program that asks for it by name."""
-
-    async def execute(context: AgentContext, **old_arguments: Any) -> Any:
-        offered, arguments = offered_call(name, old_arguments)
-        tool: Any = tools[offered]
-        return await tool.coroutine(context, **arguments_of(tool).model_validate(arguments).given())
-
-    return tools[REMOVED_TOOLS[name]].model_copy(update={"name": name, "coroutine": execute})
 
 
 def _bind_executor(tool: BaseTool, executors: Mapping[str, ToolExecutor]) -> BaseTool:

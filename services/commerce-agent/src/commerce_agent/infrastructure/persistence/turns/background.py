@@ -143,7 +143,7 @@ _UNMATCHED_PROOFS = """
 _MORE_FOLLOWS = f"""
     SELECT bool_or((
         SELECT s.body #> '{{request,args,more_follows}}' = 'true' {_EARLIER_STEPS}
-        WHERE s.name IN ('update_basket', 'quote_total') AND s.created_at >= o.created_at
+        WHERE s.name = 'update_basket' AND s.created_at >= o.created_at
           AND s.body #> '{{request,args,more_follows}}' IS NOT NULL
         ORDER BY s.created_at DESC LIMIT 1))
     {THEIR_ORDERS} AND (o.status = 'draft' OR o.confirmed_at >= t.started_at)
