@@ -40,5 +40,5 @@ async def test_the_files_of_other_shops_and_customers_survive_an_erasure(waha_en
     customers = CustomerService(partial(SqlUnitOfWork, chat_env.work.database), utc_now)
     await customers.forget(chat_env.tenant, chat["customer_id"])
 
-    assert await chat_env.drain() == ["file.remove done"] * 2
+    assert (await chat_env.drain()).count("file.remove done") == 2
     assert set(waha_env.files()) == {proof, foreign}

@@ -11,6 +11,7 @@ from typing import Any, Final, Protocol
 from uuid import UUID
 
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.events.order_events import (
     OrderEvent,
     OrderPaid,
@@ -73,6 +74,15 @@ FORGET_TASK: Final = "conversation.forget"
 
 def forget_task(conversation_id: ConversationId) -> Task:
     return Task(queue=Queue.CRM_TASKS, kind=FORGET_TASK, key=str(conversation_id), priority=-1)
+
+
+UNCACHE_TASK: Final = "conversation.uncache"
+
+
+async def uncache(uow: UnitOfWork, deleted: Conversation) -> None:
+    """Have a deleted conversation's history removed from the cache, after the commit."""
+    if deleted.lease_epoch:  # only a turn caches it
+        await uow.tx.enqueue(Task(queue=Queue.CRM_TASKS, kind=UNCACHE_TASK, key=str(deleted.id)))
 
 
 REVIEW_TASK: Final = "conversation.review"

@@ -32,6 +32,9 @@ class ConversationCache:
         value = _HISTORY.dump_json(remembered, exclude_defaults=True)
         await self._cache.set(_key(tenant_id, conversation_id), value, self._ttl)
 
+    async def delete(self, tenant_id: TenantId, conversation_id: ConversationId) -> None:
+        await self._cache.delete(_key(tenant_id, conversation_id))
+
 
 def _key(tenant_id: TenantId, conversation_id: ConversationId) -> str:
     return f"conversation-context:{_FORMAT_VERSION}:{tenant_id}:{conversation_id}"

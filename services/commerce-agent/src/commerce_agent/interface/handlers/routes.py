@@ -110,6 +110,7 @@ def task_routes(
         tasks.MEDIA_TASK: _route(files, join, deadline=_FILE_DEADLINE),
         tasks.REMOVAL_TASK: Route(handle=files.remove),
         tasks.TURN_TASK: _route(turns, join, deadline=turn_deadline + _TURN_MARGIN),
+        tasks.UNCACHE_TASK: Route(handle=turns.uncache),
         tasks.REPAIR_TASK: Route(handle=repair.handle, is_background=True),
         tasks.EXPIRE_TASK: _route(holds, join),
         tasks.CHECK_TASK: _route(payments, join),

@@ -24,7 +24,7 @@ from gateway.domain.value_objects.job_id import JobId
 from llm_worker.application.ports.llm_settings import LLMSettingNames
 from llm_worker.domain.value_objects.job_options import NO_OPTIONS, NO_TEMPLATE
 from shared.cache.port import Cache, SubscriptionBuffer
-from shared.jobs import ENDED, job_topic_pattern, progress_topic, topic
+from shared.jobs import ENDED, STAFF_ASSISTANT_TEMPLATE, job_topic_pattern, progress_topic, topic
 from shared.kernel.batcher import MAX_BATCH_SIZE, Batcher
 from shared.kernel.clock import Clock, utc_now
 from shared.kernel.errors import DomainError, Invalid, Unavailable
@@ -303,7 +303,8 @@ class JobStatusReader:
         job = await cache.get(job_id)
         if job is None:
             job = await self.get_uncached(tenant_id, job_id)
-            if job.status.is_final:
+            # The assistant's result is about a chat, and is erased with its customer.
+            if job.status.is_final and job.template_name != STAFF_ASSISTANT_TEMPLATE:
                 await cache.set(job)
         return job
 

@@ -3,7 +3,7 @@
 from datetime import datetime, timedelta
 from typing import Final
 
-from commerce_agent.application.tasks import removal_task
+from commerce_agent.application.tasks import removal_task, uncache
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.customer import Customer, CustomerBusy
 from commerce_agent.domain.events.customer_events import CustomerForgotten
@@ -40,6 +40,8 @@ async def erase_customer(uow: UnitOfWork, customer: Customer) -> None:
         raise CustomerBusy
     for path in files:
         await uow.tx.enqueue(removal_task(path))
+    for conversation in conversations:
+        await uncache(uow, conversation)
     uow.tx.record(
         CustomerForgotten(tenant_id=customer.tenant_id, occurred_at=at, customer_id=customer.id)
     )

@@ -1,7 +1,13 @@
 """Merges two customers who are one person. Callers commit."""
 
 from commerce_agent.application.services.customers.private_contacts import close_private_chats
-from commerce_agent.application.tasks import earlier_task, follow_up_task, reading_task, turn_task
+from commerce_agent.application.tasks import (
+    earlier_task,
+    follow_up_task,
+    reading_task,
+    turn_task,
+    uncache,
+)
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
@@ -48,6 +54,7 @@ async def merge_customers(uow: UnitOfWork, target: Customer, source: Customer) -
 
 async def _merge_conversations(uow: UnitOfWork, target: Conversation, source: Conversation) -> None:
     pending_events = await uow.conversations.merge(source=source, target=target)
+    await uncache(uow, source)  # a later erasure no longer knows its id
     if target.owner is Owner.AI and target.first_unanswered_at is not None:
         await uow.tx.enqueue(turn_task(target.id))
     if source.reading_due_at is not None:

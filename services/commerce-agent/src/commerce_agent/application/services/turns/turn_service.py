@@ -52,6 +52,10 @@ class TurnService:
     public_url: str = ""
     """The gateway's address, for links to a shop's public catalogue."""
 
+    async def uncache(self, claim: Claim) -> None:
+        """Remove a deleted conversation's history from the cache (``conversation.uncache``)."""
+        await self.prompts.delete(claim.tenant_id, ConversationId(UUID(claim.key)))
+
     async def handle(self, claim: Claim) -> None:
         """Answer one conversation.
 
