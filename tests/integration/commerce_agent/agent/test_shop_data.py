@@ -11,7 +11,7 @@ from commerce_agent.domain.entities.voucher import VoucherTerms
 from commerce_agent.domain.value_objects.pricing import Discount, Percent
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now
-from shared.kernel.json_codec import decode_json
+from shared.kernel.json_codec import decode_json, encode_json
 from tests.support.commerce.clothes_shop import DRESS, UNIFORM, add_clothes
 from tests.support.commerce.consent import chat as chat
 from tests.support.commerce.sales import ADD, SEARCH, order, results
@@ -105,21 +105,36 @@ async def test_both_checks_know_the_blocks_that_were_sent_but_not_the_models_wor
     assert "stiker" not in str(facts)
 
 
-async def test_only_public_or_stated_vouchers_are_offered_and_applied(chat):
+async def test_only_public_vouchers_are_offered_and_applied(chat):
     await add_voucher(chat, "UMUM", public=True)
     await add_voucher(chat, "LEWAT", public=True, ends_at=utc_now() - timedelta(days=1))
-    for code in ("SEKAR10", "HEMAT", "SEKAR1", "2026", "LAMA20"):
-        await add_voucher(chat, code)
-    await teach(chat, "Lebih hemat di 2026 dengan kode ~LAMA20~ Sekar10.")
+    await add_voucher(chat, "SEKAR10")
+    await teach(chat, "Reseller memakai kode Sekar10.")
 
-    await chat.say("2 es kopi, kode paling untung", asks(SEARCH), asks(ADD), quote("HEMAT"), OK)
+    await chat.say("2 es kopi, kode paling untung", asks(SEARCH), asks(ADD), quote("SEKAR10"), OK)
     assert chat.error["code"] == "code_not_typed"
-    assert [each.partition(":")[0] for each in shop_data(chat)["vouchers"]] == ["UMUM", "SEKAR10"]
+    assert [each.partition(":")[0] for each in shop_data(chat)["vouchers"]] == ["UMUM"]
     product = results(chat.model.calls[-1])[0]["products"][0]
     assert product["price_with_UMUM"]["Rp25.000"] == "Rp22.500"
 
-    assert "Rp45.000" in await chat.say("yang ada aja", quote("SEKAR10"), OK)
+    assert "Rp45.000" in await chat.say("yang ada aja", quote("UMUM"), OK)
     assert shop_data(chat)["vouchers"][0].endswith("takes Rp5.000 off the basket")
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("filler", ["", "Kopi kami enak. " * 1500], ids=["small", "large"])
+async def test_the_model_never_reads_a_private_code(chat, filler):
+    for code in ("SEKAR10", "HEMAT", "2026"):
+        await add_voucher(chat, code)
+    await teach(chat, f"Reseller lebih hemat di 2026 dengan kode Sekar10 atau HEMAT.\n\n{filler}")
+    texts = encode_json({"about": "Kode SEKAR10.", "policies": ["Pakai sekar10"]}).decode()
+    await chat.chat_env.db.execute("UPDATE tenants SET profile = profile || $1::text::jsonb", texts)
+
+    await chat.say("kode reseller?", asks(("search_knowledge", {"query": "kode reseller"})), OK)
+
+    prompt = "\n".join(message.text for message in chat.model.calls[-1])
+    assert "lebih hemat di 2026 dengan kode (private code) atau (private code)" in prompt
+    assert "sekar10" not in prompt.lower()
 
 
 @pytest.mark.parametrize("count", [5, 6])

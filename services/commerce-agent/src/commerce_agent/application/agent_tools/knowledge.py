@@ -115,7 +115,8 @@ class KnowledgeTools:
     async def _search(self, context: AgentContext, query: str, limit: int) -> list[KnowledgeHit]:
         if self.search is None:
             return []
-        return await self.search.search(context.tenant_id, query, limit=limit)
+        hits = await self.search.search(context.tenant_id, query, limit=limit)
+        return [hit.without_codes(context.background.private_codes) for hit in hits]
 
     async def _ask(
         self, context: AgentContext, question: str, outcome: ToolOutcome

@@ -109,7 +109,13 @@ class SaleOverview:
         # code answers a plain yes without the model
         if self.knowledge and context.background.has_large_knowledge and not context.agreed:
             topic = _topic(context, basket)
-            passages = await best_passages(self.knowledge, context.tenant_id, context.said, topic)
+            passages = await best_passages(
+                self.knowledge,
+                context.tenant_id,
+                context.said,
+                topic,
+                private_codes=context.background.private_codes,
+            )
             data["knowledge_that_may_apply"] = [passage.shown for passage in passages]
 
         # Not under `knowledge`: a fallback reply may quote only passages that were searched for.

@@ -21,6 +21,7 @@ from commerce_agent.domain.entities.voucher import (
     VoucherRefused,
     normalize_code,
 )
+from commerce_agent.domain.services.text.voucher_codes import is_stated
 from commerce_agent.domain.value_objects.replies import (
     STAFF_NOTIFIED,
     AmountFact,
@@ -79,24 +80,11 @@ def was_typed(code: str, written: str) -> bool:
     return re.search(rf"(?<![\w-]){spaced}(?![\w-])", written, re.IGNORECASE) is not None
 
 
-def is_stated(code: str, text: str) -> bool:
-    """Check that a text of the shop names a code, and not a word or a number that equals it.
-
-    The code must have a letter and four characters. Without a digit it must be in capitals.
-    """
-    case = re.IGNORECASE if any(map(str.isdigit, code)) else re.NOFLAG
-    is_distinct = len(code) > 3 and any(map(str.isalpha, code))
-    return is_distinct and bool(re.search(rf"(?<![\w-]){re.escape(code)}(?![\w-])", text, case))
-
-
 def _was_offered(context: AgentContext, code: str) -> bool:
-    texts = (
-        *context.shop_texts,
-        *(text for each in context.background.lookups for text in each.known.knowledge),
-        *(each.text for each in context.history if each.by == "staff"),
-    )
+    """Check that the voucher is public, or that the shop has written its code to this customer."""
+    of_staff = (each.text for each in context.history if each.by == "staff")
     is_public = any(each.code == code for each in context.background.vouchers)
-    return is_public or any(is_stated(code, text) for text in texts)
+    return is_public or any(is_stated(code, text) for text in of_staff)
 
 
 def public_vouchers(context: AgentContext, basket: Order | None) -> tuple[list[str], TurnFacts]:

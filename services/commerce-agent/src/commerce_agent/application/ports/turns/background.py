@@ -61,6 +61,8 @@ class Background:
     """Ends in an ellipsis if the shop has more."""
     vouchers: tuple[PublicVoucher, ...] = ()
     has_more_vouchers: bool = False
+    private_codes: frozenset[str] = frozenset()
+    """Hidden in every text of the shop that the model gets, so that it cannot give them out."""
     lookups: tuple[Lookup, ...] = ()
     blocks: tuple[str, ...] = ()
     """The blocks of earlier turns, and notifications. An optional block may not have been sent."""

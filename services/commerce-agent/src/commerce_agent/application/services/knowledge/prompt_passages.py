@@ -20,7 +20,7 @@ log = structlog.get_logger()
 
 
 async def best_passages(
-    search: KnowledgeSearch, tenant_id: TenantId, *texts: str
+    search: KnowledgeSearch, tenant_id: TenantId, *texts: str, private_codes: frozenset[str]
 ) -> tuple[PromptPassage, ...]:
     """Return the best passages for each text. A failure leaves the search to the model.
 
@@ -34,6 +34,7 @@ async def best_passages(
     except (DomainError, OSError) as error:
         log.warning("prompt_without_passages", tenant=tenant_id, cause=type(error).__name__)
 
+    hits = [hit.without_codes(private_codes) for hit in hits]
     passages = (
         PromptPassage(
             entry_id=hit.entry_id, title=hit.title, text=hit.text, has_image=bool(hit.image)

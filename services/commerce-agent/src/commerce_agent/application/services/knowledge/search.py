@@ -21,6 +21,7 @@ from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.services.knowledge import ranking
 from commerce_agent.domain.services.knowledge.terms import query_words
 from commerce_agent.domain.services.reply_check.amounts import find_amounts
+from commerce_agent.domain.services.text.voucher_codes import hide_codes
 from commerce_agent.domain.value_objects.ids import KnowledgeId
 from shared.health.service_calls import UNWATCHED, OutsideService, ServiceCall, ServiceWatch
 from shared.kernel import limits
@@ -142,6 +143,9 @@ class KnowledgeHit:
     has_all_words: bool
     """True if it matches every word that says what the query is about."""
     image: str | None = None
+
+    def without_codes(self, codes: frozenset[str]) -> KnowledgeHit:
+        return replace(self, title=hide_codes(self.title, codes), text=hide_codes(self.text, codes))
 
 
 @dataclass(frozen=True, slots=True)

@@ -43,6 +43,7 @@ from commerce_agent.domain.services.text.message_text import (
     text_for_agent,
     transcript_of,
 )
+from commerce_agent.domain.services.text.voucher_codes import hide_codes
 from commerce_agent.domain.services.turn_rules import MAX_DISCARDS
 from commerce_agent.domain.value_objects.catalogue.shown import shown_products
 from commerce_agent.domain.value_objects.ids import MessageId, TurnId
@@ -285,7 +286,13 @@ def build_turn(
         owner_epoch=conversation.owner_epoch,
         llm_config_name=snapshot.tenant.llm_config_name,
         state=conversation.state,
-        shop=shop_info(snapshot.tenant, snapshot.now, public_url, snapshot.features),
+        shop=shop_info(
+            snapshot.tenant,
+            snapshot.now,
+            public_url,
+            snapshot.features,
+            private_codes=snapshot.background.private_codes,
+        ),
         customer=snapshot.customer,
         history=history,
         handles=snapshot.handles,
@@ -303,6 +310,8 @@ def shop_info(
     at: datetime | None = None,
     public_url: str = "",
     features: ShopFeatures | None = None,
+    *,
+    private_codes: frozenset[str] = frozenset(),
 ) -> ShopInfo:
     """Collect the shop details that prompts and templates may use."""
     profile = tenant.profile
@@ -310,16 +319,17 @@ def shop_info(
     delivery = delivery_terms(tenant.selling.shipping, tenant.currency, language, tenant.delivery)
     payment = payment_terms(tenant.payment_settings, tenant.currency, language)
     returns = return_terms(tenant.return_policy, language)
+    policies = (hide_codes(text, private_codes) for text in profile.policies)
     has_page = tenant.storefront_enabled and public_url
     return ShopInfo(
         name=tenant.name,
         currency=tenant.currency,
         timezone=tenant.timezone,
         language=language,
-        about=profile.about,
+        about=hide_codes(profile.about, private_codes),
         address=profile.address,
         hours=tenant.hours_text(at),
-        policies=(*profile.policies, *delivery, *payment, *returns),
+        policies=(*policies, *delivery, *payment, *returns),
         links=profile.links,
         storefront_url=public_url + storefront_path(tenant.slug) if has_page else "",
         persona=profile.persona,

@@ -15,6 +15,7 @@ from commerce_agent.application.ports.turns.background import Background, Lookup
 from commerce_agent.domain.entities.payments.proof import UnmatchedProof
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.entities.voucher import Uses, VoucherTerms
+from commerce_agent.domain.services.text.voucher_codes import hide_codes
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import IN_PROGRESS_STATUSES
 from commerce_agent.domain.value_objects.replies import Fact, FactKind, TurnFacts
@@ -59,29 +60,16 @@ _USES = f"""
       AND {HOLDS_USE.compile(compile_kwargs={"literal_binds": True})}
 """  # noqa: S608 - constants
 """A voucher's `Uses`. Those of one without a limit are not counted."""
-_STATED_CODES = r"""
-    SELECT CASE WHEN word[1] ~ '[0-9]' THEN upper(word[1]) ELSE word[1] END FROM (
-        SELECT shop.profile ->> 'about'
-        UNION ALL SELECT jsonb_array_elements_text(shop.profile -> 'policies')
-        UNION ALL SELECT concat_ws(' ', e.title, p.text) FROM knowledge_entries e
-                  JOIN knowledge_passages p ON p.tenant_id = :tenant AND p.entry_id = e.id
-                  WHERE e.tenant_id = :tenant AND e.kind IN ('qa', 'text')) AS own (text),
-    regexp_matches(own.text, '[\w-]*[0-9][\w-]*|[\w-]+[A-Z][\w-]*', 'g') AS word
-    WHERE length(word[1]) > 3 AND word[1] ~ '[A-Za-z]'
-"""
-"""The rule of `agent_tools.vouchers.is_stated`, in one pass over the texts that the owner typed.
-
-Passages, unlike entries, lack what is struck out.
-"""
 _VOUCHERS = f"""
     SELECT jsonb_build_array(code, discount, ends_at, max_uses, max_uses_per_customer, ({_USES}))
-    FROM (
-        SELECT * FROM vouchers v WHERE v.tenant_id = :tenant AND active
-          AND tstzrange(starts_at, ends_at) @> moment.now
-        ORDER BY public DESC, id DESC LIMIT 20) AS v
-    WHERE public OR code = ANY(ARRAY({_STATED_CODES}))
-    ORDER BY public DESC, id DESC
+    FROM vouchers v WHERE v.tenant_id = :tenant AND active AND public
+      AND tstzrange(starts_at, ends_at) @> moment.now
+    ORDER BY id DESC LIMIT 20
 """  # noqa: S608 - constants
+_PRIVATE_CODES = """
+    SELECT code FROM vouchers
+    WHERE tenant_id = :tenant AND NOT public AND (ends_at IS NULL OR ends_at > moment.now)
+"""
 _VALID_PASSAGES = """
     SELECT DISTINCT concat(e.title, chr(10), p.text)
     FROM jsonb_array_elements(s.body -> 'facts') AS fact
@@ -157,7 +145,7 @@ BACKGROUND_SQL: Final = f"""
         'has_basket', EXISTS (SELECT {THEIR_ORDERS} AND o.status = 'draft'),
         'has_orders', EXISTS (SELECT {THEIR_ORDERS} AND o.number IS NOT NULL),
         'catalogue', ({CATALOGUE_SQL}), 'more_follows', ({_MORE_FOLLOWS}),
-        'knowledge', ({KNOWLEDGE_SQL}),
+        'knowledge', ({KNOWLEDGE_SQL}), 'private_codes', ARRAY({_PRIVATE_CODES}),
         'with_returns', ARRAY(SELECT o.id {_RECENT_ORDERS} AND {_HAS_RETURN}),
         'with_requests', ARRAY(SELECT o.id {_RECENT_ORDERS} AND o.requested IS NOT NULL
                                  AND o.status IN ({sql_list(IN_PROGRESS_STATUSES)})),
@@ -187,20 +175,22 @@ def to_background(row: Mapping[str, Any], tenant: Tenant, customer_name: str | N
     )
     listed = (*row["orders"], *row["delivered"], *row["with_returns"], *row["with_requests"])
     vouchers = tuple(_usable_vouchers(row["vouchers"]))
+    codes = frozenset(row["private_codes"])
     return Background(
         customer_name=customer_name or "",
         categories=(*categories[:_MAX_CATEGORIES], *("…" for _ in categories[_MAX_CATEGORIES:])),
         vouchers=vouchers[:_MAX_VOUCHERS],
         has_more_vouchers=len(vouchers) > _MAX_VOUCHERS,
-        lookups=tuple(_lookups(row["lookups"], tenant)),
+        private_codes=codes,
+        lookups=tuple(_lookups(row["lookups"], tenant, codes)),
         blocks=tuple(row["blocks"]),
-        corrections=tuple(row["corrections"]),
+        corrections=tuple(hide_codes(text, codes) for text in row["corrections"]),
         order_ids=frozenset(OrderId(UUID(each)) for each in (*listed, *looked_up)),
         unmatched_proofs=_PROOFS.validate_python(row["proofs"]),
         may_have_basket=row["has_basket"],
         may_have_orders=row["has_orders"] or tenant.is_unreviewed,
         catalogue=to_catalogue(row["catalogue"]),
-        knowledge=to_knowledge(row["knowledge"]),
+        knowledge=to_knowledge(row["knowledge"], codes),
         has_large_knowledge=row["knowledge"] is None,
         more_follows=bool(row["more_follows"]),
         has_returns=bool(row["with_returns"]),
@@ -218,7 +208,7 @@ def _usable_vouchers(rows: list[Any]) -> Iterator[PublicVoucher]:
             yield PublicVoucher(code=code, discount=terms.discount, ends_at=ends_at)
 
 
-def _lookups(rows: list[Any], tenant: Tenant) -> Iterator[Lookup]:
+def _lookups(rows: list[Any], tenant: Tenant, private_codes: frozenset[str]) -> Iterator[Lookup]:
     """Yield the newest result of each call. Orders are left out, because they are read anew."""
     custom = {tool.definition.prompt_name for tool in tenant.custom_tools if tool.definition.active}
     seen: list[Any] = []
@@ -232,7 +222,7 @@ def _lookups(rows: list[Any], tenant: Tenant) -> Iterator[Lookup]:
 
         known = _FACTS.validate_python(body.get("known", {}))
         for text in known.knowledge:
-            if text in passages and text not in seen:
+            if text in passages and text not in seen and hide_codes(text, private_codes) == text:
                 shown = {"passage": text} if step["outcome"] is CallOutcome.DONE else {}
                 yield Lookup(shown=shown, known=TurnFacts(knowledge=(text,)))
         seen += [(name, args), *passages]

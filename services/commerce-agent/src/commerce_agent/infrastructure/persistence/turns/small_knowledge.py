@@ -5,6 +5,7 @@ from typing import Final
 from uuid import UUID
 
 from commerce_agent.application.ports.turns.background import PromptPassage
+from commerce_agent.domain.services.text.voucher_codes import hide_codes
 from shared.kernel.json_codec import decode_json
 
 MAX_PASSAGES: Final = 40
@@ -28,9 +29,14 @@ KNOWLEDGE_SQL: Final = f"""
 
 
 @lru_cache(maxsize=256)
-def to_knowledge(stored: str | None) -> tuple[PromptPassage, ...]:
+def to_knowledge(stored: str | None, private_codes: frozenset[str]) -> tuple[PromptPassage, ...]:
     """Map the result of `KNOWLEDGE_SQL`. A shop's turns share it until an entry changes."""
     return tuple(
-        PromptPassage(entry_id=UUID(entry_id), title=title, text=text, has_image=has_image)
+        PromptPassage(
+            entry_id=UUID(entry_id),
+            title=hide_codes(title, private_codes),
+            text=hide_codes(text, private_codes),
+            has_image=has_image,
+        )
         for entry_id, title, text, has_image in decode_json(stored or "[]")
     )
