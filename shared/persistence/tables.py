@@ -76,6 +76,7 @@ tenants = Table(
     Column("storefront", JSONB, nullable=False, server_default=text("'{}'")),
     Column("return_policy", JSONB, nullable=False, server_default=text("'{}'")),
     Column("cost_rates", JSONB, nullable=False, server_default=text("'{}'")),
+    Column("earlier_cost_rates", JSONB, nullable=False, server_default=text("'{}'")),
     Column("two_factor_required", Boolean, nullable=False, server_default=text("false")),
     Column("checking_off", Boolean, nullable=False, server_default=text("false")),
     Column("forgets_quiet_chats", Boolean),

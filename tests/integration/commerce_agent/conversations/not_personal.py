@@ -116,7 +116,8 @@ COLUMNS = {
     "setup_links": "digest",
     "tenants": "slug name currency timezone language profile llm_config_name wrapped_key selling"
     " tax payment_settings service agent_rights follow_up_rules ai_paused_by restore_reviewed_by"
-    " checking_model delivery custom_tools return_policy cost_rates storefront",
+    " checking_model delivery custom_tools return_policy cost_rates storefront"
+    " earlier_cost_rates",
     "ticket_boards": "name columns",
     "ticket_templates": "name subject description checklist",
     "users": "email password_hash",

@@ -6,6 +6,7 @@ import pytest
 from sqlalchemy import text
 
 from commerce_agent.infrastructure.persistence.reports.totals import FORCE_REPLAN, MESSAGES_BY_DAY
+from shared.kernel.clock import utc_now
 from shared.persistence.database import Database, make_engine
 from shared.persistence.unit_of_work import Transaction
 from tests.support.gateway.console import owner as owner
@@ -82,6 +83,18 @@ async def test_a_currency_without_estimates_shows_counts_until_it_has_rates(book
     page = await text_of(http, PAGE, owner)
     assert "€0.0048" in page
     assert "A rate is missing" not in page
+
+
+async def test_a_changed_rate_leaves_earlier_days_as_they_were(books, http, owner):
+    await use_models(books, 1_000_000_000)
+    await deliver(books, 2, at("03-05 10:00"))
+    for rates in ({"usd": "18000", "service": "900"}, {"service": "400"}):
+        await http.post("/console/settings/rates", data=rates, headers=owner)
+    await deliver(books, 1, now := utc_now())
+
+    assert (await books.report("costs"))["total"]["total_cost"]["amount"] == "17714"
+    days = {"from": str(now.date()), "to": str(now.date() + timedelta(1))}
+    assert (await books.report("costs", **days))["total"]["total_cost"]["amount"] == "400"
 
 
 async def test_a_period_reads_none_of_the_earlier_messages(books):

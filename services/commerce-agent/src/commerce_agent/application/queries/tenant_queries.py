@@ -7,7 +7,7 @@ from typing import Protocol
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.tenant import ShopProfile
-from commerce_agent.domain.value_objects.reports.cost_rates import CostRates
+from commerce_agent.domain.value_objects.reports.cost_rates import CostRates, EarlierRates
 from commerce_agent.domain.value_objects.tenants.restore_review import RestoreReview
 from shared.kernel.ids import TenantId
 
@@ -29,6 +29,7 @@ class TenantRow:
     ai_paused_by: str | None = None
     storefront_enabled: bool = False
     cost_rates: Mapping[str, str] = field(default_factory=dict)
+    earlier_cost_rates: EarlierRates = field(default_factory=dict)
     restore: RestoreReview | None = None
     serves_at_once: bool = False
     """As in `DeliveryRules`."""

@@ -33,7 +33,7 @@ from commerce_agent.domain.value_objects.orders.selling import SellingRules, ini
 from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import TaxRule
-from commerce_agent.domain.value_objects.reports.cost_rates import CostRates
+from commerce_agent.domain.value_objects.reports.cost_rates import CostRates, EarlierRates
 from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
 from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.domain.value_objects.tenants.locale import currency as read_currency
@@ -201,6 +201,7 @@ class Tenant(Aggregate):
     storefront: StorefrontSettings = field(default_factory=StorefrontSettings)
     return_policy: ReturnPolicy = field(default_factory=ReturnPolicy)
     cost_rates: Mapping[str, str] = field(default_factory=dict)
+    earlier_cost_rates: EarlierRates = field(default_factory=dict)
     """The stored form of `rates`."""
     restore: RestoreReview | None = None
 
@@ -318,7 +319,10 @@ class Tenant(Aggregate):
         return CostRates.from_json(self.currency, self.cost_rates)
 
     def set_rates(self, rates: CostRates, *, at: datetime) -> None:
+        """Set the rates from the shop's present day on. Earlier days keep theirs."""
         if rates != self.rates:
+            today = at.astimezone(ZoneInfo(self.timezone)).date().isoformat()
+            self.earlier_cost_rates = {today: self.cost_rates, **self.earlier_cost_rates}
             self.cost_rates = rates.to_json()
             self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=("cost_rates",)))
 

@@ -102,7 +102,7 @@ FOR EACH ROW EXECUTE FUNCTION audit_row(
     ' service agent_rights two_factor_required follow_up_rules ai_paused_at checking_off'
     ' cost_rates restored_at restore_reviewed_at proposals_off forgets_quiet_chats',
     'tenant_id id version created_at wrapped_key custom_tools ai_paused_by deleting_since tax'
-    ' delivery payment_settings restore_missing_since restore_reviewed_by');
+    ' delivery payment_settings restore_missing_since restore_reviewed_by earlier_cost_rates');
 
 CREATE TRIGGER audit_shop_created AFTER INSERT ON tenants
 FOR EACH ROW EXECUTE FUNCTION audit_row('shop', 'name', 'name slug', '*');

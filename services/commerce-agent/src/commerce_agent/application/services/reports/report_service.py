@@ -28,7 +28,7 @@ from commerce_agent.application.services.reports.chat_rows import (
     MissedSearchRow,
     ResponseTimeRow,
 )
-from commerce_agent.application.services.reports.costs import CostsRow, EstimatedCost
+from commerce_agent.application.services.reports.costs import CostsRow, EstimatedCost, priced
 from commerce_agent.application.services.reports.figures import (
     Amount,
     Dollars,
@@ -156,9 +156,10 @@ class Reports:
 
     async def costs(self) -> Series[CostsRow]:
         messages = await self.totals.messages_by_day(self.shop.id, self.period, self.shop.timezone)
-        row_of = partial(CostsRow.of, rates=self.shop.rates)
+        used = [*messages, *await self._usage()]
+        row_of = partial(CostsRow.of, currency=self.shop.currency)
         return await self._series(
-            row_of, Metric.ORDERS_PAID, more=[*messages, *await self._usage()]
+            row_of, Metric.ORDERS_PAID, more=[*used, *priced(used, self.shop)]
         )
 
     async def follow_ups(self) -> Series[RecoveryRow]:

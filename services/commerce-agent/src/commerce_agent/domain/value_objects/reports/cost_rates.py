@@ -2,8 +2,9 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from datetime import date
 from decimal import ROUND_HALF_UP, Decimal
-from typing import Final, Self
+from typing import Final, Self, TypeAlias
 
 from commerce_agent.domain.value_objects.tenants.locale import minor_digits
 from shared.kernel.errors import Invalid
@@ -12,6 +13,9 @@ from shared.kernel.money import Money
 USD: Final = "usd"
 MESSAGE_CATEGORIES: Final = ("service", "utility", "marketing", "authentication")
 RATE_NAMES: Final = (USD, *MESSAGE_CATEGORIES)
+
+EarlierRates: TypeAlias = Mapping[str, Mapping[str, str]]
+"""The replaced rates, each under the ISO date of the first day on which they no longer applied."""
 
 _ESTIMATES: Final = {
     # Indonesian resellers' prices of December 2026, before tax
@@ -83,3 +87,13 @@ class CostRates:
             elif quantity:
                 return None
         return total
+
+
+def rates_on(day: date, current: CostRates, earlier: EarlierRates) -> CostRates:
+    """Return the rates of a day. One that the shop lacked then is the first that it entered later."""
+    ends = sorted(end for end in earlier if end > day.isoformat())
+    since = [*(CostRates.from_json(current.currency, earlier[end]) for end in ends), current]
+    rates: dict[str, Decimal] = {}
+    for each in reversed(since):
+        rates |= {name: rate for name in RATE_NAMES if (rate := each.rate(name))}
+    return CostRates(current.currency, rates)

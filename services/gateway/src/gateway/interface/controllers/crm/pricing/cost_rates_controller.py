@@ -56,6 +56,6 @@ async def get_cost_rates(tenant: Reader, tenants: Service[TenantService]) -> Cos
 async def set_cost_rates(
     body: CostRatesBody, tenant: Writer, tenants: Service[TenantService]
 ) -> CostRatesResponse:
-    """Replace the shop's own rates. One that is left out returns to its estimate."""
+    """Replace the shop's own rates from today on. One that is left out returns to its estimate."""
     entered = body.model_dump(exclude_none=True)
     return CostRatesResponse.of(await tenants.set_cost_rates(tenant, entered))
