@@ -17,6 +17,7 @@ from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.product import ProductDraft
 from commerce_agent.domain.value_objects.bank_readings import BankReading, IncomingLine, LineSource
 from commerce_agent.domain.value_objects.delivery import PICK_UP
+from commerce_agent.domain.value_objects.orders.corrections import ItemChange
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now
@@ -119,8 +120,8 @@ async def _place_orders(
     totals = []
     for number in range(count):
         customer = await rows.a_customer(db, tenant, address=f"62812{number:08}@c.us")
-        item = (product.id, product.variants[0].id, 1)
-        draft = await orders.put_all_in_basket(tenant, customer, [item])
+        item = ItemChange(product_id=product.id, variant_id=product.variants[0].id, quantity=1)
+        draft = await orders.change_basket(tenant, customer, [item])
         await orders.set_delivery(tenant, draft.id, PICK_UP)
         shown = await orders.show(tenant, draft.id)
         totals.append((await orders.confirm(tenant, draft.id, shown.recap)).total.amount)

@@ -134,7 +134,9 @@ class TestRelease01:
         assert [release.unpaid[:12] in text for text in texts["unpaid"]] == [True]
         orders = await shop.get("/orders")
         assert sorted(order["status"] for order in orders) == ["confirmed", "paid", "shipped"]
-        assert [job["status"] for job in await shop.get("/v1/jobs")] == ["COMPLETED"] * 2
+        jobs = await shop.get("/v1/jobs")
+        assert [job["status"] for job in jobs] == ["COMPLETED"] * 2
+        assert all(job["answered_by"] == job["config_name"] for job in jobs)
 
         # the turn went on from its journal, with the decrypted key of the shop's own model
         [request] = [e for e in servers.llm.requests if "ada kopi susu?" in e.last_user_text]

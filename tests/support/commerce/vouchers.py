@@ -4,6 +4,7 @@ from commerce_agent.application.services.orders.adjustments import OrderAdjustme
 from commerce_agent.application.services.vouchers import VoucherService
 from commerce_agent.domain.entities.voucher import VoucherTerms
 from commerce_agent.domain.value_objects.delivery import PICK_UP
+from commerce_agent.domain.value_objects.orders.corrections import ItemChange
 from commerce_agent.domain.value_objects.pricing import Discount
 from shared.kernel.ids import new_id
 
@@ -25,10 +26,10 @@ async def a_customer(payment_env):
 
 async def a_basket(payment_env, customer=None, quantity=1):
     product = payment_env.product
-    draft = await payment_env.orders.put_all_in_basket(
+    draft = await payment_env.orders.change_basket(
         payment_env.tenant_id,
         customer or payment_env.customer_id,
-        [(product.id, product.variants[0].id, quantity)],
+        [ItemChange(product_id=product.id, variant_id=product.variants[0].id, quantity=quantity)],
     )
     return await payment_env.orders.set_delivery(payment_env.tenant_id, draft.id, PICK_UP)
 

@@ -274,9 +274,9 @@ class Counter:
         order = self.basket or self.orders[-1]
         lines = order.lines | {item["product"]: item["quantity"] for item in items}
         order.lines = {code: units for code, units in lines.items() if units}
-        if order.lines and (order.delivery or details):
-            return self._quote_total(**details)
-        return self._shown(order, "ordering" if order.lines else "browsing")
+        saved = self._shown(order, "ordering" if order.lines else "browsing")
+        has_recap = order.lines and (order.delivery or details)
+        return self._quote_total(**details) if has_recap else saved
 
     def _quote_total(
         self, delivery: str | None = None, address: str | None = None, note: str | None = None

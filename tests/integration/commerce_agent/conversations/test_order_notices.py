@@ -17,6 +17,7 @@ from commerce_agent.domain.entities.product import ProductDraft
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.value_objects.customers.contact import QuietHours
 from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
+from commerce_agent.domain.value_objects.orders.corrections import ItemChange
 from commerce_agent.domain.value_objects.orders.selling import SellingRules
 from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
@@ -39,10 +40,14 @@ class Sale:
         self.product: Any = None
 
     async def confirmed(self, delivery: Delivery = HOME) -> Order:
-        order = await self.orders.put_all_in_basket(
+        order = await self.orders.change_basket(
             self.chat_env.tenant,
             self.customer,
-            [(self.product.id, self.product.variants[0].id, 2)],
+            [
+                ItemChange(
+                    product_id=self.product.id, variant_id=self.product.variants[0].id, quantity=2
+                )
+            ],
         )
         await self.orders.set_delivery(self.chat_env.tenant, order.id, delivery)
         shown = await self.orders.show(self.chat_env.tenant, order.id)

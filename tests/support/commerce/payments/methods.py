@@ -5,6 +5,7 @@ import pytest
 from commerce_agent.application.services.orders.cash_orders import CashOrderService
 from commerce_agent.application.services.payments.proofs import PaymentProofService
 from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
+from commerce_agent.domain.value_objects.orders.corrections import ItemChange
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.infrastructure.persistence.payments.proofs import SqlPaymentCheckQueries
 from tests.support.commerce.payments.settings import offer_every_method, send_proof
@@ -23,10 +24,16 @@ async def shop(payment_env):
 
 
 async def shown(shop, method, *, quantity=2, customer=None):
-    draft = await shop.orders.put_all_in_basket(
+    draft = await shop.orders.change_basket(
         shop.tenant_id,
         customer or shop.customer_id,
-        [(shop.product.id, shop.product.variants[0].id, quantity)],
+        [
+            ItemChange(
+                product_id=shop.product.id,
+                variant_id=shop.product.variants[0].id,
+                quantity=quantity,
+            )
+        ],
     )
     await shop.orders.set_delivery(shop.tenant_id, draft.id, HOME if method == "cod" else PICK_UP)
     await shop.orders.set_payment_method(shop.tenant_id, draft.id, PaymentMethod(method))

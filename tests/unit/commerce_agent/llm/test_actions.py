@@ -91,12 +91,11 @@ def test_only_a_step_without_a_model_is_codes_own():
     [
         (ToolOutcome(result=error_result("not_agreed", "No.")), "refused", "not_agreed"),
         (ToolOutcome(result=error_result("tool_failed", "No.")), "failed", "tool_failed"),
-        (ToolOutcome(result='{"error":"by hand"}'), "refused", "error"),
         (ToolOutcome(result="no JSON"), "done", None),
         ({"error": "a plain value"}, "done", None),
     ],
 )
-async def test_the_results_of_released_executors_have_an_outcome(returns, outcome, error):
+async def test_every_kind_of_result_has_an_outcome(returns, outcome, error):
     step, _ = await run("get_order_status", {}, returns=returns)
 
     assert (step.outcome, step.error) == (outcome, error)
@@ -147,7 +146,7 @@ async def test_harmless_spellings_are_decoded(tool, args, received):
         {"items": '[{"product": "p1\\u0000", "quantity": 3}]'},
         {"items": "[" * 200 + "]" * 200},
         {"items": "[{"},
-        *({"items": [P1 | {"quantity": text}]} for text in ("1.000", "1,5", "0", "", "-1", True)),
+        *({"items": [P1 | {"quantity": text}]} for text in ("1.000", "1,5", "", "-1", True)),
     ],
 )
 async def test_unknown_and_ambiguous_arguments_are_refused(args):

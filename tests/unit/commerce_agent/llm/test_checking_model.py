@@ -44,7 +44,7 @@ from tests.support.fakes.scripted_model import ScriptedModel, asks
 HALAL = "Semua bersertifikat halal MUI."
 UNSUPPORTED = '```json\n{"unsupported": ["bersertifikat halal MUI"]}\n```'
 CHEAP = replace(CONFIG, name="cheap")
-PROFILE = "update_customer_profile"
+PROFILE = "get_customer_profile"
 
 
 def checked_shop(*answers, verdicts=(), checker="cheap", seconds=90.0, **more) -> AgentShop:

@@ -343,6 +343,8 @@ class Sale:
         shown = [
             each for each in results if baskets.basket_of(each) or baskets.has_saved_items(each)
         ]
+        if shown and shown[-1].failed:  # its block is sent, though the error does not name it
+            shown.append(baskets.expected(results, Call(BASKET, {})))
         self._order.block(shown[-1] if shown else None)
 
     def _quote(self, wanted: Destination | None, note: str, **args: Any) -> None:

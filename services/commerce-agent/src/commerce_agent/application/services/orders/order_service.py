@@ -63,7 +63,6 @@ from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.questions import Question
 from shared.kernel.cart import Cart
-from shared.kernel.errors import DomainError
 from shared.kernel.exact import Exact
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
@@ -131,27 +130,6 @@ class OrderService:
         """
         async with self.uow(tenant_id, effect) as uow:
             order = await self._get_or_create_draft(uow, tenant_id, customer_id)
-            await uow.commit(journal_step_for(effect, order))
-        return order
-
-    async def put_all_in_basket(
-        self,
-        tenant_id: TenantId,
-        customer_id: CustomerId,
-        lines: Sequence[items.OrderItem | tuple[ProductId, VariantId, int]],
-        *,
-        effect: Effect[Order] | None = None,
-    ) -> Order:
-        """Add a quantity of each variant, all or none. Raises as `open_draft` and `add_item`."""
-        async with self.uow(tenant_id, effect) as uow:
-            order = await self._get_or_create_draft(uow, tenant_id, customer_id)
-            for number, line in enumerate(lines, start=1):
-                try:
-                    await items.add_to(uow, order, _as_item(line))
-                except DomainError as error:
-                    if len(lines) > 1:
-                        error.data.update(item_number=number, items_added=0)
-                    raise
             await uow.commit(journal_step_for(effect, order))
         return order
 
@@ -646,10 +624,3 @@ async def preview_order(uow: UnitOfWork, order: Order) -> OrderPreview:
         recap = await show_order(uow, order, at=at)
     payment = await payment_offer(uow, order, wanted)
     return OrderPreview(order=order, recap=recap, repriced=changes, payment=payment)
-
-
-def _as_item(line: items.OrderItem | tuple[ProductId, VariantId, int]) -> items.OrderItem:
-    if isinstance(line, items.OrderItem):
-        return line
-    product_id, variant_id, quantity = line
-    return items.OrderItem(product_id=product_id, variant_id=variant_id, quantity=quantity)

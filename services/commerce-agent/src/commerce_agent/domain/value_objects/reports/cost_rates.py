@@ -90,7 +90,7 @@ class CostRates:
 
 
 def rates_on(day: date, current: CostRates, earlier: EarlierRates) -> CostRates:
-    """Return the rates of a day. One that the shop lacked then is the first that it entered later."""
+    """Return the rates of a day. One that the shop lacked is the first that it entered later."""
     ends = sorted(end for end in earlier if end > day.isoformat())
     since = [*(CostRates.from_json(current.currency, earlier[end]) for end in ends), current]
     rates: dict[str, Decimal] = {}
