@@ -20,6 +20,11 @@ SEARCH = ("search_products", {"query": "es kopi susu gula aren"})
 
 ADD = ("update_basket", {"items": [{"product": "p1a", "quantity": 2}]})
 
+ADD_TWO_MORE = ("update_basket", {"items": [{"product": "p1a", "quantity": 4}]})
+
+ADD_APART = ("update_basket", ADD[1] | {"new_order": True})
+"""Beside an unpaid order, which the goods would otherwise join."""
+
 QUOTE = ("update_basket", {"delivery": "shipping", "address": "Jl. Braga 10, Bandung"})
 
 

@@ -30,8 +30,9 @@ async def test_a_buyer_may_repeat_herself_while_her_basket_grows(chat):
     await chat.say("ada es kopi susu?", asks(SEARCH), "Ada, Kak.")
     await chat.chat_env.db.execute("UPDATE variants SET on_hand = 100")
 
-    for _ in range(8):
-        await chat.say("tambah 2 lagi ya kak", asks(ADD), "Siap.")
+    for total in range(2, 17, 2):
+        more = ("update_basket", {"items": [{"product": "p1a", "quantity": total}]})
+        await chat.say("tambah 2 lagi ya kak", asks(more), "Siap.")
         await chat.say("ok", "Baik.")
 
     assert (await chat.chat_env.conversation())["owner"] == "ai"

@@ -40,7 +40,7 @@ async def test_only_a_reseller_is_quoted_the_reseller_price(open_shop: OpenShop)
 async def test_a_customer_below_the_minimum_adds_more_and_gets_the_quantity_price(
     open_shop: OpenShop,
 ) -> None:
-    more = ("update_basket", {"items": [{"product": "p1a", "quantity": 4}]})
+    more = ("update_basket", {"items": [{"product": "p1a", "quantity": 6}]})
     model = a_sale(asks(more), asks(QUOTE), says("Siap, Kak!"))
     async with open_shop(model) as chat_env:
         await chat_env.db.execute("UPDATE products SET min_quantity = 6, lead_days = 2")

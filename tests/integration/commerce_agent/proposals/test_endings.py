@@ -16,7 +16,7 @@ from tests.support.commerce.consent import chat as chat
 from tests.support.commerce.consent import consent
 from tests.support.commerce.grocery import add_goods
 from tests.support.commerce.own_number.readings import PhoneChat, proposes
-from tests.support.commerce.sales import ADD, SEARCH
+from tests.support.commerce.sales import ADD, ADD_TWO_MORE, SEARCH
 from tests.support.fakes.scripted_model import asks
 from tests.support.fakes.verdicts import judged
 
@@ -250,7 +250,7 @@ async def test_some_chats_are_not_read(chat, change):
 )
 async def test_a_refused_order_ends_in_the_recap_of_its_basket(chat, slip):
     await chat.recap()
-    await chat.say("jadi berapa lama?", asks(ADD), "Lanjut pesan?")
+    await chat.say("jadi berapa lama?", asks(ADD_TWO_MORE), "Lanjut pesan?")
 
     reply = await chat.say("ya", slip, THANKS)
 

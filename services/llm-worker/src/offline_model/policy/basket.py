@@ -11,7 +11,7 @@ from offline_model.policy.tools import Call
 
 BASKET: Final = "update_basket"
 CHANGE_ORDER: Final = "change_order"
-_ERRORS_OF_RECAP: Final = ("order_incomplete", "not_their_words", "out_of_stock")
+_ERRORS_OF_RECAP: Final = ("order_incomplete", "not_their_words", "out_of_stock", "line_open")
 """The items are saved before a call fails with one of these, or with a block."""
 
 ItemArguments: TypeAlias = dict[str, Any]

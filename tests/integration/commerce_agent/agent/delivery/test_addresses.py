@@ -10,7 +10,7 @@ from tests.support.commerce.consent import chat as chat
 from tests.support.commerce.delivery import SURABAYA, order_to_surabaya, quote
 from tests.support.commerce.delivery import shop as shop
 from tests.support.commerce.payments.method_sales import Photos, send_photo
-from tests.support.commerce.sales import ADD, SEARCH
+from tests.support.commerce.sales import ADD, ADD_APART, SEARCH
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 
 DEPOK = "Jl. Margonda no. 4, Depok"
@@ -30,7 +30,9 @@ async def test_a_pin_stays_with_its_corrected_address_and_passes_to_no_other(cha
     first = await chat.say("no. 5, bukan 4", quote(address="no. 5"), corrected, RECAP)
     await chat.say("ya")
 
-    second = await chat.say(f"2 lagi ke ibuku di {BOGOR}", asks(ADD), quote(address=BOGOR), RECAP)
+    second = await chat.say(
+        f"2 lagi ke ibuku di {BOGOR}", asks(ADD_APART), quote(address=BOGOR), RECAP
+    )
 
     assert "Jl. Margonda no. 5, Depok · 📍 Memakai titik peta" in first
     assert "titik peta" not in second
@@ -42,7 +44,7 @@ async def test_two_addresses_that_come_together_keep_their_own_pins(chat):
     text = f"2 es kopi ke {DEPOK} {link}-6.4,106.8 dan 2 ke {BOGOR} {link}-6.6,106.8"
     await chat.say(text, asks(SEARCH), asks(ADD), quote(address=DEPOK), RECAP)
     await chat.say("ya")
-    await chat.say("lanjut yang kedua", asks(ADD), quote(address=BOGOR), RECAP)
+    await chat.say("lanjut yang kedua", asks(ADD_APART), quote(address=BOGOR), RECAP)
 
     assert await pins(chat) == [[-6.4, 106.8], [-6.6, 106.8]]
 
@@ -51,9 +53,9 @@ async def test_the_last_address_is_that_of_an_order_placed_in_the_same_turn(chat
     await chat.say(f"2 es kopi ke {BOGOR}", asks(SEARCH), asks(ADD), quote(address=BOGOR), RECAP)
     await chat.say("ya")
     text = f"2 dan 2 lagi, terpisah, ke {DEPOK} https://maps.google.com/?q=-6.4,106.8"
-    await chat.say(text, asks(ADD), quote(address=DEPOK, more_follows=True), RECAP)
+    await chat.say(text, asks(ADD_APART), quote(address=DEPOK, more_follows=True), RECAP)
 
-    reply = await chat.say("ya", asks(ADD), quote(delivery="last_address"), RECAP)
+    reply = await chat.say("ya", asks(ADD_APART), quote(delivery="last_address"), RECAP)
 
     assert (DEPOK in reply, BOGOR in reply) == (True, False)
     assert await pins(chat) == [None, [-6.4, 106.8], [-6.4, 106.8]]

@@ -13,7 +13,7 @@ from tests.support.commerce.consent import chat as chat
 from tests.support.commerce.consent import consent
 from tests.support.commerce.delivery import SURABAYA, order_to_surabaya, quote
 from tests.support.commerce.delivery import shop as shop
-from tests.support.commerce.sales import ADD, QUOTE, SEARCH
+from tests.support.commerce.sales import ADD, ADD_APART, QUOTE, SEARCH
 from tests.support.fakes.scripted_model import asks, says
 
 
@@ -103,7 +103,7 @@ async def test_a_returning_customer_is_offered_their_last_address(chat):
     await chat.say("2 es kopi ke Jl. Braga 10", asks(SEARCH), asks(ADD, QUOTE), says("[[order]]"))
     await chat.say("ya")
 
-    offer = await chat.say("2 lagi", asks(ADD), says("[[order]]"))
+    offer = await chat.say("2 lagi", asks(ADD_APART), says("[[order]]"))
     recap = await chat.say("alamat sama", quote(delivery="last_address"), says("[[order]]"))
 
     assert "Alamat terakhir: Jl. Braga 10, Bandung" in offer

@@ -12,7 +12,7 @@ from commerce_agent.domain.services.delivery.rules import Area, Zone
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.consent import chat as chat
 from tests.support.commerce.delivery import quote
-from tests.support.commerce.sales import ADD, SEARCH, order
+from tests.support.commerce.sales import ADD, ADD_APART, SEARCH, order
 from tests.support.fakes.scripted_model import asks, says
 
 FEES = {"Kota Bandung": 5_000, "Kabupaten Bandung": 9_000, "Kabupaten Buleleng": 40_000}
@@ -58,7 +58,9 @@ async def test_a_number_chooses_and_nothing_asks_again_for_that_address(shop):
     again = await shop.say("totalnya?", quote(address=RIAU, region="Kota Bandung"), BLOCK)
     corrected = await shop.say("no 6 ding", quote(address=RIAU.replace("5", "6")), BLOCK)
     await shop.say("ya")
-    later = await shop.say("2 lagi, alamat sama", asks(ADD), quote(delivery="last_address"), BLOCK)
+    later = await shop.say(
+        "2 lagi, alamat sama", asks(ADD_APART), quote(delivery="last_address"), BLOCK
+    )
 
     assert all("(Kabupaten Bandung)" in each for each in (again, corrected, later))
 

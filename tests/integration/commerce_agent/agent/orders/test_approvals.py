@@ -15,7 +15,7 @@ from commerce_agent.domain.value_objects.payments import PaymentMethod
 from tests.support.commerce.own_number.coffee_chat import OK
 from tests.support.commerce.own_number.coffee_chat import coffee as coffee
 from tests.support.commerce.payments.settings import offer_every_method
-from tests.support.commerce.sales import ADD
+from tests.support.commerce.sales import ADD_TWO_MORE
 from tests.support.fakes.scripted_model import asks
 
 WAITS = "perlu dikonfirmasi tim kami"
@@ -95,7 +95,7 @@ async def test_a_shop_with_only_cash_drops_a_declined_basket(chat):
 async def test_a_changed_basket_needs_a_new_yes(chat):
     await chat.agree("cash")
 
-    await chat.say("tambah 2 lagi", asks(ADD), OK)
+    await chat.say("tambah 2 lagi", asks(ADD_TWO_MORE), OK)
 
     with pytest.raises(NoApprovalWaiting):
         await decide(chat, "approve")

@@ -6,7 +6,7 @@ import pytest
 
 from tests.support.commerce.consent import QUOTE, consent
 from tests.support.commerce.consent import chat as chat
-from tests.support.commerce.sales import ADD, order
+from tests.support.commerce.sales import ADD_TWO_MORE, order
 from tests.support.fakes.scripted_model import asks, says
 
 CONFIRM = ("confirm_order", {})
@@ -186,7 +186,9 @@ async def test_a_verdict_of_no_places_nothing_and_shows_the_recap_again(chat):
 
 async def test_consent_does_not_cover_what_the_model_adds(chat):
     await chat.recap()
-    reply = await chat.say("oke, jam 4 ya", asks(ADD, QUOTE, CONFIRM, CONFIRM), says("Baik"))
+    reply = await chat.say(
+        "oke, jam 4 ya", asks(ADD_TWO_MORE, QUOTE, CONFIRM, CONFIRM), says("Baik")
+    )
     assert await chat.status() == "draft"
     assert "× 4" in reply
 

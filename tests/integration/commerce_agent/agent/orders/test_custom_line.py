@@ -41,7 +41,6 @@ async def test_it_stays_through_other_changes_and_is_not_ordered_again(open_shop
 
 async def test_the_agent_can_only_remove_it(open_shop: OpenShop) -> None:
     tries = (
-        ("update_basket", {"items": [{"product": "p2a", "quantity": 1}]}),
         ("update_basket", {"items": [{"product": "p2a", "quantity": 5}]}),
         ("update_basket", {"items": [{"product": "p1a", "quantity": 2, "replace_with": "p2a"}]}),
     )
@@ -51,7 +50,7 @@ async def test_the_agent_can_only_remove_it(open_shop: OpenShop) -> None:
         await wrapped(chat_env)
 
         await ask(chat_env, "bungkusnya jadi 5")
-        assert [each["error"]["code"] for each in results(model.calls[-1])] == ["custom_item"] * 3
+        assert [each["error"]["code"] for each in results(model.calls[-1])] == ["custom_item"] * 2
         assert (await order(chat_env))["subtotal"] == 57_000
 
         await ask(chat_env, "tidak usah dibungkus")

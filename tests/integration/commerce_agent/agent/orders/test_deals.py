@@ -25,7 +25,7 @@ from tests.support.commerce.own_number.haggle import (
 )
 from tests.support.commerce.own_number.haggle import chat as chat
 from tests.support.commerce.payments.settings import offer_every_method
-from tests.support.commerce.sales import ADD, SEARCH
+from tests.support.commerce.sales import ADD, ADD_TWO_MORE, SEARCH
 from tests.support.fakes.scripted_model import asks
 
 
@@ -286,7 +286,7 @@ async def test_a_declined_day_to_pay_leaves_the_usual_deadline(chat):
 async def test_a_day_to_pay_does_not_cover_a_larger_basket(chat):
     await chat.with_deal(pay_on=in_days(4).isoformat())
     await chat.decide()
-    await chat.say("tambah 2 lagi", asks(ADD), QUOTE, OK)
+    await chat.say("tambah 2 lagi", asks(ADD_TWO_MORE), QUOTE, OK)
 
     await chat.say("ya")
 

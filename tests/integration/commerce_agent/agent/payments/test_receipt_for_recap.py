@@ -148,7 +148,7 @@ async def test_the_status_is_of_the_order_that_was_asked_for(open_recap):
         return says("Baik, Kak.")
 
     again = (
-        asks(("update_basket", {"items": [{"product": "p1a", "quantity": 2}]})),
+        asks(("update_basket", {"items": [{"product": "p1a", "quantity": 2}], "new_order": True})),
         asks(("update_basket", {"delivery": "pick_up", "payment": "transfer"})),
         says("Siap, Kak!"),
     )
