@@ -10,8 +10,8 @@ from typing import Any
 import sqlalchemy as sa
 from alembic import op
 
-revision = "0211"
-down_revision = "0210"
+revision = "0217"
+down_revision = "0216"
 
 _REMOVED = """(@.name like_regex
     "^(quote_total|check_stock|create_order|update_order_item|remove_from_order|request_order_change)$"

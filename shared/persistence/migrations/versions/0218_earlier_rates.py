@@ -2,8 +2,8 @@
 
 from alembic import op
 
-revision = "0212"
-down_revision = "0211"
+revision = "0218"
+down_revision = "0217"
 
 _AUDIT_SHOP = """
     CREATE OR REPLACE TRIGGER audit_shop AFTER UPDATE ON tenants
