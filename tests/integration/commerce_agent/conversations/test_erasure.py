@@ -130,12 +130,12 @@ async def test_a_forgotten_customer_stands_nowhere_and_the_books_still_add_up(
         "tickets", "ticket_events", "ticket_comments", "domain_events", "notes", "turn_steps",
     }  # fmt: skip
     assert len(waha_env.files()) == 1
-    assert THEIRS in str(await chat_env.cache.entries("conversation-context"))
+    assert str(here) in str(await chat_env.cache.entries("conversation-context"))
 
     await customers(chat_env).forget(chat_env.tenant, customer)
     assert await where(chat_env, THEIRS, phone) == set()
     assert sorted(await chat_env.drain()) == ["conversation.uncache done", "file.remove done"]
-    assert THEIRS not in str(await chat_env.cache.entries("conversation-context"))
+    assert str(here) not in str(await chat_env.cache.entries("conversation-context"))
     assert waha_env.files() == []
     assert await chat_env.count("orders", "status = 'delivered'") == 1
     assert await chat_env.count("messages") == 1  # the other customer's
