@@ -18,8 +18,12 @@ def migrated_columns(release, table, row):
         return {"search"}  # generated from the other columns
     if table == "proposals" and "asked_order_id" in str(row["content"]):
         return {"content"}  # a question has its order in the usual place
+    if table == "webhook_endpoints" and "proposal." in str(row["events"]):
+        return {"events", "version", "asked_tx", "asked_id"}
     if re.search(r"proposal\.(asked|answered|further_)", str(row)):
-        return {"name", "type", "events", "version"}  # an event, a delivery or a subscription
+        return {"name", "type"}  # a renamed event or its delivery
+    if table == "payment_accounts":
+        return {"uses_invoices", "has_invoice_fallback"}  # no invoice is made any more
     if "WULAN" in str(row):  # what release 0.2 left of an erased customer
         return {"body", "refund_reason"}
     return {"version_num"} if table == "alembic_version" else set()

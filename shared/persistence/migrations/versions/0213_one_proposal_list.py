@@ -19,6 +19,11 @@ UPDATE webhook_endpoints SET version = version + 1, events = ARRAY(
     SELECT DISTINCT name FROM unnest(array_replace(events, '{old}', '{new}')) name ORDER BY name)
 WHERE '{old}' = ANY(events)
 """
+# As after any change of its filter, an endpoint is not owed the events that it has passed.
+_NEW_FILTERS = """
+UPDATE webhook_endpoints SET asked_tx = seen_tx, asked_id = seen_id
+WHERE events && ARRAY['proposal.created', 'proposal.closed']
+"""
 _QUESTIONS = """
 UPDATE proposals
 SET content = (content - 'asked_order_id' - 'is_acknowledged')
@@ -32,6 +37,7 @@ def upgrade() -> None:
     op.execute("ALTER TABLE webhook_endpoints DISABLE TRIGGER USER")
     for old, new in _EVENTS.items():
         op.execute(_SUBSCRIPTIONS.format(old=old, new=new))
+    op.execute(_NEW_FILTERS)
     op.execute("ALTER TABLE webhook_endpoints ENABLE TRIGGER USER")
 
     names = ", ".join(f"('{old}', '{new}')" for old, new in _EVENTS.items())
