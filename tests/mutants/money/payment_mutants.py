@@ -151,7 +151,7 @@ MONEY = (
             "tests/integration/commerce_agent/payments/test_order_changes.py"
             "::test_a_change_corrects_the_order_and_then_closes_its_link",
         ),
-        says="assert not True",
+        says="assert not is_payable",
     ),
     Mutant(
         name="lines-not-summed",

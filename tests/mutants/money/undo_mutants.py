@@ -26,8 +26,8 @@ UNDO = (
         "void-keeps-the-card",
         "a voided sale's card stays closed",
         "voiding",
-        "if not await reopen_cards_of(uow, order.id, undoing) and not replacing:",
-        "if not replacing:",
+        "if not await reopen_cards_of(uow, order.id, undoing):",
+        "if True:",
     ),
     _mutant(
         "undone-payment-stays",
