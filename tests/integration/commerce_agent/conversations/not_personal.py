@@ -60,6 +60,7 @@ COLUMNS = {
     "job_attempts": "agent config_name model outcome error output verdict route_reason",
     "job_batches": "metadata",
     "jobs": "config_name template_name context variables metadata callback_url agent_type"
+    " answered_by"
     " agent_config_name moderation error error_code options file_paths tool_calls reasoning",
     # Encrypted responses, which expire after a day
     "idempotency_keys": "route key fingerprint body",

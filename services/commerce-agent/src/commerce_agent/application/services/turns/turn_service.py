@@ -55,6 +55,9 @@ class TurnService:
     async def uncache(self, claim: Claim) -> None:
         """Remove a deleted conversation's history from the cache (``conversation.uncache``)."""
         await self.prompts.delete(claim.tenant_id, ConversationId(UUID(claim.key)))
+        async with self.uow(claim.tenant_id) as uow:
+            uow.tx.finish_with_commit(claim)
+            await uow.commit()
 
     async def handle(self, claim: Claim) -> None:
         """Answer one conversation.
