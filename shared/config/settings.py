@@ -252,8 +252,6 @@ class HttpSettings(Group):
     """Creates demo credentials. Rejected together with a non-loopback host."""
     api_shows_nested_fields: bool = True
     """False leaves out the response fields that the schemas of 0.5.0 and 0.6.0 forbid."""
-    import_detects_sale_prices: bool = True
-    """False leaves sale prices unread in REST and CLI imports, as 0.4.0 did, unless mapped."""
     media_dir: Annotated[Path | None, BeforeValidator(_blank_is_unset)] = None
     """Folder for product images and chat attachments, shared by all services.
 

@@ -53,7 +53,8 @@ async def test_a_menu_is_tried_taken_in_and_written_out(
 
     code, said = await catalog("import", str(menu))
     assert (code, await prices()) == (1, {"KS-S": 18_000, "KS-L": 24_000}), said
-    assert "With --repair: a row has no usable price" in said
+    assert "Waits for your answer: Repair this? A row has no usable price" in said
+    assert "\n  --answer repair:missing_price=yes\n" in said
 
     code, said = await catalog("import", str(menu), "--repair")
     assert code == 0, said
@@ -67,31 +68,9 @@ async def test_a_menu_is_tried_taken_in_and_written_out(
     assert await test_database.fetch("SELECT id, version FROM products") == before
 
     menu.write_text("- Klepon Rp. 1500\n")
-    code, said = await catalog("import", str(menu), "--accept-suggestions")
+    code, said = await catalog("import", str(menu))
     assert code == 0, said
     assert "Customers can order 1 of 1 products" in said
-
-
-async def test_a_setting_leaves_sale_prices_unread_unless_they_are_mapped(
-    test_database: TestDatabase, keys: dict[str, str], tmp_path: Path
-) -> None:
-    env = {"DATABASE_URL": test_database.url, "IMPORT_DETECTS_SALE_PRICES": "false", **keys}
-    await rows.a_tenant(test_database, slug="kedai")
-    menu = tmp_path / "menu.csv"
-    menu.write_text("Kode,Nama,Harga,Harga Promo,Promo Sampai\nT,Topi,50000,30000,2099-12-31\n")
-    sale_end = "SELECT sale_last_day::text FROM variants"
-
-    async def unread_columns(*options: str) -> list[str]:
-        words = ("catalog", "import", str(menu), "--data-dir", str(tmp_path), "--json", *options)
-        done = await asyncio.to_thread(ai_platform, *words, env=env)
-        assert done.returncode == 0, done.stderr
-        return [column["name"] for column in json.loads(done.stdout)["columns_not_read"]]
-
-    assert await unread_columns("--repair") == ["Harga Promo", "Promo Sampai"]
-    assert await test_database.fetchval(sale_end) is None
-
-    assert await unread_columns("--column", "Harga Promo=sale_price") == []
-    assert await test_database.fetchval(sale_end) == "2099-12-31"
 
 
 async def test_contacts_are_imported_with_a_mapping_and_the_rest_is_named(

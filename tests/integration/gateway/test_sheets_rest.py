@@ -1,5 +1,7 @@
 """Lists over HTTP: a file in, a report back; everything out again."""
 
+from unittest.mock import ANY
+
 import httpx2
 
 from tests.support.commerce.import_files import a_workbook
@@ -58,7 +60,7 @@ async def test_a_catalogue_is_taken_in_and_given_out(
         "columns_not_read": [],
         "sheets_read": [],
         "sheets_not_read": [],
-        "update": None,
+        "update": {"counts": {"new": 1}, "questions": [ANY]},
         "suggestions": [],
         "readiness": {"products": 1, "orderable": 1, "obstacles": {}},
     }
@@ -88,7 +90,7 @@ async def test_only_who_may_change_products_gets_costs_and_can_undo(
     await http.post(f"{products}/import", content="nama,modal,jual\nTeh,3100,5000", headers=writer)
 
     assert "3100" in (await http.get(f"{products}/export", headers=writer)).text
-    assert ",axes,exported_at\r\n" in (await http.get(f"{products}/export", headers=reader)).text
+    assert "cost" not in (await http.get(f"{products}/export", headers=reader)).text
     is_problem(await http.post(f"{products}/import/undo", headers=reader), 403, "scope_missing")
     assert (await http.post(f"{products}/import/undo", headers=writer)).json()["deleted"] == 1
     is_problem(await http.post(f"{products}/import/undo", headers=writer), 409, "nothing_to_undo")
@@ -110,7 +112,7 @@ async def test_a_dry_run_names_what_is_not_read_and_the_caller_can_map_it(
     tried = (await post(sheet="makanan", dry_run=True)).json()
     assert [each["name"] for each in tried["columns_not_read"]] == ["Di rak"]
     assert [each["name"] for each in tried["sheets_not_read"]] == ["Minuman"]
-    assert [(each["code"], each["rows"]) for each in tried["warnings"]] == [("no_stock", [2])]
+    assert [(each["code"], each["rows"]) for each in tried["warnings"]] == [("not_counted", [2])]
 
     mapped = {"sheet": "Makanan", "column": ["Di rak=on_hand"]}
     assert (await post(**mapped)).json()["faults"][0]["code"] == "ambiguous_number"
@@ -132,33 +134,45 @@ async def test_empty_file_or_missing_column_gets_422(
     is_problem(await http.post(path, content="nama\nKopi\n", headers=key), 422, "missing_column")
 
 
-async def test_plain_text_comes_in_only_with_suggestions(http, shop, gateway_db):
-    key = await a_key(gateway_db, shop, "products:write")
-    url = f"/v1/crm/tenants/{shop.slug}/products/import"
-    text = "*KUE BASAH*\n- Klepon Rp. 1500\n- Bolu pandan 35rb/loyang\n"
-
-    refused = await http.post(f"{url}?repair=true", content=text, headers=key)
-    taken = await http.post(f"{url}?accept_suggestions=true", content=text, headers=key)
-
-    is_problem(refused, 422, "missing_column")
-    assert taken.json()["readiness"] == {"products": 2, "orderable": 2, "obstacles": {}}
-
-
 async def test_a_program_updates_the_shop_and_answers_its_questions(http, shop, gateway_db):
     key = await a_key(gateway_db, shop, "products:write")
 
     async def send(text, **more):
         path = f"/v1/crm/tenants/{shop.slug}/products/import"
-        return await http.post(
-            path, params={"update_shop": True, **more}, content=text, headers=key
-        )
+        return await http.post(path, params=more, content=text, headers=key)
 
     await send("Melon 16.000/kg")
     asked = (await send("Melon 17.000/kg ❌", dry_run=True)).json()["update"]
     answered = (await send("Melon 17.000/kg ❌", answer="note:❌=sold_out")).json()
 
-    question = {"key": "note:❌", "text": "❌", "twin": "", "answer": "open"}
+    question = {
+        "key": "note:❌",
+        "detail": "What does '❌' mean?",
+        "choices": ["on_sale", "sold_out", "off_sale"],
+        "answer": "open",
+        "waits": True,
+        "rows": [1],
+        "text": "❌",
+        "twin": "",
+    }
     assert asked == {"counts": {"waiting": 1}, "questions": [question]}
     assert answered["update"]["counts"] == {"sold_out": 1}
     assert answered["readiness"] == {"products": 1, "orderable": 0, "obstacles": {"sold_out": 1}}
-    is_problem(await send("Melon 17.000/kg", answer="habis"), 422, "bad_import_option")
+    for answer in ("habis", "note:❌=same", "price:MELON=17.000", "repair:all=yes", "stok=yes"):
+        is_problem(await send("Melon 17.000/kg", answer=answer), 422, "bad_import_option")
+
+
+async def test_a_declined_repair_is_not_made_and_no_longer_waits(http, shop, gateway_db):
+    response = await http.post(
+        f"/v1/crm/tenants/{shop.slug}/products/import",
+        params={"repair": True, "answer": "repair:large_discount=no"},
+        content="Nama,Harga,Harga Promo,Stok\nTopi,50000,10000,-2",
+        headers=await a_key(gateway_db, shop, "products:write"),
+    )
+
+    questions = response.json()["update"]["questions"]
+    assert [(each["key"], each["answer"], each["waits"]) for each in questions] == [
+        ("repair:large_discount", "no", False),
+        ("repair:negative_stock", "yes", False),
+        ("counts_stock", "open", False),
+    ]

@@ -12,6 +12,7 @@ from commerce_agent.application.services.imports.runner import ImportReport, She
 from commerce_agent.domain.entities.catalogue.variant import Variant
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.infrastructure.documents.reader import IsolatedDocumentReader
 from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles
@@ -60,5 +61,6 @@ async def new_lists(sql_shop: Shop, database: Database) -> Lists:
         SheetImport(sql_shop.uow, SqlUnitOfWork.joining),
         SqlProductQueries(database),
         lambda: NOW,
+        IsolatedDocumentReader(),
     )
     return Lists(sheets, await sql_shop.a_tenant())

@@ -1,10 +1,10 @@
 """Terminal display of an import's progress and report."""
 
+import shlex
 import sys
 from collections.abc import Sequence
-from dataclasses import asdict, replace
 from types import TracebackType
-from typing import Any, Final, Self
+from typing import Final, Self
 
 from rich.console import Console
 from rich.progress import BarColumn, Progress, SpinnerColumn, TaskProgressColumn, TextColumn
@@ -15,7 +15,7 @@ from rich.text import Text
 from ai_platform.terminal import new_console
 from commerce_agent.application.services.imports.report import FileWarning, NotRead
 from commerce_agent.application.services.imports.runner import ImportReport
-from commerce_agent.domain.services.imports.updates import Question
+from commerce_agent.domain.services.imports.updates import Answer
 
 _MAX_FAULTS_SHOWN: Final = 20
 """The maximum number of row errors printed."""
@@ -75,6 +75,7 @@ def print_report(report: ImportReport, console: Console) -> None:
         console.print(Text.assemble((f"{label}: ", style), text), soft_wrap=True)
     if report.faults:
         _print_faults(report, console)
+    _print_questions(report, console)
     if ready := report.readiness:
         stopped = [
             f"{count:,} {cause.replace('_', ' ')}" for cause, count in ready.obstacles.items()
@@ -96,21 +97,11 @@ def _print_faults(report: ImportReport, console: Console) -> None:
         console.print(f"[dim]… and more, {report.failed:,} rows in all; --json lists them[/]")
 
 
-def report_as_json(report: ImportReport) -> dict[str, Any]:
-    """The report with the fields that the REST API returns."""
-    fields: dict[str, Any] = asdict(replace(report, read_list=None)) | {"rows": report.rows}
-    del fields["expected"], fields["sample"], fields["read_list"]
-    for fault in fields["faults"]:
-        del fault["message_id"], fault["values"]
-    return fields
-
-
 def _notes(report: ImportReport) -> list[tuple[str, str, str]]:
     read = ", ".join(
         each.column if each.column.lower() == each.field else f"{each.column} → {each.field}"
         for each in report.columns_read
     )
-    questions = report.update.questions if report.update else ()
     notes = [
         ("Layout", "" if report.layout == "generic" else report.layout, "dim"),
         ("Sheet", ", ".join(report.sheets_read) or report.sheet or "", "dim"),
@@ -123,16 +114,23 @@ def _notes(report: ImportReport) -> list[tuple[str, str, str]]:
         *_not_read("Columns", report.columns_not_read),
         *_not_read("Sheets", report.sheets_not_read),
         *(("Warning", _warning(each), "yellow") for each in report.warnings),
-        *(("With --repair", _warning(e), "cyan") for e in report.repairs if not e.accepted),
-        *(("Question", _question(asked), "cyan") for asked in questions if asked.answer == "open"),
     ]
     return [note for note in notes if note[1]]
 
 
-def _question(asked: Question) -> str:
-    if asked.twin:
-        return f"is {asked.text!r} your {asked.twin!r}? --answer '{asked.key}=same' or =new"
-    return f"what is {asked.text!r}? --answer '{asked.key}=on_sale', =sold_out or =off_sale"
+def _print_questions(report: ImportReport, console: Console) -> None:
+    """Print each open question with the options that answer it, ready to be pasted."""
+    for question in report.questions:
+        if question.answer != Answer.OPEN:
+            continue
+        label = "Waits for your answer: " if question.waits else "Optional: "
+        rows = ", ".join(map(str, question.rows[:_ROWS_SHOWN]))
+        more = ", …" if len(question.rows) > _ROWS_SHOWN else ""
+        text = f"{question.detail} (row {rows}{more})" if rows else question.detail
+        console.print(Text.assemble((label, "cyan"), text), soft_wrap=True)
+        for choice in question.choices or ("PRICE",):
+            option = shlex.quote(f"{question.key}={choice}")
+            console.print(Text(f"  --answer {option}"), soft_wrap=True)
 
 
 def _not_read(label: str, parts: Sequence[NotRead]) -> list[tuple[str, str, str]]:

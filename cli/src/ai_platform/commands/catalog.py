@@ -3,7 +3,7 @@
 import json
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
-from dataclasses import asdict, replace
+from dataclasses import asdict
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Literal, cast
@@ -31,7 +31,9 @@ TenantOption = Annotated[
 FileArgument = Annotated[
     Path,
     typer.Argument(
-        exists=True, dir_okay=False, help="CSV, .xlsx, .xls or .ods; for customers also vCard."
+        exists=True,
+        dir_okay=False,
+        help="CSV, .xlsx, .xls or .ods; also a price list as text or PDF, or contacts as vCard.",
     ),
 ]
 DryRunOption = Annotated[
@@ -61,35 +63,11 @@ EncodingOption = Annotated[
 ]
 RepairOption = Annotated[
     bool,
-    typer.Option("--repair", help="For products: make the repairs that the report offers."),
-]
-SuggestionsOption = Annotated[
-    bool,
-    typer.Option(
-        "--accept-suggestions",
-        help="For products: choose unknown columns by their cells, read units and plain text, "
-        "and do not count new products that have no stock figure.",
-    ),
-]
-UpdateOption = Annotated[
-    bool,
-    typer.Option(
-        "--update-shop",
-        help="For products: import with suggestions, every sheet, "
-        "matching of names and sold-out marks.",
-    ),
-]
-JudgeOption = Annotated[
-    bool,
-    typer.Option(
-        "--judge-list",
-        help="For products: import as the console does. That is --update-shop, with goods "
-        "identified by any column of codes, and no questions about bullets or pictures.",
-    ),
+    typer.Option("--repair", help="For products: make all the repairs that the report offers."),
 ]
 AnswerOption = Annotated[
     list[str] | None,
-    typer.Option(metavar="KEY=ANSWER", help="Answer a question of --update-shop. Repeatable."),
+    typer.Option(metavar="KEY=ANSWER", help="For products: answer a question. Repeatable."),
 ]
 
 
@@ -113,33 +91,24 @@ def import_file(
     as_json: Annotated[bool, typer.Option("--json", help="Print the report as JSON.")] = False,
     context: typer.Context = None,  # type: ignore[assignment]
     repair: RepairOption = False,
-    accept_suggestions: SuggestionsOption = False,
-    update_shop: UpdateOption = False,
     answer: AnswerOption = None,
-    judge_list: JudgeOption = False,
 ) -> None:
-    """Import a file. Importing it again changes nothing. Exits with 1 if a row was left out."""
-    from ai_platform.catalog.display import ImportProgress
-    from commerce_agent.application.services.imports.options import parse_answers
+    """Import a file. Importing it again changes nothing.
 
-    update_shop = update_shop or judge_list
+    Exits with 1 if a row is left out or waits for an answer.
+    """
+    from ai_platform.catalog.display import ImportProgress
+    from commerce_agent.application.services.imports.questions import with_answers
+
     customers = _is_customers(context)
     if repair and customers:
         raise typer.BadParameter("only an import of products has repairs", param_hint="--repair")
-    if (accept_suggestions or update_shop) and customers:
-        raise typer.BadParameter(
-            "only an import of products has suggestions", param_hint="--accept-suggestions"
-        )
+    if answer and customers:
+        raise typer.BadParameter("only an import of products has questions", param_hint="--answer")
 
     async def work() -> "ImportReport":
         options = _import_options(column or (), sheet, number_format, encoding, repair=repair)
-        options = replace(
-            options,
-            accepts_suggestions=accept_suggestions or update_shop,
-            updates_shop=update_shop,
-            judges_list=judge_list,
-            answers=parse_answers(answer or ()),
-        )
+        options = with_answers(options, answer or ())
         with file.open("rb") as opened, ImportProgress() as progress:
             async with _shop(data_dir, tenant, customers=customers) as (sheets, shop, _):
                 return await sheets.import_file(
@@ -153,7 +122,7 @@ def import_file(
 
     report = run(work())
     _print_report(report, as_json=as_json)
-    if report.failed:
+    if not report.is_complete:
         raise typer.Exit(1)
 
 
@@ -173,7 +142,6 @@ def _import_options(
         parse_mapping,
     )
     from commerce_agent.domain.services.imports.number_format import NumberFormat
-    from shared.config.settings import HttpSettings
 
     return ImportOptions(
         columns=parse_mapping(columns),
@@ -181,16 +149,15 @@ def _import_options(
         number_format=NumberFormat(number_format) if number_format else None,
         encoding=encoding,
         repairs=tuple(Repair) if repair else DEFAULT_REPAIRS,
-        detects_sale_prices=HttpSettings().import_detects_sale_prices,
     )
 
 
 def _print_report(report: "ImportReport", *, as_json: bool) -> None:
-    from ai_platform.catalog.display import print_report, report_as_json
+    from ai_platform.catalog.display import print_report
     from ai_platform.terminal import new_console
 
     if as_json:
-        typer.echo(json.dumps(report_as_json(report)))
+        typer.echo(json.dumps(report.as_json()))
     else:
         print_report(report, new_console())
 
@@ -268,6 +235,7 @@ async def _shop(
     from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
     from commerce_agent.application.services.imports.customer_service import CustomerSheets
     from commerce_agent.application.services.imports.runner import SheetImport
+    from commerce_agent.infrastructure.documents.reader import IsolatedDocumentReader
     from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
     from commerce_agent.infrastructure.persistence.customers.queries import SqlCustomerQueries
     from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
@@ -280,7 +248,9 @@ async def _shop(
         yield (
             CustomerSheets(files, imports, SqlCustomerQueries(database), utc_now)
             if customers
-            else CatalogueSheets(files, imports, SqlProductQueries(database), utc_now),
+            else CatalogueSheets(
+                files, imports, SqlProductQueries(database), utc_now, IsolatedDocumentReader()
+            ),
             await _tenant(database, tenant),
             database,
         )

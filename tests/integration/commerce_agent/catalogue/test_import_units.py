@@ -1,14 +1,13 @@
 """Imports of units, steps, packs, options and goods that are not counted."""
 
 import io
-from dataclasses import replace
 
 import pytest
 import pytest_asyncio
 
 from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.services.imports import runner
-from commerce_agent.application.services.imports.options import PRESELECTED, ImportOptions, Repair
+from commerce_agent.application.services.imports.options import ImportOptions
 from commerce_agent.application.services.imports.reading.rows import ListRow, ReadList
 from commerce_agent.domain.entities.catalogue.variant import Variant
 from commerce_agent.domain.services.imports.readiness import Readiness
@@ -41,20 +40,20 @@ async def variant(lists: Lists, sku: str) -> Variant:
 async def test_rows_in_whole_units_are_stored_in_steps(lists, monkeypatch):
     monkeypatch.setattr(runner, "ROWS_PER_BATCH", 1)
 
-    report = await lists.report(GROCERY, options=PRESELECTED, all_or_nothing=True)
+    report = await lists.report(GROCERY, all_or_nothing=True)
 
     assert (report.faults, report.readiness) == ([], Readiness(4, 4, {}))
     egg, box, nut, rope = [await variant(lists, sku) for sku in ("EGG", "BOX", "NUT", "ROPE")]
     assert (egg.unit, egg.price.amount, egg.cost.amount) == (Unit("kg", 20), 1400, 1200)
     assert (egg.on_hand, nut.on_hand) == (810, 9)
     assert (box.pack, box.on_hand, box.sellable) == (Pack("EGG", 300), 0, 2)
-    assert (rope.unit.steps, rope.price.amount) == (10, 251)
+    assert (rope.unit.steps, rope.price.amount) == (20, 125.5)
     assert await lists.undo() == ((5, 0, 0), [])
 
 
 @pytest.mark.parametrize("form", SheetFormat)
-async def test_an_export_comes_back_unchanged_without_a_flag(lists, sql_shop, form):
-    await lists.take(GROCERY, options=PRESELECTED)
+async def test_an_export_comes_back_unchanged(lists, sql_shop, form):
+    await lists.take(GROCERY)
     other = Lists(lists.sheets, await sql_shop.a_tenant(slug="other"))
     file = await lists.written(form, with_cost=True)
 
@@ -80,10 +79,10 @@ async def test_an_export_comes_back_unchanged_without_a_flag(lists, sql_shop, fo
     ],
 )
 async def test_a_row_that_does_not_fit_its_unit_or_pack_changes_nothing(lists, file, codes):
-    await lists.take(GROCERY, options=PRESELECTED)
+    await lists.take(GROCERY)
     before = await lists.written()
 
-    report = await lists.report(file, options=PRESELECTED)
+    report = await lists.report(file)
 
     assert [fault.code for fault in report.faults] == codes
     assert await lists.written() == before
@@ -96,9 +95,9 @@ async def test_a_list_keeps_the_options_that_it_leaves_out(lists):
         '{"name":"Sambal","choices":[{"name":"Ijo"}]}]'
     )
     second = '[{"name":"LAUK","choices":[{"name":"AYAM","surcharge":2000},{"name":"Ikan"}]}]'
-    await lists.take(start + first, options=PRESELECTED)
+    await lists.take(start + first)
 
-    assert await lists.take(start + second, options=PRESELECTED) == (0, 1, 0, 0)
+    assert await lists.take(start + second) == (0, 1, 0, 0)
 
     async with lists.editing("NASI") as (product, _):
         dishes, sauces = product.option_groups
@@ -108,14 +107,14 @@ async def test_a_list_keeps_the_options_that_it_leaves_out(lists):
 
 
 async def test_undo_restores_units_counting_and_options(lists):
-    await lists.take(GROCERY, options=PRESELECTED)
+    await lists.take(GROCERY)
     before = await lists.written()
     file = (
         "sku;price;unit;not_counted;on_hand;options\nEGG;30000;KG;yes;;\n"
         'ICE;;bungkus;no;4;[{"name":"Bentuk","choices":[{"name":"Serut","surcharge":500}]}]'
     )
 
-    assert await lists.take(file, options=PRESELECTED) == (0, 2, 0, 0)
+    assert await lists.take(file) == (0, 2, 0, 0)
     async with lists.editing("ICE") as (product, ice):
         assert product.option_groups[0].choices[0].surcharge == Money(500, "IDR")
         assert (ice.unit.name, ice.sellable) == ("bungkus", 4)
@@ -129,10 +128,9 @@ async def test_undo_restores_units_counting_and_options(lists):
 @pytest.mark.parametrize(
     ("options", "orderable"),
     [
-        (ImportOptions(repairs=tuple(Repair)), 1),
-        (PRESELECTED, 2),
-        (replace(PRESELECTED, counts_stock=True), 1),
-        (replace(PRESELECTED, counts_stock=False), 4),
+        (ImportOptions(), 2),
+        (ImportOptions(counts_stock=True), 1),
+        (ImportOptions(counts_stock=False), 4),
     ],
 )
 async def test_a_written_zero_is_sold_out_unless_she_does_not_count(lists, options, orderable):
@@ -144,9 +142,9 @@ async def test_a_written_zero_is_sold_out_unless_she_does_not_count(lists, optio
 
 
 async def test_a_zero_for_a_dish_without_a_count_is_reported(lists):
-    await lists.take("Nama,Harga\nSoto,9000", options=PRESELECTED)
+    await lists.take("Nama,Harga\nSoto,9000")
 
-    report = await lists.report("Nama,Harga,Stok\nSoto,9000,0", options=PRESELECTED)
+    report = await lists.report("Nama,Harga,Stok\nSoto,9000,0")
 
     assert "count_not_imported" in [warning.code for warning in report.warnings]
 
@@ -154,34 +152,32 @@ async def test_a_zero_for_a_dish_without_a_count_is_reported(lists):
 async def test_prices_by_unit_are_imported_once(lists):
     file = "Nama Barang,/Pack,/Pcs,/Kg\nRagi Saset,48000,4500,\nTepung,,,12000"
 
-    assert await lists.take(file, options=PRESELECTED) == (3, 0, 0, 0)
-    assert await lists.take(file, options=PRESELECTED) == (0, 0, 3, 0)
+    assert await lists.take(file) == (3, 0, 0, 0)
+    assert await lists.take(file) == (0, 0, 3, 0)
 
 
 async def test_a_suggested_name_renames_no_product(lists):
     await lists.take("Kode,Nama,Harga\nT,Teh,5000")
 
     file = "Kode,Harga,Catatan\nT,5000,naik bulan depan"
-    assert await lists.take(file, options=PRESELECTED) == (0, 0, 1, 0)
+    assert await lists.take(file) == (0, 0, 1, 0)
 
 
 @pytest.mark.parametrize(("stock", "orderable"), [("", 2), ("5", 1)])
 async def test_a_tracked_row_is_sold_out_only_in_a_list_with_counts(lists, stock, orderable):
     file = f"Nama,Harga,Lacak Stok,Stok\nAir,3000,ya,{stock}\nSoto,9000,ya,"
 
-    first = await lists.report(file, options=PRESELECTED)
-    again = await lists.report(file, options=PRESELECTED)
+    first = await lists.report(file)
+    again = await lists.report(file)
 
     assert (first.readiness.orderable, again.unchanged) == (orderable, 2)
 
 
 async def test_a_read_list_changes_the_price_of_a_variant_with_its_own_step(lists):
-    await lists.take(GROCERY, options=PRESELECTED)
+    await lists.take(GROCERY)
     row = ListRow(name="Mete", price=Money(168_000, "IDR"), unit="kg", is_weighed=True)
 
-    await lists.sheets.import_file(
-        lists.tenant.id, ReadList().with_new_row(row), options=PRESELECTED
-    )
+    await lists.sheets.import_file(lists.tenant.id, ReadList().with_new_row(row))
 
     nut = await variant(lists, "NUT")
     assert (nut.unit.steps, nut.price.amount) == (8, 21_000)

@@ -2,12 +2,11 @@
 
 import itertools
 import random
-from dataclasses import replace
 
 import pytest
 import pytest_asyncio
 
-from commerce_agent.application.services.imports.options import PRESELECTED, Repair
+from commerce_agent.application.services.imports.options import ImportOptions, Repair
 from commerce_agent.domain.services.imports.updates import Answer
 from tests.support.commerce.lists import new_lists
 
@@ -19,7 +18,6 @@ No,Nomor Part,Nama,Stok,Harga
 4,12190KB871,Paking Blok,7,8000
 5,34900KC115,Lampu Depan,6,35000
 """
-RELEASED = replace(PRESELECTED, judges_list=False, repairs=tuple(Repair))
 
 
 @pytest_asyncio.fixture(loop_scope="session")
@@ -29,7 +27,7 @@ async def lists(sql_shop, database):
 
 async def update(lists, text, **options):
     """Import as the console does after **Repair all**."""
-    return await lists.report(text, options=replace(PRESELECTED, repairs=tuple(Repair), **options))
+    return await lists.report(text, options=ImportOptions(repairs=tuple(Repair), **options))
 
 
 async def shelf(lists):
@@ -47,7 +45,7 @@ def faults(report):
 
 @pytest.mark.quick
 async def test_namesakes_are_told_apart_by_their_codes_without_a_repair(lists):
-    report = await lists.report(MONDAY, options=PRESELECTED)
+    report = await lists.report(MONDAY)
 
     assert (report.faults, report.repairs) == ([], [])
     assert await shelf(lists) == {
@@ -160,7 +158,8 @@ async def test_codes_that_were_given_out_anew_move_no_price(lists, second):
 
 
 async def test_a_product_that_came_in_without_its_code_is_still_found(lists):
-    await lists.report(MONDAY, options=RELEASED)
+    numbered = "Rantai Set,3,280000\nRantai Set (2),2,250000\nLampu Depan,6,35000"
+    await lists.report(f"Nama,Stok,Harga\n{numbered}")
     before = await shelf(lists)
 
     await update(lists, MONDAY.replace("35000", "36000").replace("280000", "290000"))
@@ -286,18 +285,6 @@ async def test_rows_that_nothing_tells_apart_wait(lists, text):
     assert (await shelf(lists)).keys() == {"AKI"}
 
 
-async def test_a_programs_numbering_stays_but_changes_no_price(lists):
-    await lists.report(MONDAY, options=RELEASED)
-    before = await shelf(lists)
-    assert before["RANTAI-SET"] == ("Rantai Set", 280_000)
-    header, first, second, *rest = MONDAY.splitlines()
-
-    report = await lists.report("\n".join([header, second, first, *rest]), options=RELEASED)
-
-    assert faults(report) == [(2, "repeated_row"), (3, "repeated_row")]
-    assert await shelf(lists) == before
-
-
 def priced(*starts, end=""):
     names = itertools.cycle(["Sirsak", "Manggis", "Duku", "Salak", "Nanas", "Melon", "Pir", "Apel"])
     return "\n".join(f"{start}{next(names)} 14.000/kg{end}" for start in starts)
@@ -366,7 +353,3 @@ async def test_the_only_amount_with_a_currency_is_the_price(lists, line, offer):
 
     assert asked(report) == []
     assert sorted((await shelf(lists)).values()) == [*offer, ("Tetikus", 35_000)]
-
-
-async def test_a_program_is_still_asked_unless_it_judges_the_list(lists):
-    assert asked(await lists.report(priced(*"***"), options=RELEASED)) == ["*"]

@@ -1,13 +1,12 @@
 """A list updates the products that a shop has."""
 
 import io
-from dataclasses import replace
 from datetime import UTC, datetime
 
 import pytest
 import pytest_asyncio
 
-from commerce_agent.application.services.imports.options import PRESELECTED, Repair
+from commerce_agent.application.services.imports.options import ImportOptions, Repair
 from commerce_agent.domain.services.imports.updates import Answer
 from tests.support.commerce.catalogue import NOW
 from tests.support.commerce.import_files import a_workbook
@@ -28,7 +27,7 @@ async def lists(sql_shop, database):
 
 
 async def update(lists, text, **options):
-    return await lists.report(text, options=replace(PRESELECTED, **options))
+    return await lists.report(text, options=ImportOptions(**options))
 
 
 async def offered(lists):
@@ -90,7 +89,7 @@ async def test_an_answer_holds_for_later_lists_until_its_import_is_undone(lists)
     assert (twin.twin, note.text, asked.created) == ("Cabai Rawit /kg", "manis", 0)
 
     await update(lists, text, answers={twin.key: Answer.SAME, note.key: Answer.ON_SALE})
-    later = await lists.report(text.replace("40", "41"), options=PRESELECTED, dry_run=True)
+    later = await lists.report(text.replace("40", "41"), dry_run=True)
 
     assert changes(later)["price"] == ["Cabai Rawit"]
     assert (answering(later, None), later.unchanged) == ({}, 1)
@@ -211,7 +210,7 @@ async def test_a_later_sheet_does_not_reprice_an_earlier_ones_product(lists):
         Lama=[("Nama", "Harga"), ("Teh", 4000), ("Es", 2000)],
     )
 
-    report = await lists.sheets.import_file(lists.tenant.id, io.BytesIO(file), options=PRESELECTED)
+    report = await lists.sheets.import_file(lists.tenant.id, io.BytesIO(file))
 
     assert [fault.code for fault in report.faults] == ["repeated_row"]
     assert await offered(lists) == {"Teh": 5000, "Es": 2000}

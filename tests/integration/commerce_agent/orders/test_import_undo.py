@@ -11,6 +11,7 @@ from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.runner import SheetImport
 from commerce_agent.application.services.stock import ReceivedGoods, StockService
+from commerce_agent.infrastructure.documents.reader import IsolatedDocumentReader
 from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles
@@ -29,7 +30,13 @@ TEH,Teh,,9000,5
 @pytest.fixture
 def sheets(database):
     imports = SheetImport(partial(SqlUnitOfWork, database), SqlUnitOfWork.joining)
-    return CatalogueSheets(SpreadsheetFiles(), imports, SqlProductQueries(database), lambda: NOW)
+    return CatalogueSheets(
+        SpreadsheetFiles(),
+        imports,
+        SqlProductQueries(database),
+        lambda: NOW,
+        IsolatedDocumentReader(),
+    )
 
 
 @pytest.mark.quick

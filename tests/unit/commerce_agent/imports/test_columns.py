@@ -32,9 +32,7 @@ def test_usual_customer_headers(header):
     assert parsed.values("name", "phone", "address") == [("Lilis", "+6281355501204", "Tegal")]
 
 
-@pytest.mark.parametrize(
-    "header", ["Harga Grosir", "Harga (Lama)", "Harga (ribuan)", "Price (USD)", "Stok (min)"]
-)
+@pytest.mark.parametrize("header", ["Harga (Lama)", "Harga (ribuan)", "Price (USD)", "Stok (min)"])
 def test_another_figure_is_not_taken_for_price_or_stock(header):
     parsed = products(f"sku,{header}\nA,2000")
     assert (parsed.values("price", "on_hand"), parsed.not_read) == ([(None, None)], [header])
@@ -72,8 +70,8 @@ def test_a_mapping_that_does_not_fit_is_refused(mapping, said):
 
 
 def test_a_refusal_lists_the_columns_found_and_names_that_would_do():
-    with pytest.raises(MissingColumn, match=r"'Artikel', 'Biaya'.*'kode'"):
-        products("Daftar\nArtikel,Biaya\nA,1000")
+    with pytest.raises(MissingColumn, match=r"'Artikel', 'Modal'.*'kode'"):
+        products("Daftar\nArtikel,Modal\nA,1000")
 
 
 def test_titles_hints_totals_and_repeated_headers_are_named_and_not_imported():

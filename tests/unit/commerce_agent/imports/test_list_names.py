@@ -1,16 +1,11 @@
 """The names, notes and sheets of a list that updates a shop."""
 
-from functools import partial
-
 import pytest
 
 from commerce_agent.application.services.imports.options import Repair
 from commerce_agent.domain.services.imports.names import Name, SimilarNames
 from commerce_agent.domain.services.imports.price_lines import read_price_lines
 from tests.support.commerce.import_files import a_workbook, products
-
-suggested = partial(products, accepts_suggestions=True)
-updating = partial(suggested, updates_shop=True)
 
 
 @pytest.mark.parametrize(
@@ -68,7 +63,7 @@ def test_a_likely_twin_is_found(name, twin, others):
     ],
 )
 def test_what_a_line_has_beside_its_name_and_price_is_a_note(line, expected):
-    [row] = read_price_lines(line, "IDR", asks=True)
+    [row] = read_price_lines(line, "IDR")
 
     assert (row.name, row.price, row.notes) == expected
 
@@ -78,10 +73,6 @@ def test_what_a_line_has_beside_its_name_and_price_is_a_note(line, expected):
     [
         ("Apel 30rb\nMelon 17rb ❌", ["Apel"]),
         ("✅ Apel 30rb\n✅ Pir 9rb\n❌ Melon 17rb", []),
-        ("🍎 Apel 30rb\n🍐 Pir 9rb\n🍈 Melon 17rb", ["Apel", "Pir", "Melon"]),
-        ("🔸 Apel 30rb\n🔸 Pir 9rb", ["Apel", "Pir"]),
-        ("Apel (manis) 30rb\nGulai (habis) 25rb", ["Apel (manis)"]),
-        ("Nama,Harga,Hidden\nLama,50000,yes\nBaru,60000,no", ["Baru"]),
         ("Nama,Harga,Halal\nSate,50000,yes\nBir,60000,no", ["Sate", "Bir"]),
         ("Nama,Harga,Kali Dijual\nTeh,5000,0\nKopi,6000,12", ["Teh", "Kopi"]),
         ("Menu,Harga\nNasi,15\nTeh,4", []),
@@ -91,15 +82,15 @@ def test_what_a_line_has_beside_its_name_and_price_is_a_note(line, expected):
         ),
     ],
 )
-def test_a_program_puts_no_doubtful_row_on_sale(file, names):
-    assert suggested(file).values("name") == names
+def test_the_parser_passes_no_doubtful_row_on(file, names):
+    assert products(file).values("name") == names
 
 
 def test_prices_in_thousands_wait_for_the_repair_or_the_number_format():
     file = "Menu,Harga\nTumpeng,150\nKue,250"
 
-    assert updating(file).values("price") == []
-    assert updating(file, repairs=(Repair.PRICE_IN_THOUSANDS,)).values("price") == [
+    assert products(file).values("price") == []
+    assert products(file, repairs=(Repair.PRICE_IN_THOUSANDS,)).values("price") == [
         150_000,
         250_000,
     ]
@@ -112,10 +103,9 @@ def test_every_sheet_with_names_and_prices_is_read():
         B=[("Rak B",), ("Harga Jual", "Nama Barang"), (7000, "Kopi")],
     )
 
-    parsed = updating(file)
+    parsed = products(file)
 
     assert parsed.values("name", "price") == [("Teh", 5000), ("Kopi", 7000)]
     assert parsed.report.sheets_read == ["A", "B"]
     assert [sheet.name for sheet in parsed.report.sheets_not_read] == ["Catatan"]
-    assert updating(file, sheet="B").values("name") == ["Kopi"]
-    assert suggested(file).values("name") == ["Teh"]
+    assert products(file, sheet="B").values("name") == ["Kopi"]

@@ -109,6 +109,6 @@ def test_thousands_points_typed_into_an_english_excel():
 
 
 def test_a_price_that_nothing_costs_is_pointed_out():
-    assert listed(["18", "5000"]).warnings == {"low_price": [2]}
-    assert listed(["250", "150"]).warnings == {"low_price": [2, 3]}
-    assert listed(["500", "5000"]).warnings == {}
+    assert listed(["18", "750", "5000", "6000", "7000"]).faults == [(2, "ambiguous_number")]
+    assert listed(["18", "750", "5000", "6000", "7000"]).values("low_price")[:2] == [True, None]
+    assert listed(["500", "5000"]).values("low_price") == [None, None]

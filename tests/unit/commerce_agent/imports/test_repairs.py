@@ -32,7 +32,7 @@ def column(header, cells):
             {"price_fraction": [2], "small_price": [3], "missing_price": [4]},
         ),
         (["4000", "tanya", "#N/A", "-5"], [4000, None, None, None], {"missing_price": [3, 4, 5]}),
-        (["250", "150"], [250, 150], {}),
+        (["250", "150"], [250_000, 150_000], {"price_in_thousands": [2, 3]}),
     ],
 )
 def test_prices(cells, prices, offered):
@@ -79,42 +79,38 @@ def test_repaired_codes_differ_and_do_not_depend_on_the_order_of_rows():
     }
 
 
-@pytest.mark.parametrize("header", ["Satuan", "Xyz", ""])
+@pytest.mark.parametrize("header", ["Xyz", ""])
 @pytest.mark.parametrize(
     ("codes", "skus"),
     [
-        (["", "", ""], ["MI.DUS", "MI.PCS", "TEH"]),
-        (["M", "M", "T"], ["M.DUS", "M.PCS", "T"]),
+        (["", "", ""], ["MI.PEDAS", "MI.SOTO", "TEH"]),
+        (["M", "M", "T"], ["M.PEDAS", "M.SOTO", "T"]),
         (["M1", "M2", "T"], ["M1", "M2", "T"]),
     ],
 )
 def test_the_column_that_tells_rows_apart_is_found_by_its_cells(header, codes, skus):
     rows = (
-        "1,{},8990001,Mi,2026-01-02,R1,DUS,110000,118000\n"
-        "2,{},8990002,Mi,2026-01-03,R1,PCS,3000,3500\n"
-        "3,{},8990003,Teh,2026-01-04,R2,PCS,3500,4000"
+        "1,{},8990001,Mi,2026-01-02,R1,PEDAS,110000,118000\n"
+        "2,{},8990002,Mi,2026-01-03,R1,SOTO,3000,3500\n"
+        "3,{},8990003,Teh,2026-01-04,R2,SOTO,3500,4000"
     ).format(*codes)
     parsed = repaired(f"No,Kode,Barcode,Nama,Masuk,Rak,{header},Grosir,Harga\n{rows}")
-    assert (parsed.values("sku"), parsed.values("variant")) == (skus, ["DUS", "PCS", None])
+    assert (parsed.values("sku"), parsed.values("variant")) == (skus, ["PEDAS", "SOTO", None])
     [offer] = parsed.report.repairs
-    assert (offer.column, offer.before) == (header or "#7", "Mi: DUS, PCS")
+    assert (offer.column, offer.before) == (header or "#7", "Mi: PEDAS, SOTO")
 
 
-def test_rows_that_no_column_tells_apart_are_merged_or_renamed():
+def test_only_a_row_that_equals_an_earlier_one_is_skipped():
     rows = "A,Teh,4000,5\nA,Teh,4000,5\nA,Teh,4000,2\nB,Teh,4500,1\n,Kopi,5000,1\n,kopi,6000,1"
     parsed = repaired(f"Kode,Nama,Harga,Stok\n{rows}")
-    assert parsed.values("name", "on_hand") == [
-        ("Teh", 7), ("Teh (B)", 1), ("Kopi", 1), ("kopi (2)", 1),
-    ]  # fmt: skip
-    assert len(set(parsed.values("sku"))) == 4
-    assert offers(parsed) == {"shared_name": [5, 7], "duplicate_row": [3], "split_stock": [4]}
+    assert [row.number for row in parsed.rows] == [2, 4, 5, 6, 7]
+    assert offers(parsed) == {"duplicate_row": [3]}
 
 
-def test_long_names_are_cut_and_stay_apart():
+def test_long_texts_are_cut_and_cleaned():
     name = "Gamis " * 40
     parsed = repaired(f"Nama,Harga,Deskripsi\n{name}A,4000,a\x0bb\n{name}B,5000,")
-    first, second = parsed.values("name")
-    assert (len(first), len(second), second[-4:]) == (200, 200, " (2)")
+    assert list(map(len, parsed.values("name"))) == [200, 200]
     assert parsed.values("description") == ["a\nb", None]
 
 

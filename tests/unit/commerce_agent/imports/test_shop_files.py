@@ -84,9 +84,9 @@ def test_shopees_promotion_sheet_gives_the_normal_price_and_names_the_other():
 
 def test_a_missing_column_is_named_with_the_first_rows():
     with pytest.raises(MissingColumn) as refused:
-        products("Nama,Cuan\nTeh,5000\nKopi,7000")
+        products("Nama,Modal\nTeh,5000\nKopi,7000")
     assert refused.value.data["column"] == "price"
-    assert refused.value.data["first_cells"] == {"Nama": ["Teh", "Kopi"], "Cuan": ["5000", "7000"]}
+    assert refused.value.data["first_cells"] == {"Nama": ["Teh", "Kopi"], "Modal": ["5000", "7000"]}
 
 
 def test_a_mapped_file_without_a_header_keeps_its_first_row():

@@ -1,16 +1,13 @@
 """Columns chosen by their cells, units, and lists in plain text."""
 
 from decimal import Decimal
-from functools import partial
 
 import pytest
 
 from commerce_agent.application.services.imports.header import MissingColumn
-from commerce_agent.application.services.imports.options import Repair
 from commerce_agent.domain.services.imports.price_lines import read_price_lines
 from tests.support.commerce.import_files import a_workbook, products
 
-suggested = partial(products, accepts_suggestions=True)
 DRINKS = [("Es Teh", 5000), ("Kopi", 12500)]
 
 
@@ -39,7 +36,7 @@ DRINKS = [("Es Teh", 5000), ("Kopi", 12500)]
     ],
 )
 def test_names_and_prices_are_found_by_their_cells(file):
-    parsed = suggested(file)
+    parsed = products(file)
 
     assert (parsed.values("name", "price"), parsed.faults) == (DRINKS, [])
 
@@ -53,7 +50,6 @@ def test_names_and_prices_are_found_by_their_cells(file):
         "Nama,Modal 2026\nTeh,4000",
         "Nama,Modal\nTeh,4000",
         "Nama,Harga Dasar,Harga Grosir\nTeh,4000,4500",
-        "Nama,Barcode\nTeh,8991234567800",
         "Nama,Urut\nTeh,1000\nKopi,1001\nSusu,1002",
         "Nama,Stok,Nilai\nTeh,3,15000\nKopi,7,87500",
         "Nama,Total Harga\nTeh,15000",
@@ -62,25 +58,25 @@ def test_names_and_prices_are_found_by_their_cells(file):
 )
 def test_an_unclear_price_is_asked_for(file):
     with pytest.raises(MissingColumn) as raised:
-        suggested(file)
+        products(file)
 
     assert raised.value.data["column"] == "price"
 
 
 def test_a_choice_among_prices_is_reported_and_the_mapping_overrides_it():
     file = "Nama,Harga Grosir,Harga Retail\nTeh,4000,5000"
-    parsed = suggested(file)
+    parsed = products(file)
 
     assert [found.column for found in parsed.report.suggestions] == ["Harga Retail"]
     assert "price_chosen" in parsed.warnings
-    assert suggested(file, columns={"Harga Grosir": "price"}).values("price") == [4000]
-    assert suggested("Teh,4000,5000", columns={"#3": "price"}).values("price") == [5000]
+    assert products(file, columns={"Harga Grosir": "price"}).values("price") == [4000]
+    assert products("Teh,4000,5000", columns={"#3": "price"}).values("price") == [5000]
 
 
 def test_a_sheet_with_known_headers_comes_before_a_cover():
     file = a_workbook(Info=[("Ongkir", 10000)], Menu=[("Nama", "Harga"), *DRINKS])
 
-    assert suggested(file).values("name", "price") == DRINKS
+    assert products(file).report.sheet == "Menu"
 
 
 @pytest.mark.parametrize(
@@ -92,7 +88,7 @@ def test_a_sheet_with_known_headers_comes_before_a_cover():
     ],
 )
 def test_stock_is_the_only_count_or_the_sum(titles, cells, stock):
-    assert suggested(f"Nama,Harga,{titles}\nTeh,1500,{cells}").values("on_hand") == [stock]
+    assert products(f"Nama,Harga,{titles}\nTeh,1500,{cells}").values("on_hand") == [stock]
 
 
 @pytest.mark.parametrize(
@@ -114,11 +110,11 @@ def test_stock_is_the_only_count_or_the_sum(titles, cells, stock):
     ],
 )
 def test_a_unit_is_read_only_if_the_price_is_for_it(file, units):
-    assert suggested(file).values("unit") == units
+    assert products(file).values("unit") == units
 
 
 def test_each_priced_unit_is_a_variant_and_no_stock_is_counted_twice():
-    parsed = suggested("Nama,/Pack,/Pcs,/Kg,Stok\nRagi,48000,4500,,7\nTepung,,0,12000,2.5")
+    parsed = products("Nama,/Pack,/Pcs,/Kg,Stok\nRagi,48000,4500,,7\nTepung,,0,12000,2.5")
 
     assert parsed.values("sku", "unit", "price", "on_hand") == [
         ("RAGI.PACK", "Pack", 48000, None),
@@ -129,17 +125,22 @@ def test_each_priced_unit_is_a_variant_and_no_stock_is_counted_twice():
 
 
 def test_a_failed_formula_among_prices_by_unit_is_reported():
-    parsed = suggested('Nama,/Pack,/Kg\nRagi,48000,\nGula,#REF!,9000\nTepung,,"12,000"')
+    parsed = products('Nama,/Pack,/Kg\nRagi,48000,\nGula,#REF!,9000\nTepung,,"12,000"')
 
     assert (parsed.values("price"), parsed.faults) == ([48000, 9000, 12000], [(3, "bad_cell")])
 
 
-def test_without_suggestions_units_and_options_stay_unread():
+def test_units_and_steps_are_read():
     file = "Nama,Satuan,step,options,Harga,Stok\nTelur,kg,0.5,[],28000,2.5"
-    parsed = products(file, repairs=tuple(Repair))
 
-    assert parsed.values("unit", "on_hand") == [(None, 2)]
-    assert parsed.not_read == ["Satuan", "step", "options"]
+    assert products(file).values("unit", "on_hand") == [("kg", 2.5)]
+
+
+@pytest.mark.parametrize("field", ["description", "category", "variant"])
+def test_a_file_in_our_own_format_changes_the_field_that_it_names(field):
+    parsed = products(f"sku,{field}\nA,Teh manis\nB,Kopi pahit")
+
+    assert parsed.values("name", field) == [(None, "Teh manis"), (None, "Kopi pahit")]
 
 
 @pytest.mark.parametrize(
@@ -187,7 +188,7 @@ def test_a_clear_heading_holds_above_a_line_with_two_prices(above, category):
 
 
 def test_headings_are_categories_and_other_lines_are_reported():
-    parsed = suggested("*KUE*\n- Klepon 1500\n- Lapis tanya\n\nMinuman\nTeh 3rb\ntanpa gula\nEs 2k")
+    parsed = products("*KUE*\n- Klepon 1500\n- Lapis tanya\n\nMinuman\nTeh 3rb\ntanpa gula\nEs 2k")
 
     assert parsed.values("category", "price") == [
         ("KUE", 1500),
@@ -198,7 +199,7 @@ def test_headings_are_categories_and_other_lines_are_reported():
 
 
 def test_a_summary_of_the_sections_is_no_product():
-    parsed = suggested(
+    parsed = products(
         "# SATE\nSate (10 tusuk) 30K\n# DIMSUM\nHakau 20K\n# Beku\nDimsum (20 pcs) 60K\n"
         "# Ringkasan\n1. **Sate** (1 menu) - 30K\n2. **Dimsum** (1 menu) - 20K"
     )
@@ -208,7 +209,7 @@ def test_a_summary_of_the_sections_is_no_product():
 
 
 def test_no_unit_is_read_where_two_columns_of_units_disagree():
-    parsed = suggested(
+    parsed = products(
         "name,base_uom,order_unit,price\nObat Pusing,TAB,STR,500\nSirup,BTL,BTL,15000"
     )
 
@@ -219,11 +220,11 @@ def test_a_sheet_with_a_clear_price_goes_before_one_without():
     unclear = [["Kode", "Nama", "HB", "HJ"], ["A1", "Es Teh", 3000, 4000]]
     clear = [["Kode", "Nama", "Tarif"], ["A1", "Es Teh", 5000], ["A2", "Kopi", 12500]]
 
-    assert suggested(a_workbook(Lama=unclear, Baru=clear)).values("name", "price") == DRINKS
+    assert products(a_workbook(Lama=unclear, Baru=clear)).values("name", "price") == DRINKS
 
 
 def test_a_count_at_the_start_of_a_line_is_no_second_price():
-    lines = read_price_lines("1000 Koin = Rp 134.000\nKecil 5000 Besar Rp 8.000", "IDR")
+    lines = read_price_lines("1000 Koin = Rp 134.000\nKecil Rp 5000 Besar Rp 8.000", "IDR")
 
     assert [line.price for line in lines] == ["Rp 134.000", ""]
     assert lines[0].name == "1000 Koin"

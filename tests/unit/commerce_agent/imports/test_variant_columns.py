@@ -68,10 +68,11 @@ def test_a_status_column_says_what_is_on_sale_and_fails_no_row():
     assert parsed.values("on_sale", "on_hand", "track_stock") == [
         (True, None, None),
         (False, None, None),
-        (None, 0, None),
+        (None, None, None),
         (None, None, None),
         (None, None, False),
     ]
+    assert parsed.values("listed_as") == [None, None, "sold_out", None, None]
     assert parsed.warnings == {"status_not_read": [5]}
 
 
@@ -132,7 +133,7 @@ def test_a_weight_may_group_its_thousands_with_spaces():
 
 def test_a_cell_that_lists_choices_gets_a_warning():
     rows = "A;Hitam, Navy;M\nB;Hitam;S/M/L\nC;Hitam;1,5 kg\nD;Hitam;S/M"
-    assert products(f"Kode;Warna;Ukuran\n{rows}").warnings == {"several_values": [2, 3]}
+    assert products(f"sku;Warna;Ukuran\n{rows}").warnings == {"several_values": [2, 3]}
 
 
 def test_a_name_and_a_colour_that_are_written_once_count_for_the_rows_below():

@@ -154,8 +154,13 @@ def _list_reading(
     return ListReading(
         uow=uow,
         store=SqlImportStore(database),
-        sheets=CatalogueSheets(SpreadsheetFiles(), imports, SqlProductQueries(database), utc_now),
+        sheets=CatalogueSheets(
+            SpreadsheetFiles(),
+            imports,
+            SqlProductQueries(database),
+            utc_now,
+            IsolatedDocumentReader(),
+        ),
         models=ReadingModelSource(uow, settings),
         reader=reader,
-        pdfs=IsolatedDocumentReader(),
     )

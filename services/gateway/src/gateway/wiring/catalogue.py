@@ -15,6 +15,7 @@ from commerce_agent.application.services.stock import StockService
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.application.services.variants import VariantService
 from commerce_agent.application.services.vouchers import VoucherService
+from commerce_agent.infrastructure.documents.reader import IsolatedDocumentReader
 from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
 from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalogueSearch
 from commerce_agent.infrastructure.persistence.catalogue.stock_queries import SqlStockQueries
@@ -47,7 +48,9 @@ def build_catalogue(resources: Resources, tenants: TenantService) -> CatalogueSe
 
     files = SpreadsheetFiles()
     sheets = SheetImport(uow, SqlUnitOfWork.joining)
-    catalogue_sheets = CatalogueSheets(files, sheets, product_queries, utc_now)
+    catalogue_sheets = CatalogueSheets(
+        files, sheets, product_queries, utc_now, IsolatedDocumentReader()
+    )
     customer_sheets = CustomerSheets(files, sheets, customer_queries, utc_now)
     wizard = ImportWizard(
         SqlImportStore(database),

@@ -121,8 +121,7 @@ class Importer:
         return await self.http.post(f"{self.address}/{path}", data=fields, headers=self.headers)
 
     async def apply(self):
-        await self.page()
-        await self.post("apply")
+        await self.post(re.search(r"/(apply[^\"]*)|$", await self.page())[1] or "apply")
         await self.page()
         return await self.prices()
 

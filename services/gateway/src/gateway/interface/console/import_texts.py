@@ -160,9 +160,7 @@ _CAUSES: Final = {
     Repair.BAD_CODE: N_("Codes have spaces or symbols, or are too long."),
     Repair.MISSING_CODE: N_("Codes are empty, or Excel has damaged them."),
     Repair.SHARED_CODE: N_("Different products have the same code."),
-    Repair.SHARED_NAME: N_("Different products have the same name."),
     Repair.DUPLICATE_ROW: N_("Rows are listed twice."),
-    Repair.SPLIT_STOCK: N_("Rows differ only in their stock."),
     Repair.NEGATIVE_STOCK: N_("Stock is negative."),
     Repair.STOCK_FRACTION: N_("Stock has a fraction or a unit."),
     Repair.UNREADABLE_STOCK: N_("Stock is not a number."),
@@ -292,10 +290,10 @@ def price_warnings(report: FileReport) -> list[FileWarning]:
     return [warning for warning in other_warnings(report) if warning.code in _PRICE_WARNINGS]
 
 
-def price_confirmation(warnings: Sequence[FileWarning], update: ShopUpdate) -> str:
+def price_confirmation(warnings: Sequence[FileWarning], update: ShopUpdate | None) -> str:
     """Ask whether to import the prices of `price_warnings`, and name the first of them."""
     rows = {number for warning in warnings for number in warning.rows}
-    changes = chain.from_iterable(update.changes.values())
+    changes = chain.from_iterable(update.changes.values()) if update else ()
     prices = [_price_text(change) for change in changes if change.row in rows][:_MAX_WARNED]
     if sum(warning.count for warning in warnings) > len(prices):
         prices.append("…")
@@ -434,12 +432,8 @@ def remedy_text(offer: RepairOffer) -> str:
             "Make %(count)s code from the name", "Make %(count)s codes from the names", n),
         Repair.SHARED_CODE: ngettext(
             "Give %(count)s row its own code", "Give %(count)s rows their own codes", n),
-        Repair.SHARED_NAME: ngettext(
-            "Give %(count)s row its own name", "Give %(count)s rows their own names", n),
         Repair.DUPLICATE_ROW: ngettext(
             "Skip %(count)s repeated row", "Skip %(count)s repeated rows", n),
-        Repair.SPLIT_STOCK: ngettext(
-            "Add up the stock of %(count)s row", "Add up the stock of %(count)s rows", n),
         Repair.NEGATIVE_STOCK: ngettext(
             "Set %(count)s stock figure to 0", "Set %(count)s stock figures to 0", n),
         Repair.STOCK_FRACTION: ngettext(

@@ -17,6 +17,7 @@ from commerce_agent.application.services.imports.options import (
     ListKind,
     Repair,
 )
+from commerce_agent.application.services.imports.questions import counting_matters
 from commerce_agent.application.services.imports.wizard import ImportWizard
 from commerce_agent.application.services.stock import StockService
 from commerce_agent.domain.services.imports.number_format import NumberFormat
@@ -155,6 +156,7 @@ def _add_report_routes(router: APIRouter, kind: ListKind, get_run: _GetRun) -> N
             kind=kind,
             run=run,
             texts=import_texts,
+            counting_matters=counting_matters,
             shop_counts=await stock.counts_stock(view.tenant_id),
             last=await _last_import(view, kind, sheets),
         )
@@ -228,13 +230,10 @@ def _add_choice_routes(router: APIRouter, kind: ListKind, get_run: _GetRun) -> N
     @router.post("/{run_id}/apply")
     async def apply(
         wizard: Service[ImportWizard],
-        stock: Service[StockService],
         run: Annotated[ImportRun, Depends(get_run)],
+        confirms_prices: bool = False,
     ) -> Response:
-        answer = run.options.counts_stock
-        if answer is not None and await stock.counts_stock(run.tenant_id) is None:
-            await stock.set_counts_stock(run.tenant_id, answer)
-        await wizard.apply(run)
+        await wizard.apply(run, confirms_prices=confirms_prices)
         return done(reload=True)
 
 

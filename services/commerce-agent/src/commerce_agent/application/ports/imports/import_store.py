@@ -82,6 +82,12 @@ class ImportRun:
         """The rows that are imported in place of the file, once all of it has been read."""
         return self.reading.found if self.reading and not self.needs_reading else None
 
+    @property
+    def pass_options(self) -> ImportOptions:
+        """The options of this pass. A preview shows doubtful prices, and its button then asks."""
+        is_preview = self.state is ImportState.CHECKING
+        return replace(self.options, confirms_prices=True) if is_preview else self.options
+
     def finished(self, report: ImportReport) -> ImportRun:
         """End a pass. The rows of a text become editable, as the model's are."""
         reading = self.reading

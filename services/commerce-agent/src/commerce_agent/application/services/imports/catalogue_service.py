@@ -6,16 +6,19 @@ from contextlib import AsyncExitStack
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
-from typing import BinaryIO, cast
+from io import BytesIO
+from typing import BinaryIO, Final
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
 from commerce_agent.application.ports.imports.import_changes import LastImport
+from commerce_agent.application.ports.imports.list_reader import PdfReader
 from commerce_agent.application.ports.imports.sheets import (
     RowBatches,
     Sheet,
     SheetFiles,
     SheetFormat,
+    UnreadableFile,
 )
 from commerce_agent.application.queries.page import all_pages
 from commerce_agent.application.queries.product_queries import ProductQueries
@@ -33,6 +36,7 @@ from commerce_agent.application.services.imports.options import (
     ListKind,
     ParseRequest,
 )
+from commerce_agent.application.services.imports.questions import list_questions
 from commerce_agent.application.services.imports.reading.prices import read_without_model
 from commerce_agent.application.services.imports.reading.rows import ReadList
 from commerce_agent.application.services.imports.repairs.consent import Repairs
@@ -49,6 +53,13 @@ from shared.kernel import limits
 from shared.kernel.clock import Clock
 from shared.kernel.ids import TenantId
 
+_PDF_START: Final = 1024
+"""The format allows this many other bytes before its signature."""
+
+
+def is_pdf(content: bytes) -> bool:
+    return b"%PDF-" in content[:_PDF_START]
+
 
 @dataclass(frozen=True, slots=True)
 class CatalogueSheets:
@@ -58,6 +69,7 @@ class CatalogueSheets:
     imports: SheetImport
     products: ProductQueries
     now: Clock
+    pdfs: PdfReader
 
     async def import_file(
         self,
@@ -72,75 +84,93 @@ class CatalogueSheets:
     ) -> ImportReport:
         """Import a catalogue file, or the rows of a list. `CatalogueWriter` applies them.
 
+        Unclear rows wait: the report has their questions, and ``options`` the answers.
         Calls with the same ``import_id`` are undone together.
         Raises as `SheetFiles.parse` does, before anything is changed.
         """
         async with self.imports.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
             today = (await uow.now()).astimezone(ZoneInfo(tenant.timezone)).date()
-        request = ParseRequest(ListKind.PRODUCTS, options or ImportOptions(), tenant.currency)
-        repairs = Repairs(request.options.repairs)
+        options = options or ImportOptions()
+        request = ParseRequest(ListKind.PRODUCTS, options, tenant.currency)
+        repairs = Repairs(options.repairs)
+        warnings = Warnings()
+        if not isinstance(file, ReadList):
+            file = await self._text_if_pdf(file, warnings)
+
         async with AsyncExitStack() as stack:
             source, parsed = await self._read(stack, file, request)
-            is_update = request.options.updates_shop or isinstance(source, ReadList)
-            plan = None
-            if is_update:
-                plan = await self._plan(tenant, source, parsed, request.options, repairs)
-            sheet = plan or cast(Sheet, source)
-            writer = self._writer(tenant, today, request, sheet, parsed, repairs)
+            plan = await self._plan(tenant, source, parsed, options, repairs)
+            writer = self._writer(tenant, today, options, plan, parsed, repairs, warnings)
             writer.import_id = import_id or writer.import_id
             report = await self.imports.run(
                 tenant_id,
-                sheet,
+                plan,
                 writer.restart,
                 dry_run=dry_run,
                 all_or_nothing=all_or_nothing,
                 show=show,
             )
-        if plan:
-            plan.describe(writer.update)
-            report.update = writer.update
-            report.read_list = source if isinstance(source, ReadList) else None
-        if report.applied:
-            answers = writer.update.answers(request.options.answers)
-            answers |= plan.learned_codes if plan else {}
-            if plan and isinstance(file, ReadList):  # the owner has seen these rows in a preview
-                answers |= plan.newly_left_out()
-            async with self.imports.uow(tenant_id) as uow:
-                await uow.import_changes.forget_others(writer.import_id, only_earlier=True)
-                await uow.import_changes.add_answers(writer.import_id, answers)
-                await uow.commit()
+
+        plan.describe(writer.update)
+        report.update = writer.update
+        report.read_list = source if isinstance(source, ReadList) else None
         report.describe(parsed)
         _add_findings(report, writer, repairs)
+        report.questions = list_questions(
+            report,
+            options,
+            unpriced=plan.unpriced,
+            doubtful_prices=writer.doubtful_prices,
+            shop_counts=tenant.selling.counts_stock,
+        )
+        if report.applied:
+            await self._store_answers(plan, writer, options)
         return report
+
+    async def _store_answers(
+        self, plan: ListUpdate, writer: CatalogueWriter, options: ImportOptions
+    ) -> None:
+        """Keep an import's answers for later lists, and make it the one that an undo reaches."""
+        answers = writer.update.answers(options.answers)
+        answers |= plan.learned_codes | plan.newly_left_out()
+        async with self.imports.uow(writer.tenant_id) as uow:
+            await uow.import_changes.forget_others(writer.import_id, only_earlier=True)
+            await uow.import_changes.add_answers(writer.import_id, answers)
+            tenant = await uow.tenants.get(writer.tenant_id)
+            if options.counts_stock is not None and tenant.selling.counts_stock is None:
+                rules = replace(tenant.selling, counts_stock=options.counts_stock)
+                tenant.set_selling_rules(rules, at=self.now())
+            await uow.commit()
 
     def _writer(
         self,
         tenant: Tenant,
         today: date,
-        request: ParseRequest,
+        options: ImportOptions,
         sheet: Sheet,
         parsed: FileReport,
         repairs: Repairs,
+        warnings: Warnings,
     ) -> CatalogueWriter:
         is_export = is_own_export(sheet.columns)
         prices = PriceRules(
             currency=tenant.currency,
             today=today,
             repairs=repairs,
-            warnings=Warnings(),
+            warnings=warnings,
             has_prices=bool({"price", UNIT_PRICE}.intersection(sheet.columns)),
             states_on_sale=is_export or ColumnRead("on_sale", "on_sale") in parsed.columns_read,
         )
-        answers = (request.options.counts_stock, tenant.selling.counts_stock)
         return CatalogueWriter(
             tenant.id,
             tenant.currency,
             self.now(),
-            warnings=prices.warnings,
+            warnings=warnings,
             is_export=is_export,
             prices=prices,
-            counting=CountingRules(request.suggests, *answers),
+            confirms_prices=bool(options.confirms_prices),
+            counting=CountingRules(options.counts_stock, tenant.selling.counts_stock),
             renames=all(column.field not in ("name", "sku") for column in parsed.suggestions),
         )
 
@@ -159,22 +189,34 @@ class CatalogueSheets:
                 break
         return variants
 
+    async def _text_if_pdf(self, file: BinaryIO, warnings: Warnings) -> BinaryIO:
+        """Return a PDF's text, or any other file as it is. Only a model can read scanned pages."""
+        file.seek(0)
+        if not is_pdf(file.read(_PDF_START)):
+            return file
+
+        file.seek(0)
+        content = await self.pdfs.read_pdf(await asyncio.to_thread(file.read))
+        if not content.text:
+            raise UnreadableFile("this PDF has only pictures, which the console's AI can read")
+        if pages := len(content.pictures) + content.pages_skipped:
+            warnings.add("pages_not_read", f"pages that are pictures were not read: {pages}")
+        return BytesIO(content.text.encode())
+
     async def _read(
         self, stack: AsyncExitStack, file: BinaryIO | ReadList, request: ParseRequest
     ) -> tuple[Sheet | ReadList, FileReport]:
-        """Parse a file. For an update of the shop, plain text becomes the rows of a list."""
+        """Parse a file. Plain text becomes the rows of a list."""
         if not isinstance(file, ReadList):
             sheet = await stack.enter_async_context(self.files.parse(file, request))
-            is_list = sheet.report.layout == PLAIN_TEXT and request.options.updates_shop
-            if not is_list or sheet.rows_expected > limits.LIST_LINES:
+            if sheet.report.layout != PLAIN_TEXT or sheet.rows_expected > limits.LIST_LINES:
                 return sheet, sheet.report
 
             file.seek(0)
             text = await asyncio.to_thread(
                 self.files.text_of, file.read(), request.options.encoding
             )
-            read = partial(read_without_model, judges_list=request.options.judges_list)
-            file = await asyncio.to_thread(read, text or "", request.currency)
+            file = await asyncio.to_thread(read_without_model, text or "", request.currency)
         return file, FileReport(expected=len(file.rows), layout=PLAIN_TEXT, header_row=0)
 
     async def _plan(
@@ -251,8 +293,6 @@ class CatalogueSheets:
 def _add_findings(report: ImportReport, writer: CatalogueWriter, repairs: Repairs) -> None:
     """Add what the writer has found to the parser's warnings and repairs."""
     report.readiness = writer.readiness.summary()
-    # the parser's low prices include the writer's
-    named = {each.code for each in report.warnings} & {"low_price"}
-    report.warnings += [each for each in writer.warnings.summary() if each.code not in named]
+    report.warnings += writer.warnings.summary()
     report.repairs = repairs.summary(report.repairs)
     report.warnings += [offer.as_warning() for offer in report.repairs if offer.accepted]

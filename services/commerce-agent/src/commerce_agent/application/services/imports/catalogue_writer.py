@@ -21,9 +21,9 @@ from commerce_agent.application.services.imports.product_index import (
 from commerce_agent.application.services.imports.products import (
     ALL_ATTRIBUTES,
     AVAILABILITY,
-    BY_POSITION,
     GENERATED_SKU,
     IMPLIES_NO_STOCK,
+    LOW_PRICE,
     SPARE_SKU,
     SPLITS_VARIANT,
     UNPRICED,
@@ -37,6 +37,7 @@ from commerce_agent.application.services.imports.row_values import (
     variant_of,
     with_stored_values,
 )
+from commerce_agent.application.services.imports.rows import RowWaits
 from commerce_agent.application.services.imports.runner import RowOutcome, RowOutcomes
 from commerce_agent.application.services.imports.units.counting import CountingRules
 from commerce_agent.application.services.imports.units.steps import (
@@ -79,12 +80,17 @@ _FLAGS: Final = (
     GENERATED_SKU,
     ALL_ATTRIBUTES,
     SPLITS_VARIANT,
-    BY_POSITION,
+    LOW_PRICE,
     UNPRICED,
     IMPLIES_NO_STOCK,
 )
 _UNEXPORTED: Final = (SPARE_SKU, AVAILABILITY, "sale_price", "sale_first_day", "sale_last_day")
 """Cells that only the pipeline writes, so that they need no parser."""
+_PRICE_WARNINGS: Final = {
+    PriceWarning.ZERO: "zero_price",
+    PriceWarning.TINY: "low_price",
+    PriceWarning.LARGE_CHANGE: "large_price_change",
+}
 _WARNINGS: Final = {
     "zero_price": "the price is 0, so customers can order this for nothing",
     "low_price": "the price is very low: check that no digits are missing",
@@ -129,8 +135,10 @@ class CatalogueWriter:
     import_id: UUID = field(default_factory=new_id, kw_only=True)
     is_export: bool = field(default=False, kw_only=True)
     """The file is our own export, whose counts may be older than the last sale."""
-    prices: PriceRules | None = field(default=None, kw_only=True)
-    """Without them, prices are stored as written and sale prices are left out."""
+    prices: PriceRules = field(kw_only=True)
+    confirms_prices: bool = field(default=False, kw_only=True)
+    doubtful_prices: set[int] = field(default_factory=set, kw_only=True)
+    """The rows whose price may be a typing error. They wait unless ``confirms_prices``."""
     counting: CountingRules = field(default_factory=CountingRules, kw_only=True)
     renames: bool = field(default=True, kw_only=True)
     """False if the column of names is only suggested: a known SKU then keeps its name."""
@@ -259,7 +267,7 @@ class CatalogueWriter:
         if outcome is RowOutcome.UNCHANGED and new != unmarked:
             outcome = RowOutcome.UPDATED
         is_offered = listed == Answer.ON_SALE and old is not None and "on_sale" not in values
-        has_sale = self.prices and new.sale and new.sale.last_day >= self.prices.today
+        has_sale = new.sale and new.sale.last_day >= self.prices.today
         self._add_warnings(
             number,
             mark_not_applied=listed in (Answer.SOLD_OUT, Answer.OPEN) and new.is_available,
@@ -278,24 +286,28 @@ class CatalogueWriter:
         product = index.by_sku.get(values["sku"])
         values = self._without_foreign_images(values, product, number)
         old = with_whole_prices(variant_of(product, values["sku"])) if product else None
-        if self.prices:
-            was_on_sale = bool(product and product.active and old and old.active)
-            values = self.prices.apply(number, values, old, was_on_sale=was_on_sale)
+        was_on_sale = bool(product and product.active and old and old.active)
+        values = self.prices.apply(number, values, old, was_on_sale=was_on_sale)
         if product is None or old is None:
             self._add(uow, index, number, values)
             self._warn(number, values, None, variant_of(index.by_sku[values["sku"]], values["sku"]))
             return RowOutcome.CREATED
 
-        if values[BY_POSITION] and values.get("price") not in (None, old.price.rounded()):
-            detail = "several rows have this name, so its new price may be another's: add SKUs"
-            raise RepeatedRow(detail, field="name")
         if values[GENERATED_SKU] or not self.renames:  # a name may be found in another case
             values = {**values, "name": product.name}
         before = _state(product)
-        self._change(product, number, self._to_store(values, product, old))
+        stored = self._to_store(values, product, old)
+        self._require_confirmed_price(values, old)
+        self._change(product, number, stored)
         self._warn(number, values, old, product.variant(old.id))
         index.put(product)
         return RowOutcome.UNCHANGED if _state(product) == before else RowOutcome.UPDATED
+
+    def _require_confirmed_price(self, values: Mapping[str, Any], old: Variant | None) -> None:
+        if not self.confirms_prices and _price_doubt(values, old):
+            self.doubtful_prices.add(values["row"])
+            detail = "This price may be a typing error. Correct or confirm it."
+            raise RowWaits(detail, field="price")
 
     def _to_store(
         self, values: Mapping[str, Any], product: Product | None, old: Variant | None
@@ -309,11 +321,11 @@ class CatalogueWriter:
         if pack:
             stored.pop("cost", None)
 
-        unit = known_unit(stored, old) if old else new_unit(stored, product)
+        unit = known_unit(stored, old) if old else new_unit(stored)
         stock = stored.get("on_hand", 0)
         rounded = rounded_down(stock, unit)
-        repairs = self.prices.repairs if self.prices and rounded != stock else None
-        if repairs and repairs.ask(Repair.STOCK_FRACTION, values["row"], stock, rounded):
+        repairs = self.prices.repairs
+        if rounded != stock and repairs.ask(Repair.STOCK_FRACTION, values["row"], stock, rounded):
             stored["on_hand"] = rounded
         return in_steps(stored, unit)
 
@@ -336,6 +348,7 @@ class CatalogueWriter:
             if needed not in values:
                 detail = "a new SKU needs a name" if needed == "name" else "a new SKU needs a price"
                 raise MissingCell(detail, field=needed)
+        self._require_confirmed_price(values, None)
         product = index.named(values["name"])
         values = self._to_store(values, product, None)
         candidate = self._validate(values)
@@ -350,7 +363,7 @@ class CatalogueWriter:
             self._change(product, number, {**values, "name": product.name})
             # a dish gets sizes, and its one old price stays on sale beside them
             kept = {v.sku for v in product.variants if v.active and not v.name} - self._seen.keys()
-            self._add_warnings(number, unnamed_variant_kept=kept and self.counting.suggests)
+            self._add_warnings(number, unnamed_variant_kept=kept)
         index.put(product)
 
     def _change(self, product: Product, number: int, values: Mapping[str, Any]) -> None:
@@ -406,16 +419,11 @@ class CatalogueWriter:
         is_unexplained = self.counting.answer is None and AVAILABILITY not in values
         has_zero = values.get("on_hand") == 0 and is_unexplained
         is_measured = "step" not in values and takes_fractions(values.get("unit", ""))
-        warning = "price" in values and price_warning(
-            values["price"], old.price.rounded() if old else None
-        )
-        if warning is PriceWarning.ZERO and not values.get("on_sale", old is None or old.active):
-            warning = None
+        if doubt := _price_doubt(values, old):
+            self.doubtful_prices.add(number)
+            self.warnings.add(doubt, _WARNINGS[doubt], number)
         self._add_warnings(
             number,
-            zero_price=warning is PriceWarning.ZERO,
-            low_price=warning is PriceWarning.TINY,
-            large_price_change=warning is PriceWarning.LARGE_CHANGE,
             unlikely_cost=_has_unlikely_cost(old, new),
             no_stock=old is None and mode is StockMode.COUNTED and "on_hand" not in values,
             stock_not_tracked=was_tracked and mode is StockMode.MADE_TO_ORDER,
@@ -444,6 +452,20 @@ class CatalogueWriter:
             min_quantity=values.get("min_quantity", 1),
         )
         return Product.create(draft, tenant_id=self.tenant_id, currency=self.currency, at=self.at)
+
+
+def _price_doubt(values: Mapping[str, Any], old: Variant | None) -> str | None:
+    """Return the code of the warning about a row's new price, if it may be a typing error."""
+    old_price = old.price.rounded() if old else None
+    if values.get("price") in (None, old_price):
+        return None
+
+    warning = price_warning(values["price"], old_price)
+    if warning is PriceWarning.ZERO and not values.get("on_sale", old is None or old.active):
+        return None
+    if warning is None and values[LOW_PRICE]:
+        warning = PriceWarning.TINY
+    return _PRICE_WARNINGS[warning] if warning else None
 
 
 def _state(product: Product) -> tuple[object, ...]:

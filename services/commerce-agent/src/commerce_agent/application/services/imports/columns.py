@@ -7,7 +7,6 @@ from dataclasses import dataclass, replace
 from functools import cache
 from typing import Final
 
-from commerce_agent.application.services.imports.fields import UNIT_FIELDS
 from commerce_agent.application.services.imports.layouts import (
     AXIS,
     GENERIC,
@@ -25,7 +24,6 @@ from commerce_agent.domain.services.imports.cells import bare_number
 JOINED: Final = frozenset({"variant", AXIS, "attributes", "text", UNIT_PRICE})
 """Fields that join all of their columns, and that a caller may map several columns to."""
 _NUMERIC: Final = frozenset({"price", OTHER_PRICE, "sale_price", "cost", "on_hand"})
-_SALE: Final = frozenset({"sale_price", "sale_first_day", "sale_last_day"})
 _REPEATABLE: Final = frozenset({"phone", "images", "published", "status", OTHER_PRICE})
 """Fields that are read from all of their columns, unless the caller maps one."""
 _METAFIELD: Final = re.compile(r"metafield|\([a-z_]{3,}\.[a-z_][\w.-]{2,}\)", re.IGNORECASE)
@@ -108,8 +106,6 @@ def detect_layout(titles: Sequence[str], kind: ListKind) -> Layout:
 def match_columns(titles: Sequence[str], layout: Layout, request: ParseRequest) -> list[Column]:
     """Give each column its field. Several columns may still claim the same one."""
     columns = [_detect(Column(index, title), layout, request) for index, title in enumerate(titles)]
-    if not request.options.accepts_suggestions:
-        columns = _without_opt_in_fields(columns)
     halves = {
         column.index: field
         for field, keys in _OPTION_HALVES.items()
@@ -127,9 +123,6 @@ def match_columns(titles: Sequence[str], layout: Layout, request: ParseRequest) 
         for column in prices:
             if _key(column.title) == "saleprice" and not column.is_mapped:
                 columns[column.index] = replace(column, field="sale_price")
-    options = request.options
-    if not options.detects_sale_prices and "sale_price" not in options.columns.values():
-        columns = list(map(_without_sale, columns))
     return [replace(c, field="variant", is_axis=True) if c.field == AXIS else c for c in columns]
 
 
@@ -188,22 +181,6 @@ def _as_requested(column: Column, request: ParseRequest) -> Column:
             return replace(column, field=column.field if is_known else AXIS, rank=_EXPLICIT)
         return replace(column, field=field, rank=_EXPLICIT)
     return column
-
-
-def _without_opt_in_fields(columns: Sequence[Column]) -> list[Column]:
-    """Leave units and options unread, as programs expect, except in our own export."""
-    is_export = {column.field for column in columns} >= UNIT_FIELDS
-    unread = () if is_export else (*UNIT_FIELDS, "options")
-    return [
-        Column(column.index, column.title) if column.field in unread else column
-        for column in columns
-    ]
-
-
-def _without_sale(column: Column) -> Column:
-    if column.field not in _SALE:
-        return column
-    return replace(column, field="", reason="sale prices are read only from a mapped column")
 
 
 def _detect(column: Column, layout: Layout, request: ParseRequest) -> Column:

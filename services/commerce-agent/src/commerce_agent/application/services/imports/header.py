@@ -112,9 +112,10 @@ def find_header(table: Table, request: ParseRequest) -> Header | None:
 def possible_headers(table: Table, request: ParseRequest) -> Iterator[Header]:
     """Read each of a table's first rows as a header."""
     records = list(islice(table.records(), MAX_ROWS_ABOVE_HEADER + 1))
+    min_fields = 1 if request.kind is ListKind.PRODUCTS else 2
     for record, below in zip_longest(records, records[1:]):
         header = read_header(record.number, record.number, _titles(record), request)
-        if below and (joined := _join(header, below, min_fields=1 if request.suggests else 2)):
+        if below and (joined := _join(header, below, min_fields=min_fields)):
             header = read_header(record.number, below.number, joined, request)
         yield header.with_first_rows(records)
 

@@ -42,9 +42,7 @@ class Repair(StrEnum):
     BAD_CODE = "bad_code"
     MISSING_CODE = "missing_code"
     SHARED_CODE = "shared_code"
-    SHARED_NAME = "shared_name"
     DUPLICATE_ROW = "duplicate_row"
-    SPLIT_STOCK = "split_stock"
     NEGATIVE_STOCK = "negative_stock"
     STOCK_FRACTION = "stock_fraction"
     UNREADABLE_STOCK = "unreadable_stock"
@@ -67,29 +65,21 @@ class ImportOptions:
     encoding: str | None = None
     repairs: tuple[Repair, ...] = DEFAULT_REPAIRS
     """The repairs that the caller accepts."""
-    detects_sale_prices: bool = True
-    """If false, sale prices are read only if ``columns`` names their column."""
-    accepts_suggestions: bool = False
-    """For products: choose unknown columns by their cells, read units and plain text, and do not
-    count new variants that have no stock figure."""
+    declined_repairs: tuple[Repair, ...] = ()
+    """Those that a program has answered with no, so that they are no open questions."""
     counts_stock: bool | None = None
-    """With suggestions, the owner's answer to "Do you count stock?" for this file."""
+    """The owner's answer to "Do you count stock?" for this file."""
     directions: Mapping[str, int] = field(default_factory=dict)
     """For a statement: 1 for each word of its type column that means money in, -1 for out.
     The key `ALL_LINES` gives the direction of a file that has none of its own."""
-    updates_shop: bool = False
-    """With suggestions: read every sheet, and treat the file as `ListUpdate` describes."""
-    judges_list: bool = False
-    """With ``updates_shop``: identify goods by any column of codes, and never by their position.
-    Ask about no sign that marks nothing in this list."""
     answers: Mapping[str, Answer] = field(default_factory=dict)
     """By the key of each `Question`. They are stored for later lists."""
-    sells_out_unlisted: bool = False
+    sells_out_unlisted: bool | None = None
     """Mark the uncounted variants that the file lacks as sold out."""
-
-
-PRESELECTED: Final = ImportOptions(accepts_suggestions=True, updates_shop=True, judges_list=True)
-"""The options with which the console first previews a catalogue."""
+    prices: Mapping[str, str] = field(default_factory=dict)
+    """By SKU, the price in major units of a variant that a list names without a clear one."""
+    confirms_prices: bool | None = None
+    """Import the prices that may be typing errors. Their rows wait otherwise."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,18 +97,6 @@ class ParseRequest:
     """Opens a locked statement. It is never written to a file."""
     account_numbers: Sequence[str] = ()
     """The accounts to look for in a statement that has several."""
-
-    @property
-    def suggests(self) -> bool:
-        return self.kind is ListKind.PRODUCTS and self.options.accepts_suggestions
-
-
-def parse_answers(pairs: Iterable[str]) -> dict[str, Answer]:
-    """Read ``KEY=ANSWER`` pairs. Raises `BadImportOption`."""
-    parts = [pair.rpartition("=") for pair in pairs]
-    if not all(key and answer in set(Answer) for key, _, answer in parts):
-        raise BadImportOption("write an answer as KEY=ANSWER, such as 'note:promo=on_sale'")
-    return {key: Answer(answer) for key, _, answer in parts}
 
 
 def parse_mapping(pairs: Iterable[str]) -> dict[str, str]:

@@ -125,7 +125,7 @@ def _read_rows(
     if above := list(takewhile(lambda record: record.number < header.row, table.records())):
         numbers = (record.number for record in above)
         warnings.add("rows_skipped", "not imported: text above the header", *numbers)
-    rows = Rows(table, header, warnings, splits_prices=request.suggests)
+    rows = Rows(table, header, warnings)
     if request.kind is ListKind.PRODUCTS:
         return rows, ProductRows(rows, request, warnings, repairs)
     return rows, _READERS[request.kind](rows, warnings)
@@ -150,7 +150,7 @@ def _check_mapping(request: ParseRequest) -> None:
 def _pick_tables(tables: Sequence[Table], request: ParseRequest) -> list[tuple[Table, Header]]:
     """Pick the requested sheet, else the first visible one with a complete header.
 
-    An update of the shop also takes each further sheet that has names and prices.
+    A catalogue also takes each further sheet that has names and prices.
     """
     candidates = [table for table in tables if not table.hidden]
     if wanted := request.options.sheet:
@@ -164,17 +164,18 @@ def _pick_tables(tables: Sequence[Table], request: ParseRequest) -> list[tuple[T
                 names=names,
             )
             raise BadImportOption(detail)
+    is_catalogue = request.kind is ListKind.PRODUCTS
     plain = ((table, find_header(table, request)) for table in candidates)
     picked: list[tuple[Table, Header]] = []
     headers = []
-    for table, header in _suggested_tables(candidates, request) if request.suggests else plain:
+    for table, header in _suggested_tables(candidates, request) if is_catalogue else plain:
         if header is None:
             continue
         headers.append(header)
         is_list = "name" in header.fields and header.fields & {"price", UNIT_PRICE}
         if header.is_complete and (is_list or not picked):
             picked.append((table, header))
-        if picked and not request.options.updates_shop:
+        if picked and not is_catalogue:
             break
     if picked:
         return picked

@@ -111,20 +111,19 @@ class ProductFlags:
 class RowNotes:
     """Finds the cells that may say that a row is not for sale.
 
-    A status in an unread column's header or cell is evidence. With ``asks``, so is a column of yes
-    and no, a column of remarks that most rows lack, and a mark in the name.
+    A status in an unread column's header or cell is evidence. So is a column of yes and no, a
+    column of remarks that most rows lack, and a mark in the name.
     """
 
-    def __init__(self, rows: Rows, *, asks: bool) -> None:
-        self._asks = asks and rows.layout is PRODUCTS
+    def __init__(self, rows: Rows) -> None:
+        self._is_own_list = rows.layout is PRODUCTS
         # under another header than our own, such as "Ket", descriptions may be remarks
         descriptions = (column for column in rows.columns if column.field == "description")
         texts = [each for each in descriptions if each.title != each.field and not each.is_mapped]
         self._flags: dict[Column, set[bool | None]] = {
             column: set()
             for column in rows.columns
-            if rows.layout is PRODUCTS and (column.is_unread or (asks and column in texts))
-            if asks or _named_status(column) is not None
+            if self._is_own_list and (column.is_unread or column in texts)
         }
         self._surplus: Counter[Column] = Counter()
         """The filled cells of each column, less its empty ones."""
@@ -136,12 +135,12 @@ class RowNotes:
 
     def read(self, row: Row) -> list[str]:
         """List a row's notes. A remark follows its column's name and a tab."""
-        notes = marks_in(str(row.cell("name") or "")) if self._asks else []
+        notes = marks_in(str(row.cell("name") or "")) if self._is_own_list else []
         for column in self._flags:
             cell = row.unread_cell(column)
             if cell is not None and column.is_unread and self._may_hide(column, cell):
                 notes.append(f"{column.name}: {str(cell).lower()}")
-            elif self._asks and self._surplus[column] <= 0 and _is_remark(column, cell):
+            elif self._surplus[column] <= 0 and _is_remark(column, cell):
                 notes.append(f"{column.name}\t{' '.join(str(cell).split())}")
         return notes
 
@@ -149,7 +148,7 @@ class RowNotes:
         flags = self._flags[column]
         if None in flags:  # its 0 and 1 are numbers
             word = str(cell).lower()
-            return self._asks and (word in SOLD_OUT or _STATUSES.get(word) is False)
+            return word in SOLD_OUT or _STATUSES.get(word) is False
 
         status = _named_status(column)
         return flags == {True, False} if status is None else _yes_or_no(cell) != status

@@ -51,9 +51,9 @@ class ProductNumbers:
     """Reads all rows once to infer the formats, then converts one row at a time."""
 
     def __init__(
-        self, rows: Rows, request: ParseRequest, warnings: Warnings, repairs: Repairs | None = None
+        self, rows: Rows, request: ParseRequest, warnings: Warnings, repairs: Repairs
     ) -> None:
-        self._repairs = repairs or Repairs(request.options.repairs)
+        self._repairs = repairs
         self._rows = rows
         self._currency = request.currency
         self._warnings = warnings
@@ -65,7 +65,8 @@ class ProductNumbers:
         self._sale_prices = NumberColumn(request.currency)
         self._has_tiny_prices = self._has_fractions = self._has_large_prices = False
         self._small_count = self._large_count = 0
-        self._suggests = request.suggests
+        self.low_prices: set[int] = set()
+        """The rows whose price is below Rp1.000 in a file where thousands may be missing."""
         self.has_counts = False
         for row in rows:
             for _, price in row.cells.get("price", ()):
@@ -80,8 +81,7 @@ class ProductNumbers:
         self._is_mostly_small = (
             self._currency == "IDR" and not given and self._small_count > self._large_count
         )
-        is_doubtful = self._has_tiny_prices or request.options.updates_shop
-        self._is_in_thousands = self._is_mostly_small and is_doubtful and rows.layout is PRODUCTS
+        self._is_in_thousands = self._is_mostly_small and rows.layout is PRODUCTS
         self._stock_hint = rows.layout.decimal_sign or self._prices.usual_sign
 
     def price(self, row: Row) -> Decimal | None:
@@ -265,7 +265,7 @@ class ProductNumbers:
 
     def _check_low_price(self, price: Decimal, cell: Cell, row: Row) -> None:
         is_doubtful = self._is_in_thousands or (price < MIN_RUPIAH_PRICE and not self._given_sign)
-        if self._may_lack_thousands(cell, row) or (self._suggests and is_doubtful):
+        if self._may_lack_thousands(cell, row) or is_doubtful:
             detail = Detail(
                 "the price is %(price)s, which may have been typed as %(price)s.000: write it"
                 " out without separators, or set the number format if it really is Rp%(price)s",
@@ -273,8 +273,7 @@ class ProductNumbers:
             )
             raise AmbiguousNumber(detail)
         if self._has_tiny_prices or not self._has_large_prices:
-            advice = "the price is below Rp1.000: check that no thousands are missing"
-            self._warnings.add("low_price", advice, row.number)
+            self.low_prices.add(row.number)
 
     def _as_typed(self, cell: Cell) -> Cell:
         """A rupiah price that a workbook shows with three decimals is judged like that text."""

@@ -25,7 +25,7 @@ from commerce_agent.application.services.imports.repairs.texts import (
     tidy_lines,
 )
 from commerce_agent.application.services.imports.report import Warnings
-from commerce_agent.application.services.imports.rows import MissingCell, Row, Rows, RowWaits
+from commerce_agent.application.services.imports.rows import MissingCell, Row, Rows
 from commerce_agent.application.services.imports.units.row_units import RowUnits
 from commerce_agent.domain.services.imports.cells import (
     SOLD_OUT,
@@ -37,7 +37,6 @@ from commerce_agent.domain.services.imports.cells import (
 )
 from commerce_agent.domain.services.imports.updates import Answer
 from shared.kernel import limits
-from shared.kernel.errors import Detail
 
 GENERATED_SKU: Final = "generated_sku"
 """A cell that is true in a row whose SKU was derived from its names."""
@@ -45,6 +44,8 @@ ALL_ATTRIBUTES: Final = "all_attributes"
 """A cell that is true in a row whose attributes replace the variant's and do not add to them."""
 UNPRICED: Final = "unpriced"
 """A cell that is true in a row whose unusable price was left out, as the caller has accepted."""
+LOW_PRICE: Final = "low_price"
+"""A cell that is true in a row whose price may lack its thousands."""
 IMPLIES_NO_STOCK: Final = "implies_no_stock"
 """A cell that is true in a row whose missing count means 0."""
 NOTES: Final = "unexplained"
@@ -55,8 +56,7 @@ AVAILABILITY: Final = "listed_as"
 """A cell with the `Answer` that says whether the list offers the variant."""
 SPARE_SKU: Final = "spare_sku"
 SPLITS_VARIANT: Final = "splits_variant"
-BY_POSITION: Final = "by_position"
-"""Cells with a `RowRepair`'s ``spare_code``, ``splits_variant`` and ``is_by_position``."""
+"""Cells with a `RowRepair`'s ``spare_code`` and ``splits_variant``."""
 _NO_VARIANT: Final = ("Default Title", "Default")
 """Shopify's and TikTok Shop's names for a product's only variant."""
 _LIST: Final = re.compile(r"\D,|,\D|/[^/]+/")
@@ -91,9 +91,8 @@ class ProductRows:
     """Iterates over the variants of a table, under the column names of our own export."""
 
     def __init__(
-        self, rows: Rows, request: ParseRequest, warnings: Warnings, repairs: Repairs | None = None
+        self, rows: Rows, request: ParseRequest, warnings: Warnings, repairs: Repairs
     ) -> None:
-        repairs = repairs or Repairs(request.options.repairs)
         self._rows = rows
         self._warnings = warnings
         self._repairs = repairs
@@ -101,9 +100,7 @@ class ProductRows:
         self._numbers = ProductNumbers(rows, request, warnings, repairs)
         self._is_foreign = rows.layout is not PRODUCTS
         self._flags = ProductFlags(rows, warnings)
-        self._updates_shop = request.options.updates_shop
-        self._judges_list = request.options.judges_list
-        self._notes = RowNotes(rows, asks=self._updates_shop) if request.suggests else None
+        self._notes = RowNotes(rows)
         self._units = RowUnits(rows, warnings)
         self._has_skus = rows.has_content("sku")
         # in our own format, which programs write, a missing SKU is their mistake
@@ -131,7 +128,6 @@ class ProductRows:
             [listing for listing in listings if listing.name or listing.code],
             self._rows,
             self._repairs,
-            judges_list=self._judges_list,
         )
         for row in self._variant_rows():
             change = plan.changes.get(row.number) or RowRepair()
@@ -252,12 +248,10 @@ class ProductRows:
         if unit:
             variation["variant"] = " / ".join(filter(None, (str(variation["variant"]), unit)))
             sku = sku and make_sku(sku, unit)
-        if self._updates_shop and row.word("price") in SOLD_OUT:
+        if row.word("price") in SOLD_OUT:
             row.cells["status"] = row.cells.pop("price")
         price = self._numbers.price(row)
         stock = self._numbers.stock(row)
-        if change.stock is not None and (stock is not None or not unit):
-            stock = change.stock
 
         is_unpriced = price is None and "price" in row.cells
         values: dict[str, Cell | None] = {
@@ -265,13 +259,13 @@ class ProductRows:
             GENERATED_SKU: is_generated or None,
             SPARE_SKU: "" if unit else change.spare_code,
             SPLITS_VARIANT: change.splits_variant or None,
-            BY_POSITION: change.is_by_position or None,
-            "name": change.name or product.name,
+            "name": product.name,
             **variation,
             "category": product.category,
             "description": product.description,
             "price": price,
             UNPRICED: is_unpriced or None,
+            LOW_PRICE: row.number in self._numbers.low_prices or None,
             **self._numbers.sale(row),
             "on_hand": stock,
             "track_stock": self._flags.tracks_stock(row, has_count=bool(stock)),
@@ -292,14 +286,8 @@ class ProductRows:
         return row.result(values | self._marks(row, has_stock=bool(stock)))
 
     def _marks(self, row: Row, *, has_stock: bool) -> dict[str, Cell | None]:
-        """Read a row's notes and "sold out". If nobody can be asked, a note keeps it out."""
-        notes = self._notes.read(row) if self._notes else []
-        if notes and not self._updates_shop:
-            detail = Detail("%(text)s may hide the product: map or ignore it", text=repr(notes[0]))
-            row.fail(RowWaits(detail))
-        if not self._updates_shop:
-            return {}
-
+        """Read a row's notes and "sold out"."""
+        notes = self._notes.read(row)
         marks: dict[str, Cell | None] = {NOTES: "\n".join(notes), HEADING: self._heading}
         words = set(map(row.word, ("on_hand", "in_stock", "status", "description")))
         if words & SOLD_OUT and not has_stock:

@@ -58,6 +58,24 @@ class RepairOffer(FileWarning):
         return FileWarning(code=self.code, detail=self.detail, rows=self.rows, count=self.count)
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ImportQuestion:
+    """A question about a file, which a program answers as ``KEY=ANSWER``."""
+
+    key: str
+    detail: str
+    """The question as a sentence."""
+    choices: tuple[str, ...]
+    """Empty if the answer is a price."""
+    answer: str
+    text: str = ""
+    """The note, or the name on the list."""
+    twin: str = ""
+    rows: list[int] = field(default_factory=list)
+    waits: bool = False
+    """It is open, and something in its rows is not imported until it is answered."""
+
+
 @dataclass(frozen=True, slots=True)
 class ColumnRead:
     """A column of the file and the field it was read as."""

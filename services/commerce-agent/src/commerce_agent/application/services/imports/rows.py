@@ -134,11 +134,7 @@ class Row:
 class Rows:
     """The rows of a table, without hints, totals and repeated headers. Can be iterated again."""
 
-    def __init__(
-        self, table: Table, header: Header, warnings: Warnings, *, splits_prices: bool = False
-    ) -> None:
-        """With ``splits_prices``, a cell such as ``35rb/loyang`` is a price and a unit."""
-        self._splits_prices = splits_prices
+    def __init__(self, table: Table, header: Header, warnings: Warnings) -> None:
         self._table = table
         self._header = header
         self._warnings = warnings
@@ -207,8 +203,7 @@ class Rows:
             row.cells["price"] = used[:1]
             detail = f"the price is empty or 0, so {used[0][0].name!r} was read"
             self._warnings.add("other_price_read", detail, row.number)
-        if self._splits_prices:
-            _split_price(row)
+        _split_price(row)
         if UNIT_PRICE in row.cells:
             prices = [*row.cells.get("price", ())[:1], *row.cells.pop(UNIT_PRICE)]
             row.cells["price"] = [pair for pair in prices if _has_amount(pair[1])] or prices[:1]
@@ -265,7 +260,7 @@ class Rows:
             )
         if separator == "," and "price" in row.cells:
             index = row.cells["price"][0][0].index
-            if self._splits_prices and index + 1 == len(record.cells):
+            if index + 1 == len(record.cells):
                 return ""  # a quoted "12,000" in the last cell
             joined = ",".join(str(cell) for cell in record.cells[index : index + 2])
             is_long = len(record.cells) > width or _has_content(record.cells[self._named_width :])
@@ -279,6 +274,9 @@ class Rows:
 
 
 def _split_price(row: Row) -> None:
+    """Read a cell such as ``35rb/loyang`` as a price and a unit."""
+    if "price" not in row.cells:
+        return
     price, unit = split_unit(str(row.cell("price")))
     if unit and _has_amount(price):
         column = row.cells["price"][0][0]

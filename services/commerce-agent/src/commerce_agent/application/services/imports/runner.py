@@ -2,15 +2,15 @@
 
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
-from dataclasses import dataclass, field, fields, replace
+from dataclasses import asdict, dataclass, field, fields, replace
 from enum import StrEnum
 from functools import partial
 from itertools import islice
-from typing import Final, Protocol, TypeAlias
+from typing import Any, Final, Protocol, TypeAlias
 
 from commerce_agent.application.ports.imports.sheets import Sheet, SheetRow
 from commerce_agent.application.services.imports.reading.rows import ReadList
-from commerce_agent.application.services.imports.report import FileReport, RowError
+from commerce_agent.application.services.imports.report import FileReport, ImportQuestion, RowError
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.services.imports.readiness import Readiness
 from commerce_agent.domain.services.imports.updates import ShopUpdate
@@ -53,12 +53,30 @@ class ImportReport(FileReport):
     readiness: Readiness | None = field(default=None, compare=False)
     """For a catalogue, the products that customers can order afterwards."""
     update: ShopUpdate | None = field(default=None, compare=False)
+    questions: list[ImportQuestion] = field(default_factory=list, compare=False)
+    """For a catalogue, all that the console asks, in the form in which a program answers it."""
     read_list: ReadList | None = field(default=None, compare=False)
-    """With ``update``, the rows that were read from a file of plain text."""
+    """The rows that were read from a file of plain text."""
 
     @property
     def rows(self) -> int:
         return self.created + self.updated + self.unchanged + self.failed
+
+    @property
+    def is_complete(self) -> bool:
+        """False if a row was left out, or a part of one waits for an answer."""
+        return not self.failed and not any(question.waits for question in self.questions)
+
+    def as_json(self) -> dict[str, Any]:
+        """Return the fields that programs get, over REST and from the command line."""
+        data = asdict(replace(self, read_list=None)) | {"rows": self.rows}
+        del data["expected"], data["sample"], data["read_list"]
+        questions = data.pop("questions")
+        if data["update"]:
+            data["update"]["questions"] = questions
+        for fault in data["faults"]:
+            del fault["message_id"], fault["values"]
+        return data
 
     def describe(self, file: FileReport) -> None:
         """Copy in the report on how the file was parsed."""

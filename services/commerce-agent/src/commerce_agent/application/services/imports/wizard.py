@@ -21,9 +21,9 @@ from commerce_agent.application.ports.imports.import_store import (
     ImportState,
     ImportStore,
 )
-from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
+from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets, is_pdf
 from commerce_agent.application.services.imports.customer_service import CustomerSheets
-from commerce_agent.application.services.imports.options import PRESELECTED, ImportOptions, ListKind
+from commerce_agent.application.services.imports.options import ImportOptions, ListKind
 from commerce_agent.application.services.imports.reading.columns import stage_after_preview
 from commerce_agent.application.services.imports.reading.models import (
     PicturesNeedModel,
@@ -77,7 +77,7 @@ class ImportWizard:
         """Store a file and start its preview, which changes nothing. Raises `TooManyImports`."""
         self._require_capacity(tenant_id)
         run = _new_run(tenant_id, kind, file_name)
-        if self._models and kind is ListKind.PRODUCTS and b"%PDF-" in file[:1024]:
+        if self._models and kind is ListKind.PRODUCTS and is_pdf(file):
             run = replace(run, reading=ListProgress(stage=ListStage.PDF))
 
         await self._store.add(run, file)
@@ -138,10 +138,11 @@ class ImportWizard:
             raise ListBusy
         await asyncio.wait([preview], timeout=_EDIT_WAIT_SECONDS)
 
-    async def apply(self, run: ImportRun) -> None:
+    async def apply(self, run: ImportRun, *, confirms_prices: bool = False) -> None:
         """Import the valid rows of a previewed file. Asking twice imports them once."""
         if run.state is ImportState.PREVIEWED:
-            await self._begin(replace(run, state=ImportState.IMPORTING))
+            options = replace(run.options, confirms_prices=confirms_prices)
+            await self._begin(replace(run, state=ImportState.IMPORTING, options=options))
 
     async def close(self) -> None:
         """Stop the running passes. The rows imported so far stay."""
@@ -183,7 +184,7 @@ class ImportWizard:
             else partial(sheets.import_file, run.tenant_id, upload)
         )
         work = asyncio.create_task(
-            import_file(dry_run=is_preview, options=run.options, show=note_progress)
+            import_file(dry_run=is_preview, options=run.pass_options, show=note_progress)
         )
         try:
             while not (await asyncio.wait([work], timeout=_PROGRESS_SECONDS))[0]:
@@ -231,5 +232,5 @@ def _new_run(tenant_id: TenantId, kind: ListKind, file_name: str) -> ImportRun:
         kind=kind,
         file_name=file_name[:200],
         state=ImportState.CHECKING,
-        options=PRESELECTED if kind is ListKind.PRODUCTS else ImportOptions(),
+        options=ImportOptions(),
     )

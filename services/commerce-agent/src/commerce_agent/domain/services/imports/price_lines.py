@@ -78,37 +78,31 @@ class ProposedRow:
     """Ids of groups."""
 
 
-def read_price_lines(
-    text: str, currency: str, *, asks: bool = False, judges_list: bool = False
-) -> list[ProposedRow]:
-    """Read each line that has a letter or digit. One with several prices is left unread.
+def read_price_lines(text: str, currency: str) -> list[ProposedRow]:
+    """Read each line that has a letter or digit. Marks, brackets and later words are its notes.
 
-    With ``asks``, someone can explain notes. Words after a price or in brackets are then notes too.
-    With ``judges_list``, a line's only amount with a currency is its price if it is the
-    last and the largest, and a code can stand for a name.
+    A line with several amounts is left unread, unless only the last and largest has a currency.
     """
     lines = [
-        _read_line(number, line.strip(), currency, asks=asks, judges_list=judges_list)
+        _read_line(number, line.strip(), currency)
         for number, line in enumerate(text.splitlines(), start=1)
         if any(map(str.isalnum, line))
     ]
-    if asks and currency == "IDR":
+    if currency == "IDR":
         lines = _with_bare_prices(lines)
     numbers = {line.line for line in lines}
     lines = _without_summary(lines)
-    decoration = set() if asks else _decoration([line.text for line in lines if line.price])
 
     result = []
     category = ""
     for line, below in zip_longest(lines, lines[1:]):
         starts_block = line.line - 1 not in numbers
-        names_goods = asks and says_sold_out(line.text) and re.search(r"[:,] *\w", line.text)
+        names_goods = says_sold_out(line.text) and re.search(r"[:,] *\w", line.text)
         if below and not names_goods and _is_heading(line, below, currency, starts_block):
             category = _title(line)
         else:
-            marks = [symbol for symbol in _symbols(line.text) if symbol not in decoration]
-            heading = [category] if says_sold_out(category) and not asks else []
-            result.append(replace(line, category=category, notes=(*line.notes, *marks, *heading)))
+            notes = (*line.notes, *_symbols(line.text))
+            result.append(replace(line, category=category, notes=notes))
     return result
 
 
@@ -127,7 +121,7 @@ def split_names(line: str) -> list[str]:
 
 def marks_in(name: str) -> list[str]:
     """List the emoji and the "sold out" in a table's name. Its brackets are usually sizes."""
-    return list(filter(None, (_note_in(name, asks=False), *_symbols(name))))
+    return [_note_in(name), *_symbols(name)] if says_sold_out(name) else _symbols(name)
 
 
 def without_marks(name: str) -> str:
@@ -197,20 +191,17 @@ def _price_pattern(currency: str) -> str:
     )
 
 
-def _read_line(
-    number: int, text: str, currency: str, *, asks: bool, judges_list: bool = False
-) -> ProposedRow:
+def _read_line(number: int, text: str, currency: str) -> ProposedRow:
     if len(text) > _MAX_LINE_LENGTH:
         return _unread(number, text)
 
     plain = _BULLET.sub("", _plain(text))
     priced = f"({_price_pattern(currency)}){_UNIT}"
     matches = [re.search(rf"{priced}[ .,;!|)\]]*$", plain, re.IGNORECASE)]
-    if asks:
-        matches += re.finditer(priced, plain, re.IGNORECASE)
+    matches += re.finditer(priced, plain, re.IGNORECASE)
 
     sign = re.compile(rf"(?i)(?<![a-z])(?:{currency_pattern(currency)})(?![a-z])")
-    has_one_sign = judges_list and len(sign.findall(plain)) == 1
+    has_one_sign = len(sign.findall(plain)) == 1
     for match in () if _PHONE_END.search(plain) else filter(None, matches):
         before = plain[: match.start()]
         after = plain[match.end() :].strip(_EDGES + "!)]")
@@ -221,16 +212,16 @@ def _read_line(
         # a smaller amount with the currency may be a fee: "Bolu 35rb ongkir Rp5.000"
         is_largest = (find_amount(price, currency) or 0) > max(amounts, default=0)
         is_clear = not amounts or (has_one_sign and sign.search(price) and is_largest)
-        is_named = any(map(str.isalpha, name)) or (judges_list and looks_like_code(name))
+        is_named = any(map(str.isalpha, name)) or looks_like_code(name)
         has_later_amount = _has_price(f"{unit} {after}", currency) or re.match(r"\W*\d", after)
         if has_later_amount or not (
             is_clear and is_named and _is_whole_price(price, start, currency)
         ):
             continue
 
-        signs = _stray_signs(text) if asks else ()
+        signs = _stray_signs(text)
         name = name.lstrip("".join(signs) + " ")
-        notes = tuple(filter(None, (_note_in(name, asks=asks), after, *signs)))
+        notes = tuple(filter(None, (_note_in(name), after, *signs)))
         unit = re.sub(r"^1 ?(?=[A-Za-z])", "", unit)
         if unit[:1].isdigit():  # "/250 gr" is the size of one piece
             name = f"{name} {unit}"
@@ -246,7 +237,7 @@ def _with_bare_prices(lines: list[ProposedRow]) -> list[ProposedRow]:
         start = _UP_TO_BARE_PRICE.match(line.text[:_MAX_LINE_LENGTH])
         if start and not line.price and not _HEADING.fullmatch(line.text):
             scaled = f"{start[0]}rb{line.text[start.end() :]}"
-            read = _read_line(line.line, scaled, "IDR", asks=True)
+            read = _read_line(line.line, scaled, "IDR")
             if read.price:
                 bare[line] = replace(read, text=line.text, price=read.price.removesuffix("rb"))
     is_usual = len(bare) > sum(bool(line.price) for line in lines)
@@ -258,13 +249,11 @@ def _unread(number: int, text: str) -> ProposedRow:
     return ProposedRow(line=number, text=text, name=_BULLET.sub("", plain))
 
 
-def _note_in(name: str, *, asks: bool) -> str:
+def _note_in(name: str) -> str:
     """Find a remark in a name. "Roti kosong" may be a dish, so all of that name is the note."""
-    has_word = says_sold_out(name)
-    brackets = _IN_BRACKETS.search(name)
-    if brackets and (asks or has_word):
+    if brackets := _IN_BRACKETS.search(name):
         return brackets[1].strip()
-    return name if has_word else ""
+    return name if says_sold_out(name) else ""
 
 
 def _stray_signs(text: str) -> list[str]:
@@ -280,12 +269,6 @@ def _symbols(text: str) -> list[str]:
     signs = dict.fromkeys(unicodedata.normalize("NFKC", text[:_MAX_LINE_LENGTH]))
     symbols = (sign for sign in signs if unicodedata.category(sign) == "So" and sign not in "©®°")
     return [sign for sign in symbols if not "■" <= sign <= "◿"]
-
-
-def _decoration(texts: list[str]) -> set[str]:
-    """Return the symbols at the start if every line has one. Two kinds may mean yes and no."""
-    first = {text[0] for text in texts}
-    return first if len(texts) > 1 and len(first) != 2 and all(map(_symbols, first)) else set()
 
 
 def _without_count(text: str) -> str:

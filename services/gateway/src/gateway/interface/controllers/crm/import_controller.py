@@ -1,8 +1,8 @@
 """Routes to import and export products and customers as spreadsheets."""
 
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import replace
-from typing import Annotated, TypeAlias
+from typing import Annotated, Any, TypeAlias
 
 from fastapi import APIRouter, Depends, Query, Request
 from fastapi.responses import StreamingResponse
@@ -14,16 +14,15 @@ from commerce_agent.application.services.imports.customer_service import Custome
 from commerce_agent.application.services.imports.options import (
     ImportOptions,
     Repair,
-    parse_answers,
     parse_mapping,
 )
-from commerce_agent.application.services.imports.runner import ImportReport
+from commerce_agent.application.services.imports.questions import with_answers
 from commerce_agent.application.services.imports.undo import UndoReport
 from commerce_agent.domain.services.imports.changes import SkipReason
 from commerce_agent.domain.services.imports.number_format import NumberFormat
 from commerce_agent.domain.services.imports.readiness import Obstacle
-from commerce_agent.domain.services.imports.updates import Answer, ChangeKind
-from gateway.crm.dependencies import CurrentCaller, PathTenant, get_container, provider
+from commerce_agent.domain.services.imports.updates import ChangeKind
+from gateway.crm.dependencies import CurrentCaller, PathTenant, provider
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.errors import errors
@@ -58,7 +57,8 @@ class ImportWarningResponse(ResponseBody):
     """A possible problem that rejected no row. `detail` explains it. The codes are:
 
     - Rows: `rows_skipped` (titles, totals or a repeated header), `short_row`, `no_rows`,
-      `duplicate_column` (the more specific header was read), `encoding_guessed`.
+      `duplicate_column` (the more specific header was read), `encoding_guessed`,
+      `pages_not_read` (a PDF's scanned pages).
     - Names: `name_from_above` (a variant's row took the name of the row above), `several_values` (a
       cell such as `S/M/L` was read as one value), `sku_generated`, `name_changed`,
       `description_shortened`.
@@ -98,8 +98,7 @@ class ImportRepairResponse(ImportWarningResponse):
     - `large_discount`: a sale starts although its price is below half of the regular one.
     - `bad_code`, `missing_code`: a SKU is cleaned, or made from the name.
     - `shared_code`: rows with one SKU each get their name added to it.
-    - `shared_name`: later rows of one name become products of their own.
-    - `duplicate_row`, `split_stock`: equal rows are skipped, or their stock is added up.
+    - `duplicate_row`: a row that equals an earlier one is skipped.
     - `negative_stock`, `stock_fraction`, `unreadable_stock`: the count is read as 0, cut to a whole
       number, or left out.
     - `long_text`: a text is cut or cleaned.
@@ -118,13 +117,25 @@ class ImportReadinessResponse(ResponseBody):
 
 
 class ImportQuestionResponse(ResponseBody):
+    """A question that the console asks about this file. The keys are:
+
+    - `repair:CODE`: whether to make one of the `repairs`.
+    - `note:…`: what a mark, note or heading means. The answer holds for later lists.
+    - `name:…`: whether a name means the shop's similar one. The answer holds for later lists.
+    - `price:SKU`: the price of a line such as "Bayam 5-6rb", written as `5500`.
+    - `doubtful_prices`: whether to import prices that may be typing errors.
+    - `counts_stock`: whether this list's stock is counted. A shop's first answer is kept.
+    - `unlisted`: whether the uncounted goods that the list lacks are sold out.
+    """
+
     key: str = Field(description="Send `answer=KEY=ANSWER` with the same file.")
-    text: str = Field(description="The note, or the name on the list.")
-    twin: str = Field(description="The shop's similar name. Empty for a note.")
-    answer: Answer = Field(
-        description="`open`, or for a note `on_sale`, `sold_out` or `off_sale`, and for a twin "
-        "`same` or `new`."
-    )
+    detail: str = Field(description="The question as a sentence.")
+    choices: list[str] = Field(description="The possible answers. Empty for a price.")
+    answer: str = Field(description="`open` until it is answered.")
+    waits: bool = Field(description="Its rows are not fully imported until it is answered.")
+    rows: list[int] = Field(description="The first 20 rows; empty if it applies to the whole file.")
+    text: str = Field(description="The note, the name on the list, or a cell to repair.")
+    twin: str = Field(description="For `name:…`, the shop's similar name.")
 
 
 class ImportUpdateResponse(ResponseBody):
@@ -162,19 +173,17 @@ class ImportResponse(ResponseBody):
     columns_not_read: list[SkippedResponse] = []
     sheets_read: list[str] = Field(
         default=[],
-        description="With `update_shop=true`, the sheets if there are several. The row numbers of "
+        description="The sheets of a catalogue if there are several. The row numbers of "
         "each start 10,000,000 higher than those of the one before.",
     )
     sheets_not_read: list[SkippedResponse] = []
     suggestions: list[ColumnReadResponse] = Field(
-        default=[], description="The columns that `accept_suggestions=true` chose by their cells."
+        default=[], description="The columns that were chosen by their cells."
     )
     readiness: ImportReadinessResponse | None = Field(
         default=None, description="Null for customers."
     )
-    update: ImportUpdateResponse | None = Field(
-        default=None, description="Null without `update_shop=true`."
-    )
+    update: ImportUpdateResponse | None = Field(default=None, description="Null for customers.")
 
 
 class UndoSkippedResponse(ResponseBody):
@@ -240,47 +249,18 @@ async def import_options(
 
 
 async def product_import_options(
-    request: Request,
     options: Annotated[ImportOptions, Depends(import_options)],
     repair: Annotated[
-        bool, Query(description="Make the repairs that `repairs` lists, each with a warning.")
-    ] = False,
-    accept_suggestions: Annotated[
-        bool,
-        Query(
-            description="Take what the console preselects: columns chosen by their cells, units, "
-            "options, plain text, and no counting of new variants without a stock figure."
-        ),
-    ] = False,
-    update_shop: Annotated[
-        bool,
-        Query(
-            description="Import with suggestions, from every sheet, matching "
-            "names however they are split, and applying sold-out marks. Unclear rows wait."
-        ),
-    ] = False,
-    judge_list: Annotated[
-        bool,
-        Query(
-            description="Import as the console does: `update_shop`, with goods identified by any "
-            "column of codes and never by position, and no questions about bullets or pictures."
-        ),
+        bool, Query(description="Make all the repairs that `repairs` lists, each with a warning.")
     ] = False,
     answer: Annotated[
         list[str] | None,
         Query(max_length=limits.IMPORT_COLUMNS, description="Answer a question as `KEY=ANSWER`."),
     ] = None,
 ) -> ImportOptions:
-    settings = get_container(request).settings.http
-    options = replace(
-        options,
-        detects_sale_prices=settings.import_detects_sale_prices,
-        accepts_suggestions=accept_suggestions or update_shop or judge_list,
-        updates_shop=update_shop or judge_list,
-        judges_list=judge_list,
-        answers=parse_answers(answer or ()),
-    )
-    return replace(options, repairs=tuple(Repair)) if repair else options
+    if repair:
+        options = replace(options, repairs=tuple(Repair))
+    return with_answers(options, answer or ())
 
 
 def _add_routes(
@@ -291,6 +271,7 @@ def _add_routes(
     read: Scope,
     write: Scope,
     read_options: Callable[..., Awaitable[ImportOptions]] = import_options,
+    media_types: Sequence[str] = SHEET_TYPES,
 ) -> None:
     """Add the import and export routes for ``name``. ``row`` says what one row represents."""
 
@@ -305,7 +286,7 @@ def _add_routes(
         ),
         response_model=ImportResponse,
         responses=errors(409),
-        openapi_extra=SHEET_BODY,
+        openapi_extra=file_body(*media_types),
     )
     async def import_file(
         request: Request,
@@ -314,11 +295,12 @@ def _add_routes(
         options: Annotated[ImportOptions, Depends(read_options)],
         dry_run: DryRun = False,
         all_or_nothing: AllOrNothing = False,
-    ) -> ImportReport:
+    ) -> dict[str, Any]:
         async with spooled_body(request) as file:
-            return await files.import_file(
+            report = await files.import_file(
                 tenant, file, dry_run=dry_run, all_or_nothing=all_or_nothing, options=options
             )
+        return report.as_json()
 
     @router.get(
         f"/{name}/export",
@@ -374,6 +356,7 @@ _add_routes(
     read=Scope.PRODUCTS_READ,
     write=Scope.PRODUCTS_WRITE,
     read_options=product_import_options,
+    media_types=(*SHEET_TYPES, "text/plain", "application/pdf"),
 )
 _add_routes(
     "customers",

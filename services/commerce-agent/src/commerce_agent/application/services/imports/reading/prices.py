@@ -76,9 +76,9 @@ def add_proposal(
     )
 
 
-def read_without_model(text: str, currency: str, *, judges_list: bool) -> ReadList:
+def read_without_model(text: str, currency: str) -> ReadList:
     """Read a text line by line. Each row's id is the number of its line."""
-    proposed = read_price_lines(text, currency, asks=True, judges_list=judges_list)
+    proposed = read_price_lines(text, currency)
     tiny = {row for row in proposed if _may_lack_thousands(row.price, currency)}
     thousands = 2 * len(tiny) > sum(bool(row.price) for row in proposed)
     unclear = set() if thousands else {row.line for row in tiny}
@@ -106,7 +106,7 @@ def _may_lack_thousands(price: str, currency: str) -> bool:
 def with_omissions(reading: ListProgress, text: str, currency: str) -> ListProgress:
     """Compare the model's rows with a reading line by line, and add what it has left out."""
     found = reading.found or ReadList()
-    plain = read_without_model(text, currency, judges_list=True).rows
+    plain = read_without_model(text, currency).rows
     lines = [(number, line) for number, line in enumerate(text.splitlines(), 1) if line.strip()]
     own = {position: plain.get(number) for position, (number, _) in enumerate(lines, 1)}
     uses = Counter(row.line for row in found.rows.values())

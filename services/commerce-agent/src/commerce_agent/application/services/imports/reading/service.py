@@ -24,7 +24,6 @@ from commerce_agent.application.ports.imports.list_reader import (
     ListCutOff,
     ListNotRead,
     ListReader,
-    PdfReader,
 )
 from commerce_agent.application.ports.imports.sheets import UnreadableFile
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
@@ -64,7 +63,6 @@ class ListReading:
     sheets: CatalogueSheets
     models: ReadingModelSource
     reader: ListReader
-    pdfs: PdfReader
 
     async def handle(self, claim: Claim) -> None:
         while (run := await self._waiting_run(claim)) and run.reading:
@@ -114,7 +112,7 @@ class ListReading:
         return await self._preview(run, reading, b"")
 
     async def _open_pdf(self, run: ImportRun, models: ReadingModels, file: bytes) -> ImportRun:
-        content = await self.pdfs.read_pdf(file)
+        content = await self.sheets.pdfs.read_pdf(file)
         if not content.text:
             models.require_vision()
         if not content.text and content.pages_skipped:
@@ -200,7 +198,10 @@ class ListReading:
         run = replace(run, reading=finished, report=None, failure=None)
         try:
             report = await self.sheets.import_file(
-                run.tenant_id, run.read_list or BytesIO(file), dry_run=True, options=run.options
+                run.tenant_id,
+                run.read_list or BytesIO(file),
+                dry_run=True,
+                options=run.pass_options,
             )
         except Invalid as error:
             return run.failed(error)

@@ -11,9 +11,6 @@ _DETAILS: Final = {
     Repair.VARIANT_COLUMN: "names repeat, and an unread column tells the rows apart:"
     " it names their variants",
     Repair.DUPLICATE_ROW: "a row repeats an earlier one: it is skipped",
-    Repair.SPLIT_STOCK: "rows differ only in their stock: it is added up",
-    Repair.SHARED_NAME: "different rows have the same name: the later ones get their SKU or a"
-    " number after it",
     Repair.BAD_CODE: "a SKU is too long, or has characters other than letters, digits and . _ / -:"
     " it is rewritten",
     Repair.MISSING_CODE: "a SKU is empty, or a spreadsheet has damaged it:"

@@ -52,31 +52,21 @@ class RowRepair:
     """Its cell in the plan's variant column."""
     splits_variant: bool = False
     """It takes over the variant that an import without the variant column made of it."""
-    name: str = ""
-    is_by_position: bool = False
-    """Only its position tells it from the other rows of its name."""
     stem: str = ""
     """Its SKU is made from this and the variant's name."""
     code: str = ""
     spare_code: str = ""
     """For use if another product of the shop has ``code``."""
-    stock: Decimal | None = None
 
 
 class IdentityPlan:
-    """The repairs of a file's repeated names, repeated rows, and repeated or invalid SKUs."""
+    """The repairs of a file's repeated names, repeated rows, and repeated or invalid SKUs.
 
-    def __init__(
-        self,
-        listings: Sequence[Listing],
-        rows: Rows,
-        repairs: Repairs,
-        *,
-        judges_list: bool = False,
-    ) -> None:
-        """With ``judges_list``, rows of one name are left to `ListCodes`."""
+    Rows of one name that differ in their code, price or stock are left to `ListCodes`.
+    """
+
+    def __init__(self, listings: Sequence[Listing], rows: Rows, repairs: Repairs) -> None:
         self._repairs = repairs
-        self._judges_list = judges_list
         self._merged: set[int] = set()
         self.changes: defaultdict[int, RowRepair] = defaultdict(RowRepair)
         """By row number."""
@@ -86,13 +76,9 @@ class IdentityPlan:
         self._name_variants([group for group in groups if group[0].name], rows)
         for group in groups:
             for same in _repeats(group, lambda listing: listing.identity):
-                self._merge(same)
-                left = [listing for listing in same if listing.number not in self._merged]
-                if judges_list:
-                    for twins in _repeats(left, lambda listing: listing.sku):
-                        self._merged.update(listing.number for listing in twins[1:])
-                else:
-                    self._rename(left)
+                for first, *twins in _repeats(same, lambda listing: listing.sku):
+                    self._skip_duplicates([first, *twins])
+                    self._merged.update(listing.number for listing in twins)
         kept = [listing for listing in listings if listing.number not in self._merged]
         self._separate_codes(kept)
         self._rewrite_codes(kept)
@@ -107,7 +93,7 @@ class IdentityPlan:
             if len({value.casefold() for value in values}) == 1:
                 continue
             has_codes = len({listing.code for listing in group} - {""}) == len(group)
-            if self._judges_list and has_codes and all(value.isdecimal() for value in values):
+            if has_codes and all(value.isdecimal() for value in values):
                 continue  # it may be a count
             example = f"{group[0].name}: {', '.join(filter(None, values))}"
             codes = Counter(listing.code for listing in group)
@@ -124,48 +110,14 @@ class IdentityPlan:
                 if listing.code and codes[listing.code] > 1:
                     self._set_stem(listing, listing.code, is_accepted=is_accepted)
 
-    def _merge(self, group: Sequence[Listing]) -> None:
-        """Keep the first of the rows that have the same SKU and price."""
-        for first, *others in _repeats(group, lambda listing: (listing.sku, listing.price)):
-            counts = {first.stock}
-            total = first.stock or Decimal(0)
+    def _skip_duplicates(self, twins: Sequence[Listing]) -> None:
+        """Keep the first of the rows of one SKU that have the same price and stock."""
+        for first, *others in _repeats(twins, lambda listing: listing.price):
             for listing in others:
-                self._merged.add(listing.number)
-                label = listing.name or listing.code
-                if listing.stock is None or listing.stock in counts:
-                    is_accepted = self._repairs.ask(Repair.DUPLICATE_ROW, listing.number, label)
-                elif self._judges_list:
-                    continue
-                else:
-                    counts.add(listing.stock)
-                    before = f"{label[:40]}: {total} + {listing.stock}"
-                    total += listing.stock
-                    is_accepted = self._repairs.ask(
-                        Repair.SPLIT_STOCK, listing.number, before, total
+                if listing.stock in (None, first.stock):
+                    self.changes[listing.number].is_skipped = self._repairs.ask(
+                        Repair.DUPLICATE_ROW, listing.number, listing.name or listing.code
                     )
-                    if is_accepted:
-                        self.changes[first.number].stock = total
-                self.changes[listing.number].is_skipped = is_accepted
-
-    def _rename(self, group: Sequence[Listing]) -> None:
-        """Make a product of each later row that nothing tells apart from the first."""
-        if not group[0].name:
-            return
-        codes = Counter(listing.code for listing in group)
-        is_first_coded = bool(group[0].code) and codes[group[0].code] == 1
-        for position, listing in enumerate(group[1:], start=2):
-            has_own_code = bool(listing.code) and codes[listing.code] == 1
-            suffix = f" ({listing.code[: limits.SKU] if has_own_code else position})"
-            name = listing.name[: limits.NAME - len(suffix)] + suffix
-            is_accepted = self._repairs.ask(Repair.SHARED_NAME, listing.number, listing.name, name)
-            listing.name = name
-            if is_accepted:
-                self.changes[listing.number].name = name
-            if not has_own_code:
-                stem = (listing.code or listing.stem) + suffix
-                self._set_stem(listing, stem, is_accepted=is_accepted)
-                self.changes[listing.number].is_by_position = is_accepted
-                self.changes[group[0].number].is_by_position = is_accepted and not is_first_coded
 
     def _separate_codes(self, listings: Sequence[Listing]) -> None:
         """Extend a shared SKU in all of its rows, so that their order does not decide."""

@@ -29,9 +29,7 @@ _LONG_CODE: Final = 9
 """No row number or price has this many digits."""
 
 
-def suggest_columns(
-    header: Header, records: Sequence[Record], currency: str, *, judges_list: bool = False
-) -> list[Column]:
+def suggest_columns(header: Header, records: Sequence[Record], currency: str) -> list[Column]:
     """Return the header's columns with suggested fields. The caller's mapping always holds."""
     samples = [Sample.of(column, records, currency) for column in header.columns]
     for sample in samples:
@@ -41,8 +39,7 @@ def suggest_columns(
     if header.layout is PRODUCTS:
         _suggest(samples, "name", _find_name)
         _suggest(samples, "on_hand", _find_stock)
-        if judges_list:
-            _suggest(samples, "sku", _find_codes)
+        _suggest(samples, "sku", _find_codes)
         suggest_prices(samples)
     suggest_unit(samples, may_guess=header.layout is PRODUCTS)
     return [sample.column for sample in samples]
@@ -70,10 +67,13 @@ def _belies_header(sample: Sample, samples: Sequence[Sample]) -> bool:
 
 def _find_name(samples: Sequence[Sample]) -> Sample | None:
     """Find the column of the most different words. Some lists call it the description."""
+    # in our own format, "sku,description" changes descriptions
+    is_own_format = any(sample.column.title == "sku" for sample in with_field(samples, "sku"))
+    misnamed = () if is_own_format else ("description", "category", "variant")
     columns = [
         sample
         for sample in samples
-        if sample.column.is_unread or sample.column.field in ("description", "category", "variant")
+        if sample.column.is_unread or sample.column.field in misnamed
         if sample.holds_words and not sample.column.is_mapped and not holds_units(sample)
     ]
     rows = max(len(sample.cells) for sample in samples)

@@ -48,9 +48,7 @@ def suggest_table(table: Table, request: ParseRequest) -> tuple[Table, Header | 
     titles = [column.title for column in found.columns]
     header = read_header(found.row, found.last_row, titles, request)
     records = _sample(table, header)
-    columns = suggest_columns(
-        header, records, request.currency, judges_list=request.options.judges_list
-    )
+    columns = suggest_columns(header, records, request.currency)
     is_complete = has_needed_columns(columns, request)
     if not is_complete and request.options.columns:
         mapped = find_header(table, request)  # the mapping may name the cells of another row
@@ -114,11 +112,8 @@ def _as_text(table: Table, request: ParseRequest) -> Table | None:
     if share(numbered, lambda line: _has_number_cell(line, table.separator, currency)) >= 1 / 2:
         return None
 
-    asks = request.options.updates_shop
-    lines = read_price_lines(
-        "".join(table.lines), currency, asks=asks, judges_list=request.options.judges_list
-    )
-    if not any(line.price or (asks and says_sold_out(line.text)) for line in lines):
+    lines = read_price_lines("".join(table.lines), currency)
+    if not any(line.price or says_sold_out(line.text) for line in lines):
         return None
 
     records = [Record(0, _TEXT_COLUMNS)]

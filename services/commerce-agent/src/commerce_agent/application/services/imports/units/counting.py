@@ -11,9 +11,8 @@ from commerce_agent.domain.value_objects.catalogue.stock import StockMode
 
 @dataclass(frozen=True, slots=True)
 class CountingRules:
-    """The rules for one file. Without ``suggests``, only a row's own cells decide."""
+    """The rules for one file."""
 
-    suggests: bool = False
     answer: bool | None = None
     """The owner's answer for this file to "Do you count stock?"."""
     shop_counts: bool | None = None
@@ -22,7 +21,9 @@ class CountingRules:
     def mode(self, values: Mapping[str, Any], old: Variant | None, *, is_export: bool) -> StockMode:
         written = _written_mode(values, old)
         is_stated = "not_counted" in values or (is_export and "track_stock" in values)
-        if not self.suggests or self.answer or is_stated or written is not StockMode.COUNTED:
+        if self.answer and not is_stated and "on_hand" in values and old and old.not_counted:
+            return StockMode.COUNTED
+        if self.answer or is_stated or written is not StockMode.COUNTED:
             return written
 
         if old and not old.not_counted:  # a count that she has entered is never given up

@@ -12,15 +12,12 @@ from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.services.imports.unit_cells import takes_fractions
 from commerce_agent.domain.value_objects.catalogue.units import (
     DEFAULT_STEPS,
-    USUAL_STEPS,
     Pack,
     Unit,
 )
 from shared.kernel.errors import Conflict, Detail
 
 _PER_UNIT: Final = frozenset({"price", "sale_price", "cost", "on_hand", "weight_grams"})
-_FINE_STEPS: Final = 100
-"""Holds a stock with two decimals."""
 
 
 class UnclearUnit(Conflict):
@@ -57,26 +54,11 @@ def known_unit(values: Mapping[str, Any], old: Variant) -> Unit:
     return replace(unit, name=unit.name or name)
 
 
-def new_unit(values: Mapping[str, Any], product: Product | None) -> Unit:
-    """Return a new variant's unit. Customers order a kilo or metre in the default steps.
-
-    Programs count it in steps at which its prices are whole, as they did in release 0.6.0.
-    """
+def new_unit(values: Mapping[str, Any]) -> Unit:
+    """Return a new variant's unit. Customers order a kilo or metre in the default steps."""
     name = values.get("unit", "")
-    if "step" in values or "pack_sku" in values or not takes_fractions(name):
-        return Unit(name, values.get("step", 1)).validated()
-
-    groups = values.get("options", product.option_groups if product else ())
-    prices = [choice.surcharge for group in groups for choice in group.choices]
-    prices.append(values["price"])
-    if "sale" in values:
-        prices.append(values["sale"].price)
-
-    whole = [steps for steps in (1, *USUAL_STEPS) if all(e.amount % steps == 0 for e in prices)]
-    steps = max(steps for steps in whole if steps <= DEFAULT_STEPS)
-    if values.get("on_hand", 0) * steps % 1 and _FINE_STEPS in whole:
-        return Unit(name, _FINE_STEPS, DEFAULT_STEPS)
-    return Unit(name, steps, DEFAULT_STEPS).validated()
+    is_measured = "pack_sku" not in values and takes_fractions(name)
+    return Unit(name, values.get("step", DEFAULT_STEPS if is_measured else 1)).validated()
 
 
 def with_whole_prices(variant: Variant) -> Variant:

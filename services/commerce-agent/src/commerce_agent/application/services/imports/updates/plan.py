@@ -78,24 +78,23 @@ class ListUpdate:
         self._questions: dict[str, Question] = {}
         self._asked: defaultdict[int, set[str]] = defaultdict(set)
         """By `SheetRow.key`, the keys of the questions about notes that matter to the row."""
+        self.unpriced: dict[int, KnownVariant] = {}
+        """By row number, the variants that a line names without a clear price."""
         self._unclear_prices: dict[int, str] = {}
         self._left_out: dict[int, str] = {}
         """By row number, the keys under which lines that name no product are remembered."""
         same = (key.split(":", 2) for key, given in options.answers.items() if given == Answer.SAME)
         self._aliases = {parts[1]: parts[-1] for parts in same if len(parts) == 3}
 
-        self._decoration: set[str] = set()
-        self.learned_codes: Mapping[str, Answer] = {}
-        if options.judges_list:
-            unidentified = self._source
-            codes = ListCodes(
-                unidentified(), self._shop, options.answers, is_suggested=has_suggested_codes
-            )
-            self.learned_codes = codes.learned
-            self._source = lambda: map(codes.identify, unidentified())
-            offers = (row.cells for row in unidentified() if "price" in row.cells)
-            notes = [str(cells.get(NOTES, "")).casefold().splitlines() for cells in offers]
-            self._decoration = find_decoration(notes)
+        unidentified = self._source
+        codes = ListCodes(
+            unidentified(), self._shop, options.answers, is_suggested=has_suggested_codes
+        )
+        self.learned_codes = codes.learned
+        self._source = lambda: map(codes.identify, unidentified())
+        offers = (row.cells for row in unidentified() if "price" in row.cells)
+        notes = [str(cells.get(NOTES, "")).casefold().splitlines() for cells in offers]
+        self._decoration = find_decoration(notes)
 
         named = (row for row in self._rows() if row.names or self._is_readable(row))
         found = [self._find(row.names or row.cells) for row in named]
@@ -183,7 +182,7 @@ class ListUpdate:
 
     def _sells_out(self, known: KnownVariant) -> bool:
         is_markable = known.row.in_stock and not (known.row.track_stock or known.row.pack)
-        return self._options.sells_out_unlisted and is_markable
+        return bool(self._options.sells_out_unlisted and is_markable)
 
     def _is_readable(self, row: SheetRow) -> bool:
         return not row.faults and (self._list is None or "price" in row.cells)
@@ -256,7 +255,7 @@ class ListUpdate:
 
         is_certain = known and self._shop.find_row(cells)
         twin = known or self._shop.by_sku.get(str(cells.get(GUESS)))
-        return known if is_certain else self._find_twin(cells, twin), meaning
+        return known if is_certain else self._find_twin(row, cells, twin), meaning
 
     def _find_unpriced(
         self, row: SheetRow, cells: dict[str, Cell], notes: list[str]
@@ -267,13 +266,21 @@ class ListUpdate:
         is_marked = bool(notes) or AVAILABILITY in cells
         if known is None and (is_marked or without_notes(line) != line):
             named: dict[str, Cell] = {GENERATED_SKU: True, "name": without_notes(line)}
-            known = self._shop.find_row(named) or self._find_twin(named, self._find(named))
+            known = self._shop.find_row(named) or self._find_twin(row, named, self._find(named))
             rest = line.replace(without_notes(line), "").strip(" -:()[]")
         if known is None or known.row.sku in self._named:
             self._leave_out(row)
             raise UnreadLine
 
-        # no answer can make "35-40rb" a price
+        self.unpriced[row.number] = known
+        if price := self._options.prices.get(known.row.sku):
+            cells |= {"name": known.product, "variant": known.row.name, "unit": known.name.unit}
+            cells["price"] = Decimal(price)
+            if not known.name.unit:
+                del cells["unit"]
+            return known, self._meaning(row, notes)
+
+        # no answer about a note can make "35-40rb" a price
         if self._read(row).has_unclear_price or any(map(str.isdigit, rest)):
             self._unclear_prices[row.number] = known.name.text
             meaning = self._meaning(row, notes)
@@ -321,7 +328,7 @@ class ListUpdate:
     def _is_harmless(self, text: str) -> bool:
         """Check that a note names no status, and has no answer of the owner."""
         is_explained = f"note:{text.casefold()}" in self._options.answers
-        return self._options.judges_list and not is_explained and not may_be_status(text)
+        return not is_explained and not may_be_status(text)
 
     def _heading_meaning(self, row: SheetRow, known: KnownVariant | None) -> Answer:
         """Ask about a heading that is neither the list's title, a category nor part of the name.
@@ -353,7 +360,7 @@ class ListUpdate:
         return question.answer
 
     def _find_twin(
-        self, cells: Mapping[str, Cell], known: KnownVariant | None
+        self, row: SheetRow, cells: Mapping[str, Cell], known: KnownVariant | None
     ) -> KnownVariant | None:
         """Ask about a name that the shop lacks. ``known`` may come from an earlier answer.
 
@@ -365,9 +372,7 @@ class ListUpdate:
         if not cells.keys() & {GENERATED_SKU, GUESS} or has_axes:
             return known
         twin = known or self._shop.by_sku.get(self._similar.find(name) or "")
-        if twin is None or (
-            self._options.judges_list and not known and name.has_other_numbers(twin.name)
-        ):
+        if twin is None or (not known and name.has_other_numbers(twin.name)):
             return None
 
         key = f"name:{name.unit_keys[0]}:{twin.row.sku}"
@@ -375,6 +380,7 @@ class ListUpdate:
         choices = (Answer.NEW,) if has_other_unit else (Answer.SAME, Answer.NEW)
         question = self._ask(key, str(name), choices, twin=str(twin.name))
         question.has_other_unit = has_other_unit
+        question.names[row.number] = name.text
         if question.answer is Answer.OPEN:
             raise RowWaits
         return twin if question.answer is Answer.SAME else None
