@@ -119,6 +119,20 @@ async def test_an_answer_with_one_customers_details_needs_a_confirmation(
     assert await gateway_db.fetchval(count, shop.id) == 1
 
 
+async def test_a_program_must_confirm_one_customers_details_too(http, gateway_db, shop):
+    _, question = await a_question(gateway_db, shop, name="Rina")
+    url = f"/v1/crm/tenants/{shop.id}/knowledge/questions/{question}/answer"
+    key = await a_key(gateway_db, shop)
+    body = {"text": "Bisa, seperti punya Rina. WA 081234567890"}
+
+    refused = await http.post(url, json=body, headers=key)
+    saved = await http.post(url, json=body | {"is_for_everyone": True}, headers=key)
+
+    assert (refused.status_code, refused.json()["code"]) == (422, "personal_details")
+    assert refused.json()["details"] == ["name", "phone_number"]
+    assert saved.status_code == 201
+
+
 async def test_only_a_typed_reply_that_names_no_order_is_offered(http, owner, gateway_db, shop):
     chat, _ = await a_question(gateway_db, shop)
     product = await http.post(

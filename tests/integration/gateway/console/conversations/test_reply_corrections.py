@@ -375,7 +375,7 @@ async def test_a_staff_reply_is_saved_unless_it_has_one_customers_details(cafe):
     personal = await cafe.last()
     owner = await cafe.member()
 
-    assert (await cafe.correct(personal))["code"] == "bad_text"
+    assert (await cafe.correct(personal))["code"] == "personal_details"
     url = f"/console/inbox/{personal}/correction"
     form = {"text": "Lihat KB-2611-0042"}
     assert "KB-2611-0042</textarea>" in (await cafe.http.get(url, headers=owner)).text

@@ -1,6 +1,7 @@
 """The console's knowledge pages: entries, a search to try them, and unanswered questions."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import Annotated, Final
 
 from fastapi import Form, Response, UploadFile
@@ -9,8 +10,8 @@ from pydantic import ConfigDict, Field
 from commerce_agent.application.services.notifications.send import NothingToSend
 from commerce_agent.domain.entities.knowledge import EntryKind, ReadWarning
 from commerce_agent.domain.services.knowledge.personal_details import (
+    HasPersonalDetails,
     PersonalDetail,
-    find_personal_details,
 )
 from commerce_agent.domain.value_objects.ids import KnowledgeId, QuestionId
 from commerce_agent.domain.value_objects.knowledge import (
@@ -191,17 +192,16 @@ async def answer_question(
 
     if not form.title:
         raise FieldError("title", _("Write the question as any customer could ask it."))
-    if not form.is_for_everyone:
-        names = await view.knowledge.queries.asker_names(view.tenant_id, question_id)
-        warn_of_personal_details(names, title=form.title, text=form.text)
-    await view.knowledge.questions.answer(
-        view.tenant_id,
-        question_id,
-        title=form.title,
-        text=form.text,
-        send=form.send,
-        actor=view.caller.name,
-    )
+    with asking_about_personal_details():
+        await view.knowledge.questions.answer(
+            view.tenant_id,
+            question_id,
+            title=form.title,
+            text=form.text,
+            send=form.send,
+            actor=view.caller.name,
+            is_for_everyone=form.is_for_everyone,
+        )
     return done(_("Saved. The AI can use it now."), reload=True)
 
 
@@ -252,12 +252,15 @@ async def delete_entry(view: CurrentView, entry_id: KnowledgeId) -> Response:
     return done(_("Deleted. The AI no longer uses it."), go_to=router.prefix)
 
 
-def warn_of_personal_details(names: Sequence[str] = (), /, **fields: str) -> None:
-    for field, text in fields.items():
-        if found := find_personal_details(text, names):
-            message = _(
-                "This contains %(details)s, which the AI may tell any customer."
-                " Remove it, or confirm below.",
-                details=", ".join(_(_DETAILS[each]) for each in found),
-            )
-            raise FieldError(field, message)
+@contextmanager
+def asking_about_personal_details() -> Iterator[None]:
+    """Show `HasPersonalDetails` at its field, above the tick that confirms it."""
+    try:
+        yield
+    except HasPersonalDetails as error:
+        message = _(
+            "This contains %(details)s, which the AI may tell any customer."
+            " Remove it, or confirm below.",
+            details=", ".join(_(_DETAILS[detail]) for detail in error.data["details"]),
+        )
+        raise FieldError(error.data["field"], message) from error

@@ -47,6 +47,11 @@ class QuestionAnswer(RequestBody):
         max_length=limits.KNOWLEDGE_TITLE,
         description="By default the question as asked, without the customer's name.",
     )
+    is_for_everyone: bool = Field(
+        default=False,
+        description="Save it although it has a customer's name, a phone number or the like, "
+        "for which it gets 422 `personal_details` otherwise.",
+    )
     send: bool = Field(default=False, description="Also send it to customers who still wait.")
 
 

@@ -16,7 +16,10 @@ from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import RecipientOptedOut
 from commerce_agent.domain.entities.knowledge import EntryKind, KnowledgeEntry
 from commerce_agent.domain.entities.note import Note
-from commerce_agent.domain.services.knowledge.personal_details import without_names
+from commerce_agent.domain.services.knowledge.personal_details import (
+    refuse_personal_details,
+    without_names,
+)
 from commerce_agent.domain.services.knowledge.terms import topic_of
 from commerce_agent.domain.value_objects.ids import QuestionId, ReplyId
 from commerce_agent.domain.value_objects.tenants.role import Role
@@ -72,6 +75,7 @@ class QuestionService:
         actor: str,
         title: str | None = None,
         send: bool = False,
+        is_for_everyone: bool = False,
     ) -> KnowledgeEntry:
         """Turn a question and its answer into an entry.
 
@@ -79,11 +83,16 @@ class QuestionService:
 
         Raises:
             QuestionNotFound, BadText: nothing was changed.
+            HasPersonalDetails: likewise, unless ``is_for_everyone``.
         """
         text = paragraph(text, field="text")
         async with self.uow(tenant_id) as uow:
             asked = await uow.questions.take(question_id)
-            title = title or await _without_askers_name(uow, asked[0])
+            names = [await _askers_name(uow, question) for question in asked]
+            title = title or without_names(asked[0].text, names) or asked[0].text
+            if not is_for_everyone:
+                refuse_personal_details(names, title=title, text=text)
+
             entry = await add_entry(uow, title=title, text=text, kind=EntryKind.QA)
             waiting = sorted({each.conversation_id for each in asked if send and each.is_waiting})
             for conversation_id in waiting:
@@ -132,10 +141,10 @@ async def _end_promise(uow: UnitOfWork, conversation: Conversation) -> None:
         conversation.move_promise(next_asked_at)
 
 
-async def _without_askers_name(uow: UnitOfWork, asked: AskedQuestion) -> str:
+async def _askers_name(uow: UnitOfWork, asked: AskedQuestion) -> str:
     conversation = await uow.conversations.get(asked.conversation_id)
     customer = await uow.customers.get(conversation.customer_id)
-    return without_names(asked.text, [customer.name or ""]) or asked.text
+    return customer.name or ""
 
 
 async def _mention_staff(uow: UnitOfWork, conversation: Conversation, question: str) -> None:

@@ -1,7 +1,7 @@
 """Detection of details that usually belong to one customer, and so not in the shop's knowledge."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from enum import StrEnum
 from typing import Final
 
@@ -15,6 +15,7 @@ from commerce_agent.domain.services.reply_check.visible_text import visible_text
 from commerce_agent.domain.services.reply_check.vocabulary import PERCENT
 from commerce_agent.domain.value_objects.text import tidy_line
 from shared.kernel import limits
+from shared.kernel.errors import Invalid
 
 ORDER_NUMBER: Final = re.compile(r"\b\d*[A-Z][A-Z0-9]*-\d{4}-\d{4,}\b", re.IGNORECASE)
 _PAYMENT_LINK: Final = re.compile(r"midtrans|xendit|xen\.to|\b(?:pay|payment|checkout|invoice)s?\b")
@@ -30,6 +31,23 @@ class PersonalDetail(StrEnum):
     PHONE_NUMBER = "phone_number"
     PAYMENT_LINK = "payment_link"
     ACCOUNT_NUMBER = "account_number"
+
+
+class HasPersonalDetails(Invalid):
+    """``data`` has the ``field`` and its ``details``."""
+
+    code = "personal_details"
+    message = (
+        "This has details of one customer, which the AI may tell any customer."
+        " Remove them, or send is_for_everyone."
+    )
+
+
+def refuse_personal_details(names: Sequence[str], **texts: str) -> None:
+    """Raise `HasPersonalDetails` for the first field that has some."""
+    for field, text in texts.items():
+        if details := find_personal_details(text, names):
+            raise HasPersonalDetails(field=field, details=details)
 
 
 def find_personal_details(text: str, names: Iterable[str] = ()) -> list[PersonalDetail]:

@@ -19,7 +19,7 @@ from commerce_agent.domain.services.knowledge.personal_details import (
     without_details,
     without_names,
 )
-from commerce_agent.domain.value_objects.ids import KnowledgeId, QuestionId
+from commerce_agent.domain.value_objects.ids import KnowledgeId
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.knowledge.repository import (
     STAFF_REPLIES,
@@ -29,7 +29,6 @@ from commerce_agent.infrastructure.persistence.knowledge.tables import (
     knowledge_entries,
     knowledge_questions,
 )
-from commerce_agent.infrastructure.persistence.tables import conversations, customers
 from shared.kernel.ids import TenantId
 from shared.persistence.mapping import from_row
 from shared.persistence.unit_of_work import Transaction
@@ -87,17 +86,6 @@ class SqlKnowledgeQueries(SqlQueries):
         values = {"tenant": tenant_id, "before": before, "limit": paging.fetch_limit}
         found = await self._execute(tenant_id, _QUESTIONS, values)
         return paging.page([_question_row(**row) for row in found.mappings()], lambda row: [row.id])
-
-    async def asker_names(self, tenant_id: TenantId, question_id: QuestionId) -> list[str]:
-        """List the names of the customers who have asked a question, or one on its topic."""
-        asked = knowledge_questions.c
-        topic = select(asked.topic).where(asked.tenant_id == tenant_id, asked.id == question_id)
-        query = (
-            select(customers.c.name)
-            .select_from(knowledge_questions.join(conversations).join(customers))
-            .where(asked.tenant_id == tenant_id, asked.topic.in_(topic.correlate(None)))
-        )
-        return list(filter(None, (await self._execute(tenant_id, query)).scalars()))
 
     async def count_questions(self, tenant_id: TenantId) -> int:
         """Count the unanswered questions, each topic once."""

@@ -26,7 +26,7 @@ from commerce_agent.domain.services.knowledge import personal_details as details
 from commerce_agent.domain.services.knowledge.catalogue_claims import catalogue_claim
 from commerce_agent.domain.value_objects.ids import KnowledgeId, ProductId
 from commerce_agent.domain.value_objects.replies import ProductFact
-from commerce_agent.domain.value_objects.text import BadText, paragraph, tidy_line
+from commerce_agent.domain.value_objects.text import paragraph, tidy_line
 from gateway.application.services.assistant import StaffAssistant, TextMissing
 from shared.kernel import limits
 from shared.kernel.errors import DomainError
@@ -100,23 +100,27 @@ class ReplyCorrections:
         text: str,
         *,
         as_knowledge: bool = False,
+        is_for_everyone: bool = False,
     ) -> ReplyCorrection:
         """Save or revise a reply's correction, and its AI test.
 
         An empty text takes a staff message as it is. With ``as_knowledge`` nothing judges the
         text, so it becomes an entry that overrides no other, whatever it is about.
 
-        Raises the errors of `read`, and `TextMissing`, `BadText`, `KnowledgeFull`.
+        Raises the errors of `read`, and `TextMissing`, `BadText`, `KnowledgeFull`. Unless
+        ``is_for_everyone``, also `HasPersonalDetails`.
         """
         rows, earlier = await self.read(tenant_id, chat, message_id)
         if not text.strip() and rows[0].is_staff_text:
             text = rows[0].text or ""
-            if details.find_personal_details(text):
-                raise BadText("This has details of one customer. Write the answer.", field="text")
         if not (text := paragraph(text, field="text", longest=limits.MESSAGE)):
             raise TextMissing(field="text")
         if earlier and earlier.text == text:
             return earlier
+        if not is_for_everyone:
+            conversation = await self.assistant.conversations.get(tenant_id, chat)
+            details.refuse_personal_details([conversation.customer_name or ""], text=text)
+
         shop = await self.assistant.tenants.get(tenant_id)
         new, wordings = await self._judge(
             shop, chat, rows, text, earlier, as_knowledge=as_knowledge

@@ -6,12 +6,11 @@ from uuid import UUID
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.queries.conversation_queries import ConversationQueries
 from gateway.application.services.conversations.reply_corrections import ReplyCorrections
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel
-from gateway.interface.console.knowledge import warn_of_personal_details
+from gateway.interface.console.knowledge import asking_about_personal_details
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from shared.kernel import limits
@@ -43,13 +42,15 @@ async def correct_reply(
     message_id: UUID,
     view: CurrentView,
     corrections: Service[ReplyCorrections],
-    conversations: Service[ConversationQueries],
     form: Annotated[CorrectionForm, Form()],
 ) -> Response:
-    if not form.is_for_everyone:
-        chat = await conversations.get(view.tenant_id, conversation_id)
-        warn_of_personal_details([chat.customer_name or ""], text=form.text)
-    result = await corrections.correct(
-        view.tenant_id, conversation_id, message_id, form.text, as_knowledge=form.as_knowledge
-    )
+    with asking_about_personal_details():
+        result = await corrections.correct(
+            view.tenant_id,
+            conversation_id,
+            message_id,
+            form.text,
+            as_knowledge=form.as_knowledge,
+            is_for_everyone=form.is_for_everyone,
+        )
     return view.fragment("console/inbox/_correction.html", result=result, form=form)

@@ -157,7 +157,13 @@ async def answer_question(
     if body.send:
         caller.require(Scope.CONVERSATIONS_WRITE)
     entry = await knowledge.questions.answer(
-        tenant, question_id, text=body.text, title=body.title, send=body.send, actor=caller.name
+        tenant,
+        question_id,
+        text=body.text,
+        title=body.title,
+        send=body.send,
+        actor=caller.name,
+        is_for_everyone=body.is_for_everyone,
     )
     return KnowledgeResponse.model_validate(entry)
 

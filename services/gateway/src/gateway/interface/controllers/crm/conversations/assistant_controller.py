@@ -55,6 +55,11 @@ class ReplyCorrectionRequest(RequestBody):
     as_knowledge: bool = Field(
         default=False, description="Save it as knowledge, even if it states a price or a stock."
     )
+    is_for_everyone: bool = Field(
+        default=False,
+        description="Save it although it has a customer's name, a phone number or the like, "
+        "for which it gets 422 `personal_details` otherwise.",
+    )
 
 
 class ReplyCorrectionResponse(ResponseBody):
@@ -139,5 +144,10 @@ async def correct_reply(
     caller.require(Scope.CONVERSATIONS_READ)
     body = body or ReplyCorrectionRequest()
     return await corrections.correct(
-        tenant, conversation_id, message_id, body.text or "", as_knowledge=body.as_knowledge
+        tenant,
+        conversation_id,
+        message_id,
+        body.text or "",
+        as_knowledge=body.as_knowledge,
+        is_for_everyone=body.is_for_everyone,
     )
