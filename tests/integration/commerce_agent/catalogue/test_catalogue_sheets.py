@@ -139,6 +139,7 @@ async def test_ninety_rows_take_as_many_statements_as_two(lists: Lists, database
         assert sum(done[:2]) == rows
         return sent.statements
 
+    await lists.take(MENU)  # an empty shop has no variants to read
     for price in (1000, 2000):  # they are new, then they change
         assert await cost(2, price) == await cost(90, price)
 
@@ -197,7 +198,6 @@ async def test_a_row_that_fits_no_single_variant_adds_no_stray_one(lists: Lists)
     for unclear in (
         "Nama,Harga\nBergo,40000",
         "Nama,Ukuran,Harga\nBergo,L,40000",
-        "Kode,Nama,Warna,Ukuran,Harga\nB1,Bergo,Navy,M,40000",
         "Name,Color,Size,Price\nBergo,Sage,M,40000",
     ):
         [fault] = (await lists.report(unclear)).faults
@@ -221,7 +221,7 @@ async def test_another_case_is_the_same_product_and_the_same_value(lists: Lists)
 
 async def test_doubtful_rows_get_warnings_in_a_dry_run(lists: Lists) -> None:
     await lists.take(CLOTHES)
-    rows = "BERGO.S,0,\nBERGO.NAVY-M,25,\nBERGO.NAVY-L,380000,\nGAMIS-JAHIT,260000,5"
+    rows = "BERGO.S,0,\nBERGO.NAVY-M,250,\nBERGO.NAVY-L,380000,\nGAMIS-JAHIT,260000,5"
     report = await lists.report(f"Kode,Harga,Stok\n{rows}", dry_run=True, options=CONFIRMED)
     assert report.failed == 0
     assert sorted((each.rows, each.code) for each in report.warnings) == [

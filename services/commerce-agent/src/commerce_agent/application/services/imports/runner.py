@@ -69,7 +69,7 @@ class ImportReport(FileReport):
 
     def as_json(self) -> dict[str, Any]:
         """Return the fields that programs get, over REST and from the command line."""
-        data = asdict(replace(self, read_list=None)) | {"rows": self.rows}
+        data: dict[str, Any] = asdict(replace(self, read_list=None)) | {"rows": self.rows}
         del data["expected"], data["sample"], data["read_list"]
         questions = data.pop("questions")
         if data["update"]:

@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import Final
 
 from commerce_agent.application.ports.imports.sheets import SheetRow
-from commerce_agent.application.services.imports.products import GENERATED_SKU
+from commerce_agent.application.services.imports.products import GENERATED_SKU, SPARE_SKU
 from commerce_agent.application.services.imports.report import ROWS_PER_SHEET, RowError
 from commerce_agent.application.services.imports.rows import MissingCell, RowWaits
 from commerce_agent.application.services.imports.updates.shop import (
@@ -117,7 +117,8 @@ class ListCodes:
     def _by_own_code(self, cells: Mapping[str, Cell]) -> dict[str, Cell]:
         code = str(cells["sku"])
         name = name_of(cells)
-        known = self._find(code)
+        # a repaired code that another product had was saved as its spare one
+        known = self._shop.by_sku.get(str(cells.get(SPARE_SKU))) or self._find(code)
         if known is None:
             return self._by_new_code(cells) if "name" in cells else {}
         if "name" not in cells or name.key == known.name.key:
