@@ -7,7 +7,7 @@ from dataclasses import fields
 import pytest
 
 from commerce_agent.application.ports.imports.sheets import SheetFormat
-from commerce_agent.application.services.imports import catalogue_writer, customer_writer
+from commerce_agent.application.services.imports.fields import CUSTOMER_FIELDS, PRODUCT_FIELDS
 from commerce_agent.application.services.orders import export
 from commerce_agent.application.services.reports import cash_book
 from commerce_agent.domain.value_objects.tenants.locale import Language
@@ -38,7 +38,7 @@ def rows_of(text):
 def test_every_column_and_report_has_an_indonesian_name():
     names = catalogue(Language.INDONESIAN)
     sheets = [export.COLUMNS, cash_book.COLUMNS]
-    sheets += [each.COLUMNS.names for each in (catalogue_writer, customer_writer)]
+    sheets += [[field.name for field in each] for each in (PRODUCT_FIELDS, CUSTOMER_FIELDS)]
     sheets += [[column.name for column in fields(each.row)] for each in REPORTS.values()]
     not_downloaded = {"other_charges", "asked_for", "latest", "by_unit"}
     not_downloaded |= {"exact_units", "exact_units_sold"}

@@ -7,12 +7,10 @@ from typing import BinaryIO
 from commerce_agent.application.ports.imports.sheets import (
     ParsedSheet,
     RowBatches,
-    Sheet,
     SheetFormat,
 )
 from commerce_agent.application.services.imports.options import ParseRequest
 from commerce_agent.infrastructure.imports.isolated_parser import IsolatedParser
-from commerce_agent.infrastructure.sheets.header import PlainSheet
 from commerce_agent.infrastructure.sheets.writing import write_csv, write_xlsx
 
 
@@ -31,9 +29,6 @@ class SpreadsheetFiles:
         from commerce_agent.infrastructure.imports.formats import text_of  # slow to import
 
         return text_of(content, encoding)
-
-    def open(self, file: BinaryIO) -> Sheet:
-        return PlainSheet(file)
 
     def write(
         self, form: SheetFormat, columns: Sequence[str], pages: RowBatches

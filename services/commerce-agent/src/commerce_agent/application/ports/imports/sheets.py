@@ -1,16 +1,16 @@
 """Ports for reading and writing spreadsheets."""
 
-from collections.abc import AsyncIterator, Iterator, Mapping, Sequence
+from collections.abc import AsyncIterator, Callable, Iterator, Mapping, Sequence
 from contextlib import AbstractAsyncContextManager
 from dataclasses import dataclass, field
 from decimal import Decimal
 from enum import StrEnum
-from typing import BinaryIO, Final, Protocol, TypeAlias
+from typing import Any, BinaryIO, Final, Protocol, TypeAlias
 
 from commerce_agent.application.services.imports.options import ParseRequest
 from commerce_agent.application.services.imports.report import FileReport, RowError
 from commerce_agent.domain.services.imports.cells import Cell
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import DomainError, Invalid
 
 Value: TypeAlias = str | int | Decimal | bool | None
 """The value of an exported cell. Text stays text, even if it looks like a formula."""
@@ -42,6 +42,17 @@ class SheetRow:
     def key(self) -> int:
         """Identifies the row in its file. It is the row number, except in later parts."""
         return self.number + (self.part << 32)
+
+    def read(self, readers: Mapping[str, Callable[[Cell], Any]]) -> dict[str, Any] | list[RowError]:
+        """Parse the cells that have a reader, or return all of the row's errors."""
+        values: dict[str, Any] = {}
+        errors = list(self.faults)
+        for name in filter(readers.__contains__, self.cells):
+            try:
+                values[name] = readers[name](self.cells[name])
+            except DomainError as error:
+                errors.append(RowError.of(self.number, error, name))
+        return errors or values
 
 
 class Sheet(Protocol):
@@ -97,14 +108,6 @@ class SheetFiles(Protocol):
 
     def text_of(self, content: bytes, encoding: str | None = None) -> str | None:
         """Decode a text file. Returns ``None`` for a workbook."""
-        ...
-
-    def open(self, file: BinaryIO) -> Sheet:
-        """Read the first table of a trusted file as it is, in this process.
-
-        Raises:
-            UnreadableFile: it is no spreadsheet, or has no header.
-        """
         ...
 
     def write(

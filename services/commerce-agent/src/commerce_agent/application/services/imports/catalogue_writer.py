@@ -9,9 +9,7 @@ from uuid import UUID
 
 from commerce_agent.application.ports.imports.sheets import SheetRow
 from commerce_agent.application.services.imports.catalogue_prices import PriceRules
-from commerce_agent.application.services.imports.field_names import Columns, MissingCell
 from commerce_agent.application.services.imports.fields import PRODUCT_FIELDS
-from commerce_agent.application.services.imports.layouts import PRODUCTS
 from commerce_agent.application.services.imports.options import Repair
 from commerce_agent.application.services.imports.product_index import (
     ProductIndex,
@@ -37,7 +35,7 @@ from commerce_agent.application.services.imports.row_values import (
     variant_of,
     with_stored_values,
 )
-from commerce_agent.application.services.imports.rows import RowWaits
+from commerce_agent.application.services.imports.rows import MissingCell, RowWaits
 from commerce_agent.application.services.imports.runner import RowOutcome, RowOutcomes
 from commerce_agent.application.services.imports.units.counting import CountingRules
 from commerce_agent.application.services.imports.units.steps import (
@@ -74,7 +72,6 @@ from shared.kernel.errors import Conflict, Detail, DomainError
 from shared.kernel.ids import TenantId, new_id
 from shared.media.shop import may_choose
 
-COLUMNS: Final = Columns.of(PRODUCTS, *(each.name for each in PRODUCT_FIELDS))
 _PRODUCT_FIELDS: Final = frozenset(each.name for each in PRODUCT_FIELDS if each.of_product)
 _FLAGS: Final = (
     GENERATED_SKU,
@@ -161,7 +158,7 @@ class CatalogueWriter:
         parsed_rows: dict[int, dict[str, Any]] = {}
         readers = {each.name: each.reader(self.currency) for each in PRODUCT_FIELDS}
         for row in rows:
-            parsed = COLUMNS.read(row, readers)
+            parsed = row.read(readers)
             if isinstance(parsed, dict):
                 parsed |= {flag: flag in row.cells for flag in _FLAGS}
                 parsed |= {name: row.cells[name] for name in _UNEXPORTED if name in row.cells}

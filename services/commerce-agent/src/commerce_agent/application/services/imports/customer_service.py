@@ -13,7 +13,8 @@ from commerce_agent.application.ports.imports.sheets import (
 )
 from commerce_agent.application.queries.customer_queries import CustomerQueries, CustomerRow
 from commerce_agent.application.queries.page import all_pages
-from commerce_agent.application.services.imports.customer_writer import COLUMNS, CustomerWriter
+from commerce_agent.application.services.imports.customer_writer import CustomerWriter
+from commerce_agent.application.services.imports.fields import CUSTOMER_FIELDS
 from commerce_agent.application.services.imports.options import (
     ImportOptions,
     ListKind,
@@ -24,6 +25,7 @@ from commerce_agent.domain.services.text.money_format import in_major_units
 from shared.kernel.clock import Clock
 from shared.kernel.ids import TenantId
 
+_COLUMNS: Final = tuple(field.name for field in CUSTOMER_FIELDS)
 _EXPORT_ONLY_COLUMNS: Final = (
     "total_orders",
     "total_spent",
@@ -77,14 +79,14 @@ class CustomerSheets:
     ) -> AsyncIterator[bytes]:
         """Export all customers, newest first, in a form that `import_file` can import."""
         return self.files.write(
-            form, (*COLUMNS.names, *_EXPORT_ONLY_COLUMNS), self._pages(tenant_id, include_tests)
+            form, (*_COLUMNS, *_EXPORT_ONLY_COLUMNS), self._pages(tenant_id, include_tests)
         )
 
     async def _pages(self, tenant_id: TenantId, include_tests: bool) -> RowBatches:
         read = partial(self.customers.list, tenant_id, include_tests=include_tests)
         async for customers in all_pages(read):
             yield [
-                [*(getattr(row, name) for name in COLUMNS.names), *_export_only_values(row)]
+                [*(getattr(row, name) for name in _COLUMNS), *_export_only_values(row)]
                 for row in customers
             ]
 

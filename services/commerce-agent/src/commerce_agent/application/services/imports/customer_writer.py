@@ -7,10 +7,9 @@ from typing import Any, Final
 
 from commerce_agent.application.ports.imports.sheets import SheetRow
 from commerce_agent.application.services.imports.catalogue_writer import RepeatedRow
-from commerce_agent.application.services.imports.field_names import Columns, MissingCell
 from commerce_agent.application.services.imports.fields import CUSTOMER_FIELDS
-from commerce_agent.application.services.imports.layouts import CUSTOMERS
 from commerce_agent.application.services.imports.report import RowError
+from commerce_agent.application.services.imports.rows import MissingCell
 from commerce_agent.application.services.imports.runner import RowOutcome, RowOutcomes
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.customer import Customer
@@ -19,7 +18,6 @@ from shared.kernel.errors import Detail, DomainError
 from shared.kernel.ids import TenantId
 
 _READERS: Final = {each.name: each.reader() for each in CUSTOMER_FIELDS}
-COLUMNS: Final = Columns.of(CUSTOMERS, *_READERS)
 _PROFILE_FIELDS: Final = ("name", "address", "language", "note")
 
 
@@ -41,7 +39,7 @@ class CustomerWriter:
         """
         outcomes: dict[int, RowOutcome | Sequence[RowError]] = {}
         for row in rows:
-            values = COLUMNS.read(row, _READERS)
+            values = row.read(_READERS)
             if not isinstance(values, dict):
                 outcomes[row.number] = values
                 continue
