@@ -5,8 +5,8 @@ import json
 from alembic import op
 from sqlalchemy import text
 
-revision = "0212"
-down_revision = "0211"
+revision = "0219"
+down_revision = "0218"
 
 _REMOVED = ("shared_name", "split_stock")
 _RUNS = text("""
