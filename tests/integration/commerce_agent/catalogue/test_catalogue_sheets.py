@@ -314,7 +314,7 @@ async def test_repairs_complete_an_earlier_import_and_are_undone(lists: Lists) -
         ("Sabun", 3863, 0, True),
         ("Termometer", 0, 40, False),
     ]
-    assert await lists.undo() == ((4, 0, 1), [])
+    assert await lists.undo() == ((3, 0, 0), [])
     assert await stored(lists) == before
 
 

@@ -129,7 +129,7 @@ async def test_a_program_must_confirm_one_customers_details_too(http, gateway_db
     saved = await http.post(url, json=body | {"is_for_everyone": True}, headers=key)
 
     assert (refused.status_code, refused.json()["code"]) == (422, "personal_details")
-    assert refused.json()["details"] == ["name", "phone_number"]
+    assert refused.json()["data"]["details"] == ["name", "phone_number"]
     assert saved.status_code == 201
 
 
