@@ -19,8 +19,6 @@ from commerce_agent.domain.entities.proposals.content import (
 )
 from shared.kernel.clock import utc_now
 from shared.persistence.database import open_database
-from tests.integration.gateway.conftest import gateway_db as gateway_db
-from tests.integration.gateway.conftest import http as http
 from tests.support import rows
 from tests.support.commerce.own_number.cards import PAGE, Sale, rp
 from tests.support.gateway.app import a_key, a_shop

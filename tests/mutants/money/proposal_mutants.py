@@ -144,6 +144,6 @@ PROPOSALS = (
         old="if not acceptance.saw_card:",
         new="if False:",
         tests=(f"{_QUESTIONS}::test_a_program_must_answer_whether_claimed_money_came",),
-        says="KeyError: 'code'",
+        says='== "proposal_asks"',
     ),
 )

@@ -54,7 +54,7 @@ async def press(sale, proposal, label):
 
 async def refusal_over_rest(sale, proposal):
     api = OrdersApi(sale.http, sale.work.shop, await a_key(sale.work.db, sale.work.shop))
-    return (await api.ask("POST", f"/proposals/{proposal}/accept", {})).json()["code"]
+    return (await api.ask("POST", f"/proposals/{proposal}/accept", {})).json().get("code")
 
 
 async def accept_over_rest(sale, proposal, **body):

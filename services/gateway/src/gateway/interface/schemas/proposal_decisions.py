@@ -1,7 +1,7 @@
 """Request schemas for deciding a proposal."""
 
 from dataclasses import fields, replace
-from typing import Annotated, Self
+from typing import Annotated, Any, Self
 from uuid import UUID
 
 from pydantic import AfterValidator, Field, model_validator
@@ -64,7 +64,7 @@ class ProposalEditBody(RequestBody):
 
     def apply(self, content: ProposalContent) -> AnyFurther:
         """Raises `BadProposalEdit`."""
-        changes = {
+        changes: dict[str, Any] = {
             name: value.money() if isinstance(value, MoneyAmount) else value
             for name, value in self.changes().items()
         }

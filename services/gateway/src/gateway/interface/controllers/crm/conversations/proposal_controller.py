@@ -113,7 +113,7 @@ async def accept_proposal(
         Acceptance,
         but=("due", "edit"),
         target=body.target and body.target.to_target(),
-        amount=body.amount and body.amount.money(),
+        amount=body.amount.money() if body.amount else None,
         answer=body.answer and CardAnswer(body.answer, body.due),
         edited=body.edit and body.edit.apply(proposal.content),
         actor=caller.name,
@@ -146,7 +146,7 @@ async def dismiss_proposal(
         actor=caller.name,
         closes_proofs=caller.has_right(Right.CHECK_PROOFS),
         target=body.target.to_target() if body.target else NO_TARGET,
-        amount=body.amount and body.amount.money(),
+        amount=body.amount.money() if body.amount else None,
     )
     return ProposalResponse.of(dismissed)
 
