@@ -229,6 +229,7 @@ def _install(shop: Installation) -> None:
     item = {"product_id": product["id"], "variant_id": product["variants"][0]["id"], "quantity": 1}
     shop.api("PUT", "/payment-methods", {"methods": ["cod"]})
     order = {"items": [item], "payment_method": "cod"}
+    order["shipping_fee"] = {"amount": 0, "reason": "Free"}
     order["delivery"] = {"method": "shipping", "address": "Jl. Dago No. 5, Bandung 40135"}
     shop.remember(photo=photo, order=order)
 

@@ -119,7 +119,8 @@ def bucket():
 
 async def open_shop(stack, waha):
     shop = await stack.a_shop("kopi", waha=waha, products=(a_product("Kopi Susu", 100_000),))
-    await shop.call("PUT", "/selling", {"quiet_hours": {"begins": "00:00", "ends": "00:00"}})
+    never_quiet = {"quiet_hours": {"begins": "00:00", "ends": "00:00"}}
+    await shop.call("PUT", "/selling", never_quiet | {"shipping": {"flat_fee": 0}})
     account = {"bank": "BCA", "number": "1234567890", "holder": "Sari"}
     methods = {"methods": ["bank_transfer", "cod"], "bank_accounts": [account]}
     await shop.call("PUT", "/payment-methods", methods)

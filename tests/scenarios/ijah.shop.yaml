@@ -2,6 +2,7 @@ name: Dapur Mak Ijah
 about: Nasi kotak dan lauk rumahan di Bekasi.
 address: Jl. Kemakmuran 17, Bekasi
 hours: 07.00–20.00
+shipping: {flat_fee: 0}
 policies: [Pesanan di atas 30 kotak mohon sehari sebelumnya.]
 products:
   - name: Nasi Kotak Ayam

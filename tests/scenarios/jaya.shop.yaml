@@ -2,6 +2,7 @@ name: Toko Elektronik Jaya
 about: Aksesori HP dan komputer.
 address: Mangga Dua Mall lt 3 no 45
 hours: 10.00–19.00
+shipping: {flat_fee: 0}
 policies: [Garansi toko 7 hari dengan nota.]
 products:
   - name: Kabel Data Type-C

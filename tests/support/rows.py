@@ -25,6 +25,14 @@ from tests.support.servers.postgres import TestDatabase
 
 MASTER_KEY = SecretStr("dGVzdC1tYXN0ZXIta2V5LTAxMjM0NTY3ODlhYmNkZWY=")
 WAHA_API_KEY = "test-waha-key"
+FREE_DELIVERY = json.dumps({
+    "order_prefix": "", "hold_minutes": 60, "most_per_line": 10_000, "most_holds": 3,
+    "shipping": {
+        "flat_fee": 0, "tiers": [], "origin": None, "free_from": None, "pick_up": True,
+        "service_fee": 0, "free_by_choice": True,
+    },
+})  # fmt: skip
+"""The default selling rules, of a shop that has chosen to deliver free. A new one has ``{}``."""
 
 
 @dataclass(frozen=True)
@@ -46,6 +54,7 @@ async def a_tenant(db: TestDatabase, *, slug: str | None = None, **columns: Any)
         "slug": slug,
         "name": slug.title(),
         "wrapped_key": KeyRing(MASTER_KEY).new_wrapped_key(tenant_id),
+        "selling": FREE_DELIVERY,
     }
     await insert(db, "tenants", defaults | columns)
     return tenant_id

@@ -2,13 +2,13 @@
 
 import json
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import time
 from typing import Any
 
 from langchain_core.messages import BaseMessage, ToolMessage
 
 from commerce_agent.domain.value_objects.customers.contact import QuietHours
-from commerce_agent.domain.value_objects.orders.selling import SellingRules
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.money import Money
 from tests.support.commerce.agent import ask
@@ -54,7 +54,7 @@ async def ordered(chat_env: ChatEnv) -> None:
     async with SqlUnitOfWork(chat_env.work.database, chat_env.tenant) as uow:
         shop = await uow.tenants.get(chat_env.tenant)
         shop.set_selling_rules(
-            SellingRules(quiet_hours=QuietHours(time(), time())), at=await uow.now()
+            replace(shop.selling, quiet_hours=QuietHours(time(), time())), at=await uow.now()
         )
         await uow.commit()
     await recap_sent(chat_env)

@@ -27,6 +27,7 @@ from shared.security import api_keys
 from shared.security.crypto import KeyRing, read_secret_key
 from shared.security.signatures import hmac_sha512
 from tests.support.images import qr_file
+from tests.support.rows import FREE_DELIVERY
 from tests.support.servers.ports import is_listening
 from tests.support.servers.postgres import TestDatabase
 from tests.support.waiting import TIMEOUT_SECONDS, until
@@ -79,11 +80,12 @@ async def a_shop(
     channel_id = ChannelId(new_id())
     wrapped = KEYS.new_wrapped_key(tenant_id)
     await database.execute(
-        "INSERT INTO tenants (id, slug, name, wrapped_key) VALUES ($1, $2, $3, $4)",
+        "INSERT INTO tenants (id, slug, name, wrapped_key, selling) VALUES ($1, $2, $3, $4, $5)",
         tenant_id,
         slug,
         f"Toko {slug}",
         wrapped,
+        FREE_DELIVERY,
     )
     shop = Shop(tenant_id, slug, channel_id, secret, wrapped)
     await a_channel(database, shop, kind=kind, secret=secret, previous=previous)

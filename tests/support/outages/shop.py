@@ -56,6 +56,7 @@ class Shop:
         await world.db.execute("UPDATE login_sessions SET ends_at = ends_at + interval '1 day'")
 
         await self.number.connect()
+        await self.call("PUT", "/selling", {"shipping": {"flat_fee": 0}})
         await self.call("POST", "/products", a_product("Kopi Arabika", 65_000, stock=100))
         courier = {"origin_postal_code": "40111", "couriers": ["jne"]}
         await self.call("PUT", "/courier-account", courier | {"api_key": world.biteship.key})

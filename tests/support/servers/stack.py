@@ -317,6 +317,7 @@ class Stack:
         tenant = await self.call("POST", "/v1/crm/tenants", body)
         key = await self.api_key(TenantId(UUID(tenant["id"])))
         base = f"/v1/crm/tenants/{tenant['id']}"
+        await self.call("PUT", f"{base}/selling", {"shipping": {"flat_fee": 0}}, key=key)
         session = f"s-{slug}"
         channel_body: Json = {"kind": "simulator", "name": "main", "session": session}
         if waha is not None:

@@ -83,7 +83,7 @@ class ZoneSpec(StrictModel):
 
 
 class ShippingSpec(StrictModel):
-    flat_fee: int = 0
+    flat_fee: int | None = None
     free_from: int | None = None
     pick_up: bool = True
     delivers: bool = True

@@ -1,5 +1,6 @@
 """The tools follow the shop's settings: the offer, the payment methods and the quantity limit."""
 
+from dataclasses import replace
 from functools import partial
 
 from commerce_agent.application.services.label_service import LabelService
@@ -18,7 +19,7 @@ async def set_limit(chat_env, limit):
     await chat_env.db.execute("UPDATE variants SET track_stock = false")
     async with SqlUnitOfWork(chat_env.work.database, chat_env.tenant) as uow:
         tenant = await uow.tenants.get(chat_env.tenant)
-        tenant.set_selling_rules(SellingRules(most_per_line=limit), at=await uow.now())
+        tenant.set_selling_rules(replace(tenant.selling, most_per_line=limit), at=await uow.now())
         await uow.commit()
 
 

@@ -1,5 +1,6 @@
 """Order notices are sent once, in the shop's wording, unless the customer has opted out."""
 
+from dataclasses import replace
 from datetime import UTC, datetime, time, timedelta
 from functools import partial
 from typing import Any
@@ -18,7 +19,6 @@ from commerce_agent.domain.services.customer_texts.order_notifications import No
 from commerce_agent.domain.value_objects.customers.contact import QuietHours
 from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.orders.corrections import ItemChange
-from commerce_agent.domain.value_objects.orders.selling import SellingRules
 from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.money import Money
@@ -63,7 +63,7 @@ class Sale:
     async def rules(self, **rules: Any) -> None:
         async with self.uow(self.chat_env.tenant) as uow:
             tenant = await uow.tenants.get(self.chat_env.tenant)
-            tenant.set_selling_rules(SellingRules(**rules), at=await uow.now())
+            tenant.set_selling_rules(replace(tenant.selling, **rules), at=await uow.now())
             await uow.commit()
 
     async def told(self) -> list[str]:

@@ -9,6 +9,7 @@ from commerce_agent.application.services.customers.customer_service import Custo
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.product import ProductDraft
+from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.money import Money
@@ -23,6 +24,7 @@ async def shop(database: Database) -> OrderShop:
     uow = partial(SqlUnitOfWork, database)
     tenants = TenantService(uow, SqlTenantRegistry(database), KeyRing(MASTER_KEY), lambda: NOW)
     tenant = await tenants.create(slug="kopi-senja", name="Kopi Senja")
+    await tenants.set_shipping(tenant.id, ShippingRule(flat_fee=0))
     customer = await CustomerService(uow, lambda: NOW).create(tenant.id, name="Sari")
     product = await ProductService(uow, lambda: NOW).create(
         tenant.id,

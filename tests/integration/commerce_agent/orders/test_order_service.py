@@ -320,5 +320,5 @@ async def test_the_shops_rules_are_kept_as_they_were_said(order_env: OrderEnv) -
     order = await order_env.basket(1)
     with pytest.raises(TooFar):
         await order_env.orders.show(order_env.shop.tenant_id, order.id)
-    await order_env.rules(replace(rules, shipping=ShippingRule()))
+    await order_env.rules(replace(rules, shipping=ShippingRule(flat_fee=0)))
     assert ((await order_env.confirmed(1)).number or "")[:5] == "KOPI-"

@@ -84,7 +84,12 @@ async def test_every_edit_form_is_saved_as_drawn_and_refused_with_another_versio
         "settings/quick-replies": {"shortcut": "rek", "content": "BCA 123"},
         "price-lists": {"name": "Agen", "percent": "10"},
         "tickets/new": {"key": str(new_id()), "subject": "Gelas pecah"},
-        "settings/delivery/zone": {"name": "Kota", "places": "Bandung", "included_grams": "1000"},
+        "settings/delivery/zone": {
+            "name": "Kota",
+            "places": "Bandung",
+            "fee": "0",
+            "included_grams": "1000",
+        },
     }.items():
         response = await http.post(f"/console/{path}", data=form, headers=owner)
         assert response.is_success, (path, response.text)

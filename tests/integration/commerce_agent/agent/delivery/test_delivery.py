@@ -63,6 +63,17 @@ async def test_a_quote_that_went_stale_after_the_recap_is_renewed_and_asked_agai
     assert ("Rp36.000" in again, await shop.status()) == (True, "draft")
 
 
+async def test_a_shop_without_a_fee_asks_staff_and_offers_pick_up(chat):
+    await chat.chat_env.db.execute("UPDATE tenants SET selling = '{}'")
+
+    reply = await order_to_surabaya(chat, says("Gratis ongkir, Kak!"), says("[[order]]"))
+
+    assert ("tanyakan ke staf" in reply, "diambil di toko" in reply) == (True, True)
+    assert ("Gratis" in reply, "Total" in reply) == (False, False)
+    rates = asks(("quote_shipping", {"place": "Jayapura"}))
+    assert "tanyakan ke staf" in await chat.say("ongkir ke Jayapura?", rates, says("[[shipping]]"))
+
+
 async def test_staff_are_asked_when_the_couriers_give_no_rates(shop, monkeypatch):
     async def is_down(*_):
         raise CouriersUnavailable

@@ -144,6 +144,7 @@ BY_DISTANCE = {
     "most_holds": 3,
     "shipping": {
         "flat_fee": 0,
+        "free_by_choice": False,
         "tiers": [[3, 8_000], [10, 15_000]],
         "origin": [-6.2, 106.85],
         "free_from": None,

@@ -40,25 +40,25 @@ async def test_the_banners_show_only_while_a_number_is_connected(
 
 @pytest.mark.parametrize(
     ("terms", "is_told"),
-    [({}, True), ({"flat_fee": 9000}, False), ({"pick_up": False}, False)],
+    [({}, True), ({"free_by_choice": True}, False), ({"pick_up": False}, True)],
 )
-async def test_a_live_shop_of_an_earlier_release_is_told_of_free_delivery_that_nobody_chose(
+async def test_a_live_shop_is_told_that_it_has_no_delivery_fee(
     http, agent, gateway_db, shop, terms, is_told
 ):
     shipping = {
         "flat_fee": 0, "tiers": [], "origin": None, "free_from": None, "pick_up": True,
-        "service_fee": 0,
+        "service_fee": 0, "free_by_choice": False,
     } | terms  # fmt: skip
     selling = {"order_prefix": "", "hold_minutes": 60, "most_per_line": 9, "most_holds": 3}
     await gateway_db.execute(
         "UPDATE tenants SET selling = $2 WHERE id = $1",
         *(shop.id, json.dumps(selling | {"shipping": shipping})),
     )
-    assert "free-delivery" not in (await http.get("/console/health", headers=agent)).text
+    assert "no-delivery-fee" not in (await http.get("/console/health", headers=agent)).text
 
     await connect_number(gateway_db, shop)
 
-    assert ("free-delivery" in (await http.get("/console/health", headers=agent)).text) is is_told
+    assert ("no-delivery-fee" in (await http.get("/console/health", headers=agent)).text) is is_told
 
 
 @pytest.mark.parametrize(

@@ -250,7 +250,9 @@ async def test_shipping_is_done_only_after_a_choice(rina):
         assert list(field_errors(refused)) == ["charge"]
     assert not await is_chosen()
 
-    await rina.post(zone, data={"name": "A", "places": "Jabodetabek", "included_grams": "1000"})
+    nearby = {"name": "A", "places": "Jabodetabek", "included_grams": "1000"}
+    assert list(field_errors(await rina.post(zone, data=nearby | {"fee": ""}))) == ["fee"]
+    await rina.post(zone, data=nearby | {"fee": "0"})
     assert await is_chosen()
     assert list(field_errors(await rina.post(url, data={"charge": "free"}))) == ["charge"]
     assert (await rina.post(url, data={"charge": "zones", "service_fee": "1000"})).is_success
@@ -387,7 +389,13 @@ async def test_shipping_is_read_as_people_type_it(rina):
 
 
 async def test_a_zone_and_a_distance_keep_their_own_free_delivery(rina):
-    zone = {"name": "Dekat", "places": "Bandung", "included_grams": "1000", "free_from": "2jt"}
+    zone = {
+        "name": "Dekat",
+        "places": "Bandung",
+        "included_grams": "1000",
+        "free_from": "2jt",
+        "fee": "9rb",
+    }
     tiers = {"kilometres": ["10", "3"], "fee": ["15rb", "8rb"], "tier_free_from": ["", "100rb"]}
     await rina.post("/console/settings/delivery/zone", data=zone)
     form = {"by_distance": "true", "origin": "-6.9175, 107.6091"}

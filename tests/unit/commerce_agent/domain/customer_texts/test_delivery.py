@@ -22,13 +22,16 @@ def test_fees_by_distance_are_told_with_how_far_each_reaches() -> None:
 
 
 def test_a_shop_that_nobody_can_come_to_says_so() -> None:
-    assert list(delivery_terms(ShippingRule(pick_up=False), "IDR", "id")) == [
+    assert list(delivery_terms(ShippingRule(flat_fee=0, pick_up=False), "IDR", "id")) == [
         "Pesanan hanya dikirim, tidak bisa diambil sendiri."
     ]
 
 
 def test_where_nothing_is_charged_nothing_is_promised() -> None:
-    assert list(delivery_terms(ShippingRule(), "IDR", "id")) == []
+    assert list(delivery_terms(ShippingRule(flat_fee=0), "IDR", "id")) == []
+    assert list(delivery_terms(ShippingRule(), "IDR", "id")) == [
+        "Ongkir ditentukan staf untuk tiap alamat."
+    ]
 
 
 def test_a_shop_that_does_not_deliver_names_no_fee():

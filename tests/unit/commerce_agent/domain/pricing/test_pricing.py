@@ -12,7 +12,6 @@ from commerce_agent.domain.services.pricing import (
     LocationNeeded,
     ShippingRule,
     TooFar,
-    charges,
     total,
     until_free_shipping,
 )
@@ -25,6 +24,7 @@ from commerce_agent.domain.value_objects.delivery import (
     Location,
 )
 from shared.kernel.money import Money
+from tests.unit.commerce_agent.domain.pricing.rule_charges import charges
 
 MONAS = Location(-6.175392, 106.827153)
 BANDUNG_SQUARE = Location(-6.921831, 107.607083)

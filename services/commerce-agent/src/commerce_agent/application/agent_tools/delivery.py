@@ -71,6 +71,7 @@ from commerce_agent.domain.value_objects.catalogue.units import Units
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingFeeNeeded
 from commerce_agent.domain.value_objects.questions import Question, RegionQuestion
 from commerce_agent.domain.value_objects.replies import (
     STAFF_NOTIFIED,
@@ -158,7 +159,8 @@ def time_unclear(context: AgentContext, order: Order) -> ToolOutcome:
 
 
 def staff_asked(context: AgentContext, error: DomainError, order: Order | None) -> ToolOutcome:
-    text = texts.staff_asked_text(context.language)
+    offers_pick_up = isinstance(error, ShippingFeeNeeded) and context.shipping.pick_up
+    text = texts.staff_asked_text(context.language, offers_pick_up=offers_pick_up)
     return _failure(context, error.code, text, order, advice=_STAFF_ASKED)
 
 
@@ -240,6 +242,7 @@ def _require_served_address(context: AgentContext, order: Order) -> None:
 _PROBLEMS: Final = (
     OutsideDeliveryArea,
     TimeNotAvailable,
+    ShippingFeeNeeded,
     NoShippingRate,
     CouriersUnavailable,
 )
@@ -377,7 +380,8 @@ class DeliveryTools:
         self, context: AgentContext, error: DomainError, address: str, order: Order | None
     ) -> ToolOutcome | None:
         """Tell the customer about a problem, and pass it on if only staff can solve it."""
-        is_for_staff = isinstance(error, NoShippingRate | CouriersUnavailable) or (
+        lacks_fee = isinstance(error, ShippingFeeNeeded | NoShippingRate | CouriersUnavailable)
+        is_for_staff = lacks_fee or (
             isinstance(error, OutsideDeliveryArea)
             and context.delivery.outside is OutsideArea.ASK_STAFF
         )

@@ -300,14 +300,6 @@ def discounts(lines: Sequence[OrderLine], adjustments: Adjustments) -> tuple[Cha
     )
 
 
-def charges(subtotal: Money, delivery: Delivery, rule: ShippingRule) -> tuple[Charge, ...]:
-    """Calculate the non-zero charges of the rule alone. Raises as `price` does."""
-    return _non_zero(
-        NO_TERMS.under(rule, delivery, Adjustments()).shipping(subtotal, Adjustments()),
-        Charge(ChargeKind.SERVICE, Money(rule.service_fee, subtotal.currency)),
-    )
-
-
 def sum_of(charged: Iterable[Charge], *kinds: ChargeKind) -> int:
     """Return the signed sum of the charges of some kinds, in minor units."""
     return sum(each.amount.amount for each in charged if each.kind in kinds)

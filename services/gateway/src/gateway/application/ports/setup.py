@@ -111,8 +111,8 @@ class DemoParts:
     """A number's mode asks for replies, which the demo model may not write."""
     play_money: bool = False
     """A method that is switched on uses a payment account in test mode."""
-    free_delivery: bool = False
-    """Delivery is free everywhere, and nobody chose that."""
+    lacks_delivery_fee: bool = False
+    """The AI cannot finish an order for delivery without asking staff."""
 
 
 class SetupQueries(Protocol):

@@ -172,7 +172,7 @@ class SqlSetup:
         async with Transaction(self._database, tenant_id) as tx:
             row = (await tx.connection.execute(_DEMO_PARTS, {"tenant": tenant_id})).mappings().one()
         has_fees = row["is_assisted"] or _has_chosen_shipping(row)
-        return DemoParts(**_flags(row), free_delivery=not has_fees)
+        return DemoParts(**_flags(row), lacks_delivery_fee=not has_fees)
 
     async def shop_facts(self, tenant_id: TenantId) -> ShopFacts:
         async with Transaction(self._database, tenant_id) as tx:

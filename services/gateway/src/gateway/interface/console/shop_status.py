@@ -44,7 +44,7 @@ class ShopStatus:
             ("play-money", parts.play_money),
             ("demo-model", parts.demo_model and not is_ai_paused),
             ("health", worst is Severity.WARNING),
-            ("free-delivery", parts.free_delivery),
+            ("no-delivery-fee", parts.lacks_delivery_fee),
             ("needs-real-model", parts.needs_real_model and not is_ai_paused),
             ("health", worst is Severity.ADVICE),
         )

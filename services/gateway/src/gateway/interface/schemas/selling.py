@@ -50,7 +50,10 @@ class TierBody(RequestBody):
 class ShippingBody(RequestBody):
     """Shipping fees in minor units: a flat fee, or tiers by distance from the shop."""
 
-    flat_fee: Fee = 0
+    flat_fee: Fee | None = Field(
+        default=None,
+        description="0 delivers free. With `null`, staff set each fee that no other rule gives.",
+    )
     tiers: list[TierBody] = Field(default=[], max_length=MAX_TIERS)
     origin: LocationBody | None = None
     free_from: FreeFrom | None = None
@@ -63,7 +66,6 @@ class ShippingBody(RequestBody):
             ShippingRule,
             tiers=tuple(DistanceTier(**tier.model_dump()) for tier in self.tiers),
             origin=self.origin.location() if self.origin else None,
-            free_by_choice=bool(self.model_fields_set) and not (self.flat_fee or self.tiers),
         )
 
     @classmethod

@@ -34,6 +34,7 @@ from commerce_agent.domain.services.delivery.couriers import (
 )
 from commerce_agent.domain.services.delivery.limits import (
     Warnings,
+    accept_distance,
     accept_route,
 )
 from commerce_agent.domain.services.delivery.places import places_of
@@ -46,10 +47,7 @@ from commerce_agent.domain.services.delivery.routes import (
 )
 from commerce_agent.domain.services.payments.rules import for_delivery
 from commerce_agent.domain.services.pricing import (
-    ChargeKind,
-    charges,
     free_threshold,
-    sum_of,
 )
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
@@ -57,7 +55,6 @@ from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.domain.value_objects.ticket_texts import SystemText
 from shared.kernel.ids import TenantId
-from shared.kernel.money import Money
 
 log = structlog.get_logger()
 
@@ -96,6 +93,7 @@ class DeliveryService:
 
         Raises:
             PlaceUnclear, OutsideDeliveryArea, LocationNeeded, TooFar: the address has no fee.
+            ShippingFeeNeeded: the shop has not chosen a fee.
             NoShippingRate, CouriersUnavailable: neither a courier nor the shop's table has one.
         """
         async with self.uow(tenant_id) as uow:
@@ -316,5 +314,5 @@ def _own_rate(
     if route.zone:
         return Rate(name=route.zone.name, fee=route.zone.fee_for(grams))
 
-    fees = charges(Money(subtotal, tenant.currency), delivery, tenant.selling.shipping)
-    return Rate(name="", fee=sum_of(fees, ChargeKind.SHIPPING))
+    fee = accept_distance(tenant.selling.shipping, route, delivery, subtotal, warnings=None)
+    return Rate(name="", fee=fee or 0)

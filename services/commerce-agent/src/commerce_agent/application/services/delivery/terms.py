@@ -46,6 +46,7 @@ async def add_shipping_terms(
 
     Raises:
         TimeNotAvailable, PlaceUnclear, OutsideDeliveryArea: it cannot be delivered like this.
+        ShippingFeeNeeded: the shop has no fee for it, so staff must set one.
         ShippingQuoteNeeded: it goes by courier, and has no quote for its address and weight.
     """
     tenant = await uow.tenants.get(order.tenant_id)
@@ -77,7 +78,8 @@ async def add_shipping_terms(
         fee = route.zone.fee_for(await weigh(uow, order.lines))
         return replace(terms, shipping_fee=fee, shipping_label=route.zone.name)
     if not route.by_courier:
-        return replace(terms, shipping_fee=accept_distance(basic, delivery, warnings))
+        basic_fee = accept_distance(basic, route, delivery, order.subtotal.amount, warnings)
+        return replace(terms, shipping_fee=basic_fee)
     if quote is None or not quote.fits(delivery.address, await weigh(uow, order.lines), at):
         raise ShippingQuoteNeeded
     return replace(terms, shipping_fee=quote.fee, shipping_label=quote.name)

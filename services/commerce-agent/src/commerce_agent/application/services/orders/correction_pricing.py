@@ -421,7 +421,9 @@ def _fee_basis(tenant: Tenant, delivery: Delivery, grams: int) -> tuple[object, 
         return None
     if route.zone is not None:
         return route.zone, route.zone.fee_for(grams)
-    return (delivery.location,) if basic.tiers else ()
+    if basic.tiers:
+        return (delivery.location,)
+    return None if basic.flat_fee is None else ()
 
 
 def _as_basket(order: Order) -> Order:

@@ -43,6 +43,7 @@ from commerce_agent.domain.services.proposals.stated_totals import (
     with_fee,
     with_goods_total,
 )
+from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingFeeNeeded
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.ids import ConversationId, TenantId
 from shared.kernel.money import Money
@@ -127,6 +128,12 @@ class ProposalReviews:
         self, review: ProposalReview, proposed: ProposedOrder
     ) -> ProposalReview:
         priced = await self._price(review, proposed)
+        if isinstance(priced.problem, ShippingFeeNeeded) and proposed.stated_total:
+            # Staff who ask for the price of the goods alone have said that there is no fee.
+            proposed_free = with_fee(proposed, Money(0, proposed.stated_total.currency))
+            free = await self._price(review, proposed_free)
+            if free.total == proposed.stated_total:
+                priced, proposed = free, proposed_free
         on_terms = {}
         if stated := await self._as_stated(priced, proposed):
             on_terms[OtherTerms.STATED] = stated

@@ -229,8 +229,9 @@ def only_pick_up_text(language: str) -> str:
     return f"📍 {_FEE_TEXTS['en' if language == 'en' else 'id']['only_pick_up']}"
 
 
-def staff_asked_text(language: str) -> str:
-    return _words(language)["staff_asked"]
+def staff_asked_text(language: str, *, offers_pick_up: bool = False) -> str:
+    words = _words(language)
+    return f"{words['staff_asked']} {words['pick_up']}" if offers_pick_up else words["staff_asked"]
 
 
 def time_question(reason: str, earliest: datetime | None, language: str) -> str:
@@ -283,6 +284,7 @@ _FEE_TEXTS: Final[Mapping[str, Mapping[str, str]]] = {
         "flat": "Ongkir {fee} per pesanan",
         "tier": "sampai {reach:g} km {fee}",
         "tiers": "Ongkir menurut jarak dari toko: {tiers}",
+        "by_staff": "Ongkir ditentukan staf untuk tiap alamat",
         "always_free": "Tanpa ongkir",
         "free_from": "tanpa ongkir{threshold}",
         "threshold": " mulai belanja {amount}",
@@ -302,6 +304,7 @@ _FEE_TEXTS: Final[Mapping[str, Mapping[str, str]]] = {
         "flat": "Shipping costs {fee} per order",
         "tier": "up to {reach:g} km {fee}",
         "tiers": "Shipping costs depend on the distance from the shop: {tiers}",
+        "by_staff": "Staff set the shipping fee for each address",
         "always_free": "Shipping is free",
         "free_from": "nothing for orders{threshold}",
         "threshold": " from {amount}",
@@ -344,6 +347,8 @@ def delivery_terms(
         phrases.append(words["tiers"].format(tiers=", ".join(tiers)))
     elif rule.flat_fee:
         phrases.append(words["flat"].format(fee=money(rule.flat_fee)))
+    elif rule.flat_fee is None:
+        phrases.append(words["by_staff"])
     by_place = list(_free_places(rule, rules, words, threshold)) if phrases else []
     if by_place and rule.free_from is not None:
         by_place.append(words["free_elsewhere"].format(threshold=threshold(rule.free_from)))

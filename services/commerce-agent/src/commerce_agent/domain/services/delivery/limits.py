@@ -12,7 +12,11 @@ from commerce_agent.domain.services.delivery.routes import OutsideDeliveryArea, 
 from commerce_agent.domain.services.delivery.schedule import GRACE, TimeNotAvailable, check_time
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay
-from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule, TooFar
+from commerce_agent.domain.value_objects.orders.shipping_rule import (
+    ShippingFeeNeeded,
+    ShippingRule,
+    TooFar,
+)
 from commerce_agent.domain.value_objects.tenants.service_rules import BusinessHours
 from shared.kernel.errors import Invalid
 
@@ -54,15 +58,32 @@ def accept_route(regions: RegionChooser, delivery: Delivery, warnings: Warnings 
         if warnings is None or (isinstance(error, PlaceUnclear) and regions.rules.has_fees):
             raise
         warnings.append(error)
-    return Route(by_courier=regions.rules.account is not None)
+        is_outside = isinstance(error, OutsideDeliveryArea)
+    return Route(by_courier=regions.rules.account is not None, is_outside=is_outside)
 
 
-def accept_distance(rule: ShippingRule, delivery: Delivery, warnings: Warnings | None) -> int:
-    """Return the basic fee. Beyond the range, it is the last tier's. Raises `LocationNeeded`."""
+def accept_distance(
+    rule: ShippingRule, route: Route, delivery: Delivery, subtotal: int, warnings: Warnings | None
+) -> int | None:
+    """Return the basic fee, or ``None`` if there is none and the subtotal makes the parcel free.
+
+    Beyond the range, it is the last tier's. A fee of zero holds only where the shop delivers.
+
+    Raises:
+        LocationNeeded: the fee depends on the distance.
+        ShippingFeeNeeded: the parcel would go free, and the shop has not said so.
+    """
+    is_outside = route.is_outside
     try:
-        return rule.fee_to(delivery.location)
+        fee = rule.fee_to(delivery.location)
     except TooFar as error:
         if warnings is None:
             raise
         warnings.append(error)
-    return rule.tiers[-1].fee
+        fee = rule.tiers[-1].fee
+        is_outside = True
+
+    is_free_by_subtotal = rule.free_from is not None and subtotal >= rule.free_from
+    if (is_outside and not fee) or (fee is None and not is_free_by_subtotal):
+        raise ShippingFeeNeeded
+    return fee

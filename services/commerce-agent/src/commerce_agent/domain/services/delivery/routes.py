@@ -39,6 +39,8 @@ class Route:
     by_courier: bool = False
     courier_free_from: int | None = None
     """The ``free_from`` of the zone that the couriers serve."""
+    is_outside: bool = False
+    """True if staff send a parcel to where the shop does not deliver."""
 
     def free_from(self, basic: ShippingRule, location: Location | None) -> int | None:
         """Return the threshold for free shipping of the zone or the distance, if it has its own."""
@@ -60,7 +62,7 @@ class Charge(StrEnum):
 
 
 def chosen_charge(rules: DeliveryRules, basic: ShippingRule) -> Charge | None:
-    """Return the shop's choice, or ``None`` if delivery is free everywhere only by default."""
+    """Return the shop's choice, or ``None`` if it has made none."""
     if not basic.delivers:
         return Charge.PICK_UP
     if basic.tiers:
@@ -69,7 +71,7 @@ def chosen_charge(rules: DeliveryRules, basic: ShippingRule) -> Charge | None:
         return Charge.FLAT
     if rules.has_fees:
         return Charge.ZONES
-    return Charge.FREE if basic.free_by_choice or rules.area else None
+    return Charge.FREE if 0 in (basic.flat_fee, basic.free_from) else None
 
 
 def route_to(places: Sequence[Place], rules: DeliveryRules, basic: ShippingRule) -> Route:

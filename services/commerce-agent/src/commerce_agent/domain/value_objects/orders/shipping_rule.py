@@ -27,6 +27,14 @@ class TooFar(Invalid):
     message = "The address is outside the shop's delivery range."
 
 
+class ShippingFeeNeeded(Invalid):
+    code = "shipping_fee_needed"
+    message = (
+        "The shop has no delivery fee for this address. Set the order's shipping fee (0 for free),"
+        " or choose a fee in the shipping settings."
+    )
+
+
 @dataclass(frozen=True, slots=True)
 class DistanceTier:
     """The fee, in minor units, for distances up to ``kilometres``."""
@@ -45,7 +53,8 @@ class ShippingRule:
     the delivery range. Raises `BadShippingRule`.
     """
 
-    flat_fee: int = 0
+    flat_fee: int | None = None
+    """``None`` until the shop chooses one. Zero is the choice to deliver free."""
     tiers: tuple[DistanceTier, ...] = ()
     origin: Location | None = None
     free_from: int | None = None
@@ -54,15 +63,13 @@ class ShippingRule:
     """True if customers may pick up their orders."""
     service_fee: int = 0
     """Added to every order."""
-    free_by_choice: bool = False
-    """True if the shop chose to have no fee, which is also the default. It changes no price."""
     delivers: bool = True
     """False if orders can only be picked up, unless staff set a fee for one."""
 
     def __post_init__(self) -> None:
         if not (self.delivers or self.pick_up):
             raise BadShippingRule("a shop that does not deliver must offer pick-up")
-        fees = [self.flat_fee, self.service_fee, *(tier.fee for tier in self.tiers)]
+        fees = [self.flat_fee or 0, self.service_fee, *(tier.fee for tier in self.tiers)]
         if any(not 0 <= fee <= MAX_FEE for fee in fees):
             raise BadShippingRule("a fee must be between 0 and one billion")
         if any((each or 0) < 0 for each in (self.free_from, *(t.free_from for t in self.tiers))):
@@ -79,8 +86,8 @@ class ShippingRule:
         if self.tiers and self.origin is None:
             raise BadShippingRule("distance tiers need an origin")
 
-    def fee_to(self, location: Location | None) -> int:
-        """Return the fee of a delivery that is not free. Raises `LocationNeeded`, `TooFar`."""
+    def fee_to(self, location: Location | None) -> int | None:
+        """Return the fee below ``free_from``, if any. Raises `LocationNeeded`, `TooFar`."""
         if not self.tiers:
             return self.flat_fee
         if location is None:

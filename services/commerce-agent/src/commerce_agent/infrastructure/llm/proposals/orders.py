@@ -166,11 +166,13 @@ class OrderReader:
         return replace(delivery, scheduled_for=time or delivery.scheduled_for)
 
     def _usual_fee(self, delivery: Delivery) -> Money | None:
-        """Return the shop's flat fee. ``None`` if the fee depends on the address."""
+        """Return the shop's flat fee. ``None`` if it has none, or charges by distance."""
         rule = self.context.shipping
         if delivery.method is not DeliveryMethod.SHIPPING:
             return Money(0, self.context.currency)
-        return None if rule.tiers else Money(rule.flat_fee, self.context.currency)
+        if rule.tiers or rule.flat_fee is None:
+            return None
+        return Money(rule.flat_fee, self.context.currency)
 
 
 def _require_written_weight(quantity: Units, unit: Unit, quoted: Lines) -> None:

@@ -166,7 +166,8 @@ def _selling_row(rules: SellingRules) -> Row:
         "most_per_line": rules.most_per_line,
         "most_holds": rules.most_holds,
         "shipping": {
-            "flat_fee": shipping.flat_fee,
+            "flat_fee": shipping.flat_fee or 0,
+            "free_by_choice": shipping.flat_fee == 0,
             "tiers": [
                 [tier.kilometres, tier.fee, *(() if tier.free_from is None else (tier.free_from,))]
                 for tier in shipping.tiers
@@ -177,7 +178,6 @@ def _selling_row(rules: SellingRules) -> Row:
             "free_from": shipping.free_from,
             "pick_up": shipping.pick_up,
             "service_fee": shipping.service_fee,
-            "free_by_choice": shipping.free_by_choice,
             "delivers": shipping.delivers,
         },
         "remind_minutes": rules.remind_before / timedelta(minutes=1),
@@ -193,8 +193,6 @@ def to_selling(stored: Mapping[str, Any]) -> SellingRules:
     if not stored:
         return SellingRules()
     shipping = stored["shipping"]
-    # Older rows do not record the choice. There, any term but the default shows that it was made.
-    was_set = shipping["free_from"] or shipping["service_fee"] or not shipping["pick_up"]
     return SellingRules(
         order_prefix=stored["order_prefix"],
         hold=timedelta(minutes=stored["hold_minutes"]),
@@ -203,13 +201,12 @@ def to_selling(stored: Mapping[str, Any]) -> SellingRules:
         low_stock_at=stored.get("low_stock_at"),
         counts_stock=stored.get("counts_stock"),
         shipping=ShippingRule(
-            flat_fee=shipping["flat_fee"],
+            flat_fee=shipping["flat_fee"] or (0 if shipping["free_by_choice"] else None),
             tiers=tuple(DistanceTier(*tier) for tier in shipping["tiers"]),
             origin=Location(*shipping["origin"]) if shipping["origin"] else None,
             free_from=shipping["free_from"],
             pick_up=shipping["pick_up"],
             service_fee=shipping["service_fee"],
-            free_by_choice=shipping.get("free_by_choice", bool(was_set)),
             delivers=shipping.get("delivers", True),
         ),
         **_to_contact(stored),

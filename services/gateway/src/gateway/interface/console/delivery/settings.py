@@ -51,7 +51,7 @@ class AreaForm(FormModel):
 class ZoneForm(FormModel):
     name: str = Field(min_length=1, max_length=limits.ZONE_NAME)
     places: Places
-    fee: str = "0"
+    fee: str = ""
     included_grams: Grams
     fee_per_kg: str = "0"
     is_fallback: bool = False

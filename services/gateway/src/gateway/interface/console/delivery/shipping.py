@@ -117,7 +117,7 @@ async def _shipping_rule(view: CurrentView, form: ShippingForm) -> ShippingRule:
     """Read the fees, and refuse a form whose rule would not do what was chosen."""
     currency = view.shop.currency
     charge = Charge.DISTANCE if form.by_distance else form.charge or Charge.FLAT
-    flat_fee = _fee("flat_fee", form.flat_fee, currency) if charge is Charge.FLAT else 0
+    flat_fee = _fee("flat_fee", form.flat_fee, currency) if charge is Charge.FLAT else None
     has_zones = (await view.shipping.settings.get(view.tenant_id)).has_fees
     if charge is Charge.FLAT and not flat_fee:
         raise FieldError("charge", _("Choose what delivery costs. One fee needs an amount."))
@@ -127,12 +127,11 @@ async def _shipping_rule(view: CurrentView, form: ShippingForm) -> ShippingRule:
         raise FieldError("charge", _("First remove your zones and switch courier rates off."))
     return ShippingRule(
         pick_up=form.offers_pick_up,
-        flat_fee=flat_fee,
+        flat_fee=0 if charge is Charge.FREE else flat_fee,
         service_fee=_fee("service_fee", form.service_fee, currency),
         free_from=read_threshold("free_from", form.free_from, currency),
         origin=_location(form.origin) if charge is Charge.DISTANCE else None,
         tiers=_tiers(form, currency) if charge is Charge.DISTANCE else (),
-        free_by_choice=charge is Charge.FREE,
         delivers=charge is not Charge.PICK_UP,
     )
 

@@ -35,7 +35,7 @@ from commerce_agent.domain.value_objects.ids import (
 )
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
-from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
+from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingFeeNeeded, ShippingRule
 from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.delivery.warnings import time_errors, warning_texts, with_warnings
@@ -346,7 +346,12 @@ async def place(view: CurrentView, form: Annotated[OrderForm, Form()]) -> Respon
     if form.replaces and not form.is_agreed:
         raise FieldError("is_agreed", _("Ask the customer first."))
     try:
-        with stock_errors(), time_errors(), errors_on("location", LocationNeeded):
+        with (
+            stock_errors(),
+            time_errors(),
+            errors_on("location", LocationNeeded),
+            errors_on("shipping_fee", ShippingFeeNeeded),
+        ):
             order = await _place(view, form, new, warnings)
     except RecapOutdated:
         problem = _("A price or fee has changed. Check the total, then place the order again.")

@@ -244,6 +244,8 @@ async def create_order_recap(
     Updates the items to current prices and calculates the fees. Pass the returned `recap` to
     `confirm`. Returns 409 `order_incomplete`, `order_not_open` or `not_for_sale` if the order
     cannot be offered, and 422 `location_needed` or `too_far` if shipping cannot be priced.
+    Returns 422 `shipping_fee_needed` if the shop has no fee for the address: set one with
+    `PUT …/shipping-fee`.
 
     Returns 409 `shipping_quote_needed` if couriers serve the address and it has no quote for this
     weight, and 422 `time_not_available` if the shop is closed at that time or needs longer.

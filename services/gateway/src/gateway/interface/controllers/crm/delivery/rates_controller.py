@@ -36,7 +36,8 @@ async def estimate_shipping(
 ) -> RatesResponse:
     """Get the shipping rates for an address and a weight or some items, without an order.
 
-    Returns 422 `place_unclear`, `outside_delivery_area` or `no_shipping_rate`, and 503
+    Returns 422 `place_unclear`, `outside_delivery_area`, `shipping_fee_needed` or
+    `no_shipping_rate`, and 503
     `couriers_unavailable` if neither the couriers nor a fallback zone has a fee.
     """
     delivery = Delivery(method=DeliveryMethod.SHIPPING, address=body.address)

@@ -44,9 +44,8 @@ Tester = Annotated[TenantId, Depends(PathTenant(Scope.SIMULATOR))]
 async def get_setup(tenant: Reader, setup: Service[SetupServices]) -> SetupResponse:
     """Get the set-up checklist.
 
-    `shipping` is true once the shop has a flat fee, tiers, a delivery area, a zone or a courier
-    account, or offers only pick-up. To choose free delivery, send `"shipping": {"flat_fee": 0}` to
-    `PUT …/selling`; a body without `shipping` makes the step open again.
+    `shipping` is true once the shop has a flat fee, tiers, a zone or a courier account, or offers
+    only pick-up. To choose free delivery, send `"shipping": {"flat_fee": 0}` to `PUT …/selling`.
     """
     return SetupResponse.model_validate(
         await setup.queries.progress(tenant, counts_agreed_fees=False)
