@@ -416,6 +416,7 @@ sends = Table(
     Column("failed_ids", ARRAY(Text), nullable=False, server_default=text("'{}'")),
     Column("question", JSONB(none_as_null=True)),
     Column("notice", JSONB(none_as_null=True)),
+    Column("activity_id", UUID),
     timestamp_column("checked_at"),
     PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("channels", "channel_id"),

@@ -25,6 +25,7 @@ from commerce_agent.domain.value_objects.catalogue.shown import SHOWS
 from commerce_agent.domain.value_objects.ids import BroadcastId, KnowledgeId, MessageId, UserId
 from shared.channels.attention import Attention
 from shared.channels.quotes import QUOTED_MEDIA
+from shared.kernel.audit_actor import current_actor
 from shared.kernel.ids import ChannelId, ConversationId, new_id
 from shared.kernel.json_codec import decode_json, encode_json
 from shared.kernel.money import Money
@@ -234,8 +235,14 @@ def deal_follow_up(event: OrderEvent) -> Task:
 def notification_task(
     occasion: NotificationKind, order_id: UUID, *, at: datetime | None = None
 ) -> Task:
+    """Build the task. One that is due now is news of the current request, whose undo drops it."""
+    activity_id = current_actor().request_id if at is None else None
     return Task(
-        queue=Queue.CRM_TASKS, kind=NOTIFICATION_TASK, key=f"{occasion} {order_id}", available_at=at
+        queue=Queue.CRM_TASKS,
+        kind=NOTIFICATION_TASK,
+        key=f"{occasion} {order_id}",
+        payload={"activity_id": str(activity_id)} if activity_id else {},
+        available_at=at,
     )
 
 
@@ -305,12 +312,9 @@ def _payment_notification_task(
 
 
 def _money_task(occasion: NotificationKind, order_id: UUID, occurrence: str, money: Money) -> Task:
-    return Task(
-        queue=Queue.CRM_TASKS,
-        kind=NOTIFICATION_TASK,
-        key=f"{occasion} {order_id} {occurrence}",
-        payload={"amount": money.amount, "currency": money.currency},
-    )
+    task = notification_task(occasion, order_id)
+    payload = {**task.payload, "amount": money.amount, "currency": money.currency}
+    return replace(task, key=f"{task.key} {occurrence}", payload=payload)
 
 
 CHECK_TASK: Final = "payment.check"

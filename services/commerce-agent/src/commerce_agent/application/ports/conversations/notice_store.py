@@ -1,10 +1,11 @@
 """Port for the order notices that wait in a chat's outbox."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
 from typing import Any, Protocol
+from uuid import UUID
 
 from commerce_agent.domain.value_objects.ids import OrderId, ReplyId
 from shared.kernel.ids import ConversationId
@@ -45,6 +46,7 @@ class WaitingNotice:
     reply_id: ReplyId
     author: str | None
     queued_at: datetime
+    activity_id: UUID | None
     record: NoticeRecord
 
 
@@ -67,8 +69,18 @@ class NoticeStore(Protocol):
         """Let a notice that is still true leave now, whatever its age."""
         ...
 
-    async def drop(self, notice: WaitingNotice) -> None:
-        """Cancel a notice that is no longer true. `SendStore.has` then forgets it."""
+    async def drop(self, notice: WaitingNotice) -> bool:
+        """Cancel a notice that is no longer true. `SendStore.has` then forgets it.
+
+        Returns False if it no longer waits.
+        """
+        ...
+
+    async def drop_caused_by(self, activity_id: UUID, *, except_for: Collection[OrderId]) -> None:
+        """Drop an activity's messages that are unwritten or unsent. It needs no lock.
+
+        With ``except_for``, only the notices of other orders are dropped.
+        """
         ...
 
     async def fail(self, conversation_id: ConversationId, code: str) -> bool:

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import Any, Protocol
+from uuid import UUID
 
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.value_objects.ids import OrderId, ReplyId, TurnId
@@ -80,11 +81,13 @@ class SendStore(Protocol):
         author: str | None = None,
         reply_to: str | None = None,
         quiet_from: datetime | None = None,
+        activity_id: UUID | None = None,
     ) -> list[SendId]:
         """Append messages to the conversation's send queue, with the messenger's tasks.
 
         They are cancelled if they still wait at ``quiet_from``. A broadcast message or follow-up
         that waits ahead of them is woken, so that its claim can end it without delaying them.
+        The undo of ``activity_id``, by default the current request's, cancels them while they wait.
 
         Nothing is queued for a private contact. A staff message then raises `ContactIsPrivate`.
         """

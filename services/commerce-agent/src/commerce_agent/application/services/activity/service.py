@@ -20,6 +20,7 @@ from commerce_agent.application.services.activity.returns import last_step_of
 from commerce_agent.application.services.activity.table import REVERSALS
 from commerce_agent.application.services.activity.undoing import Remainder, Undoing
 from commerce_agent.application.services.activity.voiding import void_sale
+from commerce_agent.application.services.notifications.undone import drop_undone_messages
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.refund_reversal import find_payout
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -52,7 +53,7 @@ class Undone:
 
 @dataclass(frozen=True, slots=True)
 class UndoService:
-    """Each undo is one transaction, and sends the customer no message.
+    """Each undo is one transaction. It sends no message, and drops those of its steps that wait.
 
     All raise `UndoNotAllowed`, `LaterStep` and `CannotUndo`, and then change nothing.
     """
@@ -199,6 +200,7 @@ async def _commit(undoing: Undoing, by: Undoer) -> Undone:
         await reapply_later_payments(uow, undone, min(times), undoing)
     await require_no_exchange(uow, undoing)
     await reopen_settled(uow, undoing)
+    await drop_undone_messages(uow)
     await uow.commit()
     remainders = [each for each in Remainder if undone and each in undoing.remainders]
     return Undone(is_repeat=not undone, remainders=remainders, retype=undoing.retype)

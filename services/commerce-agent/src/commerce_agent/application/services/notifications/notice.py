@@ -4,6 +4,7 @@ import json
 from collections.abc import Sequence
 from dataclasses import asdict, dataclass
 from hashlib import sha256
+from uuid import UUID
 
 from commerce_agent.application.ports.conversations.notice_store import NoticeRecord, NoticeSource
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
@@ -38,10 +39,16 @@ async def queue_notice(
     *,
     reply_id: ReplyId | None = None,
     author: str | None = None,
+    activity_id: UUID | None = None,
 ) -> None:
     """Queue a notice. The caller holds the locks of the conversation and the orders."""
     reply_id = reply_id or ReplyId(new_id())
     await uow.sends.add(
-        conversation, notice.parts, kind=SendKind.NOTICE, reply_id=reply_id, author=author
+        conversation,
+        notice.parts,
+        kind=SendKind.NOTICE,
+        reply_id=reply_id,
+        author=author,
+        activity_id=activity_id,
     )
     await uow.order_notices.record(reply_id, notice.record)

@@ -79,13 +79,17 @@ async def _check_all(
 
         # A replacement joins the end of the queue, so the later notices must follow it there.
         is_requeuing = is_requeuing or notice.record != waiting.record
-        if is_requeuing:
-            await uow.order_notices.drop(waiting)
-            await queue_notice(
-                uow, conversation, notice, reply_id=waiting.reply_id, author=waiting.author
-            )
-        else:
+        if not is_requeuing:
             await uow.order_notices.release(waiting)
+        elif await uow.order_notices.drop(waiting):  # unless an undo was faster
+            await queue_notice(
+                uow,
+                conversation,
+                notice,
+                reply_id=waiting.reply_id,
+                author=waiting.author,
+                activity_id=waiting.activity_id,
+            )
 
 
 async def _move_deadlines(

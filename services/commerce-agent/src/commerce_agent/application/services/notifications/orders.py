@@ -89,6 +89,11 @@ AUTHOR: Final = "platform"
 _PAID: Final = (NotificationKind.PAID, NotificationKind.HANDED_OVER)
 _SAYS_MONEY_CAME: Final = (*_PAID, NotificationKind.PART_PAID, NotificationKind.UNMATCHED)
 _ASKS_TO_PAY: Final = (NotificationKind.CORRECTED, NotificationKind.REST_DUE)
+_SAYS_CANCELLED: Final = (
+    NotificationKind.CANCELLED,
+    NotificationKind.CANCELLED_BY_SHOP,
+    NotificationKind.RETURNED,
+)
 _SAYS_UNPAID: Final = (*_ASKS_TO_PAY, NotificationKind.REMINDER, NotificationKind.EXPIRED)
 """While a proof waits, a change is sent without how to pay, and the others are not sent."""
 _SAYS_NO_MONEY_CAME: Final = (
@@ -174,7 +179,8 @@ class OrderNotifier:
         if occasion is NotificationKind.REMINDER and earliest <= at:
             earliest = await wait_for_staff(uow, order, at=at) or at
         if earliest > at:
-            await uow.tx.enqueue(notification_task(occasion, order.id, at=earliest))
+            task = notification_task(occasion, order.id, at=earliest)
+            await uow.tx.enqueue(replace(task, payload=claim.payload))
             return
 
         await _send_once(uow, conversation, notification)
@@ -275,7 +281,11 @@ async def _send_once(
     notice = await _write(uow, conversation, notification, receipts)
     if notice is None:
         return
-    await queue_notice(uow, conversation, notice, reply_id=reply_id, author=AUTHOR)
+    cause = notification.payload.get("activity_id")
+    activity_id = UUID(cause) if cause else None
+    await queue_notice(
+        uow, conversation, notice, reply_id=reply_id, author=AUTHOR, activity_id=activity_id
+    )
 
     lacks_link = order.needs_link and not _payment_instructions(notification)
     if lacks_link and await _renews_link(uow, notification):
@@ -455,7 +465,7 @@ def _amount(
     payments: Sequence[Payment],
 ) -> Money:
     """Return the money that the notification is about, or else what its order had to pay."""
-    if not payload:
+    if "amount" not in payload:
         is_exchange = occasion in _PAID and order.adjustments.exchange_of
         credit = order.adjustments.carried if is_exchange else 0
         unpaid = order.written_off_as(WriteOffKind.WAIVED) + order.refunds.amount_credited + credit
@@ -476,6 +486,8 @@ def _is_still_true(
         return _matches_fulfilment(occasion, order)
     if occasion is NotificationKind.CORRECTED:
         return order.status is OrderStatus.CONFIRMED or order.status.is_paid
+    if occasion in _SAYS_CANCELLED:  # a worker ends an order whose link had to be closed first
+        return not order.can_reopen
     if occasion is NotificationKind.CORRECTION_DECLINED:
         return bool(order.requested and order.requested.reason)
     return _matches_payments(occasion, order, payments)

@@ -11,6 +11,7 @@ from commerce_agent.application.services.bank_lines.links.entries import (
     follow_correction,
     release_entry,
 )
+from commerce_agent.application.services.notifications.undone import drop_undone_messages
 from commerce_agent.application.services.payments.applications import (
     close_outdated_links,
     lock_orders,
@@ -130,6 +131,7 @@ async def reverse_receipt(
     orders = await lock_orders(uow, payment.order_ids)
     if payment.courier_account_id is None:
         await uow.activity.note_undone(MoneyRecorded.of(await _first_entry(uow, payment)))
+        await drop_undone_messages(uow)
     await undo_repayments(uow, payment, actor=actor)
     applied = payment.applied
     balance = payment.balance

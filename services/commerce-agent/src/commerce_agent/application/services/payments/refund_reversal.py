@@ -8,6 +8,7 @@ from datetime import datetime
 
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.services.bank_lines.links.entries import release_entry
+from commerce_agent.application.services.notifications.undone import drop_undone_messages
 from commerce_agent.application.services.payments.applications import (
     book_applied,
     end_payment_requests,
@@ -96,6 +97,7 @@ async def reverse_refund(
     await _settle_receipts(uow, payouts, repaid, actor, at)
     await release_entry(uow, refund_id)
     await uow.activity.note_undone(RefundPaid.of(list(payouts), refund_id))
+    await drop_undone_messages(uow)
 
 
 async def _require_reversible(

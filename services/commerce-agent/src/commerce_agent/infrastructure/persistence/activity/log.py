@@ -136,6 +136,8 @@ class SqlActivityLog(TenantStore):
         return [each for each in steps if isinstance(each.step, kinds or Step)]
 
     async def undone_now(self) -> Sequence[StoredStep]:
+        if self._actor.request_id is None:
+            return []
         return await self._read(activity_steps.c.undone_by == self._actor.request_id)
 
     async def records_among(

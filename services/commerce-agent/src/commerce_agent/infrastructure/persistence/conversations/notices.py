@@ -1,10 +1,10 @@
 """SQL storage for order notices. The messenger reads only the ``orders`` of ``sends.notice``."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Row, func, literal, select, update
+from sqlalchemy import ColumnElement, Row, delete, func, literal, select, update
 from sqlalchemy.dialects.postgresql import aggregate_order_by
 
 from commerce_agent.application.ports.conversations.notice_store import (
@@ -13,6 +13,7 @@ from commerce_agent.application.ports.conversations.notice_store import (
     NoticeSubject,
     WaitingNotice,
 )
+from commerce_agent.application.tasks import NOTIFICATION_TASK
 from commerce_agent.domain.entities.ticket import PLATFORM
 from commerce_agent.domain.value_objects.ids import OrderId, ReplyId
 from commerce_agent.infrastructure.persistence.conversations.outbound_messages import (
@@ -22,7 +23,8 @@ from commerce_agent.infrastructure.persistence.conversations.outbound_messages i
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from shared.channels.send_events import SendCancelled, SendEvent, SendFailed
 from shared.kernel.ids import ConversationId
-from shared.persistence.tables import sends
+from shared.kernel.tasks import Queue
+from shared.persistence.tables import queue_messages, sends
 from shared.persistence.unit_of_work import Transaction
 
 
@@ -40,7 +42,7 @@ class SqlNoticeStore:
 
     async def waiting(self, conversation_id: ConversationId) -> list[WaitingNotice]:
         query = (
-            select(sends.c.reply_id, sends.c.author, sends.c.created_at, sends.c.notice)
+            select(sends.c["reply_id", "author", "created_at", "activity_id", "notice"])
             .where(self._is_waiting, _is_notice_in(conversation_id))
             .order_by(sends.c.seq)
         )
@@ -50,6 +52,7 @@ class SqlNoticeStore:
                 reply_id=row.reply_id,
                 author=row.author,
                 queued_at=row.created_at,
+                activity_id=row.activity_id,
                 record=_from_json(row.notice),
             )
             for row in by_reply.values()
@@ -73,8 +76,27 @@ class SqlNoticeStore:
             which, notice=stored, checked_at=func.platform_now(), released_by=PLATFORM
         )
 
-    async def drop(self, notice: WaitingNotice) -> None:
+    async def drop(self, notice: WaitingNotice) -> bool:
         which = sends.c.reply_id == notice.reply_id
+        return await self._end(which, "cancelled", SendCancelled, OUTDATED)
+
+    async def drop_caused_by(self, activity_id: UUID, *, except_for: Collection[OrderId]) -> None:
+        kept = [str(order_id) for order_id in except_for]
+
+        # Tasks first: a worker that has one either loses its claim, or has queued its messages.
+        tasks = delete(queue_messages).filter_by(
+            tenant_id=self._tx.tenant_id, queue=Queue.CRM_TASKS, kind=NOTIFICATION_TASK
+        )
+        await self._tx.connection.execute(
+            tasks.where(
+                queue_messages.c.payload["activity_id"].astext == str(activity_id),
+                func.split_part(queue_messages.c.key, " ", 2).not_in(kept),
+            )
+        )
+
+        which = sends.c.activity_id == activity_id
+        if kept:
+            which &= sends.c.notice[("orders", 0, "id")].astext.not_in(kept)
         await self._end(which, "cancelled", SendCancelled, OUTDATED)
 
     async def fail(self, conversation_id: ConversationId, code: str) -> bool:

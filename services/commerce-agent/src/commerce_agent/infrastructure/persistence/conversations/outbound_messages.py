@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import asdict, replace
 from datetime import datetime, timedelta
 from typing import Any
+from uuid import UUID
 
 from sqlalchemy import ColumnElement, func, or_, select, text, update
 from sqlalchemy.dialects.postgresql import JSONB
@@ -22,6 +23,7 @@ from commerce_agent.infrastructure.persistence.turns.questions import question_t
 from shared.channels.capabilities import capabilities_of
 from shared.channels.choices import Choices
 from shared.channels.events import StatusEvent
+from shared.kernel.audit_actor import current_actor
 from shared.kernel.ids import ChannelId, ConversationId, SendId, new_id
 from shared.messaging.port import Queue, Task
 from shared.persistence.driver.prepared import Prepared
@@ -41,10 +43,10 @@ _ADD = Prepared(
     f"""
     INSERT INTO sends (tenant_id, channel_id, conversation_id, kind, reply_id, turn_id, author,
                        owner_epoch, quiet_from, id, seq, body, media, reply_to, fallback, choices,
-                       is_generated, question)
+                       is_generated, question, activity_id)
     SELECT :tenant, :channel, :conversation, :kind, :reply, :turn, :author, :owner_epoch,
            :quiet_from, b.id, b.seq, b.body, b.media, b.reply_to, b.fallback, b.choices,
-           b.is_generated, b.question
+           b.is_generated, b.question, :activity
     FROM jsonb_to_recordset(:bubbles) AS b (
         id uuid, seq bigint, body text, media jsonb, reply_to text, fallback jsonb, choices jsonb,
         is_generated boolean, question jsonb)
@@ -147,6 +149,7 @@ class SqlSendStore:
         author: str | None = None,
         reply_to: str | None = None,
         quiet_from: datetime | None = None,
+        activity_id: UUID | None = None,
     ) -> list[SendId]:
         rows: list[dict[str, Any]] = [
             {
@@ -173,6 +176,7 @@ class SqlSendStore:
             "author": author,
             "owner_epoch": conversation.owner_epoch,
             "quiet_from": quiet_from,
+            "activity": activity_id or current_actor().request_id,
         }
         is_bulk = kind is SendKind.BROADCAST
         added = await _ADD.fetch(self._connection, values | {"bubbles": rows})
