@@ -82,7 +82,7 @@ async def _orders(
     while key is not None and cursor is not None:
         response = await http.get(
             f"/v1/crm/tenants/{shop}/orders",
-            params={"limit": 200} | ({"cursor": cursor} if cursor else {}),
+            params={"limit": 200, "include_tests": True} | ({"cursor": cursor} if cursor else {}),
             headers={"authorization": f"Bearer {key}"},
         )
         page = response.raise_for_status().json()

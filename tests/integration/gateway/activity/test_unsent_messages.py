@@ -3,6 +3,7 @@
 import pytest
 
 from tests.support.gateway.corrections import rupiah
+from tests.support.gateway.packing import ADDRESS
 
 NOTIFY = {"notify": True}
 PART = ("record-payment", {"method": "cash", "amount": rupiah(50_000), "allow_partial": True})
@@ -18,7 +19,10 @@ CASES = {
 
 
 async def place(erring, method="bank_transfer"):
-    return await erring.work.placed(("GAMIS-M", 2), method=method, customer_id=erring.customer)
+    item = erring.work._items["GAMIS-M"] | {"quantity": 2}
+    parcel = {"method": "shipping", "address": ADDRESS, "recipient_phone": "081234567890"}
+    body = {"customer_id": erring.customer, "items": [item], "payment_method": method}
+    return await erring.work.must("POST", "/orders/place", body | {"delivery": parcel})
 
 
 async def take(erring, order, step):

@@ -90,17 +90,17 @@ async def test_a_cod_order_stays_within_the_rules_for_cod(clothes):
     assert (await clothes.correct(large, clothes.line(M, 4)))["changed"] == ["items"]
 
 
-async def test_only_an_order_in_the_home_city_is_assumed_to_stay_there(clothes):
+async def test_a_bare_street_is_not_placed_in_the_home_city(clothes):
     await clothes.must("PUT", "/courier-account", COURIERS)
     await clothes.must("PUT", "/delivery-rules", {"home_city": "Kota Bandung"})
     near = await clothes.paid(service="jne:reg")
     far = await clothes.paid(service="jne:reg", address="Jl. Darmo 5, Wonokromo, Surabaya")
 
-    assert (await clothes.refusal(far, address="rumah saya"))["code"] == "place_unclear"
-    for order, region in ((near, "Kota Bandung"), (far, None)):
+    for order in (near, far):
+        assert (await clothes.refusal(order, address="Jl. Mawar 1"))["code"] == "place_unclear"
         done = await clothes.correct(order, address="Jl. Mawar 1", keep_shipping_fee=True)
         delivery = done["order"]["delivery"]
-        assert (delivery["address"], delivery.get("region")) == ("Jl. Mawar 1", region)
+        assert (delivery["address"], delivery.get("region")) == ("Jl. Mawar 1", None)
 
 
 async def test_staff_see_the_price_or_the_obstacle_before_they_approve(http, clothes, agent):

@@ -55,7 +55,9 @@ async def test_orders_are_found_by_day_and_words_and_exported_as_text(orders_api
     for query, expected in {
         "from=2026-03-02&to=2026-03-02": [old],
         "to=2026-03-01": [],
-        "from=2026-03-03&to=9999-12-31": [test],
+        "from=2026-03-03&to=9999-12-31": [],
+        "from=2026-03-03&include_tests=true": [test],
+        f"number={test['number']}": [test],
         "search=bud": [old],
         "search=0857-1111": [old],
         f"search={test['number'].lower()}": [test],

@@ -76,6 +76,20 @@ async def test_an_address_without_a_fee_needs_an_agreed_one(stall):
     assert charges(order) == {"shipping": 5_000}
 
 
+async def test_a_card_asks_for_a_missing_fee_unless_its_total_has_none(http, stall, owner):
+    await stall.must("PUT", "/selling", {})
+    parcel = Delivery(method=DeliveryMethod.SHIPPING, address=ADDRESS)
+
+    async def accept(**fields):
+        card = await stall.propose(stall.sale(delivery=parcel, **fields))
+        return await http.post(f"/console/proposals/{card}/accept", headers=owner)
+
+    assert (await accept()).json()["code"] == "shipping_fee_needed"
+    assert (await accept(stated_total=Money(100_000, "IDR"))).is_success
+    [order] = (await stall.must("GET", "/orders"))["data"]
+    assert order["total"]["amount"] == 100_000
+
+
 async def test_a_free_extra_with_an_option_has_its_own_line(stall):
     await stall.offer_wrapping()
     boxed = (OptionRequest("kotak"),)

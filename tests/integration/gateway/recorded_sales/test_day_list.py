@@ -58,13 +58,12 @@ async def test_tomorrow_counts_paid_part_paid_and_unpaid_sales(http, stall, owne
     assert "Orders: 1. Items: 12." in picks
 
 
-async def test_programs_get_unpaid_sales_only_if_they_ask(stall):
+async def test_programs_get_unpaid_sales_too(stall):
     sale = await stall.recorded()
-    path = "/shipments/ready?group=pick_up"
 
-    assert (await stall.must("GET", path))["data"] == []
-    asked = await stall.must("GET", f"{path}&include_unpaid_sales=true")
-    assert [each["id"] for each in asked["data"]] == [sale["id"]]
+    listed = await stall.must("GET", "/shipments/ready?group=pick_up")
+
+    assert [each["id"] for each in listed["data"]] == [sale["id"]]
 
 
 async def test_a_sale_without_a_day_stays_on_the_day_on_which_it_was_agreed(http, stall, owner):

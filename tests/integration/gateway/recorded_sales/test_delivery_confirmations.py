@@ -47,6 +47,20 @@ async def stages(stall, *sales):
     return [(await stall.order(sale))["fulfilment_status"] for sale in sales]
 
 
+async def test_a_free_sale_gets_no_receipt(stall, owner):
+    gift = await stall.recorded(
+        stall.dress(price=0),
+        notify=True,
+        agreed_at=utc_now() - 4 * DAY,
+        delivery=pick_up(utc_now() - 2 * DAY),
+    )
+
+    await stall.tap_list(owner, await stall.evening_form(owner))
+
+    assert await stages(stall, gift) == ["delivered"]
+    assert await stall.news() == []
+
+
 @pytest.mark.quick
 async def test_one_tap_closes_paid_and_unpaid_sales_without_a_message(http, stall, owner):
     await stall.must("PUT", "/follow-up-rules/order_rating", {"enabled": True, "delay_minutes": 60})

@@ -35,6 +35,13 @@ async def test_a_cod_sale_earns_its_shipping_less_the_couriers_fee(shirts, owner
     assert "<dt>Paid by the customer</dt><dd>Rp112.000</dd>" in page
 
 
+async def test_the_net_profit_is_unknown_while_a_cost_is(shirts, gateway_db, shop):
+    await gateway_db.execute("UPDATE variants SET cost = NULL WHERE tenant_id = $1", shop.id)
+    await shirts.paid(M=1)
+
+    assert (await shirts.must("GET", "/reports/gross-profit"))["total"]["net_profit"] is None
+
+
 async def test_a_waiver_lowers_only_the_net_profit_and_a_refund_undoes_both(shirts):
     order = await shirts.placed(M=2)
     await shirts.pay(order, 170_000, allow_partial=True)

@@ -53,6 +53,16 @@ async def test_it_takes_no_real_number_whatever_the_prefix(gateway_db, shop, ord
     assert re.fullmatch(r"TEST-(?!0000)\d{4}-0001", (await orders_api.confirmed(1))["number"])
 
 
+async def test_a_program_lists_it_only_if_it_asks(gateway_db, orders_api, chat):
+    await orders_api.confirmed()
+    async with open_database(gateway_db.settings) as database:
+        await send_proof(partial(SqlUnitOfWork, database), chat.tenant_id, chat.customer_id)
+
+    for path in ("/orders", "/customers", "/payment-proofs"):
+        assert (await orders_api.must("GET", path))["data"] == []
+        assert len((await orders_api.must("GET", f"{path}?include_tests=true"))["data"]) == 1
+
+
 async def test_its_tickets_take_no_real_number(orders_api, chat):
     numbers = []
     for links in ({}, {"conversation_id": str(chat.id)}) * 2:
@@ -75,12 +85,12 @@ async def test_it_is_finished_from_its_own_page(http, gateway_db, orders_api, ow
     assert FIRST not in await page("payments?tab=check")
     assert "tab=check" not in home + await page("home")
     assert '"orders": 0' in await page("status")
-    assert len((await orders_api.must("GET", "/payment-proofs"))["data"]) == 1
+    assert len((await orders_api.must("GET", "/payment-proofs?include_tests=true"))["data"]) == 1
     assert (await link()).headers["location"] == f"{url}?from=setup"
     assert f"{url}/approve-proof" in await text_of(http, url, owner)
     await http.post(f"{url}/approve-proof", headers=owner)
 
-    [listed] = (await orders_api.must("GET", "/orders"))["data"]
+    [listed] = (await orders_api.must("GET", "/orders?include_tests=true"))["data"]
     assert listed["status"] == "paid"
     assert "status=paid" not in await page("home")
     for path in ("orders", "orders?status=paid", "orders/export", "packing", "payments"):
@@ -124,7 +134,9 @@ async def test_its_customer_counts_once_they_write_to_a_real_number(
     assert "Nobody" in await page("tickets")
     assert ">Tes</a>" in await page("tickets?text=tes")
     assert (await orders_api.must("GET", f"/conversations/{chat.id}"))["needs_person"]
-    assert len((await orders_api.must("GET", "/customers"))["data"]) == 1
+    for query, count in (("", 1), ("?include_tests=true", 2)):
+        listed = await orders_api.http.get(f"/v1/crm/tickets{query}", headers=orders_api.key)
+        assert len(listed.json()["data"]) == count
 
     await rows.a_conversation(gateway_db, shop.id, shop.channel_id, chat.customer_id)
     assert await seen() == ([True, True], 1)

@@ -74,7 +74,7 @@ async def test_a_later_pick_up_waits_and_cannot_be_marked_with_others(
 
     later = await text_of(http, f"{PACKING}?group=later", owner)
     page = await text_of(http, f"{ORDERS}/{late['id']}", owner)
-    released = await clothes.must("GET", "/shipments/ready?group=pick_up")
+    by_rest = await clothes.must("GET", "/shipments/ready?group=later")
 
     assert await listed(http, owner, f"{PACKING}?group=pick_up") == [now["id"]]
     assert re.findall('id="order-([^"]+)"', later) == [soon["id"], parcel["id"], late["id"]]
@@ -85,7 +85,7 @@ async def test_a_later_pick_up_waits_and_cannot_be_marked_with_others(
     assert datetime.fromisoformat(late["due_date"]["at"]) == wanted
     assert (await clothes.order(late))["due_date"] == late["due_date"]
     assert (await clothes.must("POST", f"/orders/{late['id']}/prepare"))["next_step"] is None
-    assert [each["id"] for each in released["data"]] == [now["id"], soon["id"], late["id"]]
+    assert [each["id"] for each in by_rest["data"]] == [soon["id"], parcel["id"], late["id"]]
 
 
 async def test_lists_sort_and_filter_by_the_shops_day_and_mark_what_is_overdue(

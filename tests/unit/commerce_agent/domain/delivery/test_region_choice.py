@@ -254,7 +254,7 @@ def test_a_changed_address_keeps_its_region_only_in_the_same_place(new, is_kept)
 @pytest.mark.parametrize(
     ("address", "pin", "is_estimate", "region"),
     [
-        ("Jl. Braga 5", None, False, HOME),
+        ("Jl. Braga 5", None, False, ""),
         ("Jl. Gegerkalong 5, Sukasari", None, False, "Sukasari, Kota Bandung"),
         ("Jl. Braga 5, Kota Jayapura", None, False, "Kota Jayapura"),
         ("Jl. Kenanga 7 Singaraja", None, False, ""),
@@ -264,9 +264,7 @@ def test_a_changed_address_keeps_its_region_only_in_the_same_place(new, is_kept)
         ("Singapore", None, True, ""),
     ],
 )
-def test_text_from_staff_is_at_home_only_where_nothing_speaks_against_it(
-    address, pin, is_estimate, region
-):
+def test_text_from_staff_is_at_home_only_by_a_name_or_a_pin(address, pin, is_estimate, region):
     chooser = replace(BY_CITY, is_estimate=is_estimate)
 
     delivery = chooser.assume(to(address, location=pin and Location(*pin)))

@@ -90,7 +90,7 @@ async def export_customers(view: CurrentView, format: SheetFormat = SheetFormat.
     view.caller.require_right(Right.EXPORT)
     await audit_export(view.request, view.caller, view.tenant_id, ExportKind.CUSTOMERS)
     sheets = replace(view.customer_sheets, files=TranslatedFiles())
-    content = sheets.export_file(view.tenant_id, format, include_tests=False)
+    content = sheets.export_file(view.tenant_id, format)
     return sheet_download(content, "customers", format)
 
 

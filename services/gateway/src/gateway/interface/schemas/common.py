@@ -231,3 +231,8 @@ def expected_version(
 
 
 ExpectedVersion = Annotated[int | None, Depends(expected_version)]
+
+
+IncludeTests = Annotated[
+    bool, Query(description="Also list what belongs to the simulator's test customers.")
+]

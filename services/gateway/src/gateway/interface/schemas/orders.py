@@ -38,6 +38,7 @@ from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.orders.stages import Action, Stage
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from gateway.interface.schemas.common import (
+    IncludeTests,
     Moment,
     MoneyAmount,
     RequestBody,
@@ -495,6 +496,7 @@ async def order_filter(
     fulfilment_status: FulfilmentStatus | None = None,
     payment_method: PaymentMethod | None = None,
     include_opening_balances: bool = False,
+    include_tests: IncludeTests = False,
 ) -> OrderFilter:
     return OrderFilter(
         statuses=[status] if status else [],
@@ -505,6 +507,7 @@ async def order_filter(
         fulfilment_status=fulfilment_status,
         payment_method=payment_method,
         include_opening_balances=include_opening_balances,
+        include_tests=include_tests or bool(customer_id or search.strip()),
     )
 
 

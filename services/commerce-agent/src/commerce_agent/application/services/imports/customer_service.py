@@ -74,16 +74,12 @@ class CustomerSheets:
         report.describe(sheet.report)
         return report
 
-    def export_file(
-        self, tenant_id: TenantId, form: SheetFormat, *, include_tests: bool = True
-    ) -> AsyncIterator[bytes]:
+    def export_file(self, tenant_id: TenantId, form: SheetFormat) -> AsyncIterator[bytes]:
         """Export all customers, newest first, in a form that `import_file` can import."""
-        return self.files.write(
-            form, (*_COLUMNS, *_EXPORT_ONLY_COLUMNS), self._pages(tenant_id, include_tests)
-        )
+        return self.files.write(form, (*_COLUMNS, *_EXPORT_ONLY_COLUMNS), self._pages(tenant_id))
 
-    async def _pages(self, tenant_id: TenantId, include_tests: bool) -> RowBatches:
-        read = partial(self.customers.list, tenant_id, include_tests=include_tests)
+    async def _pages(self, tenant_id: TenantId) -> RowBatches:
+        read = partial(self.customers.list, tenant_id, include_tests=False)
         async for customers in all_pages(read):
             yield [
                 [*(getattr(row, name) for name in _COLUMNS), *_export_only_values(row)]

@@ -540,8 +540,8 @@ def _needs_receipt(order: Order, payments: Sequence[Payment]) -> bool:
         due = order.total.amount - order.written_off_as(WriteOffKind.WAIVED)
         is_paid_by_credit = order.adjustments.carried >= due
         return not is_paid_by_credit
-    if order.asked_in and not order.total.amount:
-        return bool(payments)  # else its confirmation has said everything
+    if not order.total.amount:
+        return bool(payments)  # else no money came
     return True
 
 

@@ -15,7 +15,7 @@ class GrossProfitRow:
     """`gross_profit` = `sales_with_cost` - `cost`. Items without a cost are left out of it.
 
     `net_profit` = `income` + `other_income` - `refunds` - `waived` - `cost` - `lost_goods` -
-    `stock_losses` - `expenses`, without tax. Its `income` includes the items without a cost.
+    `stock_losses` - `expenses`, without tax.
     Less `late_expenses`, it has each expense on the day it was paid.
     """
 
@@ -75,11 +75,11 @@ class GrossProfitRow:
             " drawings."
         },
     )
-    net_profit: Amount = field(
+    net_profit: Amount | None = field(
         default=ZERO,
         metadata={
-            "description": "What the owner earned, without tax. It is too high while items have no"
-            " cost."
+            "description": "What the owner earned, without tax. Null if catalogue items were sold"
+            " without a cost, or only custom lines were."
         },
     )
     stock_losses: Amount = field(
@@ -116,6 +116,10 @@ class GrossProfitRow:
             "stock_losses": sums[Metric.STOCK_LOSSES, ""],
             "expenses": sums[Metric.EXPENSES, currency],
         }
+        net_profit = Amount(income + other_income - sum(deducted.values()), currency)
+        has_only_custom_lines = bills.sales.amount > 0 and not (
+            sales or cost or deducted["refunds"]
+        )
         return cls(
             date=day,
             gross_profit=Amount(sales - cost, currency),
@@ -125,7 +129,7 @@ class GrossProfitRow:
             income=Amount(income, currency),
             late_expenses=Amount(sums[Metric.LATE_EXPENSES, ""], currency),
             other_income=Amount(other_income, currency),
-            net_profit=Amount(income + other_income - sum(deducted.values()), currency),
+            net_profit=None if uncosted or has_only_custom_lines else net_profit,
             **{name: Amount(value, currency) for name, value in deducted.items()},
         )
 

@@ -313,15 +313,14 @@ class RegionChooser:
         return district if is_repeated and self.settles([Place(district)]) else region
 
     def _at_home(self, delivery: Delivery, places: Sequence[Place]) -> tuple[Place, ...]:
-        """Return the places in the home city, if they explain all words or a pin is near."""
+        """Return the places in the home city that an address names, or the city by a near pin."""
         if not self.rules.home_city or self._has_distant_pin(delivery):
             return ()
         if places:
             is_district_name = len(places) > 1 and all(e.region.level > Level.CITY for e in places)
             return tuple(e for e in places if is_district_name and self._is_home(e.region))
         within = _within(delivery.address, self._homes())
-        is_only_street = not (read_places(delivery.address).unexplained or self.is_estimate)
-        return within or (self._home_city() if is_only_street or delivery.location else ())
+        return within or (self._home_city() if delivery.location else ())
 
     def _has_distant_pin(self, delivery: Delivery) -> bool:
         pin = delivery.location

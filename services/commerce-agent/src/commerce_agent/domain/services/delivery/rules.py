@@ -213,7 +213,7 @@ class DeliveryRules:
     """Where the shop delivers; empty for no limit."""
     outside: OutsideArea = OutsideArea.DECLINE
     home_city: str = ""
-    """Offered to a customer whose address names no city, and assumed if staff enter one."""
+    """Offered to a customer whose address names no city."""
     zones: tuple[Zone, ...] = ()
     default_grams: int = 500
     """The weight of a variant that has none."""

@@ -116,9 +116,17 @@ async def list_customers(
         str | None, Query(max_length=limits.SEARCH, description="Part of a name or number.")
     ] = None,
     ai_mode: Annotated[AiMode | None, Query(description="The contact's own mode.")] = None,
+    include_tests: common.IncludeTests = False,
 ) -> common.PageOf[CustomerResponse]:
     """List customers, newest first. Only `search` and `ai_mode` find private contacts."""
-    page = await customers.list(tenant, limit=limit, cursor=cursor, search=search, ai_mode=ai_mode)
+    page = await customers.list(
+        tenant,
+        limit=limit,
+        cursor=cursor,
+        search=search,
+        ai_mode=ai_mode,
+        include_tests=include_tests or ai_mode is AiMode.PRIVATE,
+    )
     return common.page_of(page, CustomerResponse.model_validate)
 
 

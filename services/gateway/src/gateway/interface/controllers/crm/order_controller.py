@@ -84,8 +84,10 @@ async def list_orders(
     number: Annotated[str | None, Query(max_length=limits.ORDER_NUMBER)] = None,
     which: Annotated[OrderFilter | None, Depends(order_filter)] = None,
 ) -> PageOf[OrderResponse]:
-    """List orders, newest first."""
+    """List orders, newest first. `number`, `customer_id` and `search` also find test orders."""
     which = which or OrderFilter(statuses=[status] if status else [], customer_id=customer_id)
+    if number:
+        which = replace(which, include_tests=True)
     page = await orders.list(tenant, limit=limit, cursor=cursor, number=number, matching=which)
     return PageOf(data=await order_responses(page.data), next_cursor=page.next_cursor)
 

@@ -96,10 +96,16 @@ Cashier = Annotated[TenantId, Depends(Collector(Right.TAKE_CASH))]
 
 @router.get("/payment-proofs")
 async def list_waiting_payment_proofs(
-    tenant: Reader, request: Request, limit: common.Limit = 50, cursor: common.Cursor = None
+    tenant: Reader,
+    request: Request,
+    limit: common.Limit = 50,
+    cursor: common.Cursor = None,
+    include_tests: common.IncludeTests = False,
 ) -> common.PageOf[PaymentProofResponse]:
     """List the proofs that wait for staff, oldest first."""
-    page = await get_container(request).payment_checks.queue(tenant, limit=limit, cursor=cursor)
+    page = await get_container(request).payment_checks.queue(
+        tenant, limit=limit, cursor=cursor, include_tests=include_tests
+    )
     return common.page_of(page, PaymentProofResponse.of)
 
 

@@ -44,8 +44,7 @@ async def set_deposit_settings(
     body: DepositSettingsBody, tenant: ShopWriter, deposits: Service[DepositService]
 ) -> DepositSettingsBody:
     """Replace the shop's deposit terms. Placed orders keep their deposits."""
-    terms = body.settings(await deposits.settings(tenant))
-    return DepositSettingsBody.of(await deposits.save_settings(tenant, terms))
+    return DepositSettingsBody.of(await deposits.save_settings(tenant, body.settings()))
 
 
 @router.post("/orders/{order_id}/request-rest", response_model=OrderResponse, responses=errors(409))

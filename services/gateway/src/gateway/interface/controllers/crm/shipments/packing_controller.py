@@ -1,14 +1,13 @@
 """Routes for packing: the orders that are ready, their pick list, labels and common steps."""
 
 from dataclasses import replace
-from typing import Annotated, Final, Self
+from typing import Annotated, Self
 
 from fastapi import APIRouter, Depends, Query
 from pydantic import Field, model_validator
 
 from commerce_agent.application.queries.packing_queries import (
     PACKING_GROUPS,
-    PackingFilter,
     PackingGroup,
     PackingQueries,
 )
@@ -35,13 +34,6 @@ router = APIRouter(
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_FULFIL))]
-
-_GROUPS: Final = {
-    **PACKING_GROUPS,
-    PackingGroup.LATER: PackingFilter(is_pick_up=False, is_later=True),
-    PackingGroup.PICK_UP: PackingFilter(is_pick_up=True),
-}
-"""As released: later pick-ups are in `pick_up`, because programs take `later` for parcels."""
 
 
 class OrderSelection(common.RequestBody):
@@ -154,14 +146,13 @@ async def list_orders_to_pack(
     group: PackingGroup = PackingGroup.READY,
     limit: common.Limit = 50,
     cursor: common.Cursor = None,
-    include_unpaid_sales: bool = False,
 ) -> PackingPage:
     """List the orders that are ready to pack, the earliest due date first.
 
-    The group `later` has the parcels that are due after today, and `pick_up` all pick-ups.
-    `include_unpaid_sales` adds the recorded sales that wait for their first payment.
+    The group `later` has the orders that are due after today, and `pick_up` today's pick-ups.
+    Recorded sales are listed before their first payment too.
     """
-    which = replace(_GROUPS[group], with_unpaid_sales=include_unpaid_sales)
+    which = replace(PACKING_GROUPS[group], with_unpaid_sales=True)
     page = await queries.list(tenant, which, limit=limit, cursor=cursor)
     checked = [(row.order, packing_blocker(row.order, row.payments)) for row in page.data]
     return PackingPage(

@@ -17,6 +17,7 @@ from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import (
     Cursor,
     ExpectedVersion,
+    IncludeTests,
     Limit,
     PageOf,
     page_of,
@@ -81,8 +82,9 @@ async def list_tickets(
         str | None,
         Query(max_length=limits.SEARCH, description="Part of the subject, or the number."),
     ] = None,
+    include_tests: IncludeTests = False,
 ) -> PageOf[TicketResponse]:
-    """List tickets, newest first."""
+    """List tickets, newest first. A search, or a filter by a record, also finds test tickets."""
     filters = TicketFilter(
         status=status,
         priority=priority,
@@ -94,6 +96,7 @@ async def list_tickets(
         unsolved=unsolved,
         breached=breached,
         text=search,
+        include_tests=include_tests or bool(search or conversation_id or customer_id or order_id),
     )
     page = await tickets.list(tenant, filters, limit=limit, cursor=cursor)
     return page_of(page, TicketResponse.model_validate)
