@@ -2,8 +2,8 @@
 
 from alembic import op
 
-revision = "0211"
-down_revision = "0210"
+revision = "0212"
+down_revision = "0211"
 
 
 def upgrade() -> None:
