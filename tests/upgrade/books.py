@@ -3,6 +3,8 @@
 from datetime import date, datetime, timedelta
 from zoneinfo import ZoneInfo
 
+from tests.support.net_profit import with_net_profit
+
 SHOP_ZONE = ZoneInfo("Asia/Jakarta")
 _REPORTS = (
     *("sales", "charges", "gross-profit", "payment-methods", "vouchers", "top-products"),
@@ -94,7 +96,7 @@ def _plain(value):
         return value
     if value.keys() == {"amount", "currency"}:
         return value["amount"]
-    return {name: _plain(each) for name, each in value.items() if name != "date"}
+    return {name: _plain(each) for name, each in with_net_profit(value).items() if name != "date"}
 
 
 def as_recorded(value, recorded):

@@ -9,6 +9,7 @@ from tests.support import rows
 from tests.support.commerce.own_number.cards import Sale
 from tests.support.gateway.corrections import audit_books, rupiah
 from tests.support.gateway.work import WorkShop
+from tests.support.net_profit import with_net_profit
 
 _FIGURES = ("gross_profit", "net_profit")
 _BOOKS = {
@@ -55,7 +56,7 @@ class ErringShop(Sale):
         db = self.work.db
         found = {name: await db.fetch(query, self.work.shop.id) for name, query in _BOOKS.items()}
         state = {name: sorted(map(tuple, table), key=repr) for name, table in found.items()}
-        total = (await self.work.must("GET", "/reports/gross-profit"))["total"]
+        total = with_net_profit((await self.work.must("GET", "/reports/gross-profit"))["total"])
         return state | {name: total[name] for name in _FIGURES}
 
 

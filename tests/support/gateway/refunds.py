@@ -4,6 +4,7 @@ import pytest_asyncio
 
 from tests.support.gateway.corrections import CorrectingShop, rupiah
 from tests.support.gateway.orders import SELLING
+from tests.support.net_profit import with_net_profit
 
 FEE = 15_360
 
@@ -56,7 +57,7 @@ class RefundingShop(CorrectingShop):
         return found["status"], found["amount_paid"]["amount"], found["amount_due"]["amount"]
 
     async def figures(self, report, *names):
-        total = (await self.must("GET", f"/reports/{report}"))["total"]
+        total = with_net_profit((await self.must("GET", f"/reports/{report}"))["total"])
         return tuple(total[each]["amount"] for each in names)
 
     async def cash(self):

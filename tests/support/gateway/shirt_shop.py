@@ -8,6 +8,7 @@ from shared.kernel.ids import new_id
 from tests.support.gateway.app import a_customer, a_key, is_problem
 from tests.support.gateway.orders import SELLING
 from tests.support.gateway.returns import ReturnsApi, idr
+from tests.support.net_profit import with_net_profit
 
 
 class Shop(ReturnsApi):
@@ -38,7 +39,7 @@ class Shop(ReturnsApi):
         return await self.do(await self.sent_cod(**units), "collect-later")
 
     async def total(self, report, *names):
-        total = (await self.must("GET", f"/reports/{report}"))["total"]
+        total = with_net_profit((await self.must("GET", f"/reports/{report}"))["total"])
         return tuple(total[name]["amount"] for name in names)
 
     async def profits(self):

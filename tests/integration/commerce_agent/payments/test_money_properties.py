@@ -22,7 +22,7 @@ shows how often each step and case happened.
 
 import random
 from collections import Counter, defaultdict
-from dataclasses import replace
+from dataclasses import asdict, replace
 from datetime import UTC, datetime, time, timedelta
 from fractions import Fraction
 
@@ -61,6 +61,7 @@ from tests.support.money.seeds import SEEDS
 from tests.support.money.steps import WEIGHTS, ZONE, NotNow, exact_in, name_of
 from tests.support.money.summary import Diary, check_summary
 from tests.support.money.supplier import Supplier
+from tests.support.net_profit import with_net_profit
 
 STEPS = 110
 STEPS_PER_CHANGE = 20
@@ -231,7 +232,8 @@ def check_books(days, today, steps, taxes, costs):
     )
     assert sales.waived.amount == sum(each.waived for each in sold)
     assert sales.orders_paid == sum(not each.is_replacement for each in sold)
-    assert GrossProfitRow.of(today, sums, "IDR").net_profit.amount == model.profit(taxes, costs)
+    profit = with_net_profit(asdict(GrossProfitRow.of(today, sums, "IDR")))
+    assert profit["net_profit"]["amount"] == model.profit(taxes, costs)
     assert ChargesRow.of(today, sums, "IDR").net_tax.amount == sum(taxes.values())
 
 

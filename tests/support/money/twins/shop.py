@@ -24,6 +24,7 @@ from tests.support.gateway.console import console_member, text_of
 from tests.support.gateway.orders import SELLING, OrdersApi
 from tests.support.gateway.payments import ACCOUNT
 from tests.support.gateway.returns import idr
+from tests.support.net_profit import with_net_profit
 
 CUSTOMERS = ("Sari", "Budi", "Dewi")
 GOODS = {
@@ -273,7 +274,7 @@ class TwinShop:
                     books[f"{variant['sku']} {name}"] = variant[name]
         for level in (await must("GET", "/stock"))["data"]:
             books[f"{level['sku']} cost"] = level["cost"]
-        total = (await must("GET", "/reports/gross-profit"))["total"]
+        total = with_net_profit((await must("GET", "/reports/gross-profit"))["total"])
         books |= {name: total[name]["amount"] for name in ("cost", "gross_profit", "net_profit")}
         summary = await must("GET", "/reports/summary")
         books |= {f"summary {name}": summary[name] for name in ("turnover", "left", "closing")}

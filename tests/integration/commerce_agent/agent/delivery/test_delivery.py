@@ -66,10 +66,10 @@ async def test_a_quote_that_went_stale_after_the_recap_is_renewed_and_asked_agai
 async def test_a_shop_without_a_fee_asks_staff_and_offers_pick_up(chat):
     await chat.chat_env.db.execute("UPDATE tenants SET selling = '{}'")
 
-    reply = await order_to_surabaya(chat, says("Gratis ongkir, Kak!"), says("[[order]]"))
+    reply = await order_to_surabaya(chat, says("Ongkirnya Rp0."), says("[[order]]"))
 
     assert ("tanyakan ke staf" in reply, "diambil di toko" in reply) == (True, True)
-    assert ("Gratis" in reply, "Total" in reply) == (False, False)
+    assert ("Rp0" in reply, "Total" in reply) == (False, False)
     rates = asks(("quote_shipping", {"place": "Jayapura"}))
     assert "tanyakan ke staf" in await chat.say("ongkir ke Jayapura?", rates, says("[[shipping]]"))
 

@@ -302,6 +302,7 @@ async def test_a_step_is_ticked_by_its_data_and_leads_back(http, rina, step, pat
 
 async def test_saving_a_step_opens_the_next_open_one_and_pick_up_needs_an_address(http, gateway_db):
     shop = await a_shop(gateway_db)
+    await gateway_db.execute("UPDATE tenants SET selling = '{}' WHERE id = $1", shop.id)
     _, owner = await console_member(gateway_db, shop)
     owner["cookie"] = f"__Host-{owner['cookie']}"
     shipping = "/console/settings/shipping?from=setup"

@@ -47,7 +47,12 @@ from gateway.interface.schemas.common import (
 from gateway.interface.schemas.deposits import DepositRuleBody
 from gateway.interface.schemas.money import AmountInput
 from gateway.interface.schemas.options import ChosenOptionResponse, Options
-from gateway.interface.schemas.pricing import AdjustmentsResponse, DealResponse, RefundsResponse
+from gateway.interface.schemas.pricing import (
+    AdjustmentsResponse,
+    DealResponse,
+    RefundsResponse,
+    ShippingFeeBody,
+)
 from gateway.interface.schemas.selling import LocationBody
 from gateway.interface.schemas.units import (
     ExactOutput,
@@ -526,6 +531,9 @@ class OrderPlacement(RequestBody):
         max_length=limits.COURIER_SERVICE,
         description="For an address that couriers serve: `jne:reg`.",
     )
+    shipping_fee: ShippingFeeBody | None = Field(
+        default=None, description="Replaces the shop's fee for this address."
+    )
     voucher_code: str | None = Field(default=None, max_length=limits.TYPED_VOUCHER_CODE)
     payment_method: PaymentMethod | None = None
     deposit: DepositRuleBody | None = Field(
@@ -543,6 +551,17 @@ class OrderPlacement(RequestBody):
         if on_tab and (info.data.get("payment_method") or info.data.get("deposit")):
             raise ValueError("a sale on a tab has no payment_method and no deposit")
         return on_tab
+
+    @field_validator("shipping_fee")
+    @classmethod
+    def _require_a_parcel(
+        cls, fee: ShippingFeeBody | None, info: ValidationInfo
+    ) -> ShippingFeeBody | None:
+        delivery = info.data.get("delivery")
+        is_pick_up = delivery and delivery.method is DeliveryMethod.PICK_UP
+        if fee and (is_pick_up or info.data.get("shipping_service")):
+            raise ValueError("a pick-up, or a parcel with a shipping_service, has no shipping_fee")
+        return fee
 
     @field_validator("items")
     @classmethod

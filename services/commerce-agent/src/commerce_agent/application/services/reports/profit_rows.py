@@ -118,7 +118,7 @@ class GrossProfitRow:
         }
         net_profit = Amount(income + other_income - sum(deducted.values()), currency)
         has_only_custom_lines = bills.sales.amount > 0 and not (
-            sales or cost or deducted["refunds"]
+            sales or cost or deducted["refunds"] or deducted["waived"]
         )
         return cls(
             date=day,

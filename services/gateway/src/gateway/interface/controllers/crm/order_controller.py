@@ -8,6 +8,7 @@ from fastapi.responses import StreamingResponse
 
 from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.queries.order_queries import OrderFilter, OrderQueries
+from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
@@ -94,7 +95,11 @@ async def list_orders(
 
 @router.post("/place", status_code=201, response_model=OrderResponse, responses=errors(409))
 async def place_order(
-    body: OrderPlacement, tenant: Writer, caller: CurrentCaller, request: Request
+    body: OrderPlacement,
+    tenant: Writer,
+    caller: CurrentCaller,
+    request: Request,
+    tenants: Service[TenantQueries],
 ) -> Order:
     """Create and confirm an order in one step. It replaces the customer's basket.
 
@@ -106,6 +111,10 @@ async def place_order(
     if body.on_tab:
         caller.require(Scope.PAYMENTS_RECORD)
         new = new.on_tab()
+    if body.shipping_fee is not None:
+        caller.require_right(Right.DISCOUNT)
+        currency = (await tenants.get(tenant)).currency
+        new = replace(new, shipping_fee=body.shipping_fee.set_by(caller.name, currency))
     if body.shipping_service is not None and new.delivery.method is DeliveryMethod.SHIPPING:
         offer = await container.shipping.offer(
             tenant, new.delivery, new.items, customer_id=new.customer_id, is_for_staff=True

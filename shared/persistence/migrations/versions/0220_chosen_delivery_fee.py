@@ -6,8 +6,8 @@ from which delivery is free does not count, because it says that smaller orders 
 
 from alembic import op
 
-revision = "0211"
-down_revision = "0210"
+revision = "0220"
+down_revision = "0219"
 
 
 def upgrade() -> None:

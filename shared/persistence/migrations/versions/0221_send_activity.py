@@ -2,8 +2,8 @@
 
 from alembic import op
 
-revision = "0212"
-down_revision = "0211"
+revision = "0221"
+down_revision = "0220"
 
 
 def upgrade() -> None:
