@@ -52,6 +52,7 @@ ENV SERVICE=${SERVICE} \
     PYTHONPATH=/opt/platform \
     PYTHONUNBUFFERED=1 \
     HTTP_HOST=0.0.0.0 \
+    METRICS_HOST=0.0.0.0 \
     RUN_DIR=/dev/shm/ai-platform
 USER 10001
 EXPOSE 8000

@@ -23,6 +23,7 @@ x-service: &service
     # Caddy connects from one of Docker's networks
     TRUSTED_PROXIES: ${TRUSTED_PROXIES:-${PUBLIC_DOMAIN:+172.16.0.0/12,192.168.0.0/16}}
     HTTP_HOST: 0.0.0.0
+    METRICS_HOST: 0.0.0.0
     HTTP_PORT: "8000"
     HTTP_PUBLISHED_ADDRESS: "${HTTP_HOST:-127.0.0.1}:${HTTP_PORT:-8000}"
     RUN_DIR: /dev/shm/ai-platform

@@ -365,6 +365,8 @@ class RetentionSettings(Group):
 class ObservabilitySettings(Group):
     log_level: Literal["DEBUG", "INFO", "WARNING", "ERROR"] = "INFO"
     log_format: Literal["json", "console"] = "json"
+    metrics_host: str = "127.0.0.1"
+    """The address of ``metrics_port``, which asks for no key."""
     metrics_port: Annotated[int | None, BeforeValidator(_blank_is_unset)] = None
     """Workers open this port for `/metrics`; unset opens none."""
     run_dir: Annotated[Path | None, BeforeValidator(_blank_is_unset)] = None

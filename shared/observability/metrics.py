@@ -32,7 +32,9 @@ async def serve_metrics(service: str, settings: ObservabilitySettings) -> AsyncI
     """Serve ``GET /metrics`` on the configured port and socket while the block runs."""
     async with AsyncExitStack() as stack:
         if settings.metrics_port is not None:
-            server = await asyncio.start_server(_handle_scrape, "0.0.0.0", settings.metrics_port)  # noqa: S104
+            server = await asyncio.start_server(
+                _handle_scrape, settings.metrics_host, settings.metrics_port
+            )
             await stack.enter_async_context(server)
         if settings.run_dir is not None:
             path = stack.enter_context(_own_socket(settings.run_dir, service))

@@ -64,6 +64,7 @@ def test_services_get_known_settings_time_to_drain_and_never_the_owner(resources
         [container] = pod(resources, name)["containers"]
         variables = {each["name"]: each["value"] for each in container["env"]}
         assert set(variables) <= SETTINGS
+        assert variables["METRICS_HOST"] == "0.0.0.0"
         assert variables["WORKER_CONCURRENCY"] == "1000000"
         assert container["envFrom"] == [{"secretRef": {"name": "ai-platform"}}]
         grace = pod(resources, name)["terminationGracePeriodSeconds"]

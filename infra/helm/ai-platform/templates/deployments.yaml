@@ -1,6 +1,6 @@
 {{- $_ := required "Set settings.PUBLIC_BASE_URL to the gateway's public address" .Values.settings.PUBLIC_BASE_URL }}
 {{- $_ := required "Set settings.MEDIA_S3_BUCKET: pods share no disk" .Values.settings.MEDIA_S3_BUCKET }}
-{{- $fixed := dict "HTTP_HOST" "0.0.0.0" "HTTP_PORT" "8000" "METRICS_PORT" "9100" "RUN_DIR" "/tmp/run" }}
+{{- $fixed := dict "HTTP_HOST" "0.0.0.0" "HTTP_PORT" "8000" "METRICS_HOST" "0.0.0.0" "METRICS_PORT" "9100" "RUN_DIR" "/tmp/run" }}
 {{- range $key, $value := $fixed }}
 {{- if ne (toString (dig $key $value $.Values.settings)) $value }}
 {{- fail (printf "Remove settings.%s: the chart needs it to be %s" $key $value) }}
