@@ -126,6 +126,8 @@ deploy-check: $(ENVIRONMENT) ## Install, upgrade, roll back and restore on a Doc
 	$(BIN)/pytest -m "" -s tests/deploy $(ARGS)
 
 .env: ## Make the settings of docker-compose.yml, with passwords and keys of their own
+	@# Docker would create these folders as root's
+	@test -d backups/daily || { mkdir -p backups/daily && chmod 700 backups && chmod 777 backups/daily; }
 	@umask 077 && cat .env.example > $@.part \
 	&& for name in DATABASE_OWNER_PASSWORD DATABASE_PASSWORD RABBITMQ_PASSWORD WAHA_API_KEY; do \
 		echo "$$name=$$(head -c 32 /dev/urandom | od -An -tx1 | tr -d ' \n')"; done >> $@.part \

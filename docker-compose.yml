@@ -1,6 +1,6 @@
 # AI Platform with the servers it needs, on one machine. See docs/operations/deploy.md.
 #   make deploy DOMAIN=toko.example.com
-# or, without HTTPS and daily backups:
+# or, without HTTPS:
 #   make .env && docker compose up --build --detach --wait
 # Settings, passwords and keys are in .env. Every service except the gateway can be scaled:
 #   docker compose up --detach --scale llm-worker=4
@@ -131,10 +131,9 @@ services:
     logging: {driver: none}
 
   # Each day, writes a backup into backups/daily and uploads one to the bucket of BACKUP_S3_*.
-  # `make deploy` creates that folder.
   daily-backup:
     <<: *backup
-    profiles: [daily-backup]
+    profiles: []
     command: ai-platform daily-backups /backups ${DAILY_BACKUPS:+--keep=}${DAILY_BACKUPS:-}
     environment: {<<: *backup-environment, BACKUP_SETTINGS_FILE: /settings.env}
     # .env and WAHA's sessions belong to other users, and Docker gives a capability only to root
@@ -147,7 +146,7 @@ services:
       - media:/media:ro
       - waha:/waha:ro
       - ./.env:/settings.env:ro
-      - {type: bind, source: ./backups/daily, target: /backups, bind: {create_host_path: false}}
+      - ./backups/daily:/backups
       - /tmp
     restart: unless-stopped
     # it makes a last upload

@@ -67,9 +67,8 @@ standby_state() {
 
 prepare_folders() {
     # The containers' user writes into daily/. The folder around it keeps other users out.
-    mkdir -p backups/daily
-    chmod 700 backups
-    chmod 777 backups/daily
+    { mkdir -p backups/daily && chmod 700 backups && chmod 777 backups/daily; } ||
+        fail "The folder backups belongs to another user. Run this with sudo."
     # other users read these in the containers, whatever the umask of the clone was
     chmod -R a+rX infra/docker 2>/dev/null || note "Make sure that all users can read infra/docker."
 }

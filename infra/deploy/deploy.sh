@@ -21,11 +21,9 @@ write_settings() {
         "Until you start the WhatsApp sessions again and update the webhook URLs at Meta and" \
         "the other providers, their events go to the old address."' EXIT
     save PUBLIC_DOMAIN "$domain"
-    # in .env, so that a plain `docker compose` command includes these services too
-    for profile in https daily-backup; do
-        profiles=$(setting COMPOSE_PROFILES)
-        matches ",$profiles," ",$profile," || save COMPOSE_PROFILES "${profiles:+$profiles,}$profile"
-    done
+    # in .env, so that a plain `docker compose` command includes Caddy too
+    profiles=$(setting COMPOSE_PROFILES)
+    matches ",$profiles," ",https," || save COMPOSE_PROFILES "${profiles:+$profiles,}https"
     [ "$arch" != aarch64 ] || save WAHA_ARM true
     # only for a new database: an upgrade or a restore must not start to remove data
     if [ -z "$schema" ]; then

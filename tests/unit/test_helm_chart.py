@@ -54,7 +54,7 @@ def test_every_standard_resource_is_valid(resources):
     standard = [
         r for (kind, _), r in resources.items() if kind not in ("ScaledObject", "PodMonitor")
     ]
-    assert len(standard) == 11
+    assert len(standard) == 13
     for resource in standard:
         kubernetes_validate.validate(resource, "1.36", strict=True)
 
@@ -71,6 +71,17 @@ def test_services_get_known_settings_time_to_drain_and_never_the_owner(resources
         assert grace > QueueSettings().worker_drain_seconds.total_seconds()
     [migration] = pod(resources, "migrate", "Job")["containers"]
     assert migration["envFrom"] == [{"secretRef": {"name": "ai-platform-migration"}}]
+
+
+def test_backups_go_to_a_volume_that_outlives_the_release(resources):
+    spec = pod(resources, "daily-backup")
+    [container] = spec["containers"]
+    assert {"name": "backups", "mountPath": container["command"][-1]} in container["volumeMounts"]
+    assert {"secretRef": {"name": "ai-platform-migration"}} in container["envFrom"]
+    assert {"name": "MEDIA_S3_BUCKET", "value": "shop-media"} in container["env"]
+    [volume] = [each for each in spec["volumes"] if each["name"] == "backups"]
+    claim = resources["PersistentVolumeClaim", volume["persistentVolumeClaim"]["claimName"]]
+    assert claim["metadata"]["annotations"] == {"helm.sh/resource-policy": "keep"}
 
 
 def test_each_queue_scales_a_deployment_that_has_no_fixed_size(resources):
@@ -90,7 +101,10 @@ def test_a_missing_value_is_named(value):
 
 def test_the_first_example_needs_no_custom_resources():
     kinds = {kind for kind, _ in rendered(further=())}
-    assert kinds == {"Deployment", "PodDisruptionBudget", "Service", "Ingress", "Job"}
+    assert kinds == {
+        *("Deployment", "PodDisruptionBudget", "Service", "Ingress", "Job"),
+        "PersistentVolumeClaim",
+    }
 
 
 def test_every_pod_gets_the_registry_the_nodes_and_the_extra_files(resources):

@@ -12,8 +12,8 @@ image:
 # A Secret of yours whose keys become the services' variables: DATABASE_URL, MASTER_KEY,
 # API_KEY_PEPPER, and as needed REDIS_URL, RABBITMQ_URL, and the keys of the bucket and models.
 secretName: ai-platform
-# A Secret of yours with DATABASE_MIGRATION_URL. Only the migration job reads it, because the
-# owner role can bypass row-level security.
+# A Secret of yours with DATABASE_MIGRATION_URL. Only the migration and the backups read it, because
+# the owner role can bypass row-level security. RECOVERY_KEY and the BACKUP_S3 keys go there too.
 migrationSecretName: ai-platform-migration
 serviceAccountName: default
 
@@ -58,6 +58,13 @@ services:
     maxReplicas: 4
     waitingTasksPerReplica: 50
     resources: {requests: {cpu: 100m, memory: 192Mi}, limits: {memory: 512Mi}}
+
+# The volume of the daily backups, which `helm uninstall` keeps. Each file holds all media.
+backups:
+  enabled: true
+  size: 20Gi
+  # Empty for the cluster's default.
+  storageClassName: ""
 
 # Scales each worker by its queue's backlog. Needs KEDA, and a Prometheus that scrapes the gateway.
 autoscaling:

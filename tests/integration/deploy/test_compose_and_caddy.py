@@ -22,12 +22,11 @@ from tests.support.servers.up import COMMAND, ai_platform, clean_environment
 from tests.support.waiting import until
 
 DOMAIN = "toko.example.com"
-ALWAYS = {*OURS, "migrate", "postgres", "redis", "rabbitmq", "waha"}
+ALWAYS = {*OURS, "migrate", "daily-backup", "postgres", "redis", "rabbitmq", "waha"}
 PROFILES = {
     "": set(),
     "tools": {"backup"},
     "https": {"caddy", "require-public-domain"},
-    "daily-backup": {"daily-backup"},
     "monitoring": {"prometheus", "grafana"},
 }
 VISITOR = "127.0.0.7"
@@ -192,7 +191,7 @@ async def test_an_owner_opens_her_shop_through_caddy(https, test_database, tmp_p
 
 
 async def test_the_command_of_the_daily_backup_writes_a_file(config, test_database, tmp_path):
-    service = config(COMPOSE_PROFILES="daily-backup")["services"]["daily-backup"]
+    service = config()["services"]["daily-backup"]
     await a_shop(test_database)
     (folder := tmp_path / "daily").mkdir()
     (tmp_path / "media").mkdir()

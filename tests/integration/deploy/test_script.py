@@ -13,7 +13,7 @@ def test_a_first_run_starts_everything_and_ends_with_the_link(server):
     assert server.deploy("Toko.Example.com", AAAA="2001:db8::5"), server.said
     settings = read_env_file(server.env_file)
     assert settings["PUBLIC_DOMAIN"] == DOMAIN
-    assert settings["COMPOSE_PROFILES"] == "https,daily-backup"
+    assert settings["COMPOSE_PROFILES"] == "https"
     assert "WAHA_ARM" not in settings
     assert server.env_file.stat().st_mode & 0o777 == 0o600
     assert (server.path / "backups").stat().st_mode & 0o777 == 0o700
@@ -281,7 +281,7 @@ def test_an_existing_env_file_keeps_its_settings(live):
     assert "changed from lama.example" in live.said
     assert live.called("pull gateway")
     assert read_env_file(live.env_file) == before | {
-        "COMPOSE_PROFILES": "monitoring,https,daily-backup",
+        "COMPOSE_PROFILES": "monitoring,https",
         "IMAGE_PREFIX": "me/ # ours",
     }
 

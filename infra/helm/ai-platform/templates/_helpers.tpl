@@ -1,4 +1,5 @@
-{{/* Each template takes a dict with the chart's context as `root` and the component's `name`. */}}
+{{/* Each template takes a dict with the chart's context as `root` and the component's `name`.
+Its `volume`, if it has one, is mounted under that volume's name. */}}
 
 {{- define "ai-platform.selector" -}}
 app.kubernetes.io/name: ai-platform
@@ -43,18 +44,27 @@ imagePullSecrets:
 {{- end }}
 volumes:
   - {name: tmp, emptyDir: {}}
+  {{- with .volume }}
+  - {{ toJson . }}
+  {{- end }}
   {{- range .root.Values.extraVolumes }}
   - {{ toJson . }}
   {{- end }}
 securityContext:
   runAsNonRoot: true
   runAsUser: 10001
+  {{- if .volume }}
+  fsGroup: 10001
+  {{- end }}
   seccompProfile: {type: RuntimeDefault}
 {{- end }}
 
 {{- define "ai-platform.container" -}}
 volumeMounts:
   - {name: tmp, mountPath: /tmp}
+  {{- with .volume }}
+  - {name: {{ .name }}, mountPath: /{{ .name }}}
+  {{- end }}
   {{- range .root.Values.extraVolumeMounts }}
   - {{ toJson . }}
   {{- end }}
@@ -62,4 +72,11 @@ securityContext:
   allowPrivilegeEscalation: false
   readOnlyRootFilesystem: true
   capabilities: {drop: [ALL]}
+{{- end }}
+
+{{/* Takes a dict of settings. */}}
+{{- define "ai-platform.variables" -}}
+{{- range $key, $value := . }}
+- {name: {{ $key }}, value: {{ kindIs "string" $value | ternary $value (toJson $value) | quote }}}
+{{- end }}
 {{- end }}

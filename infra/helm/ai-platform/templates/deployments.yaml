@@ -49,9 +49,7 @@ spec:
           envFrom:
             - secretRef: {name: {{ $.Values.secretName | quote }}}
           env:
-            {{- range $key, $value := merge (deepCopy $fixed) $.Values.settings }}
-            - {name: {{ $key }}, value: {{ kindIs "string" $value | ternary $value (toJson $value) | quote }}}
-            {{- end }}
+            {{- include "ai-platform.variables" (merge (deepCopy $fixed) $.Values.settings) | nindent 12 }}
           resources: {{ toJson $service.resources }}
           ports:
             - {name: metrics, containerPort: 9100}
