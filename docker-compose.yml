@@ -120,7 +120,9 @@ services:
     depends_on:
       postgres: {condition: service_healthy}
     # a restore copies its input to /tmp, which is a volume so that it need not fit into memory
-    volumes: ["media:/media", "waha:/waha", /tmp]
+    volumes: ["media:/media", "waha:/waha", "./backups/daily:/backups:ro", /tmp]
+    # there, a restore from standard input finds who has lost access since its backup
+    working_dir: /backups
     networks: [default, servers]
     restart: "no"
     read_only: true

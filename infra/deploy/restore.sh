@@ -27,6 +27,7 @@ refuse_to_overwrite() {
 }
 
 check_rehearsal() {
+    [ "${REPLACE:-1}" = 1 ] || fail "To replace a running server, write REPLACE=1."
     [ -n "${REHEARSAL:-}" ] || return 0
     [ "$REHEARSAL" = 1 ] || fail "For a rehearsal, write REHEARSAL=1. Otherwise leave it out."
     [ -n "${DOMAIN:-}" ] || fail "A rehearsal needs a domain of its own, beside the shop's." \
@@ -70,7 +71,7 @@ from_bucket() {
     shift
     # shellcheck disable=SC2046,SC2086
     run_in --user "$user" $(passing $ACCESS) backup \
-        ai-platform restore --from-bucket ${BACKUP:+--backup "$BACKUP"} "$@" </dev/null
+        ai-platform restore --from-bucket ${BACKUP:+--backup "$BACKUP"} ${REPLACE:+--replace} "$@" </dev/null
 }
 
 # Download the settings into .env.restored. In a terminal, ask until the answers work.
@@ -114,7 +115,8 @@ restore_sessions() {
     step "Restoring the WhatsApp sessions"
     # WAHA's volume belongs to root
     from_bucket root --only sessions ||
-        fail "The database was not restored. Solve the error above. $AGAIN"
+        fail "The database was not restored. Solve the error above. $AGAIN" \
+            "For --rehearsal or --replace, add REHEARSAL=1 or REPLACE=1."
 }
 
 check_rehearsal

@@ -194,7 +194,7 @@ def test_a_rehearsal_uploads_and_connects_nothing(shop: Installation) -> None:
 
 def test_restore_on_an_empty_server(shop: Installation) -> None:
     shop.lose_server()
-    _restore(shop)
+    _restore(shop, REPLACE="1")  # it may have been running less than three minutes ago
     assert shop.settings["MASTER_KEY"] == shop.facts["settings"]["MASTER_KEY"]
     # A chat needs the webhook's secret twice: from WAHA's volume, and decrypted from the database.
     _assert_sells(shop)

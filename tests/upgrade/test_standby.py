@@ -9,16 +9,17 @@ from uuid import uuid4
 import pyrage
 import pytest
 
-from ai_platform.backup.bucket.off_server import copy_now
+from ai_platform.backup.bucket.off_server import copy_before_stop, copy_now
 from ai_platform.backup.create import Source
 from ai_platform.backup.folder import BackupFolder
 from ai_platform.backup.owner import open_as_owner
 from ai_platform.backup.schedule import BackupSchedule
 from ai_platform.commands.backup import _back_up_daily
 from ai_platform.errors import CommandFailed
-from ai_platform.standby import generations
+from ai_platform.standby import generations, live_server
 from ai_platform.standby.replacement import ReplacementWatch
 from shared.config.settings import BackupSettings
+from shared.kernel.clock import utc_now
 from shared.media.bucket import open_bucket
 from shared.messaging.cancellation import cancel_and_wait
 from shared.persistence.database import open_database, system_transaction
@@ -28,7 +29,7 @@ from tests.support.backups import refusal, run
 from tests.support.fakes.fake_llm import FakeLlm, Say
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.fakes.waha_webhooks import CUSTOMER
-from tests.support.gateway.app import MASTER_KEY, PEPPER, a_shop
+from tests.support.gateway.app import MASTER_KEY, PEPPER, a_key, a_shop
 from tests.support.servers.ports import free_port
 from tests.support.servers.stack import LONG_LEASES, PASSWORD, Stack
 from tests.support.waiting import until
@@ -157,7 +158,7 @@ async def test_a_restored_file_takes_over_when_it_first_reaches_the_bucket(
     new = await new_database()
     down = f"http://127.0.0.1:{free_port()}"
     succeed("backup", "--out", tmp_path / "shop.zip", env=on(old))
-    succeed("restore", tmp_path / "shop.zip", env=on(new) | {"BACKUP_S3_ENDPOINT": down})
+    succeed("restore", tmp_path / "shop.zip", env=on(new) | {"BACKUP_S3_BUCKET": ""})
     assert await checked(old) == "live"
 
     assert await checked(new) == "live"
@@ -190,6 +191,42 @@ async def test_a_stop_uploads_the_last_changes_of_a_live_server(
     await old.execute("UPDATE installation SET state = 'rehearsal'")
     assert await stop_after("UPDATE tenants SET name = 'Latihan'") == ""
     assert objects(bucket) == before
+
+
+async def test_a_running_server_is_replaced_only_on_request(
+    old, new_database, bucket, on, tmp_path, monkeypatch
+):
+    succeed("backup", "--out", tmp_path / "shop.zip", env=on(old))
+    new = on(await new_database())
+    async with watching(old):
+        await until(lambda: [path for path in objects(bucket) if "running" in path])
+
+    for command in (RESTORE, ("restore", tmp_path / "shop.zip"), (*RESTORE, "--only", "sessions")):
+        assert "add --rehearsal" in refusal(*command, env=new)
+    assert "1 shop" in succeed(*RESTORE, "--replace", env=new)
+
+    with monkeypatch.context() as crashed:
+        crashed.setattr(live_server, "utc_now", lambda: utc_now() + timedelta(minutes=3))
+        await live_server.require_stopped()
+    await copy_before_stop(source_of(old))
+    await live_server.require_stopped()
+
+
+async def test_an_older_backup_and_going_live_revive_no_key(old, new_database, on):
+    valid = "SELECT count(*) FROM api_keys WHERE revoked_at IS NULL"
+    shop = await a_shop(old, "toko-lain")
+    await a_key(old, shop)
+    older = await copy_now(source_of(old))
+    rehearsal = await new_database()
+    succeed(*RESTORE, "--rehearsal", env=on(rehearsal))
+    await old.execute("UPDATE api_keys SET revoked_at = now()")
+    await copy_now(source_of(old))
+
+    new = await new_database()
+    assert "Keys that stay revoked" in succeed(*RESTORE, "--backup", older, env=on(new))
+    assert await rehearsal.fetchval(valid) > await new.fetchval(valid) == 0
+    succeed("go-live", env=on(rehearsal))
+    assert await rehearsal.fetchval(valid) == 0
 
 
 async def test_a_last_upload_that_hangs_is_given_up(old, tmp_path, monkeypatch):

@@ -10,7 +10,7 @@ import zipfile
 from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import datetime
-from pathlib import PurePosixPath
+from pathlib import Path, PurePosixPath
 from typing import IO, Final, cast
 from uuid import UUID
 
@@ -53,6 +53,8 @@ class Manifest(BaseModel):
     """``None``: there is no shop, so nothing is encrypted."""
     pepper_fingerprint: str | None = None
     media_files: int = 0
+    backup_folder: Path | None = None
+    """That of the data directory, where a later record of access may be."""
 
     def rows(self, table: str | None = None) -> int:
         """Count the rows of one table, or of all."""

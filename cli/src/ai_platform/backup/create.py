@@ -72,6 +72,8 @@ async def create_backup(
             _, missing = await list_media(source.owner_url, store)
             if missing and earlier:
                 manifest.media_files += copy_media(missing, earlier, archive)
+        if source.data_dir is not None:
+            manifest.backup_folder = source.data_dir.backups.absolute()
         keys = stored_keys(source.data_dir, manifest)
         if pepper := source.pepper or (keys and keys.pepper):
             manifest.pepper_fingerprint = fingerprint(pepper)

@@ -57,7 +57,7 @@ def describe_restore(restored: Restored, manifest: Manifest, data_dir: DataDir |
         "expiry of earlier orders, follow-ups and broadcasts wait until each shop's owner has "
         "reviewed the restore: on the console's Home, or with `ai-platform shops end-review SLUG`.",
     ]
-    lines += restored.lost
+    lines += restored.withdrawn + restored.lost
     if restored.keys.master_key and not restored.lost:
         location = f"now in {data_dir.credentials}" if data_dir else "not stored in the database"
         lines.append(f"The master key from {restored.keys.source} fits. It is {location}.")
@@ -71,10 +71,7 @@ def describe_restore(restored: Restored, manifest: Manifest, data_dir: DataDir |
         lines.append("This is a rehearsal: it sends, uploads and connects nothing.")
         return "\n".join([*lines, f"To look at it, {start}"])
     if BackupSettings().backup_s3_bucket:
-        lines.append(
-            "Once it runs with this bucket, the old server goes on standby and answers no "
-            "customer. To only test a backup, restore it with --rehearsal."
-        )
+        lines.append("Once it runs with this bucket, the old server goes on standby.")
     return "\n".join([*lines, f"Make sure that the old installation is stopped, then {start}"])
 
 

@@ -6,6 +6,7 @@ from contextlib import AsyncExitStack, contextmanager
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
+from ai_platform.backup.access import Access, withdraw_access
 from ai_platform.backup.archive import DATA_DIR, ArchiveReader
 from ai_platform.backup.installation import temporary_server
 from ai_platform.backup.keys import KEYS_MEMBER, Keys, decrypts, fingerprint
@@ -34,6 +35,8 @@ class Restored:
     warnings: list[str] = field(default_factory=list)
     lost: list[str] = field(default_factory=list)
     """The report of the secrets that were dropped; empty if the master key fits."""
+    withdrawn: list[str] = field(default_factory=list)
+    """The report of the members and keys that stay removed."""
     is_rehearsal: bool = False
 
 
@@ -46,6 +49,7 @@ async def restore_external(
     keys: Sequence[Keys],
     without_secrets: bool = False,
     rehearsal: bool = False,
+    access: Sequence[Access] = (),
 ) -> Restored:
     """Restore into a PostgreSQL of the operator's. ``keys`` are the sources to try, best first.
 
@@ -64,7 +68,13 @@ async def restore_external(
             "folder for them, or pass the --data-dir that `ai-platform up` will use"
         )
     return await _restore(
-        archive, progress, owner_url=owner_url, media=media, keys=chosen, rehearsal=rehearsal
+        archive,
+        progress,
+        owner_url=owner_url,
+        media=media,
+        keys=chosen,
+        rehearsal=rehearsal,
+        access=access,
     )
 
 
@@ -76,6 +86,7 @@ async def restore_embedded(
     keys: Sequence[Keys],
     without_secrets: bool = False,
     rehearsal: bool = False,
+    access: Sequence[Access] = (),
 ) -> Restored:
     """Restore into a new data directory. Arguments and errors are those of `restore_external`."""
     _require_known_schema(archive)
@@ -92,6 +103,7 @@ async def restore_embedded(
                 media=data_dir.media,
                 keys=chosen,
                 rehearsal=rehearsal,
+                access=access,
             )
         for path in map(data_dir.demo_of, DEMO_SLUGS):
             if demo := archive.find(DATA_DIR + path.name):
@@ -123,6 +135,7 @@ async def _restore(
     media: Path | None,
     keys: Keys,
     rehearsal: bool,
+    access: Sequence[Access],
 ) -> Restored:
     # outlives the transaction: a failed commit removes the files too
     async with AsyncExitStack() as files, open_empty_database(owner_url) as database:
@@ -132,6 +145,9 @@ async def _restore(
         skipped = await database.load(archive, progress)
         restored = Restored(work=await settle_pending_work(database.driver), keys=keys)
         await begin_review(database.driver, missing_since=archive.manifest.created_at)
+        restored.withdrawn = await withdraw_access(
+            database.driver, access, since=archive.manifest.created_at
+        )
         restored.lost = await replace_lost_secrets(database.connection, keys, archive.manifest)
         await store_restored(
             database.connection, saved_at=archive.manifest.created_at, is_rehearsal=rehearsal

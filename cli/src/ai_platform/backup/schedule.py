@@ -12,7 +12,8 @@ from datetime import timedelta
 from typing import Any, Final, NoReturn
 from uuid import UUID
 
-from ai_platform.backup.bucket.off_server import copy_if_changed, copy_if_due
+from ai_platform.backup.access import read_access, save_access
+from ai_platform.backup.bucket.off_server import copy_before_stop, copy_if_due
 from ai_platform.backup.folder import CHECK_INTERVAL, DAILY, DAY, FAILURES, BackupFolder
 from ai_platform.embedded.data_dir import DEFAULT_KEEP_BACKUPS
 from shared.config.settings import BackupSettings
@@ -55,6 +56,7 @@ class BackupSchedule:
         while True:
             known = await self._requests()
             max_age = await self._check_folder()
+            await self._record_access()
             failures = 0 if await self._check_bucket(max_age) else failures + 1
 
             if max_age is None:
@@ -94,12 +96,13 @@ class BackupSchedule:
 
     async def upload_last(self) -> None:
         """Upload the latest changes before a stop, because the server may never start again."""
+        await self._record_access()
         if not BackupSettings().backup_s3_bucket:
             return
 
         try:
             async with asyncio.timeout(_LAST_UPLOAD_TIMEOUT.total_seconds()):
-                name = await copy_if_changed(self.folder.source)
+                name = await copy_before_stop(self.folder.source)
         except (TimeoutError, *FAILURES) as error:
             reason = str(error) or "it took too long"
             self.say(f"The last upload failed, so the bucket may lack the newest data: {reason}")
@@ -117,8 +120,14 @@ class BackupSchedule:
         started = time.time()  # unlike the monotonic clock, it counts the time that a machine slept
         while abs(time.time() - started) < CHECK_INTERVAL.total_seconds():
             await asyncio.sleep(_REQUEST_INTERVAL.total_seconds())
+            await self._record_access()
             if await self._requests() - known:
                 return
+
+    async def _record_access(self) -> None:
+        if self.keep != 0:
+            with suppress(*FAILURES):  # the daily backup reports a database or disk that fails
+                save_access(await read_access(self.folder.source.owner_url), self.folder.path)
 
     async def _requests(self) -> set[UUID]:
         try:

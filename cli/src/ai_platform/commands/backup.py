@@ -115,15 +115,20 @@ def restore(
         bool,
         typer.Option("--rehearsal", help="Make a copy that sends, uploads and connects nothing."),
     ] = False,
+    replace: Annotated[
+        bool, typer.Option("--replace", help="Go on although the old server is still running.")
+    ] = False,
 ) -> None:
     """Restore a backup into a new data directory, or the empty database of DATABASE_MIGRATION_URL.
 
     The file and the master key are checked first, and a restore that fails changes nothing.
     Messages that were waiting are not sent again, and providers are asked about payments.
-    The old server goes on standby if both use the same bucket, unless this is a --rehearsal.
+    While the old server runs on the same bucket, it needs --rehearsal or --replace.
     """
     if from_bucket == (file is not None) or (file and (name or only)):
         raise typer.BadParameter("give either FILE, or --from-bucket with its --backup and --only")
+    if rehearsal and replace:
+        raise typer.BadParameter("give either --rehearsal or --replace")
     if only == "media":
         if rehearsal:
             raise typer.BadParameter(
@@ -140,8 +145,15 @@ def restore(
         keys=keys,
         without_secrets=without_secrets,
         rehearsal=rehearsal,
+        replace=replace,
+        # for stdin, this is the working directory
+        beside=file.parent if file else None,
     )
-    work = _restore_file(file, load) if file else _restore_from_bucket(name, only, load)
+    work = (
+        _restore_file(file, load)
+        if file
+        else _restore_from_bucket(name, only, load, replace=replace)
+    )
     typer.echo(run(_guarded("restore", work)), nl=only != "settings")
 
 
@@ -215,10 +227,15 @@ async def _restore_file(file: Path, load: _Load) -> str:
         return await load(ArchiveReader(opened, name, Progress()))
 
 
-async def _restore_from_bucket(name: str | None, only: str | None, load: _Load) -> str:
+async def _restore_from_bucket(
+    name: str | None, only: str | None, load: _Load, *, replace: bool
+) -> str:
     from ai_platform.backup.bucket.download import list_backups, open_backup
     from ai_platform.backup.bucket.vault import Vault
+    from ai_platform.standby.live_server import require_stopped
 
+    if only == "sessions" and not replace:  # a second WAHA would disconnect the live one
+        await require_stopped()
     if only == "names":
         return "\n".join(await list_backups(Vault()))
     async with open_backup(name) as stored:
@@ -247,13 +264,23 @@ async def _restore(
     *,
     without_secrets: bool,
     rehearsal: bool,
+    replace: bool,
+    beside: Path | None,
 ) -> str:
     from ai_platform.backup import installation
+    from ai_platform.backup.access import load_access
     from ai_platform.backup.keys import Keys, environment_keys
     from ai_platform.backup.progress import Progress
     from ai_platform.backup.report import describe_restore
     from ai_platform.backup.restore import included_keys, restore_embedded, restore_external
+    from ai_platform.standby.live_server import require_stopped, uploaded_access
     from ai_platform.targets import data_dir_at
+
+    own_keys = Keys.read(keys) if keys else included_keys(archive)
+    if not (rehearsal or replace):
+        await require_stopped(own_keys.recovery_key)
+    access = load_access(filter(None, (beside, archive.manifest.backup_folder)))
+    access += await uploaded_access(own_keys.recovery_key)
 
     progress = Progress()
     variables, env_file = environment_keys()
@@ -272,10 +299,11 @@ async def _restore(
             keys=[variables, *stored, env_file],
             without_secrets=without_secrets,
             rehearsal=rehearsal,
+            access=access,
         )
         return describe_restore(restored, archive.manifest, None)
     data_dir = data_dir_at(named_dir)
-    sources = [variables, Keys.read(keys) if keys else included_keys(archive), env_file]
+    sources = [variables, own_keys, env_file]
     restored = await restore_embedded(
         archive,
         progress,
@@ -283,6 +311,7 @@ async def _restore(
         keys=sources,
         without_secrets=without_secrets,
         rehearsal=rehearsal,
+        access=access,
     )
     return describe_restore(restored, archive.manifest, data_dir)
 

@@ -10,13 +10,14 @@ from typing import Final
 from sqlalchemy import func, insert, select, update
 from sqlalchemy.ext.asyncio import AsyncConnection
 
+from ai_platform.backup.access import Access, withdraw_access
 from ai_platform.backup.bucket.vault import Vault
 from ai_platform.backup.create import Source
 from ai_platform.backup.folder import FAILURES
 from ai_platform.backup.owner import open_as_owner
 from ai_platform.backup.review import begin_review
 from ai_platform.errors import CommandFailed
-from ai_platform.standby import generations
+from ai_platform.standby import generations, live_server
 from shared.config.settings import BackupSettings, PlatformSettings
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import new_id
@@ -56,12 +57,13 @@ class ReplacementWatch:
     async def _watch(self, connection: AsyncConnection) -> None:
         await generations.store(connection, check_due_at=func.now())
         while True:
-            if not await connection.scalar(select(installation.c.check_due_at > func.now())):
-                await self.check(connection)
+            is_due = not await connection.scalar(select(installation.c.check_due_at > func.now()))
+            if is_due and await self.check(connection) is InstallationState.LIVE:
+                await live_server.report_running(self.source.recovery_key())
             await asyncio.sleep(_POLL_SECONDS)
 
-    async def check(self, connection: AsyncConnection) -> None:
-        """Check once. An unreachable bucket leaves the state as it is; the uploads report it."""
+    async def check(self, connection: AsyncConnection) -> InstallationState | None:
+        """Check once. An unreachable bucket changes nothing and gives ``None``."""
         state = await _check_bucket(connection, self.source)
         is_replaced = state is InstallationState.REPLACED
         must_stop_sessions = is_replaced and not self._has_stopped_sessions
@@ -77,6 +79,7 @@ class ReplacementWatch:
                 self._has_stopped_sessions = True
             except DomainError as error:
                 self.say(f"Stopping WAHA's sessions failed and will be retried: {error.detail}")
+        return state
 
 
 async def go_live(source: Source) -> str:
@@ -90,7 +93,8 @@ async def go_live(source: Source) -> str:
 
         # first, so that the other server stops before this one starts
         warnings = await generations.take_over(connection, source.recovery_key())
-        await _end_standby(source.owner_url)
+        access = await live_server.uploaded_access(source.recovery_key())
+        withdrawn = await _end_standby(source.owner_url, access)
         try:
             await _for_own_sessions(connection, WahaClient.start)
         except DomainError as error:
@@ -102,7 +106,7 @@ async def go_live(source: Source) -> str:
         "What that server stored is not here: each owner reviews their shop in the console.",
         "If the console says that a number is disconnected, link its phone again.",
     ]
-    return "\n".join([*lines, *(f"Warning: {warning}" for warning in warnings)])
+    return "\n".join([*lines, *withdrawn, *(f"Warning: {warning}" for warning in warnings)])
 
 
 async def _check_bucket(connection: AsyncConnection, source: Source) -> InstallationState | None:
@@ -113,7 +117,8 @@ async def _check_bucket(connection: AsyncConnection, source: Source) -> Installa
     return None
 
 
-async def _end_standby(owner_url: str) -> None:
+async def _end_standby(owner_url: str, access: list[Access]) -> list[str]:
+    """Return the report of `withdraw_access`."""
     # imported late: it loads most of the commerce agent, and every `up` imports this module
     from ai_platform.backup.pending_work import settle_pending_work
 
@@ -135,6 +140,7 @@ async def _end_standby(owner_url: str) -> None:
             await connection.execute(
                 insert(backup_requests).values(id=new_id(), with_sessions=True)
             )
+            return await withdraw_access(driver, access, since=missing_since)
     finally:
         await engine.dispose()
 

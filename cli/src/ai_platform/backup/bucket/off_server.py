@@ -19,6 +19,7 @@ from ai_platform.backup.folder import CHECK_INTERVAL, DAILY, DAY, FAILURES
 from ai_platform.backup.owner import has_table, open_as_owner
 from ai_platform.errors import CommandFailed, root_cause
 from ai_platform.standby.generations import require_current, stored_state
+from ai_platform.standby.live_server import report_stopped
 from shared.config.settings import BackupSettings
 from shared.kernel.demo import DEMO_SLUGS, SELF_TEST_SHOP
 from shared.kernel.errors import Unavailable
@@ -49,12 +50,14 @@ async def copy_if_due(source: Source, *, max_age: timedelta = DAY) -> str | None
             await _record(connection, checked_at=func.platform_now())
 
 
-async def copy_if_changed(source: Source) -> str | None:
-    """Upload what the newest backup lacks, however young it is. On standby, do nothing."""
+async def copy_before_stop(source: Source) -> str | None:
+    """Upload what the newest backup lacks, and leave the bucket to a restore. Not on standby."""
     async with _locked(source) as connection:
         if await stored_state(connection) is not InstallationState.LIVE:
             return None
-        return await _copy(connection, source, DAILY, max_age=timedelta.max, is_paced=False)
+        name = await _copy(connection, source, DAILY, max_age=timedelta.max, is_paced=False)
+        await report_stopped(source.recovery_key())
+        return name
 
 
 def min_age(size: int, *, is_requested: bool) -> timedelta:

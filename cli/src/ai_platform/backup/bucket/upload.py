@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
+from ai_platform.backup.access import read_access
 from ai_platform.backup.archive import Manifest
 from ai_platform.backup.bucket.download import StoredBackup
 from ai_platform.backup.bucket.vault import ARCHIVE, INDEX, SESSIONS, Damaged, Index, Vault
@@ -44,7 +45,8 @@ class Upload:
 
 async def upload(vault: Vault, source: Source, plan: Upload) -> Index:
     """Write a backup. It counts only once it has been read back, since the index comes last."""
-    index = Index(shops=plan.shops, data_checksum=plan.data_checksum)
+    access = await read_access(source.owner_url)
+    index = Index(shops=plan.shops, data_checksum=plan.data_checksum, access=access)
     settings = BackupSettings()
     async with vault.writing(plan.name, ARCHIVE, index) as output:
         made = await create_backup(

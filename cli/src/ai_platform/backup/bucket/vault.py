@@ -18,6 +18,7 @@ import pyrage
 from obstore.exceptions import BaseError
 from pydantic import BaseModel
 
+from ai_platform.backup.access import Access
 from ai_platform.backup.archive import HashingStream
 from ai_platform.errors import CommandFailed
 from shared.config.settings import BackupSettings
@@ -50,6 +51,8 @@ class Index(BaseModel):
     """A sentence for each part that could not be read."""
     data_checksum: str | None = None
     """Of the database just before its snapshot. ``None`` in the backups of 0.4.0."""
+    access: Access | None = None
+    """``None`` in the backups up to 0.8.0."""
 
 
 class Vault:
