@@ -674,6 +674,17 @@ off_server_backup = Table(
 ``checked_at`` is the end of the schedule's last run, also of one that uploaded nothing or failed.
 """
 
+saved_recovery_keys = Table(
+    "saved_recovery_keys",
+    metadata,
+    Column("digest", LargeBinary, primary_key=True),
+    Column("is_saved", Boolean, nullable=False, server_default=text("true")),
+)
+"""The SHA-256 of a recovery key that an owner has seen. Once she has saved it, it is not shown.
+
+The backups delete the row when they use another key.
+"""
+
 backup_requests = Table(
     "backup_requests",
     metadata,

@@ -78,7 +78,7 @@ SAFE_REVISIONS: Final = frozenset(
     0173 0174 0176 0177 0178 0179 0181 0182 0183 0184
     0185 0186 0187 0188 0189 0191 0192 0193 0194 0195 0197 0198 0201 0204
     0206 0207 0209 0210 0212 0213 0214 0215 0216 0217 0218 0219
-    0220 0221""".split()  # noqa: SIM905
+    0220 0221 0222""".split()  # noqa: SIM905
 )
 """An older release ignores and keeps what these add."""
 _IS_CAPPED: Final = (

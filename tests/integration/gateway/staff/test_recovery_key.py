@@ -3,15 +3,22 @@
 import html
 import re
 from contextlib import asynccontextmanager
+from unittest.mock import AsyncMock
 from urllib.parse import unquote
 
 import pyotp
 import pytest
 import pytest_asyncio
 
+from ai_platform.backup.bucket import off_server
+from ai_platform.backup.create import Source
+from commerce_agent.domain.entities.tenant import RecoveryKeyShown
+from gateway.application.services.setup.opening import SetupLinks
+from gateway.infrastructure.persistence.setup import SqlSetup
 from shared.config.settings import BackupSettings
 from shared.kernel.clock import utc_now
 from shared.kernel.demo import COFFEE_SHOP
+from shared.persistence.database import open_database
 from tests.support.gateway.app import a_key, a_shop, is_problem, running, settings_for
 from tests.support.gateway.console import console_member, copied, field_errors, text_of
 from tests.support.gateway.staff import PASSWORD, add_member
@@ -122,11 +129,38 @@ async def test_admins_agents_and_api_keys_get_nothing(http, test_database, shop)
 
 @pytest.mark.parametrize("slug", ["toko-lain", COFFEE_SHOP])
 async def test_any_second_shop_ends_the_offer_at_once(http, test_database, owner, slug):
-    assert await is_offered(http, owner)
+    assert PAGE in await text_of(http, "/console/home", owner)
     other = await a_shop(test_database, slug)
     assert not await is_offered(http, owner)
     await test_database.execute("UPDATE tenants SET status = 'suspended' WHERE id = $1", other.id)
     assert not await is_offered(http, owner)
+
+
+async def test_no_shop_opens_under_a_key_that_an_owner_has_seen(
+    http, test_database, owner, monkeypatch
+):
+    operator = await a_key(test_database, None)
+    source = Source(owner_url=test_database.owner_url, media=None)
+    monkeypatch.setenv("BACKUP_S3_BUCKET", "toko-backups")
+    monkeypatch.setattr(off_server, "_copy", AsyncMock())
+
+    async def create_after_a_backup_with(key):
+        monkeypatch.setenv("RECOVERY_KEY", key)
+        await off_server.copy_if_due(source)
+        body = {"slug": "toko-lain", "name": "Toko Lain"}
+        return await http.post("/v1/crm/tenants", json=body, headers=operator)
+
+    async with open_database(test_database.settings) as database:
+        links = SetupLinks(SqlSetup(database), "")
+        await links.issue()
+        assert not await is_offered(http, owner)
+        await links.store.revoke_links()
+        assert await is_offered(http, owner)  # she does not confirm that it is saved
+        with pytest.raises(RecoveryKeyShown):
+            await links.issue()
+
+    is_problem(await create_after_a_backup_with(KEY), 409, "recovery_key_shown")
+    assert (await create_after_a_backup_with(KEY[:-1] + "P")).status_code == 201
 
 
 async def test_a_demo_shop_is_offered_nothing(http, test_database):

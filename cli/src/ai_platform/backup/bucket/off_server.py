@@ -3,6 +3,7 @@
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager, suppress
 from datetime import UTC, datetime, timedelta
+from hashlib import sha256
 from typing import Any, Final
 
 from sqlalchemy import Row, any_, delete, func, literal, select, update
@@ -23,7 +24,12 @@ from ai_platform.standby.live_server import report_stopped
 from shared.config.settings import BackupSettings
 from shared.kernel.demo import DEMO_SLUGS, SELF_TEST_SHOP
 from shared.kernel.errors import Unavailable
-from shared.persistence.tables import backup_requests, off_server_backup, tenants
+from shared.persistence.tables import (
+    backup_requests,
+    off_server_backup,
+    saved_recovery_keys,
+    tenants,
+)
 from shared.standby.gate import InstallationState
 
 _LOCK: Final = 0x6275636B6574
@@ -45,6 +51,7 @@ async def copy_if_due(source: Source, *, max_age: timedelta = DAY) -> str | None
             await connection.execute(delete(off_server_backup))
             return None
         try:
+            await _forget_former_keys(connection, source)
             return await _copy(connection, source, DAILY, max_age=max_age)
         finally:
             await _record(connection, checked_at=func.platform_now())
@@ -140,6 +147,15 @@ async def _copy(
     await _prune_after(vault, plan)
     await _record_outcome(connection, index)
     return plan.name
+
+
+async def _forget_former_keys(connection: AsyncConnection, source: Source) -> None:
+    """Allow new shops again, once no owner has seen the key in use."""
+    given = BackupSettings().recovery_key
+    key = given.get_secret_value() if given else source.recovery_key()
+    if key and await has_table(connection, saved_recovery_keys):
+        is_former = saved_recovery_keys.c.digest != sha256(key.encode()).digest()
+        await connection.execute(delete(saved_recovery_keys).where(is_former))
 
 
 def _name_at(names: list[str], copied_at: datetime | None) -> str | None:

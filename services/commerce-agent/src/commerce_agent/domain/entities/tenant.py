@@ -58,6 +58,14 @@ class SlugTaken(Conflict):
     message = "Another tenant has this slug."
 
 
+class RecoveryKeyShown(Conflict):
+    code = "recovery_key_shown"
+    message = (
+        "A shop's owner has the key of this server's backups, which would open a new shop's too. "
+        "Set RECOVERY_KEY to the output of `ai-platform recovery-key --new`, and restart."
+    )
+
+
 class TenantBeingDeleted(Conflict):
     code = "tenant_being_deleted"
     message = "This shop is being deleted and cannot be resumed."

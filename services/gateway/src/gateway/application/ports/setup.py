@@ -19,7 +19,7 @@ class SetupStore(Protocol):
     """The installation's unused set-up links, each known by its digest."""
 
     async def add_link(self, digest: bytes, lifetime: timedelta) -> None:
-        """Store a link that stays valid beside later ones."""
+        """Store a link that stays valid beside later ones. Raises `RecoveryKeyShown`."""
         ...
 
     async def replace_link(self, digest: bytes, lifetime: timedelta) -> None:
@@ -32,12 +32,14 @@ class SetupStore(Protocol):
         """Check whether a shop exists whose slug is not ``besides``, or not among them."""
         ...
 
-    async def is_recovery_key_unsaved(self, tenant_id: TenantId, digest: bytes) -> bool:
-        """Check that backups go to a bucket, and that no owner has saved this key."""
+    async def may_show_recovery_key(self, digest: bytes) -> bool:
+        """Check that backups go to a bucket, this key is unsaved, and no shop is about to open."""
         ...
 
-    async def record_recovery_key(self, tenant_id: TenantId, *, saved: bytes | None) -> None:
-        """Write to the audit log that the key was viewed, or that this digest's key is saved."""
+    async def record_recovery_key(
+        self, tenant_id: TenantId, digest: bytes, *, is_saved: bool
+    ) -> None:
+        """Store and audit that the owner has viewed or saved this key."""
         ...
 
     async def slugs_like(self, prefix: str) -> set[str]: ...

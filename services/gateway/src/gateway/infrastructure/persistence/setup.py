@@ -13,19 +13,23 @@ from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.delivery.routes import chosen_charge
 from commerce_agent.domain.value_objects.order_status import EVER_PAID_STATUSES
 from commerce_agent.infrastructure.persistence.delivery import to_delivery_rules
-from commerce_agent.infrastructure.persistence.tenants.repository import insert_tenant, to_selling
+from commerce_agent.infrastructure.persistence.tenants.repository import (
+    insert_tenant,
+    require_private_backups,
+    to_selling,
+)
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.persistence.work.chats import IS_SHOP_ASSISTED
 from gateway.application.ports.setup import DemoParts, SetupProgress
 from gateway.domain.value_objects.features import ShopFacts, hidden_features
 from gateway.infrastructure.persistence.shop_facts import load_shop_facts
-from gateway.infrastructure.persistence.tables import saved_recovery_keys
+from gateway.infrastructure.persistence.tables import setup_links
 from shared.health.alert_routes import HAS_ALERT_ROUTE_SQL
 from shared.kernel.demo import SELF_TEST_SHOP
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, SystemRole, system_transaction
 from shared.persistence.metadata import sql_list
-from shared.persistence.tables import off_server_backup
+from shared.persistence.tables import off_server_backup, saved_recovery_keys
 from shared.persistence.unit_of_work import Transaction
 
 _ADD = text(
@@ -107,6 +111,8 @@ class SqlSetup:
         self._sends_email = sends_email
 
     async def add_link(self, digest: bytes, lifetime: timedelta) -> None:
+        async with system_transaction(self._database, SystemRole.OPERATOR) as connection:
+            await require_private_backups(connection)
         await self._add(digest=digest, lifetime=lifetime, is_replaceable=False)
 
     async def replace_link(self, digest: bytes, lifetime: timedelta) -> None:
@@ -131,18 +137,27 @@ class SqlSetup:
         async with system_transaction(self._database, SystemRole.OPERATOR) as connection:
             return bool(await connection.scalar(_HAS_SHOP, {"slugs": slugs}))
 
-    async def is_recovery_key_unsaved(self, tenant_id: TenantId, digest: bytes) -> bool:
-        saved = exists().where(saved_recovery_keys.c.digest == digest)
-        async with Transaction(self._database, tenant_id) as tx:
-            return bool(await tx.connection.scalar(select(off_server_backup.c.id).where(~saved)))
+    async def may_show_recovery_key(self, digest: bytes) -> bool:
+        is_saved = exists().where(
+            saved_recovery_keys.c.digest == digest, saved_recovery_keys.c.is_saved
+        )
+        awaits_shop = exists().where(
+            ~setup_links.c.is_replaceable, setup_links.c.expires_at > func.platform_now()
+        )
+        query = select(off_server_backup.c.id).where(~is_saved, ~awaits_shop)
+        async with system_transaction(self._database, SystemRole.OPERATOR) as connection:
+            return bool(await connection.scalar(query))
 
-    async def record_recovery_key(self, tenant_id: TenantId, *, saved: bytes | None) -> None:
-        action = "recovery_key.saved" if saved else "recovery_key.viewed"
+    async def record_recovery_key(
+        self, tenant_id: TenantId, digest: bytes, *, is_saved: bool
+    ) -> None:
+        action = "recovery_key.saved" if is_saved else "recovery_key.viewed"
         async with Transaction(self._database, tenant_id) as tx:
-            if saved:
-                await tx.connection.execute(
-                    insert(saved_recovery_keys).values(digest=saved).on_conflict_do_nothing()
-                )
+            await tx.connection.execute(
+                insert(saved_recovery_keys)
+                .values(digest=digest, is_saved=is_saved)
+                .on_conflict_do_update(index_elements=["digest"], set_={"is_saved": is_saved})
+            )
             await tx.connection.execute(
                 select(func.audit_write(tenant_id, action, None, "", text("'{}'")))
             )

@@ -116,10 +116,6 @@ setup_links = Table(
 )
 """The unused set-up links. ``digest``: SHA-256 of the token. At most one is replaceable."""
 
-saved_recovery_keys = Table(
-    "saved_recovery_keys", metadata, Column("digest", LargeBinary, primary_key=True)
-)
-"""The SHA-256 of each recovery key that the console no longer shows."""
 
 login_sessions = Table(
     "login_sessions",

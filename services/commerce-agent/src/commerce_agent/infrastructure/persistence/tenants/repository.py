@@ -6,11 +6,12 @@ from datetime import time, timedelta
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import insert, select, text
+from sqlalchemy import exists, insert, select, text
 from sqlalchemy.exc import IntegrityError
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.tenant import (
+    RecoveryKeyShown,
     ShopProfile,
     SlugTaken,
     Tenant,
@@ -46,10 +47,11 @@ from commerce_agent.infrastructure.persistence.tenants.settings import (
     to_payment_settings,
     to_service,
 )
+from shared.kernel.demo import DEMO_SLUGS, SELF_TEST_SHOP
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, SystemRole
-from shared.persistence.tables import tenants
+from shared.persistence.tables import off_server_backup, saved_recovery_keys, tenants
 from shared.persistence.unit_of_work import Transaction
 
 
@@ -98,9 +100,18 @@ class SqlTenantRegistry:
             await tx.commit()
 
 
+async def require_private_backups(connection: AsyncConnection) -> None:
+    """Raise `RecoveryKeyShown` if an owner can open the backups. It needs the operator's role."""
+    is_shown = exists(saved_recovery_keys.select()) & exists(off_server_backup.select())
+    if await connection.scalar(select(is_shown)):
+        raise RecoveryKeyShown
+
+
 async def insert_tenant(tx: Transaction, tenant: Tenant) -> None:
-    """Insert a new tenant in a transaction that is bound to it. Raises `SlugTaken`."""
+    """Insert a tenant in a transaction bound to it. Raises `SlugTaken`, `RecoveryKeyShown`."""
     await tx.connection.execute(text(f"SET LOCAL ROLE {SystemRole.OPERATOR.value}"))
+    if tenant.slug not in (*DEMO_SLUGS, SELF_TEST_SHOP):
+        await require_private_backups(tx.connection)
     try:
         await tx.connection.execute(
             insert(tenants).values(id=tenant.id, version=tenant.version, **_to_row(tenant))

@@ -36,7 +36,7 @@ class RecoveryKeyOffer:
             self.key is not None
             and session.role is Role.OWNER
             and session.tenant_slug not in DEMO_SLUGS
-            and await self.store.is_recovery_key_unsaved(session.tenant_id, self.digest)
+            and await self.store.may_show_recovery_key(self.digest)
             and not await self.store.has_shop(besides=session.tenant_slug)
         )
 
@@ -45,11 +45,11 @@ class RecoveryKeyOffer:
         if self.key is None or not await self.is_open(session):
             raise NoRecoveryKey
         await self.login.reauthenticate(session, password, code=code, client=client)
-        await self.store.record_recovery_key(session.tenant_id, saved=None)
+        await self.store.record_recovery_key(session.tenant_id, self.digest, is_saved=False)
         return self.key.get_secret_value()
 
     async def confirm(self, session: Session, digest: str) -> None:
         """End the offer. ``digest`` proves that this key was shown. Raises `NoRecoveryKey`."""
         if digest != self.digest.hex() or not await self.is_open(session):
             raise NoRecoveryKey
-        await self.store.record_recovery_key(session.tenant_id, saved=self.digest)
+        await self.store.record_recovery_key(session.tenant_id, self.digest, is_saved=True)
