@@ -110,7 +110,9 @@ async def read_access(owner_url: str) -> Access:
 
 
 def save_access(access: Access, folder: Path) -> None:
-    """Write the record if it has changed."""
+    """Write the record if it has changed. An empty database may be waiting for its restore."""
+    if not access.shops:
+        return
     path = folder / FILE_NAME
     try:
         [saved] = load_access([folder])

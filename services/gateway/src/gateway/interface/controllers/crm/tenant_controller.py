@@ -124,7 +124,7 @@ async def create_tenant(
     """Create a shop.
 
     Operators only. Create its API keys with `ai-platform keys create`. Returns 409 `slug_taken` if
-    the slug is in use.
+    the slug is in use, and `recovery_key_shown` while a shop's owner has the key of the backups.
     """
     fields = body.model_dump(exclude={"profile"})
     tenant = await tenants.create(**fields, profile=body.profile.profile())
