@@ -26,6 +26,12 @@ def migrated_columns(release, table, row):
         return {"uses_invoices", "has_invoice_fallback"}  # no invoice is made any more
     if "WULAN" in str(row):  # what release 0.2 left of an erased customer
         return {"body", "refund_reason"}
+    if table == "orders" and row["status"] == "draft" and row.get("replaces"):
+        return {"is_correction", "adjustments"}  # it now corrects its original
+    if table == "payment_accounts" and row["provider"] == "xendit":
+        return {"uses_invoices", "has_invoice_fallback"}
+    if table == "tenants" and "wider_matching" in str(row):
+        return {"payment_settings"}
     return {"version_num"} if table == "alembic_version" else set()
 
 

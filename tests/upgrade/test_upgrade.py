@@ -1,6 +1,7 @@
 """Data that earlier releases wrote opens unchanged, and its waiting work is finished."""
 
 import json
+import re
 import time
 from copy import deepcopy
 from dataclasses import dataclass
@@ -14,6 +15,7 @@ from ai_platform.audit.audit import RULES, audit_database
 from ai_platform.backup.installation import temporary_server
 from ai_platform.embedded.data_dir import DataDir
 from ai_platform.embedded.prepare import prepare_database
+from commerce_agent.domain.services.customer_texts.storefront import storefront_path
 from shared.persistence.connect import connect
 from shared.persistence.roles import OWNER
 from tests.support.fakes import meta_webhooks
@@ -34,7 +36,7 @@ from tests.upgrade.kept_rows import changed_rows
 from tests.upgrade.make_fixture import PICTURE
 from tests.upgrade.make_fixture_0_4 import FOR_STAFF, OPEN_CHATS
 from tests.upgrade.make_fixture_0_5 import DEAL_CHAT, LEFT_OVER, PENDING_CALLS_CHAT, bank_line
-from tests.upgrade.make_fixture_0_6 import GROCERY, GROCERY_CHATS, PROPOSED_REPLY
+from tests.upgrade.make_fixture_0_6 import GROCERY, GROCERY_CHATS, PROPOSED_REPLY, read_chat
 from tests.upgrade.make_fixture_0_7 import STALL
 from tests.upgrade.make_fixture_0_8 import BAKERY, DEPOSIT_CHAT, KIOSK
 from tests.upgrade.release import (
@@ -639,14 +641,77 @@ class TestRelease08(WithStall):
         reference = bakery.facts["invoices"]["invoice_paid"]["external_id"]
         await until(lambda: upgraded.servers.xendit.money(reference) == 30_000)
 
-    async def test_the_draft_of_a_change_can_be_confirmed(self, bakery):
+    async def test_the_draft_of_a_change_corrects_its_order(self, bakery):
         path = f"/orders/{bakery.facts['order_ids']['replacement_draft']}"
         recap = (await bakery.call("POST", f"{path}/show")).json()["recap"]
 
         await bakery.call("POST", f"{path}/confirm", {"recap": recap})
 
         orders = await bakery.orders_of(bakery.facts["chats"]["being_replaced"])
-        assert [e["total"]["amount"] for e in orders if e["status"] == "confirmed"] == [54_000]
+        placed = {e["id"]: e["total"]["amount"] for e in orders if e["status"] == "confirmed"}
+        assert placed == {bakery.facts["order_ids"]["being_replaced"]: 54_000}
+
+    async def test_a_completed_replacement_can_be_paid(self, bakery):
+        order_id = bakery.facts["order_ids"]["replacement"]
+        receipt = {"method": "bank_transfer", "amount": 54_000}
+
+        await bakery.call("POST", f"/orders/{order_id}/record-payment", receipt)
+
+        assert (await read_order(bakery.read, order_id))["status"] == "paid"
+
+    async def test_the_public_page_no_longer_shows_the_street(self, bakery):
+        page = await bakery.http.get(storefront_path(BAKERY))
+
+        assert ("Lapis Legit" in page.text, "Kenanga" in page.text) == (True, False)
+
+    async def test_a_number_without_an_ai_mode_masks_codes(self, upgraded, bakery):
+        await bakery.receives(bakery.hooks.message("Kode OTP Anda adalah 482913"))
+        await bakery.settled()
+
+        assert await bakery.value("SELECT count(*) FROM messages WHERE body ~ 'Kode OTP'") == 1
+        assert await bakery.value("SELECT count(*) FROM messages WHERE body ~ '482913'") == 0
+        assert "482913" not in str([each.body for each in upgraded.servers.llm.requests])
+
+    async def test_a_previewed_import_can_be_applied(self, bakery):
+        page = bakery.facts["import_pages"]["customers"]
+        login = {"email": f"owner@{BAKERY}.example", "password": self.release.facts["password"]}
+        await bakery.http.post("/console/login", data=login)
+        token = re.search('"x-form-token": "(.+?)"', (await bakery.http.get(page)).text)[1]
+
+        applied = await bakery.http.post(f"{page}/apply", headers={"x-form-token": token})
+
+        bakery.http.cookies.clear()
+        assert applied.is_success, applied.text
+        await until(lambda: bakery.get("/customers?search=6281310000090"))
+
+    async def test_open_cards_of_every_kind_are_listed_and_can_be_accepted(self, kiosk):
+        ids = kiosk.facts["proposal_ids"]
+        cards = {each["id"]: each for each in await kiosk.get("/proposals")}
+        assert cards.keys() == set(ids.values())
+        asked = [each["kind"] for each in cards[ids["question"]]["review"]["questions"]]
+        assert asked == ["claimed_money"]
+
+        answers = {"question": {"confirmed": True}, "expense": {}}
+        answers["old_debt"] = {"target": {"old_debt": 210_000}}
+        before = sum((await read_balances(kiosk.read)).values())
+        for name, answer in answers.items():
+            await kiosk.call("POST", f"/proposals/{ids[name]}/accept", answer)
+
+        after = sum((await read_balances(kiosk.read)).values())
+        assert after - before == 72_000 - 88_000 + 210_000
+
+    async def test_a_webhook_for_questions_still_gets_them(self, upgraded, kiosk):
+        texts = ("ini 35rb ya bu", "> 35rb sudah saya terima")
+        payment = {"messages": [1, 2], "method": "cash", "amount": 35_000}
+        servers = upgraded.servers
+        await kiosk.settled()
+        place = (kiosk.owner_url, kiosk.receives, kiosk.hooks, servers.llm, "6281320000099@c.us")
+        servers.waha.history_status = 400  # the reading would wait for the chat's old messages
+
+        await read_chat(*place, *texts, payments=[payment])
+
+        [got] = await until(lambda: servers.subscriber.got)
+        assert got.json["type"] == "proposal.created"
 
     async def test_the_deal_with_a_deposit_can_be_approved(self, upgraded, bakery):
         order_id = bakery.facts["order_ids"]["deposit_deal"]
