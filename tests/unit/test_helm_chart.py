@@ -214,6 +214,7 @@ def test_turning_autoscaling_on_keeps_the_running_size():
             found = rendered(
                 "--dry-run=server",
                 "--is-upgrade",
+                "--set=backups.enabled=false",
                 "--disable-openapi-validation",
                 f"--kube-apiserver={address}",
             )

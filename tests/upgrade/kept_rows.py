@@ -4,6 +4,11 @@ import re
 
 from tests.upgrade.release import CHATS, RELEASE_0_1, RELEASE_0_3
 
+_FORMER_TOOL = re.compile(
+    "'(quote_total|check_stock|create_order|update_order_item|remove_from_order"
+    "|request_order_change|action|about|repeat)'"
+)
+
 
 def migrated_columns(release, table, row):
     """The only values that a migration is meant to change."""
@@ -28,10 +33,16 @@ def migrated_columns(release, table, row):
         return {"body", "refund_reason"}
     if table == "orders" and row["status"] == "draft" and row.get("replaces"):
         return {"is_correction", "adjustments"}  # it now corrects its original
-    if table == "payment_accounts" and row["provider"] == "xendit":
-        return {"uses_invoices", "has_invoice_fallback"}
-    if table == "tenants" and "wider_matching" in str(row):
-        return {"payment_settings"}
+    if table == "turn_steps" and _FORMER_TOOL.search(str(row["body"])):
+        return {"name", "body"}
+    if table == "import_runs":
+        return {"run"}  # two repairs are gone
+    if table == "tenants":
+        is_converted = {
+            "payment_settings": "wider_matching" in str(row),
+            "selling": "free_by_choice" not in str(row),
+        }
+        return {column for column in is_converted if is_converted[column]}
     return {"version_num"} if table == "alembic_version" else set()
 
 

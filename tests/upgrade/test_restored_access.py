@@ -15,7 +15,10 @@ async def test_members_keys_and_passwords_stay_removed(test_database, postgres, 
     old = test_database
     shop = await a_shop(old)
     async with running(settings_for(old)) as http:
-        members = {name: await add_member(http, old, shop, role=ROLES[name]) for name in ROLES}
+        members = {
+            name: await add_member(http, old, shop, f"{name}@toko.example", role=role)
+            for name, role in ROLES.items()
+        }
     revoked = [await a_key(old, shop), await a_key(old, None)]
     ids = await old.fetchval("SELECT array_agg(id) FROM api_keys")
     kept = await a_key(old, shop)

@@ -230,6 +230,7 @@ async def test_a_release_trades_on_todays_schema_and_today_goes_on(
             await new.post("/members", name="Laras", role="owner", **login)
             goods = {"id": str(uuid4()), "items": [{"sku": "KS-1", "quantity": 10}]}
             await new.coffee.call("POST", "/stock/receipts", goods)
+            await new.coffee.call("PUT", "/selling", {"shipping": {"flat_fee": 0}})
             await until(lambda: new.coffee.get("/orders?status=paid"))  # at Midtrans
             await new.sell_in_chat("6281255500001@c.us")
             await new.says("6281255500002@c.us", ORDER)

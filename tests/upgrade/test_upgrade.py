@@ -659,6 +659,9 @@ class TestRelease08(WithStall):
 
         assert (await read_order(bakery.read, order_id))["status"] == "paid"
 
+    async def test_a_shop_that_never_chose_a_fee_has_none(self, bakery):
+        assert (await bakery.read("/selling"))["shipping"]["flat_fee"] is None
+
     async def test_the_public_page_no_longer_shows_the_street(self, bakery):
         page = await bakery.http.get(storefront_path(BAKERY))
 
@@ -693,12 +696,13 @@ class TestRelease08(WithStall):
 
         answers = {"question": {"confirmed": True}, "expense": {}}
         answers["old_debt"] = {"target": {"old_debt": 210_000}}
+        answers["no_order"] = cards[ids["no_order"]]["review"]["questions"][0]["answers"][0]["body"]
         before = sum((await read_balances(kiosk.read)).values())
         for name, answer in answers.items():
             await kiosk.call("POST", f"/proposals/{ids[name]}/accept", answer)
 
         after = sum((await read_balances(kiosk.read)).values())
-        assert after - before == 72_000 - 88_000 + 210_000
+        assert after - before == 72_000 - 88_000 + 210_000 + 45_000
 
     async def test_a_webhook_for_questions_still_gets_them(self, upgraded, kiosk):
         texts = ("ini 35rb ya bu", "> 35rb sudah saya terima")
@@ -722,18 +726,6 @@ class TestRelease08(WithStall):
 
         texts = await until(lambda: upgraded.servers.waha.texts(DEPOSIT_CHAT))
         assert "DP-nya sudah dikonfirmasi" in "".join(texts)
-
-    async def test_its_open_cards_book_with_the_first_answers(self, kiosk):
-        for name in ("expense", "question", "old_debt", "no_order"):
-            cards = {card["id"]: card for card in await kiosk.get("/proposals")}
-            card = cards[kiosk.facts["proposal_ids"][name]]
-            body = {}
-            for question in card["review"]["questions"]:
-                body |= question["answers"][0]["body"]
-
-            accepted = await kiosk.call("POST", f"/proposals/{card['id']}/accept", body)
-
-            assert accepted.json()["status"] == "accepted"
 
     async def test_a_step_of_the_release_can_be_undone(self, kiosk):
         await kiosk.call("POST", f"/activity/{kiosk.facts['payment_step']}/undo")
