@@ -94,6 +94,6 @@ def _current(name: str, args: dict[str, Any]) -> tuple[str, dict[str, Any]]:
         case "change_order", {"action": "withdraw_request"}:
             return name, without("action") | {"withdraw": True}
         case "search_products" | "change_order" | "get_order_status", _:
-            if tool := _SELECTED.get(str(args.get("action") or args.get("about"))):
-                return tool, without("action", "about", "query", "queries")
+            if selected := _SELECTED.get(str(args.get("action") or args.get("about"))):
+                return selected, without("action", "about", "query", "queries")
     return _RENAMED.get(name, name), args
