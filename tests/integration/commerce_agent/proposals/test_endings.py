@@ -1,11 +1,15 @@
 """A chat in which the AI only promises goods ends with a recap, or with staff told."""
 
 from datetime import date
+from functools import partial
 from unittest.mock import patch
 
 import pytest
 
+from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.domain.entities.proposals.proposal import ProposalStatus
+from commerce_agent.domain.value_objects.delivery import PICK_UP
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.persistence.work.kinds import KINDS
 from commerce_agent.infrastructure.persistence.work.queries import count_items, waits_of_chats
 from llm_worker.infrastructure.persistence.model_usage import ModelUsage
@@ -16,7 +20,7 @@ from tests.support.commerce.consent import chat as chat
 from tests.support.commerce.consent import consent
 from tests.support.commerce.grocery import add_goods
 from tests.support.commerce.own_number.readings import PhoneChat, proposes
-from tests.support.commerce.sales import ADD, ADD_TWO_MORE, SEARCH
+from tests.support.commerce.sales import ADD, SEARCH, order
 from tests.support.fakes.scripted_model import asks
 from tests.support.fakes.verdicts import judged
 
@@ -249,8 +253,10 @@ async def test_some_chats_are_not_read(chat, change):
     ids=["refused confirmation", "refused claim"],
 )
 async def test_a_refused_order_ends_in_the_recap_of_its_basket(chat, slip):
-    await chat.recap()
-    await chat.say("jadi berapa lama?", asks(ADD_TWO_MORE), "Lanjut pesan?")
+    await chat.say("es kopi susu 2", asks(SEARCH), asks(ADD), "Lanjut pesan?")
+    env = chat.chat_env
+    orders = OrderService(partial(SqlUnitOfWork, env.work.database), None)
+    await orders.set_delivery(env.tenant, (await order(env))["id"], PICK_UP)
 
     reply = await chat.say("ya", slip, THANKS)
 
