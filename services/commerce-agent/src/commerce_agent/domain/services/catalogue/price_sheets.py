@@ -113,6 +113,19 @@ def is_on_sheets(line: OrderLine, sheets: Sequence[PriceSheet]) -> bool:
     return has_variant and all(_listed(line, each, sheets) for each in line.options)
 
 
+def options_for_sheet(line: OrderLine, sheets: Sequence[PriceSheet]) -> tuple[ChosenOption, ...]:
+    """Return a line's options at their own surcharges, as a sheet lists them.
+
+    A line of pieces does not say whether weighed goods pay an option by count, so the sheets do.
+    """
+    if line.unit.is_measured:
+        return line.listed_options
+    return tuple(
+        replace(option, by_count=(_listed(line, option, sheets) or option).by_count)
+        for option in line.listed_options
+    )
+
+
 def _at_agreed_price(line: OrderLine, agreed: Sequence[AgreedPrice]) -> OrderLine:
     """Use the line's own price. After a change of its note, options or size, use the highest."""
     own = [each for each in agreed if each.line_id == line.id]

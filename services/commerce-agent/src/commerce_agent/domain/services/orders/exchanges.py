@@ -19,7 +19,12 @@ from commerce_agent.domain.entities.orders.errors import NotForSale
 from commerce_agent.domain.entities.orders.line import OrderLine, new_line
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.services.catalogue.line_prices import Quantities, units_by_product
-from commerce_agent.domain.services.catalogue.price_sheets import PriceSheet, offer_on, price_lines
+from commerce_agent.domain.services.catalogue.price_sheets import (
+    PriceSheet,
+    offer_on,
+    options_for_sheet,
+    price_lines,
+)
 from commerce_agent.domain.services.orders.price_terms import unit_discounts
 from commerce_agent.domain.services.payments.deposit_terms import DepositTerms
 from commerce_agent.domain.services.pricing import (
@@ -261,7 +266,10 @@ def _fill(draft: Order, terms: PriceTerms, costs: Sequence[_Cost]) -> None:
         regular={e.variant_id: e.list_price for e, on in listed if e.unit_price != on.unit_price},
         surcharges={
             each.product_id: tuple(
-                o for e in lines if e.product_id == each.product_id for o in e.listed_options
+                option
+                for line in lines
+                if line.product_id == each.product_id
+                for option in options_for_sheet(line, terms.sheets)
             )
             for each in lines
             if each.options

@@ -9,7 +9,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.services.catalogue.price_sheets import PriceSheet
+from commerce_agent.domain.services.catalogue.price_sheets import PriceSheet, options_for_sheet
 from commerce_agent.domain.services.payments.deposit_terms import DepositTerms
 from commerce_agent.domain.services.pricing import (
     Bill,
@@ -145,7 +145,7 @@ def _with_stored_prices(
         regular |= {each.id: line.list_price for each in variants if each.price == now}
         if line.options:
             surcharges[line.product_id] = (
-                *line.listed_options,
+                *options_for_sheet(line, [today]),
                 *surcharges.get(line.product_id, ()),
             )
     regular |= {each.variant_id: each.list_price for each in order.catalogue_lines}
