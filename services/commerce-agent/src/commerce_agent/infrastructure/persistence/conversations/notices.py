@@ -42,7 +42,7 @@ class SqlNoticeStore:
 
     async def waiting(self, conversation_id: ConversationId) -> list[WaitingNotice]:
         query = (
-            select(sends.c["reply_id", "author", "created_at", "activity_id", "notice"])
+            select(*sends.c["reply_id", "author", "created_at", "activity_id", "notice"])
             .where(self._is_waiting, _is_notice_in(conversation_id))
             .order_by(sends.c.seq)
         )
