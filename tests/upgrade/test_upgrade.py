@@ -641,7 +641,9 @@ class TestRelease08(WithStall):
         reference = bakery.facts["invoices"]["invoice_paid"]["external_id"]
         await until(lambda: upgraded.servers.xendit.money(reference) == 30_000)
 
-    async def test_the_draft_of_a_change_corrects_its_order(self, bakery):
+    async def test_the_draft_of_a_change_corrects_its_order_once_a_fee_is_chosen(self, bakery):
+        assert (await bakery.read("/selling"))["shipping"]["flat_fee"] is None
+        await bakery.call("PUT", "/selling", {"shipping": {"flat_fee": 0}})
         path = f"/orders/{bakery.facts['order_ids']['replacement_draft']}"
         recap = (await bakery.call("POST", f"{path}/show")).json()["recap"]
 
@@ -658,9 +660,6 @@ class TestRelease08(WithStall):
         await bakery.call("POST", f"/orders/{order_id}/record-payment", receipt)
 
         assert (await read_order(bakery.read, order_id))["status"] == "paid"
-
-    async def test_a_shop_that_never_chose_a_fee_has_none(self, bakery):
-        assert (await bakery.read("/selling"))["shipping"]["flat_fee"] is None
 
     async def test_the_public_page_no_longer_shows_the_street(self, bakery):
         page = await bakery.http.get(storefront_path(BAKERY))
