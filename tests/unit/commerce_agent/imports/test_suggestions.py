@@ -228,3 +228,9 @@ def test_a_count_at_the_start_of_a_line_is_no_second_price():
 
     assert [line.price for line in lines] == ["Rp 134.000", ""]
     assert lines[0].name == "1000 Koin"
+
+
+def test_a_category_beside_codes_does_not_become_the_name():
+    parsed = products("Kode,Kategori,Harga\nBR-01,Sembako,14500\nKP-03,Minuman,25000")
+
+    assert parsed.values("name", "category") == [(None, "Sembako"), (None, "Minuman")]

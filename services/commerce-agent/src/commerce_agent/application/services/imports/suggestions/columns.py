@@ -67,9 +67,10 @@ def _belies_header(sample: Sample, samples: Sequence[Sample]) -> bool:
 
 def _find_name(samples: Sequence[Sample]) -> Sample | None:
     """Find the column of the most different words. Some lists call it the description."""
-    # in our own format, "sku,description" changes descriptions
-    is_own_format = any(sample.column.title == "sku" for sample in with_field(samples, "sku"))
-    misnamed = () if is_own_format else ("description", "category", "variant")
+    # Beside codes, a file may lack names: "Kode,Kategori" and "sku,description" change those.
+    misnamed = {"description", "category", "variant"}
+    for codes in with_field(samples, "sku"):
+        misnamed &= set() if codes.column.title == "sku" else {"description"}
     columns = [
         sample
         for sample in samples
