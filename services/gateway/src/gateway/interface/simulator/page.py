@@ -17,10 +17,6 @@ from shared.kernel.demo import DEMO_SLUGS
 router = APIRouter(include_in_schema=False)
 
 
-async def _this_request(request: Request) -> Request:
-    return request
-
-
 @router.get("/simulator", dependencies=PUBLIC)
 async def shop_list_page(request: Request, simulator: Simulator) -> HTMLResponse:
     """Render the simulator for the member's shop, the default tenant, or else the oldest one.
@@ -42,18 +38,18 @@ async def shop_list_page(request: Request, simulator: Simulator) -> HTMLResponse
 async def simulator_page(
     tenant: str,
     simulator: Simulator,
-    needs_no_key: Annotated[bool, Depends(is_open)] = True,
-    request: Annotated[Request | None, Depends(_this_request)] = None,
+    request: Request,
+    needs_no_key: Annotated[bool, Depends(is_open)],
 ) -> HTMLResponse:
     """Show a tenant's simulator. Where a key is needed, the page names no shop until it has one."""
-    session = await console_session(request) if request else None
+    session = await console_session(request)
     is_own = session is not None and tenant in (session.tenant_slug, str(session.tenant_id))
     return await _page(await simulator.shop(tenant) if needs_no_key or is_own else None, request)
 
 
-async def _page(shop: SimulatedShop | None, request: Request | None) -> HTMLResponse:
-    is_signed_in = request is not None and await console_session(request) is not None
-    session = await require_console_session(request) if request and is_signed_in else None
+async def _page(shop: SimulatedShop | None, request: Request) -> HTMLResponse:
+    is_signed_in = await console_session(request) is not None
+    session = await require_console_session(request) if is_signed_in else None
     return page(
         "simulator/page.html",
         tenant=shop.slug if shop else "",

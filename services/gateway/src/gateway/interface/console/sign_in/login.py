@@ -46,7 +46,7 @@ async def _find_session(request: Request) -> Session | None:
 
 @router.get("/console", dependencies=PUBLIC)
 async def console_home(
-    session: Annotated[Session | None, Depends(_find_session)] = None,
+    session: Annotated[Session | None, Depends(_find_session)],
 ) -> Response:
     return RedirectResponse(start_page(session), status_code=303)
 

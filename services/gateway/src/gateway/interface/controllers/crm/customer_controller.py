@@ -17,12 +17,10 @@ from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.customers.contact import MarketingConsent
 from commerce_agent.domain.value_objects.ids import CustomerId
 from gateway.crm.dependencies import (
-    AddedCaller,
     CurrentCaller,
     PathTenant,
     Service,
     get_container,
-    provider,
 )
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.interface.errors import errors
@@ -208,8 +206,8 @@ async def update_customer(
     listed: Service[CustomerQueries],
     expected: common.ExpectedVersion,
     response: Response,
-    caller: AddedCaller = None,
-    modes: Annotated[ContactModeService | None, Depends(provider(ContactModeService))] = None,
+    caller: CurrentCaller,
+    modes: Service[ContactModeService],
 ) -> CustomerRow:
     """Update a customer's profile. The customer's chats move to a new `phone`.
 
@@ -224,16 +222,16 @@ async def update_customer(
     `contact_has_open_order` while an order is open or a payment proof is unchecked. A private
     contact's `phone` cannot change (409 `private_number_fixed`).
     """
-    if caller and body.blocked is not None:
+    if body.blocked is not None:
         caller.require_of_member(Scope.CONVERSATIONS_WRITE)
     changes = body.changes()
     sets_mode = "ai_mode" in changes
     mode = changes.pop("ai_mode", None)
     async with all_or_nothing():
-        if sets_mode and modes:
+        if sets_mode:
             await modes.lock_chats(tenant, customer_id)
         customer = await customers.update(tenant, customer_id, **changes, expected_version=expected)
-        if sets_mode and caller and modes:
+        if sets_mode:
             caller.require_of_member(Scope.CHANNELS_WRITE)
             customer = await modes.set_mode(tenant, customer_id, mode, actor=caller.name)
     common.set_etag(response, customer.version)
@@ -288,7 +286,7 @@ async def merge_customers(
     customers: Service[CustomerService],
     listed: Service[CustomerQueries],
     response: Response,
-    caller: AddedCaller = None,
+    caller: CurrentCaller,
 ) -> CustomerRow:
     """Merge another customer into this one.
 
@@ -299,8 +297,7 @@ async def merge_customers(
     other's. Marketing consent remains unless either has opted out or withdrawn it since. Of two
     values of `ai_mode`, the stricter remains.
     """
-    if caller:
-        caller.require_of_member(Scope.CONVERSATIONS_WRITE)
+    caller.require_of_member(Scope.CONVERSATIONS_WRITE)
     customer = await customers.merge(tenant, customer_id, body.customer_id)
     common.set_etag(response, customer.version)
     return await listed.get(tenant, customer_id)

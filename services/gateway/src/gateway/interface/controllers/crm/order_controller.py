@@ -10,21 +10,16 @@ from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.queries.order_queries import OrderFilter, OrderQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.services.orders.order_service import OrderService
-from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
-from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, VariantId
-from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.ids import OrderId, VariantId
 from commerce_agent.domain.value_objects.tenants.role import Right
-from gateway.crm.dependencies import AddedCaller, CurrentCaller, PathTenant, Service, get_container
+from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.audit_entry import ExportKind
-from gateway.interface.controllers.crm.orders.responses import (
-    OrderRoute,
-    order_response,
-    order_responses,
-)
+from gateway.interface.controllers.crm.orders.responses import Responses
 from gateway.interface.controllers.crm.shipments.postage import requested_postage
 from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.files import sheet_download, sheet_responses
 from gateway.interface.schemas.common import Cursor, ExpectedVersion, Limit, PageOf, set_etag
@@ -52,7 +47,7 @@ from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/orders", tags=["orders"], route_class=OrderRoute
+    prefix="/v1/crm/tenants/{tenant_id}/orders", tags=["orders"], route_class=ApiRoute
 )
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_READ))]
@@ -60,10 +55,14 @@ Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]
 Packer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_FULFIL))]
 
 
-@router.post("", response_model=OrderResponse)
+@router.post("")
 async def create_order(
-    body: OrderCreate, tenant: Writer, orders: Service[OrderService], response: Response
-) -> Order:
+    body: OrderCreate,
+    tenant: Writer,
+    orders: Service[OrderService],
+    response: Response,
+    responses: Responses,
+) -> OrderResponse:
     """Create a draft order for a customer, or return their existing one.
 
     Returns 404 `customer_not_found` for an unknown customer.
@@ -71,36 +70,35 @@ async def create_order(
     order = await orders.open_draft(tenant, body.customer_id)
     response.headers["location"] = f"/v1/crm/tenants/{tenant}/orders/{order.id}"
     set_etag(response, order.version)
-    return order
+    return await responses.one(order)
 
 
 @router.get("")
 async def list_orders(
     tenant: Reader,
     orders: Service[OrderQueries],
+    which: Annotated[OrderFilter, Depends(order_filter)],
+    responses: Responses,
     limit: Limit = 50,
     cursor: Cursor = None,
-    status: OrderStatus | None = None,
-    customer_id: CustomerId | None = None,
     number: Annotated[str | None, Query(max_length=limits.ORDER_NUMBER)] = None,
-    which: Annotated[OrderFilter | None, Depends(order_filter)] = None,
 ) -> PageOf[OrderResponse]:
     """List orders, newest first. `number`, `customer_id` and `search` also find test orders."""
-    which = which or OrderFilter(statuses=[status] if status else [], customer_id=customer_id)
     if number:
         which = replace(which, include_tests=True)
     page = await orders.list(tenant, limit=limit, cursor=cursor, number=number, matching=which)
-    return PageOf(data=await order_responses(page.data), next_cursor=page.next_cursor)
+    return PageOf(data=await responses.many(page.data), next_cursor=page.next_cursor)
 
 
-@router.post("/place", status_code=201, response_model=OrderResponse, responses=errors(409))
+@router.post("/place", status_code=201, responses=errors(409))
 async def place_order(
     body: OrderPlacement,
     tenant: Writer,
     caller: CurrentCaller,
     request: Request,
     tenants: Service[TenantQueries],
-) -> Order:
+    responses: Responses,
+) -> OrderResponse:
     """Create and confirm an order in one step. It replaces the customer's basket.
 
     Returns the errors of adding an item, `show` and `confirm`, and then changes nothing.
@@ -121,7 +119,8 @@ async def place_order(
         )
         quote = offer.choose(body.shipping_service)
         new = replace(new, delivery=replace(new.delivery, quote=quote))
-    return await container.staff_orders.place(tenant, new, actor=caller.name)
+    order = await container.staff_orders.place(tenant, new, actor=caller.name)
+    return await responses.one(order)
 
 
 @router.get("/export", response_class=StreamingResponse, responses=sheet_responses())
@@ -146,14 +145,18 @@ async def export_orders(
     return sheet_download(content, "orders", format)
 
 
-@router.get("/{order_id}", response_model=OrderResponse)
+@router.get("/{order_id}")
 async def get_order(
-    order_id: OrderId, tenant: Reader, orders: Service[OrderQueries], response: Response
-) -> Order:
+    order_id: OrderId,
+    tenant: Reader,
+    orders: Service[OrderQueries],
+    response: Response,
+    responses: Responses,
+) -> OrderResponse:
     """Get an order with its lines."""
     order = await orders.get(tenant, order_id)
     set_etag(response, order.version)
-    return order
+    return await responses.one(order)
 
 
 @router.get("/{order_id}/timeline")
@@ -166,10 +169,14 @@ async def get_order_timeline(
     return PageOf(data=[TimelineEntryResponse.model_validate(each) for each in entries])
 
 
-@router.post("/{order_id}/items", response_model=OrderResponse, responses=errors(409))
+@router.post("/{order_id}/items", responses=errors(409))
 async def add_order_item(
-    order_id: OrderId, body: ItemAdd, tenant: Writer, orders: Service[OrderService]
-) -> Order:
+    order_id: OrderId,
+    body: ItemAdd,
+    tenant: Writer,
+    orders: Service[OrderService],
+    responses: Responses,
+) -> OrderResponse:
     """Add an item to a draft order at its current price.
 
     The quantity is added to the line with the same variant, options and note, if there is one.
@@ -177,7 +184,7 @@ async def add_order_item(
     inactive product, 422 `bad_quantity` for a quantity outside the shop's limit, and 422
     `unknown_option`, `option_required` or `too_many_options` if the options do not fit.
     """
-    return await orders.add_item(
+    order = await orders.add_item(
         tenant,
         order_id,
         product_id=body.product_id,
@@ -186,28 +193,35 @@ async def add_order_item(
         options=body.item().options,
         note=body.note,
     )
+    return await responses.one(order)
 
 
-@router.post("/{order_id}/custom-items", response_model=OrderResponse, responses=errors(409))
+@router.post("/{order_id}/custom-items", responses=errors(409))
 async def add_custom_order_item(
-    order_id: OrderId, body: CustomItemAdd, tenant: Writer, orders: Service[OrderService]
-) -> Order:
+    order_id: OrderId,
+    body: CustomItemAdd,
+    tenant: Writer,
+    orders: Service[OrderService],
+    responses: Responses,
+) -> OrderResponse:
     """Add an item with its own name and price to a draft order.
 
     The quantity is added to the line with the same name and price, if there is one. Returns 409
     `order_not_open` and 422 `bad_quantity` as adding a product does.
     """
-    return await orders.add(tenant, order_id, body.item())
+    order = await orders.add(tenant, order_id, body.item())
+    return await responses.one(order)
 
 
-@router.put("/{order_id}/items/{variant_id}", response_model=OrderResponse, responses=errors(409))
+@router.put("/{order_id}/items/{variant_id}", responses=errors(409))
 async def set_order_item(
     order_id: OrderId,
     variant_id: VariantId,
     body: ItemQuantity,
     tenant: Writer,
     orders: Service[OrderService],
-) -> Order:
+    responses: Responses,
+) -> OrderResponse:
     """Set the quantity of a line in a draft order, and optionally its other values.
 
     The path takes a line's `id`, or the id of a variant on only one line (else 409 `which_line`).
@@ -221,9 +235,10 @@ async def set_order_item(
             steps = unrounded(body.quantity, order.line(variant_id).quantity, least=1)
     others = body.model_dump(exclude={"quantity", "exact_quantity"}, exclude_none=True)
     if not steps or not others:
-        return await orders.set_quantity(tenant, order_id, variant_id, steps)
+        order = await orders.set_quantity(tenant, order_id, variant_id, steps)
+        return await responses.one(order)
     options = None if body.options is None else [each.request() for each in body.options]
-    return await orders.exchange(
+    order = await orders.exchange(
         tenant,
         order_id,
         variant_id,
@@ -233,22 +248,28 @@ async def set_order_item(
         name=body.name,
         unit_price=body.price(),
     )
+    return await responses.one(order)
 
 
-@router.put("/{order_id}/delivery", response_model=OrderResponse, responses=errors(409))
+@router.put("/{order_id}/delivery", responses=errors(409))
 async def set_order_delivery(
-    order_id: OrderId, body: DeliveryBody, tenant: Writer, orders: Service[OrderService]
-) -> Order:
+    order_id: OrderId,
+    body: DeliveryBody,
+    tenant: Writer,
+    orders: Service[OrderService],
+    responses: Responses,
+) -> OrderResponse:
     """Set an order's delivery details.
 
     Returns 409 `order_not_open` if the order can no longer be edited.
     """
-    return await orders.set_delivery(tenant, order_id, body.delivery(), note=body.note)
+    order = await orders.set_delivery(tenant, order_id, body.delivery(), note=body.note)
+    return await responses.one(order)
 
 
 @router.post("/{order_id}/show", response_model=OrderRecapResponse, responses=errors(409))
 async def create_order_recap(
-    order_id: OrderId, tenant: Writer, orders: Service[OrderService]
+    order_id: OrderId, tenant: Writer, orders: Service[OrderService], responses: Responses
 ) -> OrderRecapResponse:
     """Create the recap that the customer must agree to.
 
@@ -263,18 +284,19 @@ async def create_order_recap(
     """
     shown = await orders.show(tenant, order_id)
     recap = OrderRecapResponse.of(shown)
-    recap.order = await order_response(shown.order)
+    recap.order = await responses.one(shown.order)
     return recap
 
 
-@router.post("/{order_id}/confirm", response_model=OrderResponse, responses=errors(409))
+@router.post("/{order_id}/confirm", responses=errors(409))
 async def confirm_order(
     order_id: OrderId,
     body: Confirmation,
     tenant: Writer,
     caller: CurrentCaller,
     orders: Service[OrderService],
-) -> Order:
+    responses: Responses,
+) -> OrderResponse:
     """Confirm an order: reserve its stock and assign its number.
 
     The draft of a `change` corrects its original instead, which is then the response.
@@ -285,18 +307,20 @@ async def confirm_order(
 
     A recap is also outdated after 30 minutes.
     """
-    return await orders.confirm(
+    order = await orders.confirm(
         tenant, order_id, body.agreed(), notify=chosen_notify(body), actor=caller.name
     )
+    return await responses.one(order)
 
 
-@router.post("/{order_id}/change", response_model=OrderResponse, responses=errors(409))
+@router.post("/{order_id}/change", responses=errors(409))
 async def change_order(
     order_id: OrderId,
     tenant: Writer,
     orders: Service[OrderService],
+    responses: Responses,
     body: OrderChange | None = None,
-) -> Order:
+) -> OrderResponse:
     """Start changing a placed order that is not paid in full, and return a draft copy.
 
     Edit, `show` and `confirm` the draft as usual. Confirming it corrects the original, which keeps
@@ -309,10 +333,11 @@ async def change_order(
     drop the change. If the original is paid, prepared or corrected meanwhile, the change is
     discarded. If it expires or is cancelled, the draft is placed as a new order.
     """
-    return await orders.changes.start(tenant, order_id, notify=body is None or body.notify)
+    order = await orders.changes.start(tenant, order_id, notify=body is None or body.notify)
+    return await responses.one(order)
 
 
-@router.post("/{order_id}/cancel", response_model=OrderResponse, responses=errors(409, 412))
+@router.post("/{order_id}/cancel", responses=errors(409, 412))
 async def cancel_order(
     order_id: OrderId,
     body: Cancellation,
@@ -320,7 +345,8 @@ async def cancel_order(
     orders: Service[OrderService],
     caller: CurrentCaller,
     expected: ExpectedVersion,
-) -> Order:
+    responses: Responses,
+) -> OrderResponse:
     """Cancel an unpaid or part-paid order and release its reserved stock.
 
     If a payment may be in progress, the provider is asked first. If the provider does not respond,
@@ -330,7 +356,7 @@ async def cancel_order(
     """
     if body.keep_deposit:
         caller.require(Scope.PAYMENTS_RECORD)
-    return await orders.cancel(
+    order = await orders.cancel(
         tenant,
         order_id,
         actor=caller.name,
@@ -339,36 +365,46 @@ async def cancel_order(
         keep_deposit=body.keep_deposit,
         notify=chosen_notify(body),
     )
+    return await responses.one(order)
 
 
-@router.put("/{order_id}/silence", response_model=OrderResponse)
+@router.put("/{order_id}/silence")
 async def set_order_silence(
-    order_id: OrderId, body: OrderSilence, tenant: Writer, orders: Service[OrderService]
-) -> Order:
+    order_id: OrderId,
+    body: OrderSilence,
+    tenant: Writer,
+    orders: Service[OrderService],
+    responses: Responses,
+) -> OrderResponse:
     """Stop or start the customer's messages about an order.
 
     A silent order's cancellation, correction or reversal is sent only with `"notify": true`.
     """
-    return await orders.set_silent(tenant, order_id, body.is_silent)
+    order = await orders.set_silent(tenant, order_id, body.is_silent)
+    return await responses.one(order)
 
 
-@router.post("/{order_id}/prepare", response_model=OrderResponse, responses=errors(409))
-async def prepare_order(order_id: OrderId, tenant: Packer, orders: Service[OrderService]) -> Order:
+@router.post("/{order_id}/prepare", responses=errors(409))
+async def prepare_order(
+    order_id: OrderId, tenant: Packer, orders: Service[OrderService], responses: Responses
+) -> OrderResponse:
     """Mark an order as being prepared.
 
     Returns 409 `illegal_order_transition` if the order's status does not allow it.
     """
-    return await orders.prepare(tenant, order_id)
+    order = await orders.prepare(tenant, order_id)
+    return await responses.one(order)
 
 
-@router.post("/{order_id}/ship", response_model=OrderResponse, responses=errors(409))
+@router.post("/{order_id}/ship", responses=errors(409))
 async def ship_order(
     order_id: OrderId,
     body: Shipment,
     tenant: Packer,
     orders: Service[OrderService],
-    caller: AddedCaller = None,
-) -> Order:
+    caller: CurrentCaller,
+    responses: Responses,
+) -> OrderResponse:
     """Mark an order as shipped.
 
     Returns 409 `illegal_order_transition` if the order's status does not allow it,
@@ -377,13 +413,17 @@ async def ship_order(
     `postage` amount beside a booking or another expense for shipping.
     """
     postage = requested_postage(caller, body.postage)
-    return await orders.ship(tenant, order_id, tracking=body.tracking, postage=postage)
+    order = await orders.ship(tenant, order_id, tracking=body.tracking, postage=postage)
+    return await responses.one(order)
 
 
-@router.post("/{order_id}/deliver", response_model=OrderResponse, responses=errors(409))
-async def deliver_order(order_id: OrderId, tenant: Packer, orders: Service[OrderService]) -> Order:
+@router.post("/{order_id}/deliver", responses=errors(409))
+async def deliver_order(
+    order_id: OrderId, tenant: Packer, orders: Service[OrderService], responses: Responses
+) -> OrderResponse:
     """Mark an order as delivered.
 
     Returns 409 `illegal_order_transition` if the order's status does not allow it.
     """
-    return await orders.deliver(tenant, order_id)
+    order = await orders.deliver(tenant, order_id)
+    return await responses.one(order)

@@ -12,7 +12,7 @@ from commerce_agent.application.services.variants import VariantService
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from gateway.application.services.product_images import IMAGE_TYPES, ProductImageService
-from gateway.crm.dependencies import AddedCaller, PathTenant, Service
+from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -113,7 +113,7 @@ async def update_many_variants(
     body: VariantBulkUpdate,
     tenant: StockWriter,
     variants: Service[VariantService],
-    caller: AddedCaller = None,
+    caller: CurrentCaller,
 ) -> VariantBulkResponse:
     """Set the price, sale or stock of up to 500 variants, by SKU. If one is refused, none changes.
 
@@ -123,7 +123,7 @@ async def update_many_variants(
     sets_terms = any(
         each.price or each.stock_mode or "sale" in each.model_fields_set for each in body.variants
     )
-    if caller is not None and sets_terms:
+    if sets_terms:
         caller.require(Scope.PRODUCTS_WRITE)
     stored = await variants.by_sku(tenant, [each.sku for each in body.variants])
     changes = [each.change(stored.get(each.sku)) for each in body.variants]
@@ -275,7 +275,7 @@ async def update_variant(
     products: Service[ProductService],
     expected: ExpectedVersion,
     response: Response,
-    caller: AddedCaller = None,
+    caller: CurrentCaller,
 ) -> Product:
     """Update a variant's price, sale, stock on hand, name, weight, attributes or active state.
 
@@ -289,7 +289,7 @@ async def update_variant(
     """
     changes = body.changes()
     changes.pop("exact_on_hand", None)
-    if caller is not None and changes.keys() - {"on_hand", "stock_reason", "sold_out_today"}:
+    if changes.keys() - {"on_hand", "stock_reason", "sold_out_today"}:
         caller.require(Scope.PRODUCTS_WRITE)
     stored = (await products.get(tenant, product_id)).variant(variant_id)
     changes["on_hand"] = new_on_hand(body, stored)

@@ -15,7 +15,7 @@ from commerce_agent.domain.entities.order_return import Return, ReturnStatus
 from commerce_agent.domain.value_objects.ids import CustomerId, MessageId, OrderId, ReturnId
 from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
 from gateway.application.services.conversations.attachments import NoSuchFile
-from gateway.crm.dependencies import AddedCaller, CurrentCaller, PathTenant, Service, get_container
+from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, get_container
 from gateway.domain.entities.api_key import Caller, Right, Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -60,12 +60,12 @@ Returns = Service[ReturnService]
 async def list_returns(
     tenant: Reader,
     queries: Service[ReturnQueries],
+    caller: CurrentCaller,
     status: ReturnStatus | None = None,
     order_id: OrderId | None = None,
     customer_id: CustomerId | None = None,
     limit: Limit = 50,
     cursor: Cursor = None,
-    caller: AddedCaller = None,
 ) -> PageOf[ReturnResponse]:
     """List returns, newest first. `order_id` is their order or their replacement."""
     page = await queries.list(
@@ -148,7 +148,7 @@ async def get_return(
     tenant: Reader,
     queries: Service[ReturnQueries],
     response: Response,
-    caller: AddedCaller = None,
+    caller: CurrentCaller,
 ) -> Return:
     """Get a return."""
     found = await queries.get(tenant, return_id)
@@ -156,8 +156,8 @@ async def get_return(
     return _shown(found, caller)
 
 
-def _shown(found: Return, caller: Caller | None) -> Return:
-    if caller is None or caller.may_read_requests:
+def _shown(found: Return, caller: Caller) -> Return:
+    if caller.may_read_requests:
         return found
     return replace(found, lines=tuple(replace(each, note="") for each in found.lines))
 

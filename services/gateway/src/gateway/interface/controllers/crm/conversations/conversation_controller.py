@@ -23,7 +23,6 @@ from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from gateway.application.services.conversations.attachments import ChatFiles
 from gateway.application.services.conversations.reply_trace import ReplyTraceService
 from gateway.crm.dependencies import (
-    AddedCaller,
     CurrentCaller,
     PathTenant,
     Service,
@@ -66,6 +65,7 @@ Writer = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_WRITE))]
 async def list_conversations(
     tenant: Reader,
     rows: Service[ConversationQueries],
+    caller: CurrentCaller,
     limit: Limit = 50,
     cursor: Cursor = None,
     owner: Owner | None = None,
@@ -83,7 +83,6 @@ async def list_conversations(
         ),
     ] = None,
     view: InboxView = InboxView.ALL,
-    caller: AddedCaller = None,
 ) -> PageOf[ConversationResponse]:
     """List conversations, most recent message first.
 
@@ -93,7 +92,7 @@ async def list_conversations(
     `search` matches a message that has all the words, or words that start with them. It also
     matches part of a customer's name, phone number or order number.
     """
-    member_id = caller.member_id if caller else None
+    member_id = caller.member_id
     if view is InboxView.MINE and member_id is None:
         raise MembersOnly
     filters = ConversationFilter(

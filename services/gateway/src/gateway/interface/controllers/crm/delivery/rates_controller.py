@@ -7,14 +7,14 @@ from fastapi import APIRouter, Depends
 from commerce_agent.application.ports.delivery import NotTrackable
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.services.delivery.service import DeliveryService
-from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.delivery.couriers import Tracking
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.ids import OrderId
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.controllers.crm.orders.responses import OrderRoute
+from gateway.interface.controllers.crm.orders.responses import Responses
 from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.delivery import (
     RateRequest,
     RatesResponse,
@@ -24,7 +24,7 @@ from gateway.interface.schemas.delivery import (
 from gateway.interface.schemas.orders import OrderResponse
 from shared.kernel.ids import TenantId
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["shipping"], route_class=OrderRoute)
+router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["shipping"], route_class=ApiRoute)
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]
@@ -59,23 +59,23 @@ async def list_order_shipping_rates(
     return RatesResponse.of(await shipping.offer_for(await orders.get(tenant, order_id)))
 
 
-@router.put(
-    "/orders/{order_id}/shipping-service", response_model=OrderResponse, responses=errors(409, 503)
-)
+@router.put("/orders/{order_id}/shipping-service", responses=errors(409, 503))
 async def set_order_shipping_service(
     order_id: OrderId,
     body: ServiceChoice,
     tenant: Writer,
     orders: Service[OrderQueries],
     shipping: Service[DeliveryService],
-) -> Order:
+    responses: Responses,
+) -> OrderResponse:
     """Get a quote for one courier service and save it with a draft order.
 
     It holds for six hours, while the address and the weight stay the same. Returns 422
     `service_unclear` for a service that is not offered.
     """
     offer = await shipping.offer_for(await orders.get(tenant, order_id))
-    return await shipping.choose(tenant, order_id, offer, body.service)
+    order = await shipping.choose(tenant, order_id, offer, body.service)
+    return await responses.one(order)
 
 
 @router.get(

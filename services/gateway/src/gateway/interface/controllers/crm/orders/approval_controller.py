@@ -5,51 +5,55 @@ from typing import Annotated
 from fastapi import APIRouter, Depends
 
 from commerce_agent.application.services.orders.approvals import OrderApprovalService
-from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.ids import OrderId
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.controllers.crm.orders.responses import OrderRoute
+from gateway.interface.controllers.crm.orders.responses import Responses
 from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import ExpectedVersion
 from gateway.interface.schemas.orders import OrderResponse
 from shared.kernel.ids import TenantId
 
 router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/orders/{order_id}", tags=["orders"], route_class=OrderRoute
+    prefix="/v1/crm/tenants/{tenant_id}/orders/{order_id}", tags=["orders"], route_class=ApiRoute
 )
 
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]
 
 
-@router.post("/approve", response_model=OrderResponse, responses=errors(409, 412))
+@router.post("/approve", responses=errors(409, 412))
 async def approve_order(
     order_id: OrderId,
     tenant: Writer,
     caller: CurrentCaller,
     approvals: Service[OrderApprovalService],
     expected: ExpectedVersion,
-) -> Order:
+    responses: Responses,
+) -> OrderResponse:
     """Place a draft order that `awaits_approval`, and send the customer its confirmation.
 
     Returns 409 `no_approval_waiting`, and the errors of `confirm`.
     """
     check = caller.require_may_approve
-    return await approvals.approve(
+    order = await approvals.approve(
         tenant, order_id, actor=caller.name, expected_version=expected, check=check
     )
+    return await responses.one(order)
 
 
-@router.post("/decline", response_model=OrderResponse, responses=errors(409, 412))
+@router.post("/decline", responses=errors(409, 412))
 async def decline_order(
     order_id: OrderId,
     tenant: Writer,
     caller: CurrentCaller,
     approvals: Service[OrderApprovalService],
     expected: ExpectedVersion,
-) -> Order:
+    responses: Responses,
+) -> OrderResponse:
     """Decline a draft order that `awaits_approval`. The customer is told, and may pay in advance.
 
     Returns 409 `no_approval_waiting`.
     """
-    return await approvals.decline(tenant, order_id, actor=caller.name, expected_version=expected)
+    order = await approvals.decline(tenant, order_id, actor=caller.name, expected_version=expected)
+    return await responses.one(order)

@@ -14,7 +14,7 @@ from commerce_agent.application.services.orders.corrections import (
     Correction,
     CorrectionService,
 )
-from commerce_agent.domain.entities.order import MAX_LINES, Order
+from commerce_agent.domain.entities.order import MAX_LINES
 from commerce_agent.domain.entities.orders.basket import MAX_LINE_STEPS
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.ids import LineId, OrderId, ProductId, VariantId
@@ -23,8 +23,12 @@ from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.tenants.role import Right
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.controllers.crm.orders.responses import OrderRoute, order_response
+from gateway.interface.controllers.crm.orders.responses import (
+    OrderResponses,
+    Responses,
+)
 from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import (
     ExpectedVersion,
     Moment,
@@ -42,7 +46,7 @@ from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/orders/{order_id}", tags=["orders"], route_class=OrderRoute
+    prefix="/v1/crm/tenants/{tenant_id}/orders/{order_id}", tags=["orders"], route_class=ApiRoute
 )
 
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]
@@ -178,13 +182,13 @@ class CorrectionResponse(ResponseBody):
     )
 
     @classmethod
-    async def of(cls, corrected: CorrectedOrder) -> CorrectionResponse:
+    async def of(cls, corrected: CorrectedOrder, responses: OrderResponses) -> CorrectionResponse:
         response = cls.model_validate(corrected)
-        response.order = await order_response(corrected.order)
+        response.order = await responses.one(corrected.order)
         return response
 
 
-@router.put("/recipient", response_model=OrderResponse, responses=_ERRORS)
+@router.put("/recipient", responses=_ERRORS)
 async def set_order_recipient(
     order_id: OrderId,
     body: RecipientBody,
@@ -193,13 +197,14 @@ async def set_order_recipient(
     expected: ExpectedVersion,
     corrections: Service[CorrectionService],
     tenants: Service[TenantQueries],
-) -> Order:
+    responses: Responses,
+) -> OrderResponse:
     """Correct the recipient and the address of a placed order that has not shipped.
 
     An address with another shipping fee changes the total. Returns the errors of `corrections`.
     """
     wanted = body.correction(caller, (await tenants.get(tenant)).currency, expected)
-    return (await corrections.correct(tenant, order_id, wanted)).order
+    return await responses.one((await corrections.correct(tenant, order_id, wanted)).order)
 
 
 @router.post("/corrections", responses=_ERRORS)
@@ -208,6 +213,7 @@ async def correct_order(
     body: CorrectionBody,
     tenant: Writer,
     caller: CurrentCaller,
+    responses: Responses,
     expected: ExpectedVersion,
     corrections: Service[CorrectionService],
     tenants: Service[TenantQueries],
@@ -227,7 +233,7 @@ async def correct_order(
     wanted = body.correction(caller, (await tenants.get(tenant)).currency, expected)
     wanted = replace(wanted, answers_request=body.answers_request, keeps_total=body.keep_total)
     corrected = await corrections.correct(tenant, order_id, wanted, is_trial=body.preview)
-    return await CorrectionResponse.of(corrected)
+    return await CorrectionResponse.of(corrected, responses)
 
 
 @router.post("/correction-request/approve", responses=_ERRORS)
@@ -235,6 +241,7 @@ async def approve_correction_request(
     order_id: OrderId,
     tenant: Writer,
     caller: CurrentCaller,
+    responses: Responses,
     expected: ExpectedVersion,
     corrections: Service[CorrectionService],
     tenants: Service[TenantQueries],
@@ -248,12 +255,10 @@ async def approve_correction_request(
     body = body or Approval()
     wanted = body.correction(caller, (await tenants.get(tenant)).currency, expected)
     corrected = await corrections.correct(tenant, order_id, wanted, is_trial=body.preview)
-    return await CorrectionResponse.of(corrected)
+    return await CorrectionResponse.of(corrected, responses)
 
 
-@router.post(
-    "/correction-request/decline", response_model=OrderResponse, responses=errors(409, 412)
-)
+@router.post("/correction-request/decline", responses=errors(409, 412))
 async def decline_correction_request(
     order_id: OrderId,
     body: DeclineRequest,
@@ -261,9 +266,10 @@ async def decline_correction_request(
     caller: CurrentCaller,
     expected: ExpectedVersion,
     requests: Service[CorrectionRequests],
-) -> Order:
+    responses: Responses,
+) -> OrderResponse:
     """Decline the customer's request, and tell them why. Returns 409 `no_request_waiting`."""
-    return await requests.decline(
+    order = await requests.decline(
         tenant,
         order_id,
         reason=body.reason,
@@ -271,3 +277,4 @@ async def decline_correction_request(
         expected_version=expected,
         notify=body.notify,
     )
+    return await responses.one(order)

@@ -14,7 +14,7 @@ from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payments import PaymentProvider
 from commerce_agent.domain.value_objects.pricing import MAX_AMOUNT
 from gateway.application.public_urls import PublicAddresses
-from gateway.crm.dependencies import AddedCaller, CallerTenant, Service
+from gateway.crm.dependencies import CallerTenant, CurrentCaller, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -137,7 +137,7 @@ async def create_payment_account(
     accounts: Service[PaymentAccountService],
     addresses: Service[PublicAddresses],
     response: Response,
-    caller: AddedCaller = None,
+    caller: CurrentCaller,
 ) -> PaymentAccountResponse:
     """Connect a payment account.
 
@@ -145,8 +145,7 @@ async def create_payment_account(
     the shop already uses the name and 422 `bad_payment_account` for settings that do not fit the
     provider. Returns 403 `confirmation_required` to a session.
     """
-    if caller is not None:
-        caller.require_confirmation()
+    caller.require_confirmation()
     account = await accounts.create(tenant, **body.model_dump())
     response.headers["location"] = f"/v1/crm/payment-accounts/{account.id}"
     set_etag(response, account.version)
@@ -189,7 +188,7 @@ async def update_payment_account(
     addresses: Service[PublicAddresses],
     expected: ExpectedVersion,
     response: Response,
-    caller: AddedCaller = None,
+    caller: CurrentCaller,
 ) -> PaymentAccountResponse:
     """Update a payment account's name, keys, active state or default flag.
 
@@ -197,7 +196,7 @@ async def update_payment_account(
     `payment_account_off` if an inactive account would become the default. Returns 403
     `confirmation_required` to a session that changes a key.
     """
-    if caller is not None and (body.secret_key or body.webhook_secret):
+    if body.secret_key or body.webhook_secret:
         caller.require_confirmation()
     account = await accounts.update(tenant, account_id, **body.changes(), expected_version=expected)
     set_etag(response, account.version)

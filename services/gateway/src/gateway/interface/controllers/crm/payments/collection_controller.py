@@ -17,9 +17,10 @@ from commerce_agent.domain.services.payments.proof_matching import proof_method
 from commerce_agent.domain.value_objects.ids import CustomerId, MessageId, OrderId
 from gateway.crm.dependencies import Collector, CurrentCaller, PathTenant, Service, get_container
 from gateway.domain.entities.api_key import Right, Scope
-from gateway.interface.controllers.crm.orders.responses import OrderRoute
+from gateway.interface.controllers.crm.orders.responses import Responses
 from gateway.interface.controllers.crm.payments.recording import CurrentRecording
 from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.files import file_response
 from gateway.interface.schemas import common
 from gateway.interface.schemas.orders import OrderResponse, ParcelReturn, chosen_notify
@@ -86,7 +87,7 @@ class UnmatchedProofResponse(common.ResponseBody):
         return cls.model_validate(overview.proof).model_copy(update=others)
 
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["payments"], route_class=OrderRoute)
+router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["payments"], route_class=ApiRoute)
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]
@@ -164,17 +165,16 @@ async def list_order_payment_proofs(
     return common.PageOf(data=[PaymentProofResponse.of(each) for each in proofs])
 
 
-@router.post(
-    "/orders/{order_id}/approve-proof", response_model=OrderResponse, responses=errors(409)
-)
+@router.post("/orders/{order_id}/approve-proof", responses=errors(409))
 async def approve_payment_proof(
     order_id: OrderId,
     tenant: Checker,
     caller: CurrentCaller,
     proofs: Service[PaymentProofService],
     recording: CurrentRecording,
+    responses: Responses,
     body: ProofApproval | None = None,
-) -> Order:
+) -> OrderResponse:
     """Accept an order's waiting proofs, and record the money that arrived.
 
     Returns 409 `no_proof_waiting` for a repeated request, and otherwise the errors of recording a
@@ -195,55 +195,71 @@ async def approve_payment_proof(
         )
 
     method = proof_method(order)
-    return await recording.record(tenant, {order_id: None}, method, amount, book, body.options())
+    order = await recording.record(tenant, {order_id: None}, method, amount, book, body.options())
+    return await responses.one(order)
 
 
-@router.post(
-    "/orders/{order_id}/dismiss-proof", response_model=OrderResponse, responses=errors(409)
-)
+@router.post("/orders/{order_id}/dismiss-proof", responses=errors(409))
 async def dismiss_payment_proof(
-    order_id: OrderId, tenant: Checker, caller: CurrentCaller, request: Request
-) -> Order:
+    order_id: OrderId,
+    tenant: Checker,
+    caller: CurrentCaller,
+    request: Request,
+    responses: Responses,
+) -> OrderResponse:
     """Close an order's waiting files that are no receipt, or whose money is already booked.
 
     The customer is not told. Returns 409 `no_proof_waiting` if there is none.
     """
-    return await get_container(request).payment_proofs.dismiss(tenant, order_id, actor=caller.name)
+    order = await get_container(request).payment_proofs.dismiss(tenant, order_id, actor=caller.name)
+    return await responses.one(order)
 
 
-@router.post("/orders/{order_id}/reject-proof", response_model=OrderResponse, responses=errors(409))
+@router.post("/orders/{order_id}/reject-proof", responses=errors(409))
 async def reject_payment_proof(
     order_id: OrderId,
     body: ProofRejection,
     tenant: Checker,
     caller: CurrentCaller,
     request: Request,
-) -> Order:
+    responses: Responses,
+) -> OrderResponse:
     """Reject an order's waiting proofs. The customer is told why, and gets new time to pay.
 
     Returns 409 `no_proof_waiting` if there is none.
     """
-    return await get_container(request).payment_proofs.reject(
+    order = await get_container(request).payment_proofs.reject(
         tenant, order_id, reason=body.reason, actor=caller.name
     )
+    return await responses.one(order)
 
 
-@router.post("/orders/{order_id}/hand-over", response_model=OrderResponse, responses=errors(409))
+@router.post("/orders/{order_id}/hand-over", responses=errors(409))
 async def hand_over_order(
-    order_id: OrderId, tenant: Cashier, caller: CurrentCaller, request: Request
-) -> Order:
+    order_id: OrderId,
+    tenant: Cashier,
+    caller: CurrentCaller,
+    request: Request,
+    responses: Responses,
+) -> OrderResponse:
     """Complete a cash, COD or part-paid order: mark it delivered and record what is due as cash.
 
     Returns 409 `already_paid` for a repeated request, and 409 `illegal_order_transition` for any
     other kind of order.
     """
-    return await get_container(request).cash_orders.hand_over(tenant, order_id, actor=caller.name)
+    order = await get_container(request).cash_orders.hand_over(tenant, order_id, actor=caller.name)
+    return await responses.one(order)
 
 
-@router.post("/orders/{order_id}/return", response_model=OrderResponse, responses=errors(409))
+@router.post("/orders/{order_id}/return", responses=errors(409))
 async def return_order(
-    order_id: OrderId, body: ParcelReturn, tenant: Writer, caller: CurrentCaller, request: Request
-) -> Order:
+    order_id: OrderId,
+    body: ParcelReturn,
+    tenant: Writer,
+    caller: CurrentCaller,
+    request: Request,
+    responses: Responses,
+) -> OrderResponse:
     """Restock an unpaid order that was refused or not collected, and cancel it.
 
     With `restock: false` it ends a lost parcel.
@@ -255,7 +271,7 @@ async def return_order(
     """
     if body.keep_deposit:
         caller.require(Scope.PAYMENTS_RECORD)
-    return await get_container(request).cash_orders.take_back(
+    order = await get_container(request).cash_orders.take_back(
         tenant,
         order_id,
         actor=caller.name,
@@ -264,6 +280,7 @@ async def return_order(
         keep_deposit=body.keep_deposit,
         restock=body.restock,
     )
+    return await responses.one(order)
 
 
 async def proof_file(container: Container, tenant_id: TenantId, proof_id: MessageId) -> Response:

@@ -10,14 +10,14 @@ from commerce_agent.application.services.orders.debts import DebtService
 from commerce_agent.application.services.orders.opening_balances import OpeningBalanceService
 from commerce_agent.application.services.orders.receipts import NewReceipt, ReceiptService
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
-from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from gateway.crm.dependencies import CurrentCaller, Service
 from gateway.domain.entities.api_key import Right
-from gateway.interface.controllers.crm.orders.responses import OrderRoute
+from gateway.interface.controllers.crm.orders.responses import Responses
 from gateway.interface.controllers.crm.payments.deposit_controller import Reader
 from gateway.interface.controllers.crm.payments.manual_payment_controller import Recorder
 from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import Cursor, Limit
 from gateway.interface.schemas.debts import DebtorsResponse
 from gateway.interface.schemas.deposits import OpeningBalanceCorrection, OpeningBalanceCreate
@@ -25,7 +25,7 @@ from gateway.interface.schemas.orders import OrderResponse
 from gateway.interface.schemas.payments import PaymentResponse
 from gateway.interface.schemas.receipts import DebtPaymentRecord
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["payments"], route_class=OrderRoute)
+router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["payments"], route_class=ApiRoute)
 
 
 @router.get("/debts")
@@ -54,7 +54,6 @@ async def list_debts(
 @router.post(
     "/customers/{customer_id}/opening-balances",
     status_code=201,
-    response_model=OrderResponse,
     responses=errors(409),
 )
 async def add_opening_balance(
@@ -63,14 +62,15 @@ async def add_opening_balance(
     tenant: Recorder,
     caller: CurrentCaller,
     balances: Service[OpeningBalanceService],
-) -> Order:
+    responses: Responses,
+) -> OrderResponse:
     """Enter what a customer owed before the shop kept its books here.
 
     It becomes a silent order with `is_opening_balance`, which is paid or waived like any other. It
     is among the receivables, but not in the list of orders, the sales or the profit. Returns 422
     `bad_opening_balance` or `bad_due_date`.
     """
-    return await balances.add(
+    order = await balances.add(
         tenant,
         customer_id,
         body.amount.money(),
@@ -78,11 +78,11 @@ async def add_opening_balance(
         note=body.note,
         due_at=body.due_at,
     )
+    return await responses.one(order)
 
 
 @router.post(
     "/orders/{order_id}/correct-opening-balance",
-    response_model=OrderResponse,
     responses=errors(409),
 )
 async def correct_opening_balance(
@@ -91,13 +91,15 @@ async def correct_opening_balance(
     tenant: Recorder,
     caller: CurrentCaller,
     balances: Service[OpeningBalanceService],
-) -> Order:
+    responses: Responses,
+) -> OrderResponse:
     """Correct or cancel an opening balance.
 
     Returns 422 `bad_opening_balance` if more has been paid, and 409 `illegal_order_transition` if
     it is paid in full or cancelled.
     """
-    return await balances.correct(tenant, order_id, body.amount.money(), actor=caller.name)
+    order = await balances.correct(tenant, order_id, body.amount.money(), actor=caller.name)
+    return await responses.one(order)
 
 
 @router.post("/customers/{customer_id}/record-payment", responses=errors(409))

@@ -6,13 +6,13 @@ from fastapi import APIRouter, Depends
 
 from commerce_agent.application.queries.receivables import ReceivableQueries
 from commerce_agent.application.services.orders.deposits import DepositService
-from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Right, Scope
-from gateway.interface.controllers.crm.orders.responses import OrderRoute
+from gateway.interface.controllers.crm.orders.responses import Responses
 from gateway.interface.controllers.crm.payments.manual_payment_controller import Recorder
 from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import Cursor, Limit
 from gateway.interface.schemas.deposits import (
     CollectLater,
@@ -23,7 +23,7 @@ from gateway.interface.schemas.deposits import (
 from gateway.interface.schemas.orders import OrderResponse
 from shared.kernel.ids import TenantId
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["payments"], route_class=OrderRoute)
+router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["payments"], route_class=ApiRoute)
 
 ShopReader = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_READ))]
 ShopWriter = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]
@@ -47,39 +47,41 @@ async def set_deposit_settings(
     return DepositSettingsBody.of(await deposits.save_settings(tenant, body.settings()))
 
 
-@router.post("/orders/{order_id}/request-rest", response_model=OrderResponse, responses=errors(409))
+@router.post("/orders/{order_id}/request-rest", responses=errors(409))
 async def request_rest(
     order_id: OrderId,
     tenant: Writer,
     caller: CurrentCaller,
     deposits: Service[DepositService],
+    responses: Responses,
     body: RestRequest | None = None,
-) -> Order:
+) -> OrderResponse:
     """Send the customer what is still due on an order, and how to pay it.
 
     Returns 409 `cannot_request_rest` if the order is neither part-paid nor collected later, a proof
     is waiting, or the message would not be sent.
     """
     with_link = body is not None and body.with_link
-    return await deposits.request_rest(tenant, order_id, actor=caller.name, with_link=with_link)
+    order = await deposits.request_rest(tenant, order_id, actor=caller.name, with_link=with_link)
+    return await responses.one(order)
 
 
-@router.post(
-    "/orders/{order_id}/collect-later", response_model=OrderResponse, responses=errors(409)
-)
+@router.post("/orders/{order_id}/collect-later", responses=errors(409))
 async def collect_later(
     order_id: OrderId,
     tenant: Recorder,
     caller: CurrentCaller,
     deposits: Service[DepositService],
+    responses: Responses,
     body: CollectLater | None = None,
-) -> Order:
+) -> OrderResponse:
     """Let an order leave the shop before it is paid. A further request moves its due date.
 
     Returns 409 `illegal_order_transition` unless the order awaits payment, and 422 `bad_due_date`.
     """
     due_at = body.due_at if body else None
-    return await deposits.collect_later(tenant, order_id, actor=caller.name, due_at=due_at)
+    order = await deposits.collect_later(tenant, order_id, actor=caller.name, due_at=due_at)
+    return await responses.one(order)
 
 
 @router.get("/receivables")

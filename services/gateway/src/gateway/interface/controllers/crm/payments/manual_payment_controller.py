@@ -9,9 +9,10 @@ from commerce_agent.application.services.payments.manual_payments import ManualP
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from gateway.crm.dependencies import Collector, CurrentCaller, PathTenant, Service, get_container
 from gateway.domain.entities.api_key import Right, Scope
-from gateway.interface.controllers.crm.orders.responses import OrderRoute, order_response
+from gateway.interface.controllers.crm.orders.responses import Responses
 from gateway.interface.controllers.crm.payments.recording import CurrentRecording
 from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import PageOf
 from gateway.interface.schemas.orders import OrderResponse, chosen_notify
 from gateway.interface.schemas.payments import PaymentResponse, PaymentReversal
@@ -24,7 +25,7 @@ from gateway.interface.schemas.receipts import (
 )
 from shared.kernel.ids import TenantId
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["payments"], route_class=OrderRoute)
+router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["payments"], route_class=ApiRoute)
 
 Recorder = Annotated[TenantId, Depends(PathTenant(Scope.PAYMENTS_RECORD))]
 Cashier = Annotated[TenantId, Depends(Collector(Right.TAKE_CASH))]
@@ -96,7 +97,12 @@ async def reverse_recorded_payment(
 
 @router.post("/orders/{order_id}/waive", responses=errors(409))
 async def waive_rest(
-    order_id: OrderId, body: Waiver, tenant: Recorder, caller: CurrentCaller, request: Request
+    order_id: OrderId,
+    body: Waiver,
+    tenant: Recorder,
+    caller: CurrentCaller,
+    request: Request,
+    responses: Responses,
 ) -> OrderResponse:
     """Give up the rest of a part-paid or sent order, which makes it paid.
 
@@ -105,7 +111,7 @@ async def waive_rest(
     order = await get_container(request).manual_payments.waive(
         tenant, order_id, reason=body.reason, actor=caller.name
     )
-    return await order_response(order)
+    return await responses.one(order)
 
 
 @router.post("/payments/record", responses=errors(409))

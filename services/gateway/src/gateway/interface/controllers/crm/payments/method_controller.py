@@ -8,7 +8,6 @@ from fastapi import APIRouter, Depends, Request
 from pydantic import Field
 
 from commerce_agent.application.services.orders.order_service import OrderService
-from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.delivery.rules import MAX_ENTRIES, Area
 from commerce_agent.domain.services.pricing import MAX_FEE
 from commerce_agent.domain.value_objects.ids import OrderId
@@ -23,8 +22,9 @@ from commerce_agent.domain.value_objects.pricing import Percent
 from gateway.application.services.product_images import IMAGE_TYPES, ProductImageService
 from gateway.crm.dependencies import PathTenant, Service, current_caller, get_container
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.controllers.crm.orders.responses import OrderRoute
+from gateway.interface.controllers.crm.orders.responses import Responses
 from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.files import file_body
 from gateway.interface.http.fresh_caller import FRESH_CALLER
 from gateway.interface.schemas.common import RequestBody
@@ -146,7 +146,7 @@ class PaymentMethodChoice(RequestBody):
 router = APIRouter(
     prefix="/v1/crm/tenants/{tenant_id}",
     tags=["payments"],
-    route_class=OrderRoute,
+    route_class=ApiRoute,
     dependencies=FRESH_CALLER,
 )
 
@@ -195,19 +195,22 @@ async def set_qris_image(
     return _response(request, await service.save(tenant, settings))
 
 
-@router.put(
-    "/orders/{order_id}/payment-method", response_model=OrderResponse, responses=errors(409)
-)
+@router.put("/orders/{order_id}/payment-method", responses=errors(409))
 async def set_order_payment_method(
-    order_id: OrderId, body: PaymentMethodChoice, tenant: OrderWriter, orders: Service[OrderService]
-) -> Order:
+    order_id: OrderId,
+    body: PaymentMethodChoice,
+    tenant: OrderWriter,
+    orders: Service[OrderService],
+    responses: Responses,
+) -> OrderResponse:
     """Choose how a draft order is paid.
 
     If the method does not fit the order, such as COD above its limit, `show` replaces it with the
     shop's first that does. Returns 409 `payment_method_unavailable` if the shop does not offer it,
     and 409 `order_not_open` if the order can no longer be edited.
     """
-    return await orders.set_payment_method(tenant, order_id, body.method)
+    order = await orders.set_payment_method(tenant, order_id, body.method)
+    return await responses.one(order)
 
 
 def _response(request: Request, settings: PaymentSettings) -> PaymentMethodsResponse:

@@ -13,7 +13,7 @@ from commerce_agent.application.services.payments.refunds import RefundRequest
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, PaymentId, RefundId
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
-from gateway.crm.dependencies import CallerTenant, CurrentCaller, Service, provider
+from gateway.crm.dependencies import CallerTenant, CurrentCaller, Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.currency import REQUEST_CURRENCY
 from gateway.interface.errors import errors
@@ -33,9 +33,6 @@ router = APIRouter(prefix="/v1/crm", tags=["payments"], route_class=ApiRoute)
 
 Reader = Annotated[TenantId, Depends(CallerTenant(Scope.ORDERS_READ))]
 Writer = Annotated[TenantId, Depends(CallerTenant(Scope.ORDERS_WRITE))]
-# The refund routes were released as functions, so their new parameters need defaults.
-AddedOrders = Annotated[OrderService | None, Depends(provider(OrderService))]
-AddedPayments = Annotated[SqlPaymentQueries | None, Depends(provider(SqlPaymentQueries))]
 
 
 @router.post("/orders/{order_id}/payment", responses=errors(409, 503))
@@ -61,7 +58,7 @@ async def refund_order(
     tenant: Writer,
     payments: Service[PaymentService],
     caller: CurrentCaller,
-    orders: AddedOrders = None,
+    orders: Service[OrderService],
 ) -> PaymentResponse:
     """Refund an order's money in full or in part, from as many of its payments as it takes.
 
@@ -71,7 +68,7 @@ async def refund_order(
     its courier holds the money.
     """
     caller.require_right(Right.REFUND)
-    if body.items and orders:
+    if body.items:
         body.cap_items(await orders.get(tenant, order_id))
     request = RefundRequest(
         actor=caller.name,
@@ -142,8 +139,8 @@ async def refund_payment(
     tenant: Writer,
     payments: Service[PaymentService],
     caller: CurrentCaller,
-    orders: AddedOrders = None,
-    queries: AddedPayments = None,
+    orders: Service[OrderService],
+    queries: Service[SqlPaymentQueries],
 ) -> PaymentResponse:
     """Refund a payment in full, by an amount or by items.
 
@@ -162,7 +159,7 @@ async def refund_payment(
     `return_under_way` for units of an open return.
     """
     caller.require_right(Right.REFUND)
-    if body.items and orders and queries:
+    if body.items:
         payment = await queries.get(tenant, payment_id)
         body.cap_items(await orders.get(tenant, payment.order_id))
     refunded = await payments.refund(

@@ -7,32 +7,33 @@ from fastapi import APIRouter, Depends
 from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.services.orders.adjustments import OrderAdjustmentService
 from commerce_agent.application.services.orders.deals import DealService
-from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.decisions import Decision
 from commerce_agent.domain.value_objects.ids import OrderId
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Right, Scope
-from gateway.interface.controllers.crm.orders.responses import OrderRoute
+from gateway.interface.controllers.crm.orders.responses import Responses
 from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import ExpectedVersion
 from gateway.interface.schemas.orders import OrderResponse
 from gateway.interface.schemas.pricing import DiscountBody, ShippingFeeBody, VoucherCode
 from shared.kernel.ids import TenantId
 
 router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/orders/{order_id}", tags=["orders"], route_class=OrderRoute
+    prefix="/v1/crm/tenants/{tenant_id}/orders/{order_id}", tags=["orders"], route_class=ApiRoute
 )
 
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]
 
 
-@router.put("/voucher", response_model=OrderResponse, responses=errors(409))
+@router.put("/voucher", responses=errors(409))
 async def apply_order_voucher(
     order_id: OrderId,
     body: VoucherCode,
     tenant: Writer,
     adjustments: Service[OrderAdjustmentService],
-) -> Order:
+    responses: Responses,
+) -> OrderResponse:
     """Put a voucher on a draft order, in place of any other. Confirming the order takes a use.
 
     Returns 404 `voucher_not_found`, and 409 `voucher_not_started`, `voucher_ended`,
@@ -42,18 +43,23 @@ async def apply_order_voucher(
     Confirming returns the same 409 codes if the voucher has ended or been used up since the recap.
     The next `show` drops such a voucher, and names it in `adjustments.lapsed_code`.
     """
-    return await adjustments.apply_voucher(tenant, order_id, body.code)
+    order = await adjustments.apply_voucher(tenant, order_id, body.code)
+    return await responses.one(order)
 
 
-@router.delete("/voucher", response_model=OrderResponse, responses=errors(409))
+@router.delete("/voucher", responses=errors(409))
 async def remove_order_voucher(
-    order_id: OrderId, tenant: Writer, adjustments: Service[OrderAdjustmentService]
-) -> Order:
+    order_id: OrderId,
+    tenant: Writer,
+    adjustments: Service[OrderAdjustmentService],
+    responses: Responses,
+) -> OrderResponse:
     """Take the voucher off a draft order."""
-    return await adjustments.remove_voucher(tenant, order_id)
+    order = await adjustments.remove_voucher(tenant, order_id)
+    return await responses.one(order)
 
 
-@router.put("/discount", response_model=OrderResponse, responses=errors(409))
+@router.put("/discount", responses=errors(409))
 async def set_order_discount(
     order_id: OrderId,
     body: DiscountBody,
@@ -61,7 +67,8 @@ async def set_order_discount(
     caller: CurrentCaller,
     adjustments: Service[OrderAdjustmentService],
     tenants: Service[TenantQueries],
-) -> Order:
+    responses: Responses,
+) -> OrderResponse:
     """Give a discount on a draft order, on top of its voucher.
 
     It holds while the subtotal stays at or above the current one. Returns 403 `right_missing` to an
@@ -69,22 +76,25 @@ async def set_order_discount(
     """
     caller.require_right(Right.DISCOUNT)
     given = body.given_by(caller.name, (await tenants.get(tenant)).currency)
-    return await adjustments.give_discount(tenant, order_id, given)
+    order = await adjustments.give_discount(tenant, order_id, given)
+    return await responses.one(order)
 
 
-@router.delete("/discount", response_model=OrderResponse, responses=errors(409))
+@router.delete("/discount", responses=errors(409))
 async def remove_order_discount(
     order_id: OrderId,
     tenant: Writer,
     caller: CurrentCaller,
     adjustments: Service[OrderAdjustmentService],
-) -> Order:
+    responses: Responses,
+) -> OrderResponse:
     """Take the staff discount off a draft order."""
     caller.require_right(Right.DISCOUNT)
-    return await adjustments.remove_discount(tenant, order_id)
+    order = await adjustments.remove_discount(tenant, order_id)
+    return await responses.one(order)
 
 
-@router.put("/shipping-fee", response_model=OrderResponse, responses=errors(409))
+@router.put("/shipping-fee", responses=errors(409))
 async def set_order_shipping_fee(
     order_id: OrderId,
     body: ShippingFeeBody,
@@ -92,7 +102,8 @@ async def set_order_shipping_fee(
     caller: CurrentCaller,
     adjustments: Service[OrderAdjustmentService],
     tenants: Service[TenantQueries],
-) -> Order:
+    responses: Responses,
+) -> OrderResponse:
     """Set a draft order's shipping fee, also for an address outside the delivery area.
 
     It holds until the address changes. Returns 409 `not_shipped` if the order has no address, and
@@ -100,29 +111,33 @@ async def set_order_shipping_fee(
     """
     caller.require_right(Right.DISCOUNT)
     fee = body.set_by(caller.name, (await tenants.get(tenant)).currency)
-    return await adjustments.set_shipping_fee(tenant, order_id, fee)
+    order = await adjustments.set_shipping_fee(tenant, order_id, fee)
+    return await responses.one(order)
 
 
-@router.delete("/shipping-fee", response_model=OrderResponse, responses=errors(409))
+@router.delete("/shipping-fee", responses=errors(409))
 async def remove_order_shipping_fee(
     order_id: OrderId,
     tenant: Writer,
     caller: CurrentCaller,
     adjustments: Service[OrderAdjustmentService],
-) -> Order:
+    responses: Responses,
+) -> OrderResponse:
     """Let the shop's rules set a draft order's shipping fee again."""
     caller.require_right(Right.DISCOUNT)
-    return await adjustments.remove_shipping_fee(tenant, order_id)
+    order = await adjustments.remove_shipping_fee(tenant, order_id)
+    return await responses.one(order)
 
 
-@router.post("/deal/approve", response_model=OrderResponse, responses=errors(409, 412))
+@router.post("/deal/approve", responses=errors(409, 412))
 async def approve_order_deal(
     order_id: OrderId,
     tenant: Writer,
     caller: CurrentCaller,
     deals: Service[DealService],
     expected: ExpectedVersion,
-) -> Order:
+    responses: Responses,
+) -> OrderResponse:
     """Give the discount, shipping fee and terms of payment of an order's waiting `deal`.
 
     The customer gets the recap once the AI has the chat. Returns 409 `no_deal_waiting`, 422
@@ -132,22 +147,25 @@ async def approve_order_deal(
     """
     caller.require_may_decide(Decision.DEAL)
     check = caller.require_may_approve
-    return await deals.approve(
+    order = await deals.approve(
         tenant, order_id, actor=caller.name, expected_version=expected, check=check
     )
+    return await responses.one(order)
 
 
-@router.post("/deal/decline", response_model=OrderResponse, responses=errors(409, 412))
+@router.post("/deal/decline", responses=errors(409, 412))
 async def decline_order_deal(
     order_id: OrderId,
     tenant: Writer,
     caller: CurrentCaller,
     deals: Service[DealService],
     expected: ExpectedVersion,
-) -> Order:
+    responses: Responses,
+) -> OrderResponse:
     """Decline an order's waiting `deal`. The customer is told, and gets the recap without it.
 
     Returns 409 `no_deal_waiting`, and 403 `right_missing` to an agent who may not give discounts.
     """
     caller.require_may_decide(Decision.DEAL)
-    return await deals.decline(tenant, order_id, actor=caller.name, expected_version=expected)
+    order = await deals.decline(tenant, order_id, actor=caller.name, expected_version=expected)
+    return await responses.one(order)

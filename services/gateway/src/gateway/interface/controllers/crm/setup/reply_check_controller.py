@@ -2,7 +2,7 @@
 
 from typing import Annotated, Literal
 
-from fastapi import APIRouter, Depends, Request
+from fastapi import APIRouter, Depends
 from pydantic import Field
 
 from commerce_agent.application.services.tenants import TenantService
@@ -11,7 +11,7 @@ from gateway.application.services.llm.configs import (
     checking_model_in_effect,
     choose_checking_model,
 )
-from gateway.crm.dependencies import PathTenant, Service, get_container
+from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import RequestBody
@@ -21,14 +21,6 @@ router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["tenants"], route
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]
-
-
-async def _models(request: Request) -> LLMConfigs:
-    return get_container(request).llm_configs
-
-
-_AddedModels = Annotated[LLMConfigs | None, Depends(_models)]
-"""For a released controller, whose new parameter needs a default. A request always sets it."""
 
 
 class ReplyCheckBody(RequestBody):
@@ -44,10 +36,10 @@ class ReplyCheckBody(RequestBody):
 
 
 async def _current(
-    tenant_id: TenantId, tenants: TenantService, models: LLMConfigs | None
+    tenant_id: TenantId, tenants: TenantService, models: LLMConfigs
 ) -> ReplyCheckBody:
     tenant = await tenants.get(tenant_id)
-    name = await checking_model_in_effect(models, tenant) if models else tenant.checker
+    name = await checking_model_in_effect(models, tenant)
     return ReplyCheckBody(
         llm_config_name=name,
         mode="chosen" if tenant.checking_model else "off" if tenant.checking_off else "default",
@@ -56,7 +48,9 @@ async def _current(
 
 @router.get("/reply-check")
 async def get_reply_check(
-    tenant: Reader, tenants: Service[TenantService], models: _AddedModels = None
+    tenant: Reader,
+    tenants: Service[TenantService],
+    models: Service[LLMConfigs],
 ) -> ReplyCheckBody:
     """Get the model that checks the AI's replies."""
     return await _current(tenant, tenants, models)

@@ -21,15 +21,18 @@ from commerce_agent.domain.services.shipments.packing import packing_blocker, pi
 from commerce_agent.domain.value_objects.ids import OrderId, VariantId
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.controllers.crm.orders.responses import OrderRoute, order_responses
+from gateway.interface.controllers.crm.orders.responses import (
+    Responses,
+)
 from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas import common
 from gateway.interface.schemas.orders import OrderResponse
 from gateway.interface.schemas.units import ExactOutput, RoundedSteps, ShownUnit, UnitBody, exact_of
 from shared.kernel.ids import TenantId
 
 router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/shipments", tags=["shipments"], route_class=OrderRoute
+    prefix="/v1/crm/tenants/{tenant_id}/shipments", tags=["shipments"], route_class=ApiRoute
 )
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_READ))]
@@ -143,6 +146,7 @@ class ShippingLabels(common.ResponseBody):
 async def list_orders_to_pack(
     tenant: Reader,
     queries: Service[PackingQueries],
+    responses: Responses,
     group: PackingGroup = PackingGroup.READY,
     limit: common.Limit = 50,
     cursor: common.Cursor = None,
@@ -156,7 +160,7 @@ async def list_orders_to_pack(
     page = await queries.list(tenant, which, limit=limit, cursor=cursor)
     checked = [(row.order, packing_blocker(row.order, row.payments)) for row in page.data]
     return PackingPage(
-        data=await order_responses([order for order, blocker in checked if not blocker]),
+        data=await responses.many([order for order, blocker in checked if not blocker]),
         held=[
             OrderOutcome.model_validate(StepOutcome(order.id, order.number, blocker))
             for order, blocker in checked

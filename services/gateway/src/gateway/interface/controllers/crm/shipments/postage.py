@@ -16,9 +16,9 @@ def postage_by(caller: Caller, amount: Money | None, account_id: MoneyAccountId 
     return Postage(amount=amount, money_account_id=account_id, actor=caller.name)
 
 
-def requested_postage(caller: Caller | None, body: PostagePayment | None) -> Postage | None:
+def requested_postage(caller: Caller, body: PostagePayment | None) -> Postage | None:
     """Do as `postage_by`, if the request has any."""
-    if caller is None or body is None:
+    if body is None:
         return None
     amount = body.amount.money() if isinstance(body, PostageBody) and body.amount else None
     return postage_by(caller, amount, body.money_account_id)

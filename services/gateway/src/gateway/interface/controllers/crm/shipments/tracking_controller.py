@@ -12,7 +12,6 @@ from commerce_agent.application.services.shipments.tracking_numbers import (
     TrackingRow,
     TrackingService,
 )
-from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.ids import OrderId
 from gateway.crm.dependencies import CurrentCaller, Service
 from gateway.interface.controllers.crm.import_controller import (
@@ -20,16 +19,17 @@ from gateway.interface.controllers.crm.import_controller import (
     ImportWarningResponse,
     import_options,
 )
-from gateway.interface.controllers.crm.orders.responses import OrderRoute
+from gateway.interface.controllers.crm.orders.responses import Responses
 from gateway.interface.controllers.crm.shipments.packing_controller import Refusal, Writer
 from gateway.interface.controllers.crm.shipments.postage import requested_postage
 from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.files import spooled_body
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from gateway.interface.schemas.orders import OrderResponse, PostageBody, PostagePayment
 from shared.kernel import limits
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["shipments"], route_class=OrderRoute)
+router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["shipments"], route_class=ApiRoute)
 
 
 class TrackingNumber(RequestBody):
@@ -69,20 +69,22 @@ class TrackingOutcomes(ResponseBody):
     warnings: list[ImportWarningResponse] = []
 
 
-@router.put("/orders/{order_id}/tracking", response_model=OrderResponse, responses=errors(409))
+@router.put("/orders/{order_id}/tracking", responses=errors(409))
 async def set_tracking_number(
     order_id: OrderId,
     body: TrackingUpdate,
     tenant: Writer,
     caller: CurrentCaller,
     numbers: Service[TrackingService],
-) -> Order:
+    responses: Responses,
+) -> OrderResponse:
     """Add or correct the tracking number of a shipped order, and tell the customer.
 
     Returns 409 `not_shipped`, `not_a_parcel`, or `already_booked` if a booking gives the number.
     """
     postage = requested_postage(caller, body.postage)
-    return await numbers.correct(tenant, order_id, body.tracking, postage)
+    order = await numbers.correct(tenant, order_id, body.tracking, postage)
+    return await responses.one(order)
 
 
 @router.post("/shipments/tracking")

@@ -7,7 +7,7 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Query, Request, Response
 from pydantic import Field
 
-from gateway.crm.dependencies import AddedCaller, PathTenant, get_container
+from gateway.crm.dependencies import CurrentCaller, PathTenant, get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.fresh_caller import FRESH_CALLER
 from gateway.interface.schemas.common import Moment, PageOf, RequestBody, ResponseBody, read_fields
@@ -60,7 +60,10 @@ async def list_api_keys(tenant: Owner, request: Request) -> PageOf[ApiKeyRespons
 
 @router.post("", status_code=201)
 async def create_api_key(
-    body: ApiKeyCreate, tenant: Owner, request: Request, caller: AddedCaller = None
+    body: ApiKeyCreate,
+    tenant: Owner,
+    request: Request,
+    caller: CurrentCaller,
 ) -> NewApiKeyResponse:
     """Create an API key. One that another key creates expires with that key at the latest.
 
@@ -82,7 +85,7 @@ async def revoke_api_key(
     key_id: str,
     tenant: Owner,
     request: Request,
-    caller: AddedCaller = None,
+    caller: CurrentCaller,
     successor: Annotated[
         str | None, Query(description="The id or prefix of a key that stays.")
     ] = None,

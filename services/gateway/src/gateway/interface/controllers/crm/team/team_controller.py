@@ -7,7 +7,6 @@ from fastapi import APIRouter, Depends, Request
 from commerce_agent.domain.value_objects.ids import UserId
 from gateway.application.services.auth.staff import StaffService
 from gateway.crm.dependencies import (
-    AddedCaller,
     CurrentCaller,
     PathTenant,
     Service,
@@ -53,7 +52,7 @@ async def update_agent_rights(
     body: AgentRightsUpdate,
     tenant: Writer,
     staff: Service[StaffService],
-    caller: AddedCaller = None,
+    caller: CurrentCaller,
 ) -> AgentRightsResponse:
     """Grant or withdraw rights of agents without a preset. The change applies within ten seconds.
 
