@@ -15,10 +15,10 @@ from commerce_agent.domain.services.delivery.places import Place, places_of, rea
 from commerce_agent.domain.services.delivery.region_choice import RegionChooser
 from commerce_agent.domain.services.delivery.regions import Level, Region
 from commerce_agent.domain.services.delivery.rules import MAX_ZONES, Area, DeliveryRules, Zone
-from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.ids import CustomerId
+from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
 from commerce_agent.domain.value_objects.questions import RegionQuestion
 from shared.kernel.errors import Invalid
 from shared.kernel.ids import ConversationId, TenantId

@@ -23,7 +23,7 @@ import structlog
 from shared.kernel.errors import Unavailable
 from shared.kernel.ids import TenantId, new_id, new_id_texts
 from shared.kernel.json_codec import encode_json
-from shared.messaging.port import Queue
+from shared.kernel.tasks import Queue
 from shared.observability import tracing
 from shared.observability.meters import Counter, Histogram
 from shared.persistence.connect import connect

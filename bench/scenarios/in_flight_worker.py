@@ -22,8 +22,8 @@ from bench.machine import resident_kib
 from bench.peers.chat_model import FakeChatModel
 from bench.shop import open_worker
 from shared.config.settings import PlatformSettings
+from shared.kernel.tasks import Queue
 from shared.messaging.consume import consume
-from shared.messaging.port import Queue
 from shared.observability.process import run_tuned
 
 _GO_ON = asyncio.Event()

@@ -42,7 +42,7 @@ from shared.config.settings import (
     PlatformSettings,
     SecuritySettings,
 )
-from shared.messaging.port import Queue
+from shared.kernel.tasks import Queue
 from shared.messaging.rows import QueueRows
 from shared.observability.process import run_tuned
 from tests.support import rows

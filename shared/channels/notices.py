@@ -3,7 +3,7 @@
 from typing import Final
 
 from shared.kernel.ids import ConversationId
-from shared.messaging.port import Queue, Task
+from shared.kernel.tasks import Queue, Task
 
 NOTICE_CHECK_TASK: Final = "notice.check"
 

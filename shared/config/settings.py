@@ -250,8 +250,6 @@ class HttpSettings(Group):
     """Enables simulated customers. They pay in the sandbox if the shop has no payment account."""
     demo_enabled: bool = False
     """Creates demo credentials. Rejected together with a non-loopback host."""
-    api_shows_nested_fields: bool = True
-    """False leaves out the response fields that the schemas of 0.5.0 and 0.6.0 forbid."""
     media_dir: Annotated[Path | None, BeforeValidator(_blank_is_unset)] = None
     """Folder for product images and chat attachments, shared by all services.
 

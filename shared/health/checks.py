@@ -33,8 +33,8 @@ from shared.health.waiting import prefer_named_causes, read_waiting_problems
 from shared.health.webhook_endpoints import read_endpoint_problems
 from shared.health.xendit_setup import read_xendit_setup
 from shared.kernel.ids import TenantId
+from shared.kernel.tasks import Queue
 from shared.messaging.heartbeats import WORKERS, read_beat_ages, stalled_among
-from shared.messaging.port import Queue
 from shared.messaging.status import BULK_STALLED_AFTER, QueueStatus, read_queue_status
 from shared.persistence.database import Database, SystemRole, database_now, system_transaction
 from shared.persistence.tables import channels, tenants

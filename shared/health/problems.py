@@ -66,11 +66,6 @@ class ProblemKind(StrEnum):
         return self.startswith("model_")
 
     @property
-    def is_about_service(self) -> bool:
-        """Whether it is one of `shared.health.service_failures`, which has its wording."""
-        return self.startswith("service_")
-
-    @property
     def is_about_feed(self) -> bool:
         return self.startswith("feed_")
 

@@ -57,11 +57,6 @@ class DomainError(Exception):
     message: ClassVar[str] = "Something went wrong."
     """The text for the user, unless the caller passes a more specific one."""
 
-    def __init_subclass__(cls) -> None:
-        # Subclasses written against earlier releases give their message as a docstring.
-        if "message" not in vars(cls) and cls.__doc__:
-            cls.message = cls.__doc__.strip().split("\n")[0]
-
     def __init__(self, detail: str = "", /, **data: Any) -> None:
         self.detail = Detail.of(detail or self.message)
         self.data = data

@@ -7,7 +7,8 @@ from typing import Final
 from uuid import UUID
 
 from shared.kernel.ids import TenantId
-from shared.messaging.port import Claim, Route
+from shared.kernel.tasks import Claim
+from shared.messaging.port import Route
 
 BACKGROUND_SLOTS: Final = 32
 BACKGROUND_SLOTS_PER_TENANT: Final = 5

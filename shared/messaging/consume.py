@@ -14,21 +14,13 @@ from prometheus_client import Gauge
 
 from shared.config.settings import QueueSettings
 from shared.kernel.errors import DomainError, TooMany, Unavailable
+from shared.kernel.tasks import Claim, ClaimLost, Queue
 from shared.kernel.waiting import sleep_until
 from shared.messaging.background import BackgroundSlots
 from shared.messaging.backoff import delay_after_error, delay_while_unavailable
 from shared.messaging.cancellation import cancel_and_wait
 from shared.messaging.heartbeats import BEAT_INTERVAL
-from shared.messaging.port import (
-    ATTEMPTS_SPENT,
-    BackgroundQueue,
-    Claim,
-    ClaimLost,
-    Postpone,
-    Queue,
-    Route,
-    TaskQueue,
-)
+from shared.messaging.port import ATTEMPTS_SPENT, BackgroundQueue, Postpone, Route, TaskQueue
 from shared.messaging.task_spans import task_span
 from shared.observability.meters import Counter, Histogram
 from shared.persistence.contention import retry_on_contention

@@ -11,7 +11,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from shared.kernel.errors import Conflict, NotFound
 from shared.kernel.ids import TenantId, new_id
-from shared.messaging.port import Queue
+from shared.kernel.tasks import Queue
 from shared.persistence.database import Database, SystemRole, system_transaction
 from shared.persistence.mapping import from_row
 from shared.persistence.metadata import NOW

@@ -14,7 +14,7 @@ from sqlalchemy import Interval, bindparam, func, select, type_coerce
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from shared.messaging.port import Queue
+from shared.kernel.tasks import Queue
 from shared.persistence.database import Database, SystemRole, system_transaction
 from shared.persistence.tables import heartbeats
 

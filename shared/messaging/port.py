@@ -11,26 +11,11 @@ from datetime import timedelta
 from typing import TYPE_CHECKING, Protocol
 
 from shared.kernel.ids import TenantId
-from shared.kernel.tasks import Claim, ClaimLost, Finish, Queue, Task, Waker
+from shared.kernel.tasks import Claim, Queue
 
 if TYPE_CHECKING:
     from shared.persistence.unit_of_work import Transaction
 
-__all__ = [
-    "ATTEMPTS_SPENT",
-    "BackgroundQueue",
-    "Claim",
-    "ClaimLost",
-    "Finish",
-    "GiveUp",
-    "Handle",
-    "Postpone",
-    "Queue",
-    "Route",
-    "Task",
-    "TaskQueue",
-    "Waker",
-]
 
 ATTEMPTS_SPENT = "attempts_spent"
 """Dead-letter code for a task whose worker died during its last attempt."""

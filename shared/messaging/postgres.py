@@ -7,8 +7,9 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 from shared.kernel.ids import TenantId
+from shared.kernel.tasks import Claim, Queue
 from shared.kernel.waiting import sleep_until
-from shared.messaging.port import BackgroundQueue, Claim, GiveUp, Queue
+from shared.messaging.port import BackgroundQueue, GiveUp
 from shared.messaging.rows import ClaimResult, QueueRows
 from shared.messaging.waker import PostgresWaker
 

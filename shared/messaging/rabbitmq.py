@@ -10,8 +10,8 @@ from datetime import timedelta
 from aio_pika.abc import AbstractIncomingMessage
 
 from shared.config.settings import QueueSettings
+from shared.kernel.tasks import Queue
 from shared.messaging.cancellation import cancel_and_wait
-from shared.messaging.port import Queue
 from shared.messaging.postgres import PostgresTaskQueue
 from shared.messaging.relay import MAX_PUBLISHED_TASKS, Relay
 from shared.messaging.rows import ClaimResult, QueueRows

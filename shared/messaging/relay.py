@@ -21,12 +21,12 @@ from prometheus_client import Counter
 from sqlalchemy import text
 
 from shared.kernel.ids import TenantId
+from shared.kernel.tasks import Queue
 from shared.kernel.waiting import sleep_until
 from shared.messaging.broker import connect, maintain_session
 from shared.messaging.cancellation import cancel_and_wait
 from shared.messaging.delays import DELAY_TIERS, delay_tier
 from shared.messaging.fair_pick import CLOCK, FOREGROUND, NEXT_DUE, UNTOUCHED, fair_pick
-from shared.messaging.port import Queue
 from shared.messaging.topology import (
     BROKER_TIMEOUT_SECONDS,
     WakeUpMessage,

@@ -18,9 +18,10 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from shared.kernel.ids import TenantId, new_id
 from shared.kernel.json_codec import decode_json
+from shared.kernel.tasks import Claim, ClaimLost, Queue
 from shared.messaging.fair_pick import CLOCK, DUE, FOREGROUND, NEXT_DUE, UNHELD, fair_pick
 from shared.messaging.heartbeats import BEAT, WORKERS
-from shared.messaging.port import Claim, ClaimLost, GiveUp, Queue
+from shared.messaging.port import GiveUp
 from shared.messaging.queue_connection import QueueConnection
 from shared.observability.tracing import TRACEPARENT
 from shared.persistence.database import Database, SystemRole, system_transaction

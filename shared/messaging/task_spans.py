@@ -3,7 +3,8 @@
 from contextlib import AbstractContextManager, nullcontext
 from datetime import timedelta
 
-from shared.messaging.port import Claim, Postpone
+from shared.kernel.tasks import Claim
+from shared.messaging.port import Postpone
 from shared.observability import tracing
 
 _MAX_PLANNED_DELAY = timedelta(minutes=1)

@@ -15,8 +15,8 @@ from aio_pika.abc import AbstractChannel, AbstractQueue, HeadersType
 from shared.config.settings import QueueSettings
 from shared.kernel.ids import TenantId
 from shared.kernel.json_codec import decode_json, encode_json
+from shared.kernel.tasks import Queue
 from shared.messaging.delays import DELAY_TIERS
-from shared.messaging.port import Queue
 
 DELIVERY_LIMIT = 20
 """Set explicitly because RabbitMQ before 4.0 has no default.

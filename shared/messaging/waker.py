@@ -14,8 +14,8 @@ import asyncpg
 import structlog
 
 from shared.config.settings import DatabaseSettings
+from shared.kernel.tasks import Queue
 from shared.messaging.cancellation import cancel_and_wait
-from shared.messaging.port import Queue
 from shared.persistence.connect import connect
 from shared.persistence.database import required_url
 from shared.persistence.driver.connection import DRIVER_ERRORS

@@ -15,7 +15,7 @@ from aio_pika.exceptions import DeliveryError, PublishError
 from prometheus_client import REGISTRY
 
 from shared.config.settings import QueueSettings
-from shared.messaging.port import Queue, Task
+from shared.kernel.tasks import Queue, Task
 from shared.messaging.relay import Relay
 from shared.messaging.topology import BROKER_TIMEOUT_SECONDS, declare, queue_name
 from tests.support.fakes.fake_waha import FakeWaha

@@ -11,7 +11,7 @@ import pytest_asyncio
 
 from ai_platform.backup.bucket.changes import data_checksum
 from commerce_agent.worker import CHANNEL_SWEEP_INTERVAL
-from shared.messaging.port import Queue
+from shared.kernel.tasks import Queue
 from tests.support.fakes.fake_waha import Delay, FakeWaha
 from tests.support.fakes.waha_webhooks import ENGINES, Engine, Webhook
 from tests.support.faults.whole_path import WholePath, open_path

@@ -12,8 +12,9 @@ import pytest_asyncio
 
 from shared.config.settings import QueueSettings
 from shared.kernel.ids import TenantId
+from shared.kernel.tasks import Claim, Queue, Task
 from shared.messaging.consume import consume
-from shared.messaging.port import Claim, Queue, Route, Task
+from shared.messaging.port import Route
 from shared.persistence.unit_of_work import Transaction
 from tests.support.fakes.fake_llm import FakeLlm, Say
 from tests.support.fakes.fake_waha import FakeWaha

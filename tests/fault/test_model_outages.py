@@ -10,7 +10,7 @@ import pytest_asyncio
 from ai_platform.backup.review import begin_review
 from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
 from commerce_agent.application.services.tickets.opening import open_ticket
-from commerce_agent.domain.entities.conversation import HandOver
+from commerce_agent.domain.entities.conversations.ownership import HandOver
 from commerce_agent.domain.entities.ticket import PLATFORM, TicketDraft
 from commerce_agent.domain.services.customer_texts.system import hand_over_line, please_wait_line
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority

@@ -42,7 +42,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     Turn,
 )
 from messenger.domain import SendTimeouts
-from shared.messaging.port import Queue
+from shared.kernel.tasks import Queue
 from shared.persistence.unit_of_work import Transaction
 from tests.support.fakes.fake_waha import Fault, Status
 from tests.support.fakes.scripted_agent import (

@@ -14,7 +14,7 @@ import pytest_asyncio
 from commerce_agent.infrastructure.llm.prompts import turn_context_prompt
 from llm_worker.infrastructure.llm.errors import RETRY_AFTER_CAP
 from shared.kernel.retry_after import MIN_RETRY_AFTER, read_retry_after
-from shared.messaging.port import Queue
+from shared.kernel.tasks import Queue
 from tests.support.fakes.fake_llm import FakeLlm, Say
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.fakes.scripted_agent import is_away, says

@@ -12,7 +12,7 @@ from ai_platform.shop_data.deletion import delete_shop, unlink_phones
 from ai_platform.shop_data.schema import get_shop, owner_connection
 from commerce_agent.application.services.channels.channel_service import ChannelService
 from commerce_agent.application.services.tenants import TenantService
-from commerce_agent.domain.entities.channels.channel import hosted_session_prefix
+from commerce_agent.domain.entities.channels.server_address import hosted_session_prefix
 from commerce_agent.infrastructure.persistence.channels.downtime import DowntimeCheck
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork

@@ -9,7 +9,7 @@ import pytest
 import pytest_asyncio
 from structlog.testing import capture_logs
 
-from shared.messaging.port import Queue
+from shared.kernel.tasks import Queue
 from tests.support import rows
 from tests.support.fakes.fake_waha import Drip, FakeWaha, Fault, Hang, Reset, Status
 from tests.support.fakes.waha_webhooks import CUSTOMER, ENGINES, Engine, file

@@ -13,8 +13,9 @@ from messenger.bootstrap import make_routes
 from shared.cache.memory import MemoryCache
 from shared.config.settings import PlatformSettings
 from shared.kernel.ids import SendId
+from shared.kernel.tasks import Claim, Queue
 from shared.messaging.consume import consume
-from shared.messaging.port import Claim, Queue, TaskQueue
+from shared.messaging.port import TaskQueue
 from shared.persistence.database import Database
 from tests.support import rows
 from tests.support.fakes.fake_waha import FakeWaha

@@ -10,7 +10,8 @@ from uuid import UUID
 
 from shared.config.settings import QueueSettings
 from shared.kernel.ids import TenantId, new_id
-from shared.messaging.port import Claim, Finish, Queue, Task, TaskQueue
+from shared.kernel.tasks import Claim, Finish, Queue, Task
+from shared.messaging.port import TaskQueue
 from shared.messaging.queues import open_queue
 from shared.messaging.waker import PostgresWaker, open_waker
 from shared.persistence.database import Database, open_database

@@ -6,7 +6,8 @@ from datetime import timedelta
 from types import SimpleNamespace
 from typing import Any
 
-from shared.messaging.port import Claim, Queue, TaskQueue
+from shared.kernel.tasks import Claim, Queue
+from shared.messaging.port import TaskQueue
 
 UNHURRIED = {"worker_drain_seconds": timedelta(minutes=5)}
 """For the settings of such a worker: what it has begun ends as well, however slow the machine."""

@@ -13,7 +13,7 @@ import pytest
 import yaml
 
 from shared.config.settings import QueueSettings
-from shared.messaging.port import Queue
+from shared.kernel.tasks import Queue
 from tests.support.servers.compose import OURS, ROOT, SETTINGS
 from tests.support.servers.programs import program
 

@@ -11,7 +11,7 @@ import pytest
 
 from ai_platform.backup.lost_secrets import RANDOMISED
 from ai_platform.targets import key_ring
-from commerce_agent.domain.entities.channels.channel import hosted_session_prefix
+from commerce_agent.domain.entities.channels.server_address import hosted_session_prefix
 from shared.persistence.connect import connect
 from shared.security.crypto import new_secret_key
 from tests.support.backups import backup as backup

@@ -18,13 +18,13 @@ from ai_platform.shop_data.schema import get_shop, owner_connection
 from ai_platform.targets import Target
 from commerce_agent.application.services.channels.channel_service import ChannelService
 from commerce_agent.application.services.tenants import TenantService
-from commerce_agent.domain.entities.channels.channel import ChannelKind
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from gateway.application.ports.simulated_phone import ReplyState, SimulatedShop
 from gateway.application.public_urls import WAHA_WEBHOOK_PREFIX
 from gateway.application.services.whatsapp.simulator_payloads import MessageContent, message_event
 from gateway.infrastructure.persistence.simulated_phones import SqlSimulatedPhones
+from shared.channels.capabilities import ChannelKind
 from shared.kernel.clock import utc_now
 from shared.kernel.demo import SELF_TEST_SHOP
 from shared.persistence.database import Database

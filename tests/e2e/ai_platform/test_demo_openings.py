@@ -12,7 +12,7 @@ from ai_platform.scenarios.play import ScenarioPlayer
 from ai_platform.scenarios.scenario import Scenario
 from ai_platform.scenarios.shop_builder import ShopBuilder
 from ai_platform.scenarios.shops import shop_of
-from commerce_agent.domain.services.intents.language import detect_language
+from commerce_agent.domain.services.intents.language import choose_language
 
 SHOPS = ("kopi-braga", "demo-sekar")
 NAME = ("Kopi Braga", "Sekar Busana")
@@ -136,7 +136,7 @@ async def test_an_opening_is_answered(ask, shop, text, language, expected):
     wanted = expected if isinstance(expected, str) else expected[SHOPS.index(shop)]
     assert not missing([wanted], [reply]), reply
     prose = (line for line in reply.split("\n") if not line[:1].isdigit())  # without product names
-    assert detect_language("\n".join(prose)) == language, reply
+    assert choose_language(None, ["\n".join(prose)], "id") == language, reply
 
 
 @pytest.mark.parametrize("text", ["2 of the cheapest pastry", "mau pastry yang paling murah 2"])

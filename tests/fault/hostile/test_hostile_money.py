@@ -11,11 +11,12 @@ import pytest
 
 from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.domain.entities.catalogue.variant import VariantDraft
-from commerce_agent.domain.entities.order import IllegalOrderTransition, Order
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import IllegalOrderTransition
 from commerce_agent.domain.entities.product import ProductDraft
-from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.value_objects.delivery import PICK_UP
 from commerce_agent.domain.value_objects.ids import CustomerId
+from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now
 from shared.kernel.errors import DomainError

@@ -23,7 +23,7 @@ import pytest_asyncio
 from langchain_core.messages import AIMessage, HumanMessage, SystemMessage
 
 from commerce_agent.application.agent_tools.free_text import is_harmless
-from commerce_agent.domain.services.intents.language import detect_language
+from commerce_agent.domain.services.intents.language import choose_language
 from commerce_agent.domain.services.reply_check.check import MAX_DRAFT_LENGTH, check_reply
 from commerce_agent.domain.services.search.synonyms import with_tenant_words
 from commerce_agent.domain.services.search.vocabulary import CatalogueVocabulary
@@ -352,7 +352,7 @@ PATHS: dict[str, tuple[Callable[[str], object], int]] = {
     "webhook": (_as_webhook, 150_000),
     "media path": (lambda text: media_path(f"http://x/api/files/{text}"), 2_000),
     "name of a customer": (tidy_line, 1_024),
-    "language": (detect_language, MAX_TEXT_LENGTH),
+    "language": (lambda text: choose_language(None, [text], "id"), MAX_TEXT_LENGTH),
     "heard": (_about_media, MAX_TEXT_LENGTH),
     "prompt": (wrap_customer_text, MAX_TEXT_LENGTH),
     "search": (lambda text: _WORDS.terms(text), MAX_TEXT_LENGTH),

@@ -17,7 +17,6 @@ from ai_platform.embedded.data_dir import DataDir
 from ai_platform.rollback.check import find_refusals
 from commerce_agent.application.services.channels.channel_service import ChannelService
 from commerce_agent.application.services.payments.methods import PaymentSettingsService
-from commerce_agent.domain.entities.channels.channel import ChannelKind
 from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from gateway.application.services.auth.bearer import Authentication
@@ -29,6 +28,7 @@ from gateway.domain.entities.staff import WrongLogin
 from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
 from gateway.infrastructure.persistence.setup import SqlSetup
 from gateway.infrastructure.persistence.staff import SqlSessions
+from shared.channels.capabilities import ChannelKind
 from shared.kernel.clock import utc_now
 from shared.kernel.demo import CLOTHES_SHOP, DEMO_SLUGS
 from shared.kernel.errors import Unauthorized

@@ -36,7 +36,7 @@ from commerce_agent.infrastructure.persistence.webhooks.queries import SqlWebhoo
 from messenger.domain import OutgoingMessage, SendState
 from messenger.infrastructure.sends import SqlSendRepository
 from shared.kernel.ids import InboxId, SendId, TenantId, new_id
-from shared.messaging.port import Claim, ClaimLost, Queue
+from shared.kernel.tasks import Claim, ClaimLost, Queue
 from shared.persistence.database import Database, make_engine
 from shared.security.crypto import KeyRing
 from tests.support import rows

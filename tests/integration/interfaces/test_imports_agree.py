@@ -9,9 +9,9 @@ from dataclasses import dataclass, field
 import pytest
 
 from commerce_agent.bootstrap import build
+from shared.kernel.tasks import Queue
 from shared.messaging.consume import consume
 from shared.messaging.platform import open_queue_runtime
-from shared.messaging.port import Queue
 from tests.support.commerce.documents import a_pdf
 from tests.support.commerce.import_files import SHOPIFY_EXPORT, a_workbook
 from tests.support.gateway.app import MASTER_KEY, PEPPER, a_key, a_shop, settings_for

@@ -35,7 +35,7 @@ from shared.config.settings import (
 )
 from shared.jobs import progress_topic, topic
 from shared.kernel.ids import TenantId, new_id
-from shared.messaging.port import Queue, Task
+from shared.kernel.tasks import Queue, Task
 from shared.observability.heartbeat import is_alive
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction

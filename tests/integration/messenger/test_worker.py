@@ -7,7 +7,7 @@ from random import Random
 
 from messenger.worker import serve
 from shared.config.settings import ObservabilitySettings, PlatformSettings, WahaSettings
-from shared.messaging.port import Claim, Queue
+from shared.kernel.tasks import Claim, Queue
 from tests.support import rows
 from tests.support.fakes.fake_waha import Delay, Hang
 from tests.support.fakes.waha_webhooks import CUSTOMER

@@ -13,7 +13,7 @@ from structlog.testing import capture_logs
 
 from shared.inbox import InboxEvent, InboxUnavailable, InboxWriter
 from shared.kernel.ids import ChannelId, TenantId, new_id
-from shared.messaging.port import Queue
+from shared.kernel.tasks import Queue
 from shared.persistence.database import Database, open_database
 from tests.support.servers.postgres import PostgresForTests, TestDatabase
 

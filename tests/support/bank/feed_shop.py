@@ -11,8 +11,8 @@ from commerce_agent.bootstrap import build
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.config.settings import PaymentSettings
 from shared.health.checks import read_health
+from shared.kernel.tasks import Queue
 from shared.messaging.platform import open_queue_runtime
-from shared.messaging.port import Queue
 from tests.support.bank.fake_moota import NUMBER, TOKEN, FakeMoota
 from tests.support.commerce.payments.settings import send_proof
 from tests.support.fakes.scripted_agent import ScriptedAgent

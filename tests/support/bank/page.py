@@ -14,7 +14,7 @@ from commerce_agent.application.services.bank_lines.matching.service import Bank
 from commerce_agent.application.tasks import BANK_MATCH_TASK
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import new_id
-from shared.messaging.port import Queue
+from shared.kernel.tasks import Queue
 from shared.messaging.rows import QueueRows
 from shared.persistence.database import open_database
 from tests.support.gateway.console import text_of

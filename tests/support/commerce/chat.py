@@ -39,8 +39,9 @@ from shared.config.settings import (
 )
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import ChannelId, ConversationId, TenantId, new_id
+from shared.kernel.tasks import Claim, ClaimLost, Queue
 from shared.messaging.platform import QueueRuntime, open_queue_runtime
-from shared.messaging.port import Claim, ClaimLost, Postpone, Queue
+from shared.messaging.port import Postpone
 from shared.security.crypto import KeyRing
 from tests.support import rows
 from tests.support.fakes.fake_waha import FakeWaha

@@ -6,7 +6,8 @@ from typing import Any
 
 import httpx2
 
-from shared.messaging.port import Postpone, Queue
+from shared.kernel.tasks import Queue
+from shared.messaging.port import Postpone
 from tests.support.commerce.chat import ChatEnv
 from tests.support.fakes import fake_meta
 from tests.support.fakes import meta_webhooks as hooks

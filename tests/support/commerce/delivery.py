@@ -5,7 +5,8 @@ from functools import partial
 
 import pytest_asyncio
 
-from ai_platform.demo.delivery import DEMO_DELIVERY, seed_delivery_rules
+from ai_platform.demo.delivery import delivery_rules, seed_delivery_rules
+from ai_platform.demo.shop import kopi_braga
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.sales import ADD, SEARCH
 from tests.support.fakes.scripted_model import asks
@@ -20,7 +21,9 @@ def quote(**arguments):
 @pytest_asyncio.fixture(loop_scope="session")
 async def shop(chat):
     uow = partial(SqlUnitOfWork, chat.chat_env.work.database)
-    await seed_delivery_rules(uow, chat.chat_env.tenant, replace(DEMO_DELIVERY, zones=()))
+    await seed_delivery_rules(
+        uow, chat.chat_env.tenant, replace(delivery_rules(kopi_braga()), zones=())
+    )
     return chat
 
 

@@ -8,12 +8,13 @@ from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.product import Product, ProductDraft
 from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.services.pricing import PriceTerms, ShippingRule
+from commerce_agent.domain.services.pricing import PriceTerms
 from commerce_agent.domain.services.sla import Sla
 from commerce_agent.domain.value_objects.catalogue.options import OptionChoice, OptionGroup
 from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
+from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.tenants.service_rules import (
     DEFAULT_SLA_TARGETS,

@@ -8,8 +8,8 @@ from commerce_agent.application.services.customers.customer_service import Custo
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.product import Product
-from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, Location
+from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database

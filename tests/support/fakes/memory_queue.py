@@ -9,8 +9,9 @@ from typing import Any, cast
 from uuid import UUID
 
 from shared.kernel.ids import TenantId, new_id
+from shared.kernel.tasks import Claim, ClaimLost, Finish, Queue, Task
 from shared.kernel.waiting import sleep_until
-from shared.messaging.port import Claim, ClaimLost, Finish, GiveUp, Queue, Task
+from shared.messaging.port import GiveUp
 from shared.persistence.unit_of_work import Transaction
 
 _POLL_SECONDS = 0.01

@@ -10,11 +10,8 @@ from uuid import UUID
 
 from commerce_agent.application.ports.turns.shop_agent import EffectKey, ToolResultStep
 from commerce_agent.domain.entities.catalogue.errors import ProductNotFound, SkuTaken
-from commerce_agent.domain.entities.channels.channel import (
-    Channel,
-    ChannelNameTaken,
-    ChannelNotFound,
-)
+from commerce_agent.domain.entities.channels.channel import Channel
+from commerce_agent.domain.entities.channels.errors import ChannelNameTaken, ChannelNotFound
 from commerce_agent.domain.entities.customer import AddressTaken, Customer, CustomerNotFound
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.entities.tenant import SlugTaken, Tenant, TenantNotFound

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 from shared.config.settings import QueueSettings
-from shared.messaging.port import Queue
+from shared.kernel.tasks import Queue
 from shared.messaging.topology import queue_name
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.faults.live_platform import Live, open_live

@@ -7,7 +7,8 @@ import asyncpg
 
 from messenger.domain import OutgoingMessage
 from messenger.infrastructure.waha_channel import WahaChannel
-from shared.messaging.port import Claim, Handle, Route
+from shared.kernel.tasks import Claim
+from shared.messaging.port import Handle, Route
 from tests.support.servers.postgres import plain
 
 # Without the lock, one of two handlers that replace the function at once fails before its work.

@@ -31,9 +31,9 @@ from shared.config.settings import (
     WahaSettings,
 )
 from shared.kernel.ids import ChannelId, TenantId, new_id
+from shared.kernel.tasks import Queue
 from shared.messaging.consume import consume
 from shared.messaging.platform import open_queue_runtime
-from shared.messaging.port import Queue
 from shared.security import api_keys
 from tests.support import rows
 from tests.support.audit.auditor import Auditor

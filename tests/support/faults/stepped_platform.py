@@ -27,8 +27,9 @@ from messenger.bootstrap import make_routes
 from shared.config.settings import PlatformSettings, SecuritySettings, WahaSettings
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
+from shared.kernel.tasks import Claim, ClaimLost, Queue
 from shared.messaging.consume import consume
-from shared.messaging.port import Claim, ClaimLost, Postpone, Queue
+from shared.messaging.port import Postpone
 from shared.messaging.relay import Relay
 from shared.messaging.rows import QueueRows
 from shared.messaging.topology import row_id

@@ -56,9 +56,10 @@ from shared.config.settings import (
     WahaSettings,
 )
 from shared.kernel.ids import ChannelId, ConversationId, TenantId, new_id
+from shared.kernel.tasks import Queue
 from shared.messaging.consume import consume
 from shared.messaging.platform import QueueRuntime, open_queue_runtime
-from shared.messaging.port import Queue, Route
+from shared.messaging.port import Route
 from shared.persistence.database import Database
 from shared.security.crypto import KeyRing
 from shared.security.outbound import safe_transport

@@ -6,8 +6,8 @@ import pytest_asyncio
 
 from commerce_agent.bootstrap import build
 from shared.config.settings import CourierSettings
+from shared.kernel.tasks import Queue
 from shared.messaging.platform import open_queue_runtime
-from shared.messaging.port import Queue
 from tests.support.audit.auditor import Auditor
 from tests.support.fakes.fake_biteship import KEY, PICK_UP_FROM, FakeBiteship
 from tests.support.fakes.scripted_agent import ScriptedAgent

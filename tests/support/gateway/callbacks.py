@@ -12,8 +12,9 @@ import httpx2
 from commerce_agent.bootstrap import Container, build
 from shared.config.settings import PlatformSettings
 from shared.jobs import CALLBACK, callback_task
+from shared.kernel.tasks import Claim, ClaimLost, Queue
 from shared.messaging.platform import QueueRuntime, open_queue_runtime
-from shared.messaging.port import Claim, ClaimLost, Postpone, Queue
+from shared.messaging.port import Postpone
 from shared.persistence.unit_of_work import Transaction
 from tests.support.fakes.receiver import Receiver
 from tests.support.fakes.scripted_agent import ScriptedAgent

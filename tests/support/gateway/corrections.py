@@ -21,7 +21,7 @@ from commerce_agent.application.tasks import NOTIFICATION_TASK
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from shared.cache.memory import MemoryCache
-from shared.messaging.port import Queue
+from shared.kernel.tasks import Queue
 from tests.support import rows
 from tests.support.gateway.packing import PackingShop
 

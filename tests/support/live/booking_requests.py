@@ -2,7 +2,8 @@
 
 from dataclasses import replace
 
-from ai_platform.demo.delivery import DEMO_DELIVERY
+from ai_platform.demo.delivery import delivery_rules
+from ai_platform.demo.shop import kopi_braga
 from commerce_agent.application.ports.delivery import BookingItem, BookingRequest
 from commerce_agent.domain.services.delivery.couriers import CollectionMethod, Stop
 from shared.kernel.ids import new_id
@@ -17,7 +18,7 @@ def a_request(**changes):
         reference=new_id(),
         sender_name="Butik Ayu",
         sender_phone="+6281311112222",
-        origin=DEMO_DELIVERY.account.origin(),
+        origin=delivery_rules(kopi_braga()).account.origin(),
         destination=RINA,
         courier="jne",
         service="reg",

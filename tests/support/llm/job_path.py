@@ -46,9 +46,10 @@ from llm_worker.interface.handlers.message_handler import MessageHandler, Runnin
 from shared.cache.memory import MemoryCache
 from shared.config.settings import LlmSettings, PlatformSettings, QueueSettings, SecuritySettings
 from shared.kernel.ids import TenantId, new_id
+from shared.kernel.tasks import Claim, Queue
 from shared.messaging.consume import consume
 from shared.messaging.platform import QueueRuntime, open_queue_runtime
-from shared.messaging.port import Claim, Queue, Route
+from shared.messaging.port import Route
 from shared.persistence.unit_of_work import Transaction
 from shared.security.crypto import KeyRing
 from shared.security.outbound import safe_transport

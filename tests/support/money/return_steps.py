@@ -3,7 +3,8 @@
 from collections import Counter
 from dataclasses import replace
 
-from commerce_agent.application.services.returns.return_service import ReturnItem, ReturnService
+from commerce_agent.application.services.returns.lines import ReturnItem
+from commerce_agent.application.services.returns.return_service import ReturnService
 from commerce_agent.domain.entities.order_return import ReturnReason
 from commerce_agent.domain.services.pricing import ChargeKind, sum_of
 from tests.support.money.goods import BASE, PACK

@@ -24,8 +24,8 @@ from pydantic import SecretStr
 
 from ai_platform.embedded.child import spawn, stop
 from shared.config.settings import QueueSettings
+from shared.kernel.tasks import Queue
 from shared.messaging.delays import DELAY_TIERS
-from shared.messaging.port import Queue
 from shared.messaging.topology import dead_letter_queue_name, delay_queue_name, queue_name
 from tests.support.servers.ports import free_port
 from tests.support.waiting import until_sync

@@ -20,7 +20,7 @@ from commerce_agent.application.services.channels.secrets import API_KEY
 from commerce_agent.application.services.custom_tools import SECRET_COLUMN
 from commerce_agent.application.services.delivery.settings import KEY_COLUMN
 from commerce_agent.application.tasks import EMAIL_TASK
-from commerce_agent.domain.entities.channels.channel import hosted_session_prefix
+from commerce_agent.domain.entities.channels.server_address import hosted_session_prefix
 from commerce_agent.infrastructure.alerts.web_push import new_vapid_key
 from commerce_agent.infrastructure.persistence.alerts.settings import VAPID_KEY
 from commerce_agent.infrastructure.persistence.alerts.tables import (

@@ -25,7 +25,7 @@ from commerce_agent.application.tasks import (
 from shared.alerts import WHATSAPP_ALERT_TASK
 from shared.channels.attention import AWAITED_SEND_SQL, Attention
 from shared.jobs import CALLBACK, DISPATCH_EVENTS
-from shared.messaging.port import Queue
+from shared.kernel.tasks import Queue
 
 REASON: Final = "restored"
 """The error code of sends and dead letters that a restore has ended."""

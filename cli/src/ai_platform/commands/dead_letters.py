@@ -141,7 +141,7 @@ async def _load_letters(
 
 
 def _queue(name: str | None) -> Any:
-    from shared.messaging.port import Queue
+    from shared.kernel.tasks import Queue
 
     if name is None:
         return None

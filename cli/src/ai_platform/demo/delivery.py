@@ -3,7 +3,7 @@
 from datetime import timedelta
 from typing import Final
 
-from ai_platform.demo.shop import DemoShop, kopi_braga
+from ai_platform.demo.shop import DemoShop
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.services.delivery.couriers import CourierAccount, RateProvider
 from commerce_agent.domain.services.delivery.rules import Area, DeliveryRules, Zone
@@ -38,11 +38,6 @@ def delivery_rules(shop: DemoShop) -> DeliveryRules:
             origin_address=shop.address,
         ),
     )
-
-
-SHOP_LOCATION: Final = kopi_braga().delivery.location
-DEMO_DELIVERY: Final = delivery_rules(kopi_braga())
-"""The coffee shop's."""
 
 
 async def seed_delivery_rules(

@@ -30,11 +30,11 @@ from commerce_agent.application.services.payments.payment_account_service import
 )
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.application.services.vouchers import VoucherService
-from commerce_agent.domain.entities.channels.channel import Channel, ChannelKind
+from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.tenant import ShopProfile, TenantNotFound
 from commerce_agent.domain.entities.voucher import VoucherCodeTaken
-from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.value_objects.delivery import Location
+from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
 from commerce_agent.domain.value_objects.tenants.role import Role
 from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
 from commerce_agent.infrastructure.persistence.catalogue.search import SqlSearchSynonyms
@@ -50,6 +50,7 @@ from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
 from gateway.infrastructure.persistence.simulated_phones import SqlSimulatedPhones
 from gateway.infrastructure.persistence.staff import SqlAccounts
 from shared.channels.addresses import of_phone
+from shared.channels.capabilities import ChannelKind
 from shared.kernel.clock import utc_now
 from shared.kernel.errors import NotFound
 from shared.kernel.ids import TenantId

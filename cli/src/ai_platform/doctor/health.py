@@ -51,11 +51,6 @@ async def check_health(
     return (queues or [ok("Queues", "no task is overdue")]) + (others or [ok("Health", "is good")])
 
 
-async def check_queues(url: str) -> Finding:
-    """Return the first finding about the workers and their backlog."""
-    return (await check_health(url, None))[0]
-
-
 async def _shop_names(database: Database) -> dict[TenantId, str]:
     async with system_transaction(database, SystemRole.OPERATOR) as connection:
         shops = await connection.execute(select(tenants.c.id, tenants.c.name, tenants.c.slug))

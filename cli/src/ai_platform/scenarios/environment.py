@@ -49,9 +49,10 @@ from shared.config.settings import (
 )
 from shared.inbox import InboxWriter
 from shared.kernel.ids import TenantId
+from shared.kernel.tasks import Claim, ClaimLost, Queue
 from shared.media.folder import MediaFolder
 from shared.messaging.platform import QueueRuntime, open_queue_runtime
-from shared.messaging.port import Claim, ClaimLost, Postpone, Queue, Route
+from shared.messaging.port import Postpone, Route
 from shared.persistence.connect import connect
 from shared.persistence.database import Database
 from shared.security.crypto import KeyRing, new_secret_key

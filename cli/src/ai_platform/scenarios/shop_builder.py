@@ -15,7 +15,6 @@ from commerce_agent.application.services.knowledge.knowledge_service import Know
 from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.application.services.vouchers import VoucherService
-from commerce_agent.domain.entities.channels.channel import ChannelKind
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.customers.contact import QuietHours
@@ -26,6 +25,7 @@ from gateway.application.ports.simulated_phone import SimulatedShop
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.api_key import ApiKey
 from llm_worker.infrastructure.persistence.llm_config_repository import SqlLLMConfigRepository
+from shared.channels.capabilities import ChannelKind
 from shared.kernel.ids import TenantId
 from shared.persistence.unit_of_work import Transaction
 

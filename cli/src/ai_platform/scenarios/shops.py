@@ -21,9 +21,9 @@ from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.product import ProductDraft
 from commerce_agent.domain.entities.tenant import ShopProfile
 from commerce_agent.domain.services.delivery.rules import Area, DeliveryRules, OutsideArea, Zone
-from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.catalogue.units import Pack, Unit
 from commerce_agent.domain.value_objects.delivery import Location
+from commerce_agent.domain.value_objects.orders.shipping_rule import DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.payment_settings import CodRule, PaymentSettings
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from shared.kernel.demo import COFFEE_SHOP

@@ -12,7 +12,7 @@ import asyncpg
 
 from ai_platform.errors import CommandFailed
 from ai_platform.shop_data.schema import Shop, shop_tables
-from commerce_agent.domain.entities.channels.channel import hosted_session_prefix
+from commerce_agent.domain.entities.channels.server_address import hosted_session_prefix
 from gateway.application.services.defaults import SESSION as DEFAULT_SESSION
 from shared.config.settings import PlatformSettings
 from shared.kernel.ids import TenantId

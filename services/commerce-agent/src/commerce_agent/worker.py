@@ -25,10 +25,10 @@ from commerce_agent.infrastructure.persistence.retention import SqlRetention, re
 from shared.channels.notices import NOTICE_CHECK_TASK
 from shared.config.settings import PlatformSettings
 from shared.kernel.errors import Unavailable
+from shared.kernel.tasks import Queue
 from shared.messaging.consume import consume
 from shared.messaging.heartbeats import WEBHOOK_BEAT_INTERVAL
 from shared.messaging.platform import open_queue_runtime
-from shared.messaging.port import Queue
 from shared.observability.heartbeat import heartbeat
 from shared.observability.process import run_service
 from shared.standby.watch import run_while_live

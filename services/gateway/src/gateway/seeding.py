@@ -12,7 +12,7 @@ from typing import Protocol
 import structlog
 from sqlalchemy.exc import DBAPIError
 
-from commerce_agent.domain.entities.channels.channel import ChannelNameTaken
+from commerce_agent.domain.entities.channels.errors import ChannelNameTaken
 from commerce_agent.domain.entities.payments.account import PaymentAccountNameTaken
 from commerce_agent.domain.entities.tenant import TenantNotFound
 from shared.kernel.errors import Conflict, DomainError, Unavailable

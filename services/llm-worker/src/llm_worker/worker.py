@@ -9,8 +9,8 @@ if __name__ == "__main__":
 from llm_worker.bootstrap import build
 from llm_worker.infrastructure.llm.guards import ResilienceState
 from shared.config.settings import PlatformSettings
+from shared.kernel.tasks import Queue
 from shared.messaging.consume import consume
-from shared.messaging.port import Queue
 from shared.observability.heartbeat import heartbeat
 from shared.observability.process import run_service
 from shared.standby.watch import run_while_live

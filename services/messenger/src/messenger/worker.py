@@ -11,8 +11,8 @@ if __name__ == "__main__":
 
 from messenger.bootstrap import build
 from shared.config.settings import PlatformSettings
+from shared.kernel.tasks import Queue
 from shared.messaging.consume import consume
-from shared.messaging.port import Queue
 from shared.observability.heartbeat import heartbeat
 from shared.observability.process import run_service
 from shared.standby.watch import run_while_live

@@ -10,8 +10,8 @@ from commerce_agent.application.agent_tools.context import AgentContext
 from commerce_agent.application.agent_tools.handles import HandleRegistry
 from commerce_agent.application.agent_tools.products.price_list import MAX_LISTED, PriceListTool
 from commerce_agent.application.services.price_lists import PriceListService
-from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
+from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
 from commerce_agent.domain.value_objects.pricing import Percent
 from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalogueSearch
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork

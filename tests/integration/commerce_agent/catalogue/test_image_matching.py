@@ -19,10 +19,11 @@ from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from shared.config.settings import QueueSettings
 from shared.kernel.ids import new_id
 from shared.kernel.money import Money
+from shared.kernel.tasks import Queue
 from shared.media.folder import MediaFolder
 from shared.messaging.consume import consume
 from shared.messaging.platform import open_queue
-from shared.messaging.port import Queue, Route
+from shared.messaging.port import Route
 from shared.messaging.waker import open_waker
 from shared.persistence.database import open_database
 from tests.support.images import jpeg_of, product_photo, screenshot_of

@@ -7,7 +7,7 @@ import pytest
 from commerce_agent.application.queries.page import BadCursor, BadLimit, encode_cursor
 from commerce_agent.domain.entities.catalogue.errors import ProductNotFound
 from commerce_agent.domain.entities.catalogue.variant import VariantDraft
-from commerce_agent.domain.entities.channels.channel import ChannelKind, ChannelNotFound
+from commerce_agent.domain.entities.channels.errors import ChannelNotFound
 from commerce_agent.domain.entities.customer import CustomerNotFound
 from commerce_agent.domain.entities.product import ProductDraft
 from commerce_agent.domain.entities.tenant import ShopProfile, TenantNotFound
@@ -16,6 +16,7 @@ from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProdu
 from commerce_agent.infrastructure.persistence.channels.queries import SqlChannelQueries
 from commerce_agent.infrastructure.persistence.customers.queries import SqlCustomerQueries
 from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
+from shared.channels.capabilities import ChannelKind
 from shared.kernel.ids import ChannelId, TenantId, new_id
 from shared.kernel.money import Money
 from shared.persistence.database import Database

@@ -4,13 +4,8 @@ import pytest
 
 from commerce_agent.domain.entities.catalogue.errors import ProductNotFound, SkuTaken
 from commerce_agent.domain.entities.catalogue.variant import VariantDraft
-from commerce_agent.domain.entities.channels.channel import (
-    Channel,
-    ChannelKind,
-    ChannelNameTaken,
-    ChannelNotFound,
-    ChannelState,
-)
+from commerce_agent.domain.entities.channels.channel import Channel, ChannelState
+from commerce_agent.domain.entities.channels.errors import ChannelNameTaken, ChannelNotFound
 from commerce_agent.domain.entities.customer import AddressTaken, Customer, CustomerNotFound
 from commerce_agent.domain.entities.product import Product, ProductDraft
 from commerce_agent.domain.entities.tenant import (
@@ -24,6 +19,7 @@ from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.customers.phone import Phone
 from commerce_agent.domain.value_objects.ids import CustomerId, ProductId
 from commerce_agent.domain.value_objects.tenants.locale import Language
+from shared.channels.capabilities import ChannelKind
 from shared.kernel.ids import ChannelId, TenantId, new_id
 from shared.kernel.money import Money
 from tests.support.commerce.catalogue import NOW, Shop

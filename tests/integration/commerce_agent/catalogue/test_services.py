@@ -8,12 +8,14 @@ from commerce_agent.application.services.channels.secrets import (
 )
 from commerce_agent.domain.entities.catalogue.errors import BadProduct, ProductNotFound, SkuTaken
 from commerce_agent.domain.entities.catalogue.variant import VariantDraft
-from commerce_agent.domain.entities.channels.channel import BadChannel, ChannelKind, ChannelState
+from commerce_agent.domain.entities.channels.channel import ChannelState
+from commerce_agent.domain.entities.channels.errors import BadChannel
 from commerce_agent.domain.entities.product import ProductDraft
 from commerce_agent.domain.entities.tenant import ShopProfile, TenantStatus
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.customers.phone import BadPhone
 from commerce_agent.domain.value_objects.text import BadText
+from shared.channels.capabilities import ChannelKind
 from shared.kernel.money import CurrencyMismatch, Money
 from tests.support.commerce.catalogue import KEYS, Shop
 from tests.support.commerce.coffee_shop import a_menu

@@ -13,7 +13,7 @@ from commerce_agent.application.services.conversations.inbox_service import (
     InboxChanges,
     InboxService,
 )
-from commerce_agent.domain.entities.conversation import ChatIsAssisted
+from commerce_agent.domain.entities.conversations.ownership import ChatIsAssisted
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
 from commerce_agent.infrastructure.persistence.conversations.inbox import SqlInboxQueries
 

@@ -9,13 +9,11 @@ import pytest
 
 from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.orders.cash_orders import CashOrderService
+from commerce_agent.application.services.orders.changes import CUSTOMER
 from commerce_agent.application.services.orders.deposits import DepositService
-from commerce_agent.application.services.orders.order_service import CUSTOMER, OrderService
-from commerce_agent.application.services.orders.staff_orders import (
-    NewOrder,
-    OrderItem,
-    StaffOrderService,
-)
+from commerce_agent.application.services.orders.items import OrderItem
+from commerce_agent.application.services.orders.order_service import OrderService
+from commerce_agent.application.services.orders.staff_orders import NewOrder, StaffOrderService
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.proofs import PaymentProofService
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync

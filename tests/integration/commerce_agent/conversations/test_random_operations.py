@@ -12,10 +12,10 @@ import pytest
 
 from commerce_agent.application.ports.turns.shop_agent import AgentOutcome, EffectKey, Journal, Turn
 from commerce_agent.application.services.customers.customer_service import CustomerService
-from commerce_agent.domain.entities.conversation import NotOwnedByPerson
+from commerce_agent.domain.entities.conversations.ownership import NotOwnedByPerson
 from commerce_agent.domain.value_objects.ids import CustomerId
 from shared.kernel.clock import utc_now
-from shared.messaging.port import Queue
+from shared.kernel.tasks import Queue
 from tests.support.audit.auditor import Auditor
 from tests.support.commerce.chat import ChatEnv
 from tests.support.fakes.scripted_agent import Barrier, calls_tool, echo, is_away, waits

@@ -5,7 +5,8 @@ import asyncio
 import pytest
 
 from commerce_agent.application.services.notifications.send import NothingToSend
-from commerce_agent.domain.entities.conversation import ConversationNotFound, NotOwnedByPerson
+from commerce_agent.domain.entities.conversation import ConversationNotFound
+from commerce_agent.domain.entities.conversations.ownership import NotOwnedByPerson
 from commerce_agent.domain.entities.customer import RecipientOptedOut
 from commerce_agent.domain.value_objects.customers.phone import BadPhone
 from shared.kernel.ids import ConversationId, new_id

@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from shared.kernel.ids import new_id
-from shared.messaging.port import Queue
+from shared.kernel.tasks import Queue
 from tests.support import rows
 from tests.support.commerce.chat import ChatEnv
 from tests.support.servers.postgres import TestDatabase

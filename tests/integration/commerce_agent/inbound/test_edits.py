@@ -7,7 +7,7 @@ from itertools import permutations
 
 import pytest
 
-from commerce_agent.domain.services.text.message_text import quoted_text, without_quote
+from commerce_agent.domain.services.text.message_text import _LABEL, _QUOTE, without_quote
 from shared.channels.choices import Choice, Choices
 from tests.support.fakes.waha_webhooks import ENGINES, file, new_native_id
 
@@ -35,7 +35,8 @@ async def answered_message(chat_env, text=OLD):
 def last_read(chat_env):
     """Return what the agent read last: the text that was replaced, and the new one."""
     [text] = chat_env.agent.seen[-1]
-    return quoted_text(text), without_quote(text)
+    match = _QUOTE.match(text)
+    return _LABEL.sub("", match[1]) if match else "", without_quote(text)
 
 
 async def staff_reply(chat_env, **options):

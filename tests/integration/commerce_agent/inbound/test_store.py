@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from shared.messaging.port import Queue
+from shared.kernel.tasks import Queue
 from shared.waha.errors import WahaUnavailable
 from tests.support import rows
 from tests.support.commerce.chat import ChatEnv, open_chat_env

@@ -17,27 +17,31 @@ from commerce_agent.application.services.orders.reservation_expiry import Reserv
 from commerce_agent.application.services.orders.transitions import TooManyUnpaidOrders
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.domain.entities.customer import CustomerNotFound
-from commerce_agent.domain.entities.order import (
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import (
     BadQuantity,
     IllegalOrderTransition,
     NotForSale,
-    Order,
     OrderNotFound,
     RecapOutdated,
 )
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
-from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule, TooFar
 from commerce_agent.domain.value_objects.customers.contact import QuietHours, VipRule
 from commerce_agent.domain.value_objects.delivery import Location
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.selling import SellingRules
+from commerce_agent.domain.value_objects.orders.shipping_rule import (
+    DistanceTier,
+    ShippingRule,
+    TooFar,
+)
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import new_id
 from shared.kernel.money import Money
-from shared.messaging.port import Claim, ClaimLost, Queue
+from shared.kernel.tasks import Claim, ClaimLost, Queue
 from shared.messaging.rows import QueueRows
 from tests.support.commerce.orders import HOME, NOW, OrderShop, stock
 from tests.support.fakes.memory_provider import MemoryGateways

@@ -9,7 +9,8 @@ import pytest
 from sqlalchemy.exc import DBAPIError, IntegrityError
 
 from commerce_agent.application.ports.catalogue import OutOfStock
-from commerce_agent.domain.entities.order import Order, OrderNotFound
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import OrderNotFound
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.infrastructure.persistence.orders.queries import SqlOrderQueries

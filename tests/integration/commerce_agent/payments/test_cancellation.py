@@ -4,7 +4,7 @@ import pytest
 
 from commerce_agent.application.ports.payments.gateway import TransactionState
 from commerce_agent.application.services.payments.payment_service import NothingToPay
-from commerce_agent.domain.entities.order import IllegalOrderTransition
+from commerce_agent.domain.entities.orders.errors import IllegalOrderTransition
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 from tests.support.commerce.payments.shop import PRICE, PaymentEnv

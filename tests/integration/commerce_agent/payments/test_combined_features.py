@@ -5,14 +5,10 @@ from datetime import timedelta
 
 import pytest
 
-from commerce_agent.application.services.orders.staff_orders import (
-    NewOrder,
-    OrderItem,
-    StaffOrderService,
-)
+from commerce_agent.application.services.orders.items import OrderItem
+from commerce_agent.application.services.orders.staff_orders import NewOrder, StaffOrderService
 from commerce_agent.application.services.payments.payment_service import NothingToPay
-from commerce_agent.domain.entities.order import IllegalOrderTransition
-from commerce_agent.domain.entities.orders.errors import OrderNotChangeable
+from commerce_agent.domain.entities.orders.errors import IllegalOrderTransition, OrderNotChangeable
 from commerce_agent.domain.value_objects.delivery import PICK_UP
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import RefundItems
@@ -200,7 +196,8 @@ async def test_free_items_wait_for_no_cash(shop):
 async def test_the_cod_fee_is_refunded_only_with_the_fees(shop):
     order = await placed(shop, "cod")
     await shop.cash.hand_over(shop.tenant_id, order.id, actor="Dewi")
-    payment_id = await shop.payments.get_settled_payment(shop.tenant_id, order.id)
+    async with shop.payments.uow(shop.tenant_id) as uow:
+        [payment_id] = [receipt.id for receipt in await uow.payments.receipts_of(order.id)]
     left = []
 
     for items in (RefundItems(lines={order.lines[0].id: 2}), RefundItems(fees=True)):

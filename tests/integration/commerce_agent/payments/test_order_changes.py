@@ -7,8 +7,7 @@ import pytest
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.ports.payments.gateway import TransactionState
 from commerce_agent.application.services.orders.items import Shortfall
-from commerce_agent.domain.entities.order import RecapOutdated
-from commerce_agent.domain.entities.orders.errors import OrderNotChangeable
+from commerce_agent.domain.entities.orders.errors import OrderNotChangeable, RecapOutdated
 from shared.kernel.cart import Cart, CartItem
 from tests.support.commerce.payments.shop import PRICE, changed
 

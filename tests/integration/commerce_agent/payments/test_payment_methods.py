@@ -7,7 +7,7 @@ import pytest
 
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.application.services.payments.booking import AlreadyPaid
-from commerce_agent.domain.entities.order import IllegalOrderTransition, RecapOutdated
+from commerce_agent.domain.entities.orders.errors import IllegalOrderTransition, RecapOutdated
 from commerce_agent.domain.entities.payments.proof import NoProofWaiting
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from shared.kernel.clock import utc_now

@@ -3,7 +3,7 @@
 import asyncio
 
 from commerce_agent.application.ports.payments.gateway import TransactionState
-from commerce_agent.domain.entities.order import IllegalOrderTransition
+from commerce_agent.domain.entities.orders.errors import IllegalOrderTransition
 from commerce_agent.domain.entities.payment import BadRefund, Payment, RefundInProgress
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from tests.support.commerce.payments.receipts import at_once

@@ -10,7 +10,7 @@ from commerce_agent.application.services.proposals.requests import ReadingReques
 from commerce_agent.application.tasks import reading_task
 from commerce_agent.domain.entities.proposals.proposal import ProposalStatus
 from gateway.application.services.conversations.personal_chats import PersonalChats
-from shared.messaging.port import Queue, Task
+from shared.kernel.tasks import Queue, Task
 from tests.support.commerce.agent import gateways as gateways
 from tests.support.commerce.agent import open_shop as open_shop
 from tests.support.commerce.agent import provider as provider

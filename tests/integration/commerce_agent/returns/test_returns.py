@@ -4,13 +4,13 @@ import pytest
 
 from commerce_agent.application.ports.payments.gateway import TransactionState
 from commerce_agent.application.services.payments.refunds import RefundRequest
-from commerce_agent.domain.entities.order import OrderNotFound
 from commerce_agent.domain.entities.order_return import (
     BadReturn,
     IllegalReturnTransition,
     NotReturnable,
     ReturnUnderWay,
 )
+from commerce_agent.domain.entities.orders.errors import OrderNotFound
 from commerce_agent.domain.services.payments.near_amounts import round_order
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentMethod

@@ -8,8 +8,8 @@ import pytest
 
 from commerce_agent.application.ports.turns.shop_agent import EffectKey
 from shared.config.settings import QueueSettings
+from shared.kernel.tasks import Queue
 from shared.messaging.consume import consume
-from shared.messaging.port import Queue
 from tests.support import rows
 from tests.support.commerce.chat import ChatEnv, open_chat_env
 from tests.support.fakes.scripted_agent import fails, hands_over, is_away, says

@@ -21,7 +21,7 @@ from commerce_agent.application.services.turns.journal import TurnJournal
 from commerce_agent.domain.repositories.conversation_repository import Lease
 from commerce_agent.domain.value_objects.ids import CustomerId
 from shared.kernel.clock import utc_now
-from shared.messaging.port import Queue
+from shared.kernel.tasks import Queue
 from tests.support import rows
 from tests.support.commerce.chat import ChatEnv, open_chat_env
 from tests.support.fakes.scripted_agent import calls_tool, says

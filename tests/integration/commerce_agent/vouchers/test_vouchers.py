@@ -12,7 +12,7 @@ from commerce_agent.application.services.orders.adjustments import (
 )
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.vouchers import VoucherService
-from commerce_agent.domain.entities.order import RecapOutdated
+from commerce_agent.domain.entities.orders.errors import RecapOutdated
 from commerce_agent.domain.entities.voucher import (
     VoucherAlreadyUsed,
     VoucherNotFound,

@@ -5,7 +5,7 @@ from uuid import UUID
 import pytest
 import pytest_asyncio
 
-from tests.support.gateway.app import is_problem, running, settings_for
+from tests.support.gateway.app import is_problem
 from tests.support.gateway.corrections import lines, rupiah
 from tests.support.gateway.packing import packing_api as packing_api
 from tests.support.gateway.refunds import store as store
@@ -69,44 +69,6 @@ async def test_a_program_that_sells_in_steps_goes_on_after_a_new_price_and_step(
 
     assert order["subtotal"] == rupiah(42_238)  # 1.55 kg
     assert (await variant_of(store, farm, "TELUR"))["unit"] == KILO | {"order_steps": 4}
-
-
-async def test_a_setting_leaves_out_the_fields_that_the_schema_of_0_6_forbids(store, farm):
-    await store.set_variant("TELUR", unit={"order_steps": 4})
-    url = f"{store.api.base}/products/{farm['id']}"
-
-    async with running(settings_for(store.db, api_shows_nested_fields=False)) as older:
-        product = (await older.get(url, headers=store.api.key)).json()
-
-    [eggs] = [variant for variant in product["variants"] if variant["sku"] == "TELUR"]
-    assert (eggs["price"], eggs["unit"]) == (rupiah(1363), KILO)
-    assert (await variant_of(store, farm, "TELUR"))["price"] == EGGS_PRICE
-
-
-async def test_that_setting_also_covers_packs_and_quantity_prices(store):
-    steps = [{"min_quantity": 25, "exact_min_quantity": 24.5, "price": 1_300}]
-    loose = {"sku": "GULA", "name": "Curah", "price": 1_400, "unit": KILO, "quantity_prices": steps}
-    pack = {"sku": "GULA", "count": 5, "exact_count": 4.5}
-    bag = {"sku": "GULA-225", "name": "Kantong", "price": 7_000, "pack": pack}
-    url = f"{store.api.base}/products"
-
-    async with running(settings_for(store.db, api_shows_nested_fields=False)) as older:
-        body = {"name": "Gula", "variants": [loose, bag]}
-        made = await older.post(url, json=body, headers=store.api.key)
-
-    assert (made.status_code, "exact_" in made.text) == (201, False), made.text
-    assert (await variant_of(store, made.json(), "GULA-225"))["pack"] == pack
-
-
-async def test_that_setting_leaves_out_a_newer_shop_setting_until_it_is_set(store):
-    url = f"{store.api.base}/deposit-settings"
-
-    async with running(settings_for(store.db, api_shows_nested_fields=False)) as older:
-        unset = await older.get(url, headers=store.api.key)
-        chosen = await older.put(url, json={"approval_above": 50_000}, headers=store.api.key)
-
-    assert "approval_above" not in unset.json()
-    assert chosen.json()["approval_above"] == 50_000
 
 
 async def test_a_new_amount_wins_over_an_exact_one_that_is_sent_back(store, farm):

@@ -4,7 +4,8 @@ from uuid import UUID
 
 import pytest
 
-from commerce_agent.application.services.returns.return_service import ReturnItem, ReturnService
+from commerce_agent.application.services.returns.lines import ReturnItem
+from commerce_agent.application.services.returns.return_service import ReturnService
 from commerce_agent.domain.entities.order_return import ReturnReason
 from tests.support.fakes.fake_biteship import KEY, PICK_UP_FROM
 from tests.support.gateway.console import INDONESIAN

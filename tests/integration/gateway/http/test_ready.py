@@ -11,7 +11,7 @@ from time import time
 import httpx2
 import pytest
 
-from ai_platform.doctor.health import check_queues
+from ai_platform.doctor.health import check_health
 from shared.config.settings import ObservabilitySettings, QueueSettings
 from tests.support.gateway.app import is_problem, running, settings_for
 from tests.support.servers.ports import free_port
@@ -75,7 +75,7 @@ async def test_a_stalled_queue_and_a_lost_broker_degrade_but_webhooks_go_on(gate
     assert (ready.json()["checks"]["queues"], ready.json()["checks"]["broker"]) == ("degraded",) * 2
     assert 'queue_waiting_tasks{process="gateway",queue="wa_messages"} 1.0' in metrics
     assert 'dependency_up{dependency="broker",process="gateway"} 0.0' in metrics
-    finding = await check_queues(gateway_db.settings.database_url.get_secret_value())
+    finding, *_ = await check_health(gateway_db.settings.database_url.get_secret_value(), None)
     assert "start or add messenger" in finding.told
 
 

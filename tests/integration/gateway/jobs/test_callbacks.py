@@ -16,8 +16,8 @@ from commerce_agent.infrastructure.persistence.webhooks.deliveries import SqlDel
 from commerce_agent.infrastructure.webhooks import HttpCallbackSender
 from shared.jobs import CALLBACK, callback_task
 from shared.kernel.ids import TenantId
+from shared.kernel.tasks import Claim, ClaimLost, Queue
 from shared.messaging.dead_letters import redrive
-from shared.messaging.port import Claim, ClaimLost, Queue
 from shared.persistence.unit_of_work import Transaction
 from tests.support.audit.auditor import Auditor
 from tests.support.fakes.receiver import Receiver, Reply, verified

@@ -27,7 +27,7 @@ from llm_worker.infrastructure.persistence.overdue_jobs import recover_overdue_j
 from shared.kernel.errors import Unavailable
 from shared.kernel.ids import TenantId, new_id
 from shared.kernel.json_codec import decode_json
-from shared.messaging.port import Claim, ClaimLost, Queue
+from shared.kernel.tasks import Claim, ClaimLost, Queue
 from shared.messaging.rows import QueueRows
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction

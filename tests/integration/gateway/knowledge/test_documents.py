@@ -14,8 +14,8 @@ from commerce_agent.application.tasks import READ_TASK
 from commerce_agent.domain.value_objects.knowledge import UnreadableDocument
 from commerce_agent.infrastructure.documents.reader import IsolatedDocumentReader
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from shared.kernel.tasks import Queue
 from shared.messaging.platform import open_queue_runtime
-from shared.messaging.port import Queue
 from tests.support.commerce.documents import a_docx, a_pdf, a_picture, a_workbook, local_site
 from tests.support.gateway.app import settings_for
 

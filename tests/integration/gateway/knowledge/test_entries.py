@@ -1,7 +1,7 @@
 """A shop adds, finds, edits and deletes knowledge over REST."""
 
 from ai_platform.demo.shop import kopi_braga
-from commerce_agent.domain.services.intents.language import detect_language
+from commerce_agent.domain.services.intents.language import choose_language
 from tests.support.gateway.app import a_key, a_shop
 from tests.support.gateway.knowledge import Knowledge
 
@@ -62,7 +62,9 @@ DEMO_QUESTIONS = {
 
 
 async def test_the_demo_faq_answers_chat_language_and_admits_what_it_lacks(knowledge):
-    indonesian = (entry for entry in kopi_braga().faq if detect_language(entry[1]) != "en")
+    indonesian = (
+        entry for entry in kopi_braga().faq if choose_language(None, [entry[1]], "id") != "en"
+    )
     for question, answer in indonesian:
         await knowledge.add(question, answer)
 

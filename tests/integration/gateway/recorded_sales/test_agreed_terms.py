@@ -10,12 +10,12 @@ import pytest
 from ai_platform.rollback.check import find_refusals
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.application.services.proposals.orders import differences, new_order
-from commerce_agent.domain.entities.order import OrderNotOpen
+from commerce_agent.domain.entities.orders.errors import OrderNotOpen
 from commerce_agent.domain.entities.proposals.content import ProposedLine
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
-from commerce_agent.domain.services.pricing import LocationNeeded
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.orders.deals import DealTerms
+from commerce_agent.domain.value_objects.orders.shipping_rule import LocationNeeded
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from shared.kernel.clock import utc_now
 from shared.kernel.money import Money

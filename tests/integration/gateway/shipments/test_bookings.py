@@ -7,7 +7,7 @@ import pytest
 
 from ai_platform.backup.pending_work import settle_pending_work
 from shared.kernel.ids import new_id
-from shared.messaging.port import ClaimLost
+from shared.kernel.tasks import ClaimLost
 from tests.support.fakes.fake_waha import Reset, Status
 from tests.support.gateway.app import a_conversation, is_problem
 from tests.support.gateway.bookings import COURIER_ACCOUNT

@@ -17,8 +17,8 @@ from messenger.bootstrap import make_routes
 from shared.cache.memory import MemoryCache
 from shared.config.settings import EmailSettings
 from shared.kernel.errors import DomainError
+from shared.kernel.tasks import Queue
 from shared.messaging.platform import open_queue_runtime
-from shared.messaging.port import Queue
 from shared.security.outbound import safe_transport
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.fakes.receiver import Receiver

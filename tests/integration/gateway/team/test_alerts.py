@@ -14,7 +14,7 @@ from commerce_agent.application.tasks import SEND_ALERT_TASK
 from commerce_agent.domain.entities.bank_feeds.feed import BankFeed
 from commerce_agent.domain.entities.broadcast import Broadcast, BroadcastDraft, PauseReason
 from commerce_agent.domain.entities.catalogue.variant import VariantDraft
-from commerce_agent.domain.entities.conversation import HandOver
+from commerce_agent.domain.entities.conversations.ownership import HandOver
 from commerce_agent.domain.entities.product import ProductDraft
 from commerce_agent.domain.events.order_events import (
     OrderConfirmed,

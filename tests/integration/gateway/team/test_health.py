@@ -29,7 +29,7 @@ from shared.health.problems import Problem, ProblemKind
 from shared.health.service_calls import Cause, OutsideService, ServiceCall
 from shared.health.service_failures import service_watch
 from shared.kernel.clock import utc_now
-from shared.messaging.port import Queue
+from shared.kernel.tasks import Queue
 from shared.persistence.unit_of_work import Transaction
 from shared.standby.gate import Gate, InstallationState, OnStandby, require_live
 from shared.version import VERSION
@@ -847,7 +847,8 @@ async def test_doctor_notes_a_missing_temporary_privilege(platform):
 
 
 @pytest.mark.parametrize(
-    "kind", [each for each in ProblemKind if not (each.is_about_model or each.is_about_service)]
+    "kind",
+    [each for each in ProblemKind if not (each.is_about_model or each.startswith("service_"))],
 )
 def test_each_problem_has_its_wording_in_both_languages(kind):
     english, indonesian = (Problem(kind, "No. 1").wording(each) for each in ("en", "id"))

@@ -67,7 +67,9 @@ async def ask_rates(couriers, shop):
 async def titles(platform, shop):
     await platform.health.check()
     problems = platform.health.latest.of_shop((), shop.id)
-    return [problem.wording("en").title for problem in problems if problem.kind.is_about_service]
+    return [
+        problem.wording("en").title for problem in problems if problem.kind.startswith("service_")
+    ]
 
 
 async def test_an_empty_balance_is_told_by_name_and_lasts_until_disconnected(

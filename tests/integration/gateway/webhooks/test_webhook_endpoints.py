@@ -11,7 +11,8 @@ import pytest_asyncio
 
 from shared.jobs import DISPATCH_EVENTS
 from shared.kernel.ids import new_id
-from shared.messaging.port import Postpone, Queue
+from shared.kernel.tasks import Queue
+from shared.messaging.port import Postpone
 from shared.persistence.unit_of_work import Transaction
 from tests.support.audit.auditor import Auditor
 from tests.support.fakes.receiver import Reply, verified

@@ -17,7 +17,8 @@ from llm_worker.domain.entities.llm_budget import LLMBudget
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitState
 from llm_worker.infrastructure.persistence.llm_budget_repository import SqlLLMBudgetRepository
 from shared.kernel.ids import new_id
-from shared.messaging.port import ClaimLost, Postpone, Queue
+from shared.kernel.tasks import ClaimLost, Queue
+from shared.messaging.port import Postpone
 from shared.persistence.unit_of_work import Transaction
 from tests.support import rows
 from tests.support.fakes.fake_llm import CallTools, Drip, Fault, Hang, LlmRequest, Raw, Reset, Say

@@ -18,7 +18,7 @@ from llm_worker.infrastructure.persistence.jobs import _COMPLETE, _START_WITHOUT
 from llm_worker.infrastructure.persistence.llm_settings import SqlLLMSettingsSource
 from shared.jobs import ENDED
 from shared.kernel.events import DomainEvent
-from shared.messaging.port import Claim, ClaimLost, Queue
+from shared.kernel.tasks import Claim, ClaimLost, Queue
 from shared.persistence.database import connection
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.driver.single_statement import SingleStatement

@@ -9,10 +9,10 @@ import pytest_asyncio
 from aio_pika.abc import AbstractIncomingMessage
 
 from shared.kernel.ids import new_id
+from shared.kernel.tasks import Claim, Queue, Task
 from shared.kernel.waiting import sleep_until
 from shared.messaging import rabbitmq
 from shared.messaging.delayed_publisher import DelayedTaskPublisher
-from shared.messaging.port import Claim, Queue, Task
 from shared.messaging.topology import queue_name, row_id
 from shared.messaging.wake_up_consumer import WakeUpConsumer
 from shared.persistence.unit_of_work import Transaction

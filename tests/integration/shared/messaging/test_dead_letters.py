@@ -3,6 +3,7 @@
 import pytest
 
 from shared.kernel.ids import TenantId, new_id
+from shared.kernel.tasks import Finish, Queue, Task
 from shared.messaging.dead_letters import (
     AlreadyRedriven,
     DeadLetter,
@@ -10,7 +11,6 @@ from shared.messaging.dead_letters import (
     list_dead_letters,
     redrive,
 )
-from shared.messaging.port import Finish, Queue, Task
 from tests.support.queue_bench import Seen, SqlBench
 
 

@@ -6,8 +6,8 @@ import pytest
 
 from gateway.infrastructure.heartbeat_url import _find_problem
 from shared.config.settings import QueueSettings
+from shared.kernel.tasks import Queue, Task
 from shared.messaging.heartbeats import WORKERS, record_gateway_start, stalled_workers
-from shared.messaging.port import Queue, Task
 from shared.messaging.status import queue_status
 from tests.support.queue_bench import open_bench, quick
 from tests.support.servers.ports import free_port

@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy import text
 
 from shared.kernel.ids import TenantId, new_id
-from shared.messaging.port import Finish, Queue, Task
+from shared.kernel.tasks import Finish, Queue, Task
 from shared.messaging.rows import QueueRows
 from shared.persistence.database import Database, open_database
 from shared.persistence.unit_of_work import Transaction

@@ -8,9 +8,10 @@ import pytest
 
 from shared.config.settings import PlatformSettings, QueueSettings
 from shared.kernel.ids import TenantId
+from shared.kernel.tasks import Claim, ClaimLost, Finish, Queue, Task
 from shared.messaging.consume import consume
 from shared.messaging.platform import QueueRuntime, open_queue_runtime
-from shared.messaging.port import Claim, ClaimLost, Finish, Queue, Route, Task
+from shared.messaging.port import Route
 from shared.persistence.unit_of_work import Transaction
 from tests.support.queue_bench import add_tenant, quick
 from tests.support.servers.postgres import PostgresForTests, TestDatabase

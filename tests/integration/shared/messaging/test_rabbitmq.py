@@ -12,9 +12,9 @@ import pytest
 import pytest_asyncio
 from aio_pika.exceptions import PublishError
 
+from shared.kernel.tasks import Finish, Queue, Task
 from shared.messaging.cancellation import cancel_and_wait
 from shared.messaging.delays import DELAY_TIERS
-from shared.messaging.port import Finish, Queue, Task
 from shared.messaging.relay import Relay
 from shared.messaging.topology import (
     WakeUpMessage,

@@ -8,7 +8,8 @@ from typing import Any
 import pytest
 
 from shared.kernel.ids import TenantId, new_id
-from shared.messaging.port import Claim, ClaimLost, Finish, Queue, Task, TaskQueue
+from shared.kernel.tasks import Claim, ClaimLost, Finish, Queue, Task
+from shared.messaging.port import TaskQueue
 from shared.persistence.unit_of_work import Transaction
 from tests.support.queue_bench import LEASE, Bench, Buried, Seen, SqlBench
 

@@ -8,7 +8,7 @@ import pytest
 import pytest_asyncio
 
 from shared.config.settings import DatabaseSettings
-from shared.messaging.port import Queue
+from shared.kernel.tasks import Queue
 from shared.messaging.waker import PostgresWaker, open_waker
 from tests.support.servers.postgres import TestDatabase, plain
 

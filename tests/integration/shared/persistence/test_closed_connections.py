@@ -12,7 +12,7 @@ from sqlalchemy import text
 from shared.config.settings import DatabaseSettings
 from shared.inbox import InboxEvent, InboxWriter
 from shared.kernel.ids import ChannelId, TenantId, new_id
-from shared.messaging.port import Queue
+from shared.kernel.tasks import Queue
 from shared.messaging.waker import open_waker
 from shared.persistence.database import open_database
 from shared.persistence.unit_of_work import Transaction

@@ -12,7 +12,7 @@ from sqlalchemy import text
 
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId, new_id
-from shared.messaging.port import Queue, Task
+from shared.kernel.tasks import Queue, Task
 from shared.persistence.database import Database, DatabaseUnavailable, open_database
 from shared.persistence.unit_of_work import Transaction, all_or_nothing
 from tests.support.servers.postgres import PostgresForTests, TestDatabase

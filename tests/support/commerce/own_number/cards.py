@@ -17,7 +17,7 @@ from commerce_agent.domain.entities.proposals.proposal import (
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from shared.kernel.clock import utc_now
 from shared.kernel.money import Money
-from shared.messaging.port import Queue
+from shared.kernel.tasks import Queue
 from shared.messaging.rows import QueueRows
 from tests.support import rows
 from tests.support.gateway.console import text_of

@@ -46,7 +46,8 @@ from shared.cache.memory import MemoryCache
 from shared.inbox import InboxEvent, InboxWriter
 from shared.kernel.ids import ChannelId, TenantId, new_id
 from shared.kernel.money import Money
-from shared.messaging.port import Claim, Postpone, Queue
+from shared.kernel.tasks import Claim, Queue
+from shared.messaging.port import Postpone
 from shared.messaging.rows import QueueRows
 from shared.persistence.database import Database
 from tests.support import rows

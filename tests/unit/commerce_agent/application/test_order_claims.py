@@ -6,7 +6,8 @@ from datetime import UTC, datetime
 import pytest
 
 from commerce_agent.application.agent_tools.order_results import order_fact
-from commerce_agent.domain.entities.order import Order, OrderLine
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.services.reply_check.check import check_reply
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ProductId, VariantId
 from commerce_agent.domain.value_objects.order_status import OrderStatus

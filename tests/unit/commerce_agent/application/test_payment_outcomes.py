@@ -17,13 +17,14 @@ import pytest
 from commerce_agent.application.ports.payments.gateway import TransactionState, TransactionStatus
 from commerce_agent.application.services.payments.endings import cancel_order
 from commerce_agent.application.services.payments.outcomes import PaymentOutcome
-from commerce_agent.domain.entities.order import CancellationRequest, Order
+from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.ticket import Ticket
 from commerce_agent.domain.services.pricing import Charge, ChargeKind
 from commerce_agent.domain.services.sla import Sla
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, PaymentAccountId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.orders.cancellation import CancellationRequest
 from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 from commerce_agent.domain.value_objects.tenants.service_rules import (

@@ -7,7 +7,8 @@ from datetime import timedelta
 
 import pytest
 
-from ai_platform.demo.delivery import DEMO_DELIVERY
+from ai_platform.demo.delivery import delivery_rules
+from ai_platform.demo.shop import kopi_braga
 from commerce_agent.application.ports.delivery import (
     Booking,
     BookingItem,
@@ -247,7 +248,7 @@ async def test_the_sandbox_refuses_unknown_services_and_bookings():
 
 
 def test_an_account_from_an_earlier_release_loads_and_cannot_book():
-    row = delivery_rules_row(DEMO_DELIVERY)
+    row = delivery_rules_row(delivery_rules(kopi_braga()))
     for name in (*PICK_UP_FROM, "collection"):
         del row["account"][name]
 

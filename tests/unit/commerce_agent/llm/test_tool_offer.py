@@ -7,9 +7,9 @@ import pytest
 
 from commerce_agent.application.ports.turns.shop_agent import ShopFeatures
 from commerce_agent.domain.services.delivery.rules import Area, DeliveryRules
-from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.delivery import Location
+from commerce_agent.domain.value_objects.orders.shipping_rule import DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.replies import TurnFacts

@@ -27,7 +27,7 @@ from llm_worker.interface.handlers.message_handler import (
     UnreadableJobTask,
 )
 from shared.kernel.ids import TenantId, new_id
-from shared.messaging.port import Claim, ClaimLost, Queue
+from shared.kernel.tasks import Claim, ClaimLost, Queue
 from shared.persistence.database import Contended, DatabaseUnavailable
 from tests.support.llm.fake_time import FakeTime
 from tests.support.llm.jobs import a_job

@@ -12,19 +12,10 @@ from prometheus_client import REGISTRY
 from shared.config.settings import QueueSettings
 from shared.kernel.errors import Conflict, TooMany, Unavailable
 from shared.kernel.ids import TenantId, new_id
+from shared.kernel.tasks import Claim, ClaimLost, Finish, Queue, Task
 from shared.messaging.background import BACKGROUND_SLOTS, BACKGROUND_SLOTS_PER_TENANT
 from shared.messaging.consume import MAX_ATTEMPTS, consume
-from shared.messaging.port import (
-    Claim,
-    ClaimLost,
-    Finish,
-    GiveUp,
-    Handle,
-    Postpone,
-    Queue,
-    Route,
-    Task,
-)
+from shared.messaging.port import GiveUp, Handle, Postpone, Route
 from shared.persistence.database import Contended
 from shared.persistence.unit_of_work import Transaction
 from tests.support.fakes.memory_queue import MemoryRow, MemoryStore, MemoryTaskQueue

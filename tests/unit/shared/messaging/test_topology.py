@@ -6,7 +6,7 @@ from aio_pika import DeliveryMode
 from shared.config.settings import QueueSettings
 from shared.kernel.ids import TenantId, new_id
 from shared.kernel.json_codec import decode_json, encode_json
-from shared.messaging.port import Queue
+from shared.kernel.tasks import Queue
 from shared.messaging.topology import WakeUpMessage, queue_name, row_id
 from tests.support.servers.rabbitmq import all_names
 

@@ -20,7 +20,8 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolRequest,
     ToolResultStep,
 )
-from commerce_agent.domain.entities.conversation import Conversation, HandOver
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.conversations.ownership import HandOver
 from commerce_agent.domain.entities.label import Label
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.events.label_events import ConversationLabelled

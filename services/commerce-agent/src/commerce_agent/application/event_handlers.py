@@ -70,7 +70,7 @@ from commerce_agent.domain.events.tenant_events import (
     TenantUpdated,
 )
 from shared.kernel.events import DomainEvent
-from shared.messaging.port import Task
+from shared.kernel.tasks import Task
 
 
 @dataclass(frozen=True)

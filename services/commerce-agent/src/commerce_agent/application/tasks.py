@@ -29,7 +29,7 @@ from shared.kernel.audit_actor import current_actor
 from shared.kernel.ids import ChannelId, ConversationId, new_id
 from shared.kernel.json_codec import decode_json, encode_json
 from shared.kernel.money import Money
-from shared.messaging.port import Claim, Queue, Task
+from shared.kernel.tasks import Claim, Queue, Task
 from shared.security.crypto import TenantCipher
 
 TURN_TASK: Final = "conversation.turn"

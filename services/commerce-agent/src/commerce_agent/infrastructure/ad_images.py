@@ -10,7 +10,8 @@ import httpx2
 
 from commerce_agent.application.ports.channels import FileGone
 from commerce_agent.application.services.inbound.attachments import MAX_ATTACHMENT_BYTES
-from commerce_agent.domain.entities.channels.channel import Channel, ChannelKind
+from commerce_agent.domain.entities.channels.channel import Channel
+from shared.channels.capabilities import ChannelKind
 from shared.kernel.errors import DomainError
 from shared.security.outbound import open_client
 from shared.waha.client import read_at_most

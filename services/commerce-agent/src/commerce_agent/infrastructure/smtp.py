@@ -13,7 +13,7 @@ from shared.health.service_calls import Cause, OutsideService, ServiceCall
 from shared.health.service_failures import service_watch
 from shared.kernel.errors import Invalid, Unavailable
 from shared.kernel.ids import TenantId
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 from shared.security.crypto import KeyRing

@@ -20,9 +20,10 @@ from commerce_agent.application.ports.channels import (
     SessionState,
 )
 from commerce_agent.application.services.channels.secrets import ChannelSecrets
-from commerce_agent.domain.entities.channels.channel import Channel, ChannelKind
+from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.tenant import Tenant
 from shared.channels.addresses import phone_of
+from shared.channels.capabilities import ChannelKind
 from shared.channels.events import MessageEvent
 from shared.channels.json_fields import dig
 from shared.kernel.ids import TenantId

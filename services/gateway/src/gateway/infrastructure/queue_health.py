@@ -6,8 +6,8 @@ from time import monotonic
 
 from prometheus_client import Gauge
 
+from shared.kernel.tasks import Queue
 from shared.messaging.broker import BROKER_ERRORS, connect
-from shared.messaging.port import Queue
 from shared.messaging.status import queue_status
 from shared.persistence.database import Database, DatabaseUnavailable
 

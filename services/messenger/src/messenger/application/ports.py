@@ -6,7 +6,7 @@ from typing import Protocol
 
 from messenger.domain import ClaimResult, OutgoingMessage, SendState
 from shared.kernel.ids import ChannelId, SendId, TenantId
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 
 
 class Channel(Protocol):

@@ -42,7 +42,8 @@ from shared.channels.errors import (
 from shared.health.service_calls import UNWATCHED, ServiceWatch
 from shared.kernel.errors import DomainError, Unavailable
 from shared.kernel.ids import ChannelId, ConversationId, SendId
-from shared.messaging.port import Claim, Postpone
+from shared.kernel.tasks import Claim
+from shared.messaging.port import Postpone
 from shared.observability.tracing import call_span
 
 log = structlog.get_logger()

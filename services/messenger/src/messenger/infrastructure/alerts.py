@@ -9,7 +9,7 @@ from messenger.application.ports import Channels
 from shared.alerts import MAX_ALERT_AGE
 from shared.channels.errors import SendRefused, SendUnknown
 from shared.kernel.ids import ChannelId
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 

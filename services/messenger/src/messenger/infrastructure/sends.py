@@ -26,7 +26,8 @@ from shared.channels.notices import notice_check_task
 from shared.kernel.clock import utc_now
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId
-from shared.messaging.port import ATTEMPTS_SPENT, Claim, Postpone, Queue, Task
+from shared.kernel.tasks import Claim, Queue, Task
+from shared.messaging.port import ATTEMPTS_SPENT, Postpone
 from shared.persistence.contention import retry_on_contention
 from shared.persistence.database import Database, database_now
 from shared.persistence.driver.prepared import Prepared

@@ -4,7 +4,8 @@ import json
 from dataclasses import replace
 from functools import partial
 
-from ai_platform.demo.delivery import DEMO_DELIVERY, seed_delivery_rules
+from ai_platform.demo.delivery import delivery_rules, seed_delivery_rules
+from ai_platform.demo.shop import kopi_braga
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.consent import chat as chat
 from tests.support.commerce.delivery import SURABAYA, order_to_surabaya, quote
@@ -68,7 +69,7 @@ async def test_the_recap_confirms_an_address_from_a_screenshot(open_shop, tmp_pa
     async with open_shop(model, media_dir=tmp_path, resources={"files": Photos()}) as env:
         await env.db.execute("UPDATE llm_configs SET sees_images = true")
         uow = partial(SqlUnitOfWork, env.work.database)
-        await seed_delivery_rules(uow, env.tenant, replace(DEMO_DELIVERY, zones=()))
+        await seed_delivery_rules(uow, env.tenant, replace(delivery_rules(kopi_braga()), zones=()))
 
         recap = await send_photo(env, "2 es kopi ke sini, jne reg")
 

@@ -7,7 +7,8 @@ from functools import partial
 import pytest
 import pytest_asyncio
 
-from ai_platform.demo.delivery import DEMO_DELIVERY, seed_delivery_rules
+from ai_platform.demo.delivery import delivery_rules, seed_delivery_rules
+from ai_platform.demo.shop import kopi_braga
 from commerce_agent.domain.services.delivery.rules import Area, DeliveryRules, Zone
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.consent import chat as chat
@@ -88,7 +89,7 @@ async def test_a_number_is_asked_for_before_the_recap_of_a_delivery(username):
 
 
 async def test_the_courier_that_was_named_is_kept_while_the_number_is_asked_for(username):
-    await set_rules(username, replace(DEMO_DELIVERY, zones=()))
+    await set_rules(username, replace(delivery_rules(kopi_braga()), zones=()))
     assert PHONE_QUESTION in await order_to_surabaya(username, BLOCK, courier="JNE reg")
 
     recap = await username.say("081234567890", quote(recipient_phone="081234567890"), BLOCK)

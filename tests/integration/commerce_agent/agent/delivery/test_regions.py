@@ -7,7 +7,8 @@ from functools import partial
 import pytest
 import pytest_asyncio
 
-from ai_platform.demo.delivery import DEMO_DELIVERY, seed_delivery_rules
+from ai_platform.demo.delivery import delivery_rules, seed_delivery_rules
+from ai_platform.demo.shop import kopi_braga
 from commerce_agent.domain.services.delivery.rules import Area, Zone
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.consent import chat as chat
@@ -26,7 +27,9 @@ BLOCK = says("[[order]]")
 async def shop(chat):
     zones = (Zone(name=city, area=Area(cities=(city,)), fee=fee) for city, fee in FEES.items())
     uow = partial(SqlUnitOfWork, chat.chat_env.work.database)
-    await seed_delivery_rules(uow, chat.chat_env.tenant, replace(DEMO_DELIVERY, zones=(*zones,)))
+    await seed_delivery_rules(
+        uow, chat.chat_env.tenant, replace(delivery_rules(kopi_braga()), zones=(*zones,))
+    )
     return chat
 
 

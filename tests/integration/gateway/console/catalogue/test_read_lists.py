@@ -16,9 +16,9 @@ from playwright.async_api import expect
 from pypdf import PdfWriter
 
 from commerce_agent.bootstrap import build
+from shared.kernel.tasks import Queue
 from shared.messaging.consume import consume
 from shared.messaging.platform import open_queue_runtime
-from shared.messaging.port import Queue
 from tests.support.browser import open_browser
 from tests.support.commerce.documents import MENU, a_pdf, menu_picture
 from tests.support.commerce.import_files import a_workbook

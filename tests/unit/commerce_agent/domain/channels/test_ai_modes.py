@@ -5,12 +5,13 @@ from datetime import time, timedelta
 
 import pytest
 
-from commerce_agent.domain.entities.channels.channel import Channel, ChannelKind
+from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.services.ai_modes import ai_answers_from, privacy_allows_reading
 from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.customers.phone import Phone
 from commerce_agent.domain.value_objects.tenants.service_rules import week_of
+from shared.channels.capabilities import ChannelKind
 from shared.kernel.ids import new_id
 from tests.support.commerce.entities import AT, TENANT, a_tenant
 

@@ -5,12 +5,8 @@ from typing import Any
 
 import pytest
 
-from commerce_agent.domain.entities.channels.channel import (
-    BadChannel,
-    Channel,
-    ChannelKind,
-    ChannelState,
-)
+from commerce_agent.domain.entities.channels.channel import Channel, ChannelState
+from commerce_agent.domain.entities.channels.errors import BadChannel
 from commerce_agent.domain.events.tenant_events import (
     ChannelAdded,
     ChannelSecretRotated,
@@ -19,6 +15,7 @@ from commerce_agent.domain.events.tenant_events import (
 )
 from commerce_agent.domain.value_objects.customers.phone import Phone
 from commerce_agent.domain.value_objects.text import BadText
+from shared.channels.capabilities import ChannelKind
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import ChannelId, TenantId, new_id
 

@@ -5,7 +5,8 @@ from typing import Any
 
 import pytest
 
-from commerce_agent.domain.entities.conversation import Conversation, HandOver, NotOwnedByPerson
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.conversations.ownership import HandOver, NotOwnedByPerson
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import CustomerId, ReplyId, TurnId, UserId
 from shared.kernel.ids import ChannelId, ConversationId, TenantId, new_id

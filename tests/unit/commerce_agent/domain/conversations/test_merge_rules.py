@@ -11,7 +11,8 @@ from typing import get_args, get_type_hints
 
 import pytest
 
-from commerce_agent.domain.entities.conversation import Conversation, HandOver
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.conversations.ownership import HandOver
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.conversation_state import ConversationState, Owner

@@ -1,8 +1,8 @@
 """Delivery information shown to customers before they order."""
 
 from commerce_agent.domain.services.customer_texts.delivery import delivery_terms
-from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.delivery import Location
+from commerce_agent.domain.value_objects.orders.shipping_rule import DistanceTier, ShippingRule
 
 
 def test_a_flat_fee_is_told_with_the_amount_from_which_there_is_none() -> None:

@@ -8,8 +8,8 @@ from commerce_agent.domain.services.delivery.couriers import CourierAccount, Rat
 from commerce_agent.domain.services.delivery.places import find_places, keeps_region, places_of
 from commerce_agent.domain.services.delivery.region_choice import RegionChooser
 from commerce_agent.domain.services.delivery.rules import Area, DeliveryRules, Zone
-from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, Location
+from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
 
 HOME = "Kota Bandung"
 CITIES = (HOME, "Kabupaten Bandung", "Kota Jakarta Timur", "Kota Makassar", "Kota Padang")

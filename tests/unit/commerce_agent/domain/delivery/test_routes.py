@@ -13,7 +13,7 @@ from commerce_agent.domain.services.delivery.routes import (
 )
 from commerce_agent.domain.services.delivery.rules import Area, DeliveryRules, Zone
 from commerce_agent.domain.services.imports.cells import read_grams
-from commerce_agent.domain.services.pricing import ShippingRule
+from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
 
 
 def find_route(address, rules, basic):

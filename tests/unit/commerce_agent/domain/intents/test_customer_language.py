@@ -2,35 +2,7 @@
 
 import pytest
 
-from commerce_agent.domain.services.intents.language import choose_language, detect_language
-
-
-@pytest.mark.parametrize(
-    ("text", "language"),
-    [
-        ("halo, ada kopi apa?", "id"),
-        ("brp harga americano", "id"),
-        ("yg dingin ada ga", "id"),
-        ("makasih kak", "id"),
-        ("hello, what coffee do you have?", "en"),
-        ("how much is the americano", "en"),
-        ("thanks!", "en"),
-        ("I'd like 2 kopi susu", "en"),
-        ("how much is es kopi susu gula aren", "en"),
-        ("kopi susu 2", "id"),
-        ("es kopi susu no sugar", "id"),
-        ("order es teh 2, thank you kak", None),
-        ("the kopi susu masih ada kak?", "id"),
-        ("ok", None),
-        ("2 americano", None),
-        ("Jl. Melati no 5 blok A", None),
-        ("kertas a4 3 rim", None),
-        ("👍", None),
-        ("", None),
-    ],
-)
-def test_a_text_tells_its_language_or_nothing(text: str, language: str | None) -> None:
-    assert detect_language(text) == language
+from commerce_agent.domain.services.intents.language import choose_language
 
 
 def test_customers_language_setting_overrides_detection() -> None:

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from commerce_agent.domain.entities.orders.decisions import Decision, Hold
+from commerce_agent.domain.entities.orders.decisions import BlockableStep, Decision
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.corrections import (
     CorrectionRequest,
@@ -35,18 +35,18 @@ def waiting_for(decision):
 @pytest.mark.parametrize(
     ("decision", "steps"),
     [
-        (Decision.CORRECTION, {Hold.DISPATCH}),
-        (Decision.CANCELLATION, {Hold.DISPATCH, Hold.CHANGE}),
-        (Decision.APPROVAL, {Hold.BASKET_REMINDER}),
-        (Decision.DEAL, {Hold.RECAP, Hold.BASKET_REMINDER, Hold.EXPIRY}),
-        (Decision.PAYMENT_QUESTION, {Hold.EXPIRY}),
+        (Decision.CORRECTION, {BlockableStep.DISPATCH}),
+        (Decision.CANCELLATION, {BlockableStep.DISPATCH, BlockableStep.CHANGE}),
+        (Decision.APPROVAL, {BlockableStep.BASKET_REMINDER}),
+        (Decision.DEAL, {BlockableStep.RECAP, BlockableStep.BASKET_REMINDER, BlockableStep.EXPIRY}),
+        (Decision.PAYMENT_QUESTION, {BlockableStep.EXPIRY}),
     ],
 )
 def test_a_decision_blocks_only_its_own_steps(decision, steps):
     order = waiting_for(decision)
 
     assert order.decisions == (decision,)
-    assert {step for step in Hold if order.blocked_by(step)} == steps
+    assert {step for step in BlockableStep if order.blocked_by(step)} == steps
 
 
 @pytest.mark.parametrize(
@@ -68,16 +68,16 @@ def test_nothing_waits_once_it_is_decided_or_the_order_has_moved_on(fields):
 def test_two_decisions_each_block_their_steps():
     order = replace(confirmed(), requested=CHANGE, payment_question_at=AT)
 
-    assert order.blocked_by(Hold.DISPATCH) is Decision.CORRECTION
-    assert order.blocked_by(Hold.EXPIRY) is Decision.PAYMENT_QUESTION
+    assert order.blocked_by(BlockableStep.DISPATCH) is Decision.CORRECTION
+    assert order.blocked_by(BlockableStep.EXPIRY) is Decision.PAYMENT_QUESTION
 
 
 @pytest.mark.parametrize(
     ("decision", "step", "code", "words"),
     [
-        (Decision.CORRECTION, Hold.DISPATCH, "correction_waiting", "asked for a change"),
-        (Decision.CANCELLATION, Hold.DISPATCH, "correction_waiting", "asked to cancel"),
-        (Decision.DEAL, Hold.RECAP, "deal_waiting", "A deal on this basket"),
+        (Decision.CORRECTION, BlockableStep.DISPATCH, "correction_waiting", "asked for a change"),
+        (Decision.CANCELLATION, BlockableStep.DISPATCH, "correction_waiting", "asked to cancel"),
+        (Decision.DEAL, BlockableStep.RECAP, "deal_waiting", "A deal on this basket"),
     ],
 )
 def test_a_blocked_step_is_refused_with_the_error_of_its_decision(decision, step, code, words):

@@ -7,22 +7,20 @@ from typing import Any
 
 import pytest
 
-from commerce_agent.domain.entities.order import (
-    MAX_LINES,
-    MAX_QUANTITY,
-    RECAP_TTL,
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.basket import MAX_LINES, MAX_QUANTITY, RECAP_TTL
+from commerce_agent.domain.entities.orders.errors import (
     BadOrder,
     BadQuantity,
     IllegalOrderTransition,
     LineNotFound,
     NotForSale,
-    Order,
     OrderIncomplete,
     OrderNotOpen,
-    PriceChange,
+    OrderTooLarge,
     RecapOutdated,
 )
-from commerce_agent.domain.entities.orders.errors import OrderTooLarge
+from commerce_agent.domain.entities.orders.line import PriceChange
 from commerce_agent.domain.events.order_events import (
     OrderCancelled,
     OrderConfirmed,

@@ -6,8 +6,7 @@ from uuid import uuid5
 import pytest
 
 from commerce_agent.domain.entities.catalogue.variant import VariantDraft
-from commerce_agent.domain.entities.order import BadQuantity
-from commerce_agent.domain.entities.orders.errors import LineAmbiguous
+from commerce_agent.domain.entities.orders.errors import BadQuantity, LineAmbiguous
 from commerce_agent.domain.entities.orders.line import canonical_line, new_line
 from commerce_agent.domain.services.catalogue.line_prices import NO_LOWER_PRICES
 from commerce_agent.domain.services.catalogue.option_choice import (

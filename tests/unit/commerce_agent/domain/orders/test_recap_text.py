@@ -13,8 +13,9 @@ from commerce_agent.domain.services.customer_texts.orders import (
 )
 from commerce_agent.domain.services.customer_texts.payment_methods import either_method
 from commerce_agent.domain.services.payments.rules import PaymentOffer
-from commerce_agent.domain.services.pricing import PriceTerms, ShippingRule
+from commerce_agent.domain.services.pricing import PriceTerms
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, ShippingQuote
+from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
 from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import Adjustments, AppliedVoucher, Discount

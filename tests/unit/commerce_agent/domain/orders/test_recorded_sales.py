@@ -5,7 +5,7 @@ from datetime import timedelta
 
 import pytest
 
-from commerce_agent.domain.entities.order import BadOrder
+from commerce_agent.domain.entities.orders.errors import BadOrder
 from commerce_agent.domain.services.orders.agreed_prices import agree_prices
 from commerce_agent.domain.services.orders.tender import Tender
 from commerce_agent.domain.services.pricing import price_on

@@ -8,8 +8,8 @@ from commerce_agent.domain.services.customer_texts.delivery import delivery_term
 from commerce_agent.domain.services.delivery.couriers import CourierAccount, RateProvider
 from commerce_agent.domain.services.delivery.routes import free_shipping_from
 from commerce_agent.domain.services.delivery.rules import Area, DeliveryRules, Zone
-from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, Location
+from commerce_agent.domain.value_objects.orders.shipping_rule import DistanceTier, ShippingRule
 from shared.kernel.money import Money
 from tests.unit.commerce_agent.domain.pricing.rule_charges import charges
 

@@ -4,17 +4,7 @@ import math
 
 import pytest
 
-from commerce_agent.domain.services.pricing import (
-    BadShippingRule,
-    Charge,
-    ChargeKind,
-    DistanceTier,
-    LocationNeeded,
-    ShippingRule,
-    TooFar,
-    total,
-    until_free_shipping,
-)
+from commerce_agent.domain.services.pricing import Charge, ChargeKind, total, until_free_shipping
 from commerce_agent.domain.value_objects.delivery import (
     PICK_UP,
     BadDelivery,
@@ -22,6 +12,13 @@ from commerce_agent.domain.value_objects.delivery import (
     Delivery,
     DeliveryMethod,
     Location,
+)
+from commerce_agent.domain.value_objects.orders.shipping_rule import (
+    BadShippingRule,
+    DistanceTier,
+    LocationNeeded,
+    ShippingRule,
+    TooFar,
 )
 from shared.kernel.money import Money
 from tests.unit.commerce_agent.domain.pricing.rule_charges import charges

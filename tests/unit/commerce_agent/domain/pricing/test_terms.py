@@ -9,18 +9,20 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from commerce_agent.domain.entities.catalogue.price_list import CustomerPrices
-from commerce_agent.domain.entities.order import Order, OrderLine
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.services.catalogue.line_prices import LowerPrices
 from commerce_agent.domain.services.catalogue.price_sheets import PriceSheet
 from commerce_agent.domain.services.orders.corrections import merged_lines
 from commerce_agent.domain.services.orders.price_terms import has_terms, rebuilt_terms
 from commerce_agent.domain.services.payments.deposit_terms import DepositTerms
-from commerce_agent.domain.services.pricing import PriceTerms, ShippingRule, price_on
+from commerce_agent.domain.services.pricing import PriceTerms, price_on
 from commerce_agent.domain.value_objects.catalogue.options import ChosenOption
 from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.deposits import DepositRule, DepositSettings
+from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
 from commerce_agent.domain.value_objects.payment_settings import CodRule, PaymentSettings
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import (

@@ -15,7 +15,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.line import ChosenOption, OrderLine
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.customer_texts.orders import recap_text
-from commerce_agent.domain.services.pricing import ChargeKind, PriceTerms, ShippingRule, sum_of
+from commerce_agent.domain.services.pricing import ChargeKind, PriceTerms, sum_of
 from commerce_agent.domain.services.refund_shares import (
     ask_refund,
     paid_shares,
@@ -26,6 +26,7 @@ from commerce_agent.domain.services.refund_shares import (
 from commerce_agent.domain.services.staff_adjustments import give_discount, set_shipping_fee
 from commerce_agent.domain.value_objects.catalogue.units import Unit
 from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
+from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
 from commerce_agent.domain.value_objects.pricing import (
     Adjustments,
     AppliedVoucher,

@@ -11,7 +11,6 @@ from commerce_agent.domain.services.customer_texts.system import (
 )
 from commerce_agent.domain.services.text.message_text import (
     describe,
-    quoted_text,
     text_for_agent,
     without_quote,
 )
@@ -92,9 +91,3 @@ def test_a_quoted_message_is_told_before_the_answer_to_it() -> None:
     assert text_for_agent("text", "ya", content) == "[in reply to: Jadi (2) latte?]\nya"
     unknown = text_for_agent("text", "ya", {"quoted": {"id": "3EB0", "text": None}})
     assert ("that you cannot see" in unknown, without_quote(unknown)) == (True, "ya")
-
-
-def test_the_quoted_text_of_a_photo_is_its_caption():
-    quoted = {"id": "3EB0", "text": "Lanjut pesan, Kak?", "type": "image"}
-
-    assert quoted_text(text_for_agent("text", "ya", {"quoted": quoted})) == "Lanjut pesan, Kak?"

@@ -19,9 +19,10 @@ from commerce_agent.application.queries.product_queries import (
     VariantRow,
     for_sale,
 )
-from commerce_agent.domain.entities.order import LineNotFound, NotForSale, Order, OrderLine
+from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import ReturnReason
-from commerce_agent.domain.entities.orders.errors import LineAmbiguous
+from commerce_agent.domain.entities.orders.errors import LineAmbiguous, LineNotFound, NotForSale
+from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest, count_repeats
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.catalogue.options import OptionChoice, OptionGroup

@@ -20,7 +20,8 @@ from commerce_agent.application.ports.turns.shop_agent import (
     Question,
     Turn,
 )
-from commerce_agent.domain.entities.order import RECAP_TTL, Order
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.basket import RECAP_TTL
 from commerce_agent.domain.services.customer_texts.consent import PLAIN_YES_LINES
 from commerce_agent.domain.services.customer_texts.orders import (
     changes_text,

@@ -23,11 +23,11 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.errors import BadQuantity, BelowMinimum
 from commerce_agent.domain.services.catalogue.option_choice import UnknownOption
 from commerce_agent.domain.services.delivery.rules import DeliveryRules
-from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.value_objects.catalogue.shown import ShownProduct
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.ids import CustomerId
+from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
 from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from commerce_agent.domain.value_objects.questions import OpenQuestion
 from commerce_agent.domain.value_objects.replies import NO_FACTS, Block, Fact, Question, TurnFacts

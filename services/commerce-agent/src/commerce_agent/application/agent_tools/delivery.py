@@ -50,7 +50,8 @@ from commerce_agent.application.services.knowledge.questions import QuestionServ
 from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.application.services.pricing.order_terms import Item
-from commerce_agent.domain.entities.order import NotForSale, Order
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import NotForSale
 from commerce_agent.domain.services.catalogue.option_choice import cheapest_options
 from commerce_agent.domain.services.customer_texts import delivery as texts
 from commerce_agent.domain.services.customer_texts.orders import basket_text

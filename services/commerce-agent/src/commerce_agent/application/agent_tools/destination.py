@@ -19,7 +19,8 @@ from commerce_agent.application.agent_tools.free_text import (
 )
 from commerce_agent.application.ports.inbound import LocationFinder, MapLinkResolver, SharedLocation
 from commerce_agent.application.services.customers.customer_service import CustomerService
-from commerce_agent.domain.entities.order import Order, OrderIncomplete
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import OrderIncomplete
 from commerce_agent.domain.services.customer_texts.orders import point_text
 from commerce_agent.domain.services.delivery.places import keeps_region
 from commerce_agent.domain.services.delivery.schedule import (

@@ -21,8 +21,9 @@ from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.ports.turns.actions import ASKS_PAYMENT, CORRECTED, CallOutcome
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.services.orders.order_service import OrderPreview
-from commerce_agent.domain.entities.order import Order, OrderLine
+from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.errors import BelowMinimum
+from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.services.customer_texts.approvals import approval_line
 from commerce_agent.domain.services.customer_texts.delivery import last_address_text, time_text
 from commerce_agent.domain.services.customer_texts.order_requests import goes_ahead_text

@@ -61,14 +61,16 @@ from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.ports.turns.shop_agent import PendingRecap
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.orders.adjustments import OrderAdjustmentService
+from commerce_agent.application.services.orders.changes import CUSTOMER
 from commerce_agent.application.services.orders.items import OrderItem
-from commerce_agent.application.services.orders.order_service import (
-    CUSTOMER,
-    OrderPreview,
-    OrderService,
+from commerce_agent.application.services.orders.order_service import OrderPreview, OrderService
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import (
+    BelowMinimum,
+    OrderNotChangeable,
+    OrderNotOpen,
+    RecapOutdated,
 )
-from commerce_agent.domain.entities.order import Order, OrderNotOpen, RecapOutdated
-from commerce_agent.domain.entities.orders.errors import BelowMinimum, OrderNotChangeable
 from commerce_agent.domain.entities.voucher import VoucherRefused
 from commerce_agent.domain.services.delivery.places import Place
 from commerce_agent.domain.services.intents.consent import is_quote

@@ -25,10 +25,10 @@ from commerce_agent.application.agent_tools.products.quantities import (
     unit_data,
 )
 from commerce_agent.application.queries.product_queries import ProductQueries
-from commerce_agent.application.services.orders.order_service import CUSTOMER
+from commerce_agent.application.services.orders.changes import CUSTOMER
 from commerce_agent.application.services.pricing.returns import price_lines
-from commerce_agent.application.services.returns.lines import request_lines
-from commerce_agent.application.services.returns.return_service import ReturnItem, ReturnService
+from commerce_agent.application.services.returns.lines import ReturnItem, request_lines
+from commerce_agent.application.services.returns.return_service import ReturnService
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import MAX_PHOTOS, NotReturnable, Return

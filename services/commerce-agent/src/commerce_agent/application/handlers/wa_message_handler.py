@@ -86,7 +86,8 @@ from shared.channels.json_fields import Unreadable
 from shared.channels.webhooks import parse_webhook
 from shared.kernel.errors import Conflict, DomainError, Unavailable
 from shared.kernel.ids import InboxId
-from shared.messaging.port import Claim, Postpone
+from shared.kernel.tasks import Claim
+from shared.messaging.port import Postpone
 from shared.security.crypto import KeyRing
 
 log = structlog.get_logger()

@@ -10,11 +10,12 @@ from datetime import datetime
 from enum import StrEnum
 from typing import Any, Protocol
 
-from commerce_agent.domain.entities.channels.channel import Channel, ChannelKind
+from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.channels.template import WhatsAppTemplate
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.value_objects.ids import OrderId
+from shared.channels.capabilities import ChannelKind
 from shared.channels.events import MessageEvent
 from shared.kernel.errors import Invalid, NotFound
 from shared.kernel.ids import ChannelId, ConversationId, TenantId

@@ -9,7 +9,7 @@ from uuid import UUID
 from commerce_agent.application.queries.webhook_delivery_queries import DeliveryRow
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.ids import TenantId
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 from shared.persistence.unit_of_work import Transaction
 
 GONE: Final = 410

@@ -10,8 +10,8 @@ from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.tenant import ShopProfile, Tenant, Tone
 from commerce_agent.domain.repositories.tenant_repository import TenantRegistry
 from commerce_agent.domain.services.optimistic_lock import expect_version
-from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.value_objects.orders.selling import SellingRules
+from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
 from commerce_agent.domain.value_objects.pricing import TaxRule
 from commerce_agent.domain.value_objects.reports.cost_rates import CostRates
 from commerce_agent.domain.value_objects.tenants.service_rules import ServiceRules, Shift

@@ -10,7 +10,8 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from commerce_agent.domain.entities.order import Order, RecapOutdated
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import RecapOutdated
 from commerce_agent.domain.entities.voucher import (
     Uses,
     Voucher,

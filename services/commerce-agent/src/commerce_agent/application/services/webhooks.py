@@ -23,7 +23,8 @@ from commerce_agent.application.ports.webhooks import (
 from commerce_agent.domain.services.callback_rules import retry_delay_after
 from shared.kernel.ids import TenantId
 from shared.kernel.json_codec import encode_json
-from shared.messaging.port import Claim, Postpone
+from shared.kernel.tasks import Claim
+from shared.messaging.port import Postpone
 from shared.security.signatures import standard_signature
 
 log = structlog.get_logger()

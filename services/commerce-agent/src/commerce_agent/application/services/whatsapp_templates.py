@@ -33,7 +33,7 @@ from commerce_agent.domain.entities.channels.template import (
     WhatsAppTemplateNotFound,
 )
 from commerce_agent.domain.entities.conversation import Conversation
-from commerce_agent.domain.entities.order import OrderNotFound
+from commerce_agent.domain.entities.orders.errors import OrderNotFound
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.customer_texts.order_notifications import (
     STANDARD_TEMPLATES,
@@ -46,7 +46,7 @@ from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.domain.value_objects.whatsapp_templates import ServiceWindow, TemplateContent
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 from shared.whatsapp_cloud.errors import MetaRefused, MetaUnavailable
 
 log = structlog.get_logger()

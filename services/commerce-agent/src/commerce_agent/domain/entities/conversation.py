@@ -10,9 +10,6 @@ from commerce_agent.domain.entities.conversations.base import earliest, latest
 from commerce_agent.domain.entities.conversations.earlier_messages import EarlierMessages
 from commerce_agent.domain.entities.conversations.inbox import CUSTOMER
 from commerce_agent.domain.entities.conversations.ownership import (
-    ChatIsAssisted,
-    HandOver,
-    NotOwnedByPerson,
     Ownership,
 )
 from commerce_agent.domain.entities.conversations.reading import ReadingState
@@ -24,15 +21,6 @@ from commerce_agent.domain.value_objects.conversation_state import ConversationS
 from commerce_agent.domain.value_objects.ids import ReplyId, TurnId
 from shared.kernel.errors import NotFound
 
-__all__ = [
-    "CUSTOMER",
-    "ChatIsAssisted",
-    "Conversation",
-    "ConversationNotFound",
-    "HandOver",
-    "NotOwnedByPerson",
-]
-
 
 class ConversationNotFound(NotFound):
     code = "conversation_not_found"
@@ -43,8 +31,7 @@ class ConversationNotFound(NotFound):
 class Conversation(Ownership, ReadingState, EarlierMessages, Agreement):
     """A chat with one customer on one channel. Call its methods only under the row lock.
 
-    This class has the steps that change several concerns at once. The concerns are base classes,
-    because their fields are released constructor parameters. New state gets an object of its own.
+    This class has the steps that change several concerns at once. New state gets its own object.
     """
 
     address: str

@@ -6,22 +6,12 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from commerce_agent.domain.entities.orders.approvals import Approval
-from commerce_agent.domain.entities.orders.basket import MAX_LINES, MAX_QUANTITY, RECAP_TTL
 from commerce_agent.domain.entities.orders.deals import Negotiation
-from commerce_agent.domain.entities.orders.decisions import Hold
+from commerce_agent.domain.entities.orders.decisions import BlockableStep
 from commerce_agent.domain.entities.orders.errors import (
-    BadOrder,
-    BadQuantity,
     IllegalOrderTransition,
-    LineNotFound,
     NoRequestWaiting,
-    NotForSale,
-    OrderIncomplete,
-    OrderNotFound,
-    OrderNotOpen,
-    RecapOutdated,
 )
-from commerce_agent.domain.entities.orders.line import OrderLine, PriceChange
 from commerce_agent.domain.entities.orders.opening_balance import OpeningBalance
 from commerce_agent.domain.entities.orders.refund_book import RefundBook
 from commerce_agent.domain.entities.orders.unconfirmed_delivery import UnconfirmedDelivery
@@ -53,25 +43,6 @@ from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel import limits
 from shared.kernel.exact import Exact
 from shared.kernel.ids import TenantId, new_id
-
-__all__ = [
-    "MAX_LINES",
-    "MAX_QUANTITY",
-    "RECAP_TTL",
-    "BadOrder",
-    "BadQuantity",
-    "CancellationRequest",
-    "IllegalOrderTransition",
-    "LineNotFound",
-    "NotForSale",
-    "Order",
-    "OrderIncomplete",
-    "OrderLine",
-    "OrderNotFound",
-    "OrderNotOpen",
-    "PriceChange",
-    "RecapOutdated",
-]
 
 _CANCELLATION_CHECK_TIMEOUT = timedelta(minutes=1)
 """Time a cancelling caller has to check the payment status before a worker takes over."""
@@ -261,7 +232,7 @@ class Order(Negotiation, Approval, UnconfirmedDelivery, OpeningBalance, RefundBo
 
         Raises `NoRequestWaiting`, `CorrectionWaiting`.
         """
-        self.require_not_blocked(Hold.CHANGE)
+        self.require_not_blocked(BlockableStep.CHANGE)
         self._decide_request(RequestStatus.APPROVED)
 
     def decline_request(self, reason: str, *, actor: str, at: datetime) -> None:

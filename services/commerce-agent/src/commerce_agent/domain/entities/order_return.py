@@ -50,13 +50,6 @@ class ReturnUnderWay(Conflict):
     message = "These items belong to a return. Finish, refuse or cancel it on its page."
 
 
-class ReturnUnpaid(Conflict):
-    """No longer raised. Clients of earlier releases know its code."""
-
-    code = "return_unpaid"
-    message = "The order holds no full payment to refund or to exchange. Record its payment first."
-
-
 class PayoutChanged(Conflict):
     code = "return_payout_changed"
     message = "The amount to give back has changed. Open the return again, and check it."

@@ -6,7 +6,6 @@ from typing import Final, Literal
 from commerce_agent.domain.value_objects.alert import AlertKind
 from commerce_agent.domain.value_objects.tenants.locale import Language
 from shared.channels.attention import Attention
-from shared.health.problems import Problem, ProblemKind
 
 _TEXTS: Final[Mapping[Language, Mapping[AlertKind | None, tuple[str, str]]]] = {
     Language.INDONESIAN: {
@@ -112,8 +111,6 @@ def alert_text(
     A ``kind`` of ``None`` is the test alert. Messages and notes are never quoted, because alerts
     appear on locked screens.
     """
-    if kind is AlertKind.DISCONNECTED:  # for callers written against 0.2.0
-        return Problem(ProblemKind.NUMBER_DISCONNECTED, name).wording(language)[:2]
     title, body = _TEXTS[language][kind]
     if reason is not None:
         body = _REASONS[language][reason]

@@ -19,12 +19,8 @@ from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay
 from commerce_agent.domain.value_objects.orders.shipping_rule import (
     MAX_FEE,
-    MAX_TIERS,
     BadShippingRule,
-    DistanceTier,
-    LocationNeeded,
     ShippingRule,
-    TooFar,
 )
 from commerce_agent.domain.value_objects.orders.terms import (
     EarlierTotal,
@@ -36,16 +32,6 @@ from commerce_agent.domain.value_objects.orders.terms import (
 from commerce_agent.domain.value_objects.pricing import Adjustments, Percent, TaxRule
 from shared.kernel.exact import Exact
 from shared.kernel.money import Money, Price, divide_half_up
-
-__all__ = [
-    "MAX_FEE",
-    "MAX_TIERS",
-    "BadShippingRule",
-    "DistanceTier",
-    "LocationNeeded",
-    "ShippingRule",
-    "TooFar",
-]
 
 
 class ChargeKind(StrEnum):

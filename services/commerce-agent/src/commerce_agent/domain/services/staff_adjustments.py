@@ -3,7 +3,8 @@
 from dataclasses import replace
 from datetime import datetime
 
-from commerce_agent.domain.entities.order import Order, OrderIncomplete
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import OrderIncomplete
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.orders.deals import Deal, DealStatus, DealTerms

@@ -7,9 +7,10 @@ from datetime import timedelta
 from typing import Final
 
 from commerce_agent.domain.services.delivery.rules import Area
-from commerce_agent.domain.services.pricing import MAX_FEE, rated_fee
+from commerce_agent.domain.services.pricing import rated_fee
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.deposits import DepositSettings
+from commerce_agent.domain.value_objects.orders.shipping_rule import MAX_FEE
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import Percent
 from commerce_agent.domain.value_objects.text import line

@@ -21,7 +21,8 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.channels.addresses import ChatAddress
 from shared.channels.events import ContentType, MessageEvent
 from shared.kernel.ids import ChannelId, ConversationId, InboxId, TenantId, new_id
-from shared.messaging.port import Claim, Handle, Queue
+from shared.kernel.tasks import Claim, Queue
+from shared.messaging.port import Handle
 from shared.persistence.database import Database
 from shared.persistence.scratch import scratch_database
 from shared.persistence.tables import channels, queue_messages, sends

@@ -52,7 +52,7 @@ from shared.kernel.errors import Unavailable
 from shared.kernel.ids import TenantId
 from shared.kernel.json_codec import encode_json
 from shared.kernel.money import Money
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 from shared.persistence.database import Database
 from shared.persistence.metadata import NOW
 from shared.persistence.unit_of_work import Transaction

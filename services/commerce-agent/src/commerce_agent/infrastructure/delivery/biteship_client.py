@@ -33,7 +33,7 @@ from commerce_agent.domain.services.delivery.couriers import (
     Tracking,
     TrackingEvent,
 )
-from commerce_agent.domain.services.pricing import MAX_FEE
+from commerce_agent.domain.value_objects.orders.shipping_rule import MAX_FEE
 from commerce_agent.domain.value_objects.text import tidy_line
 from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
 from commerce_agent.infrastructure.payment.wire import read_money, read_nested, read_text

@@ -17,9 +17,10 @@ from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProdu
 from commerce_agent.infrastructure.persistence.tables import image_features as stored
 from commerce_agent.infrastructure.persistence.tables import products
 from shared.kernel.ids import TenantId
+from shared.kernel.tasks import Claim
 from shared.media.folder import MediaStore
 from shared.media.shop import ShopMedia
-from shared.messaging.port import Claim, Postpone
+from shared.messaging.port import Postpone
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 

@@ -70,9 +70,8 @@ _OUTAGE_NOTE: Final = (
 
 
 class WrongState(UnknownTool):
-    """The model called a tool that may not run in this conversation state."""
-
     code = "wrong_state"
+    message = "The model called a tool that may not run in this conversation state."
 
 
 class BadArguments(Invalid):
@@ -199,10 +198,6 @@ class ToolCalls:
         result = error_result("too_many_calls", "This reply has used up its tool calls.")
         step = _result_step(request, ToolOutcome(result=result))
         await self._journal.record_result(step, call=call)
-
-    def ended_by(self, exchange: view.Exchange) -> bool:
-        """Check whether the conversation was handed over in this exchange."""
-        return view.has_handed_over(exchange)
 
     async def _run(self, request: ToolRequest, change: _EffectRecorder) -> ToolOutcome | None:
         if custom := self._find_custom(request.name):

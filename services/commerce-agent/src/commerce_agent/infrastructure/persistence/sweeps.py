@@ -54,7 +54,7 @@ from llm_worker.infrastructure.persistence.overdue_jobs import recover_overdue_j
 from shared.channels.capabilities import kinds_with
 from shared.jobs import dispatch_events_task
 from shared.kernel.ids import ConversationId, TenantId
-from shared.messaging.port import Task
+from shared.kernel.tasks import Task
 from shared.persistence.database import Database, SystemRole, system_transaction
 from shared.persistence.unit_of_work import Transaction
 

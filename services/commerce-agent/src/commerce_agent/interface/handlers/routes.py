@@ -46,7 +46,8 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.value_objects.payments import PaymentProvider
 from shared.channels.notices import NOTICE_CHECK_TASK
 from shared.jobs import CALLBACK, DISPATCH_EVENTS
-from shared.messaging.port import Claim, Handle, Route
+from shared.kernel.tasks import Claim
+from shared.messaging.port import Handle, Route
 from shared.persistence.unit_of_work import Transaction
 
 INBOX_TASK: Final = "inbox.waha"

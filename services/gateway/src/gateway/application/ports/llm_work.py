@@ -9,7 +9,7 @@ from llm_worker.domain.repositories.llm_budget_repository import LLMBudgetReposi
 from llm_worker.domain.repositories.llm_config_repository import LLMConfigRepository
 from llm_worker.domain.repositories.prompt_template_repository import PromptTemplateRepository
 from shared.kernel.ids import TenantId
-from shared.messaging.port import Task
+from shared.kernel.tasks import Task
 
 
 class LLMSettingsUnitOfWork(Protocol):

@@ -10,9 +10,11 @@ from commerce_agent.application.services.channels.channel_service import Channel
 from commerce_agent.application.services.payments.payment_account_service import (
     PaymentAccountService,
 )
-from commerce_agent.domain.entities.channels.channel import Channel, ChannelKind, ChannelNameTaken
+from commerce_agent.domain.entities.channels.channel import Channel
+from commerce_agent.domain.entities.channels.errors import ChannelNameTaken
 from commerce_agent.domain.entities.payments.account import PaymentAccount, PaymentAccountNameTaken
 from commerce_agent.domain.value_objects.payments import PaymentProvider
+from shared.channels.capabilities import ChannelKind
 from shared.kernel.ids import TenantId
 
 log = structlog.get_logger()

@@ -44,8 +44,8 @@ from llm_worker.infrastructure.persistence.prompt_template_repository import (
 )
 from shared.jobs import ERASED_TEXT, run_task
 from shared.kernel.ids import TenantId
+from shared.kernel.tasks import Queue
 from shared.messaging.fair_pick import CLOCK
-from shared.messaging.port import Queue
 from shared.persistence.database import Database
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.driver.single_statement import SingleStatement

@@ -30,8 +30,8 @@ from shared.cache.memory import MemoryCache
 from shared.cache.port import Cache
 from shared.jobs import RUN
 from shared.kernel.ids import TenantId
+from shared.kernel.tasks import Task
 from shared.messaging.dead_letters import RedriveHandler
-from shared.messaging.port import Task
 from shared.persistence.database import Database, SystemRole, commit, connection
 from shared.persistence.unit_of_work import Transaction
 

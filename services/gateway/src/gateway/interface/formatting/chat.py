@@ -16,7 +16,7 @@ from commerce_agent.application.queries.conversation_queries import (
     MessageRow,
     TurnRow,
 )
-from commerce_agent.domain.entities.conversation import CUSTOMER
+from commerce_agent.domain.entities.conversations.inbox import CUSTOMER
 from commerce_agent.domain.entities.ticket import PLATFORM
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.delivery import Location

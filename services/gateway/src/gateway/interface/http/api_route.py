@@ -33,7 +33,6 @@ from gateway.interface.http.query_parameters import QueryParameters
 from gateway.interface.http.route_matching import PrefilteredRoute
 from gateway.interface.http.stream_guard import set_caller
 from gateway.interface.http.tenant_check import check_path_tenant
-from gateway.interface.nested_fields import nested_fields
 from shared.kernel import limits
 from shared.kernel.errors import DomainError, Unavailable
 from shared.persistence.database import CommitUnclear
@@ -95,10 +94,6 @@ class ApiRoute(PrefilteredRoute):
 
         async def handle(request: Request) -> Response:
             parameters.check(request)
-            with nested_fields(shown=get_container(request).settings.http.api_shows_nested_fields):
-                return await handle_in_currency(request)
-
-        async def handle_in_currency(request: Request) -> Response:
             tenant_id = (await current_caller(request)).tenant_id if has_money else None
             if tenant_id is None:
                 return await route_handler(request)
@@ -197,7 +192,7 @@ async def _handle_with_pending_key(
     except KeyTaken as error:
         if stored := await store.find(attempt):
             return stored
-        raise RequestInProgress from error  # a gateway of 0.5.0 claimed the key and released it
+        raise RequestInProgress from error
     return response
 
 

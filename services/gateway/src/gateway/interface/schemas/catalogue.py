@@ -115,7 +115,7 @@ class QuantityPriceResponse(ResponseBody):
     """The unit price from `min_quantity` units of the product in one order."""
 
     min_quantity: Annotated[Rounded, at_least(2)]
-    exact_min_quantity: ExactOutput = exact_of("min_quantity", is_nested=True)
+    exact_min_quantity: ExactOutput = exact_of("min_quantity")
     price: PriceAmount
 
 

@@ -6,7 +6,7 @@ from typing import Annotated
 
 from pydantic import Field, SecretStr
 
-from commerce_agent.domain.entities.order import MAX_LINES
+from commerce_agent.domain.entities.orders.basket import MAX_LINES
 from commerce_agent.domain.services.delivery.couriers import (
     COURIERS,
     CollectionMethod,

@@ -14,7 +14,6 @@ from commerce_agent.domain.value_objects.deposits import (
 )
 from commerce_agent.domain.value_objects.ids import CustomerId, MoneyAccountId, OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
-from gateway.interface.nested_fields import is_left_out_unless_set
 from gateway.interface.schemas.common import Moment, MoneyAmount, PageOf, RequestBody, ResponseBody
 from gateway.interface.schemas.money import AmountInput, MinorUnitsInput, MoneyInput
 from shared.kernel import limits
@@ -63,7 +62,6 @@ class DepositSettingsBody(RequestBody):
     )
     approval_above: MinorUnitsInput | None = Field(
         default=None,
-        exclude_if=is_left_out_unless_set,
         description="A cash or COD order from a chat waits for approval above this amount, in"
         " minor units. Null for no limit.",
     )

@@ -19,8 +19,7 @@ from commerce_agent.application.queries.order_queries import OrderFilter
 from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.orders.order_service import OrderPreview
 from commerce_agent.application.services.orders.staff_orders import NewOrder
-from commerce_agent.domain.entities.order import MAX_LINES
-from commerce_agent.domain.entities.orders.basket import MAX_LINE_STEPS
+from commerce_agent.domain.entities.orders.basket import MAX_LINE_STEPS, MAX_LINES
 from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
 from commerce_agent.domain.value_objects.catalogue.prices import PriceKind

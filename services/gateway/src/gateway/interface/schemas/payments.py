@@ -5,7 +5,8 @@ from typing import Annotated, Self
 
 from pydantic import Field, model_validator
 
-from commerce_agent.domain.entities.order import MAX_LINES, Order
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.basket import MAX_LINES
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId, RefundId
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod, PaymentStatus

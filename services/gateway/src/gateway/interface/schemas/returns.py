@@ -9,12 +9,11 @@ from pydantic import Field
 from commerce_agent.application.services.returns.counter_returns import (
     CounterReturn,
 )
-from commerce_agent.application.services.returns.return_service import ReturnItem
-from commerce_agent.domain.entities.order import MAX_LINES
+from commerce_agent.application.services.returns.lines import ReturnItem
 from commerce_agent.domain.entities.order_return import ReturnReason, ReturnStatus
-from commerce_agent.domain.entities.orders.basket import MAX_LINE_STEPS
-from commerce_agent.domain.services.pricing import MAX_FEE
+from commerce_agent.domain.entities.orders.basket import MAX_LINE_STEPS, MAX_LINES
 from commerce_agent.domain.value_objects import ids
+from commerce_agent.domain.value_objects.orders.shipping_rule import MAX_FEE
 from commerce_agent.domain.value_objects.pricing import MAX_AMOUNT
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from gateway.interface.schemas.money import MoneyInput

@@ -7,10 +7,14 @@ from pydantic import (
     Field,
 )
 
-from commerce_agent.domain.services.pricing import MAX_TIERS, DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.customers.contact import QuietHours, VipRule
 from commerce_agent.domain.value_objects.delivery import Location
 from commerce_agent.domain.value_objects.orders.selling import SellingRules
+from commerce_agent.domain.value_objects.orders.shipping_rule import (
+    MAX_TIERS,
+    DistanceTier,
+    ShippingRule,
+)
 from gateway.interface.schemas.common import (
     RequestBody,
     from_attributes,

@@ -20,7 +20,6 @@ from pydantic import (
 )
 
 from commerce_agent.domain.value_objects.catalogue.units import MAX_STEPS, Pack, Unit
-from gateway.interface.nested_fields import is_left_out
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
 from gateway.interface.schemas.money import MoneyInput
 from shared.kernel import limits
@@ -66,15 +65,16 @@ ExactInput = Annotated[
 ]
 
 
-def exact_of(name: str, *, is_nested: bool = False) -> Any:
-    """Declare a response's `ExactOutput` for its `Rounded` field of this name.
+def _is_none(value: object) -> bool:
+    return value is None
 
-    ``is_nested`` marks one of the `nested_fields`.
-    """
+
+def exact_of(name: str) -> Any:
+    """Declare a response's `ExactOutput` for its `Rounded` field of this name."""
     return Field(
         default=None,
         validation_alias=AliasChoices(f"exact_{name}", name),
-        exclude_if=is_left_out if is_nested else lambda value: value is None,
+        exclude_if=_is_none,
         description=f"`{name}` with its decimals. Absent if it is whole.",
     )
 
@@ -103,7 +103,7 @@ class PriceAmount(MoneyAmount):
 
     exact_amount: ExactInput | None = Field(
         default=None,
-        exclude_if=is_left_out,
+        exclude_if=_is_none,
         description="`amount` with its decimals, absent if it is whole. In a request it counts"
         " only if it rounds to `amount`.",
     )
@@ -198,7 +198,7 @@ class UnitBody(RequestBody):
         strict=True,
         ge=1,
         le=MAX_STEPS,
-        exclude_if=is_left_out,
+        exclude_if=_is_none,
         description="4 lets customers order quarters, whatever `steps` is. It divides 1000, and can"
         " change. Absent if it equals `steps`.",
     )
@@ -236,7 +236,7 @@ class PackResponse(ResponseBody):
 
     sku: str
     count: Annotated[Rounded, at_least(1)] = Field(description="In steps of that variant's unit.")
-    exact_count: ExactOutput = exact_of("count", is_nested=True)
+    exact_count: ExactOutput = exact_of("count")
 
 
 ShownPack = Annotated[

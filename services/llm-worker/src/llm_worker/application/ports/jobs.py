@@ -10,7 +10,7 @@ from llm_worker.application.dto.processing_dto import RunRecord
 from llm_worker.domain.value_objects.job_options import NO_OPTIONS, JobOptions
 from shared.kernel.ids import TenantId
 from shared.kernel.record import record
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 
 
 @record

@@ -26,8 +26,9 @@ from llm_worker.infrastructure.persistence.llm_usage import (
 from shared.jobs import ENDED, STAFF_ASSISTANT_TEMPLATE, callback_task
 from shared.kernel.batcher import Batcher
 from shared.kernel.ids import TenantId, new_id, new_id_texts
+from shared.kernel.tasks import Claim, ClaimLost, Finish, Queue
 from shared.messaging.delayed_publisher import DelayedTaskPublisher
-from shared.messaging.port import Claim, ClaimLost, Finish, Postpone, Queue
+from shared.messaging.port import Postpone
 from shared.persistence.database import (
     Contended,
     Database,

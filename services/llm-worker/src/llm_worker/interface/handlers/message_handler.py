@@ -15,8 +15,8 @@ from llm_worker.application.ports.jobs import JobNotifier, JobStore, Run, Runnin
 from llm_worker.application.services.processing_service import ProcessingService, TextStream
 from llm_worker.domain.services.job_retry import FALLBACK_TIME, GiveUp, TryAgain, decide_retry
 from shared.kernel.errors import DomainError, Invalid
+from shared.kernel.tasks import Claim, ClaimLost
 from shared.messaging.cancellation import cancel_and_wait
-from shared.messaging.port import Claim, ClaimLost
 from shared.observability.meters import Counter
 from shared.persistence.contention import retry_on_contention
 from shared.persistence.database import Contended, DatabaseUnavailable

@@ -9,7 +9,7 @@ from shared.cache.port import Cache
 from shared.health.models import request_model_check
 from shared.kernel.errors import Invalid
 from shared.kernel.json_codec import encode_json
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 

@@ -15,7 +15,6 @@ from commerce_agent.application.ports.turns.actions import CallOutcome, action_o
 from commerce_agent.application.ports.turns.background import Background, PromptPassage
 from commerce_agent.application.ports.turns.sent_questions import PendingRecap as PendingRecap
 from commerce_agent.domain.services.delivery.rules import DeliveryRules
-from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.services.text.message_text import EDIT, PAYMENT_PROOF, without_quote
 from commerce_agent.domain.value_objects.catalogue.shown import ShownProduct
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
@@ -29,6 +28,7 @@ from commerce_agent.domain.value_objects.ids import (
     TurnId,
     VariantId,
 )
+from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
 from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from commerce_agent.domain.value_objects.questions import OpenQuestion
 from commerce_agent.domain.value_objects.replies import NO_FACTS, TurnFacts

@@ -15,7 +15,7 @@ from commerce_agent.domain.entities.ai_test import (
     Outcome,
 )
 from commerce_agent.domain.entities.tenant import Tenant
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 
 
 @dataclass(frozen=True, slots=True)

@@ -22,7 +22,7 @@ from commerce_agent.domain.entities.bank_feeds.feed import BankFeed, FeedAccount
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.bank_lines.dating import BankCalendar
 from commerce_agent.domain.value_objects.bank_readings import BankReading, LineSource
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 from shared.security.crypto import KeyRing
 
 log = structlog.get_logger()

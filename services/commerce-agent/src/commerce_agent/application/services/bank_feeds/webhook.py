@@ -18,7 +18,7 @@ from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.bank_feeds.feed import BankFeedNotFound
 from commerce_agent.domain.value_objects.bank_readings import BankReading
 from shared.kernel.ids import TenantId
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 from shared.security.crypto import KeyRing
 
 _READING: Final = TypeAdapter(BankReading)

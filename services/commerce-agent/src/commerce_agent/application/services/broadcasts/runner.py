@@ -48,7 +48,7 @@ from commerce_agent.domain.services.quiet_hours import after_quiet_hours, quiet_
 from commerce_agent.domain.value_objects.ids import BroadcastId, ReplyId
 from commerce_agent.domain.value_objects.whatsapp_templates import WindowClosed
 from shared.kernel.ids import new_id
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 
 _OUTCOME_POLL: Final = timedelta(seconds=1)
 _MAX_REVIEW_WAIT: Final = timedelta(hours=24)

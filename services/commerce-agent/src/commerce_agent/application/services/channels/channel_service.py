@@ -15,16 +15,12 @@ from commerce_agent.application.services.channels.secrets import (
 from commerce_agent.application.services.deadlines.outages import end_wait
 from commerce_agent.application.tasks import session_check_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from commerce_agent.domain.entities.channels.channel import (
-    BadChannel,
-    Channel,
-    ChannelKind,
-    ChannelNotFound,
-    was_made_by_setup,
-)
+from commerce_agent.domain.entities.channels.channel import Channel, was_made_by_setup
+from commerce_agent.domain.entities.channels.errors import BadChannel, ChannelNotFound
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.text import require_secret
+from shared.channels.capabilities import ChannelKind
 from shared.kernel.clock import Clock
 from shared.kernel.ids import ChannelId, TenantId, new_id
 from shared.security.crypto import KeyRing

@@ -17,7 +17,7 @@ from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.value_objects.customers.phone import BadPhone, Phone, parse_phone
 from shared.kernel.errors import Conflict, Forbidden, Invalid, Unavailable
 from shared.kernel.ids import ChannelId, TenantId
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 from shared.security.crypto import KeyRing
 
 _PIN: Final = re.compile(r"[0-9]{6}")

@@ -2,7 +2,8 @@
 
 from dataclasses import dataclass
 
-from commerce_agent.domain.entities.channels.channel import BadChannel, Channel
+from commerce_agent.domain.entities.channels.channel import Channel
+from commerce_agent.domain.entities.channels.errors import BadChannel
 from commerce_agent.domain.entities.tenant import Tenant
 from shared.kernel.ids import ChannelId
 from shared.security.crypto import KeyRing, TenantCipher

@@ -22,7 +22,7 @@ from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.inbound.alias_rules import read_phone
 from shared.kernel.errors import Conflict, DomainError
 from shared.kernel.ids import ChannelId
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 from shared.waha.errors import WahaTooOld, WahaUnavailable
 
 log = structlog.get_logger()

@@ -31,8 +31,9 @@ from commerce_agent.application.services.quick_reply_service import (
     expand,
 )
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from commerce_agent.domain.entities.channels.channel import NumberDeleted
-from commerce_agent.domain.entities.conversation import ChatIsAssisted, Conversation, HandOver
+from commerce_agent.domain.entities.channels.errors import NumberDeleted
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.conversations.ownership import ChatIsAssisted, HandOver
 from commerce_agent.domain.entities.ticket import TicketLinks
 from commerce_agent.domain.events.conversation_events import StaffReplied
 from commerce_agent.domain.services.text.message_text import is_edit

@@ -34,7 +34,8 @@ from shared.channels.events import MessageEvent
 from shared.channels.quotes import QUOTED_MEDIA
 from shared.kernel.errors import Unavailable
 from shared.kernel.ids import ConversationId, new_id
-from shared.messaging.port import Claim, Postpone
+from shared.kernel.tasks import Claim
+from shared.messaging.port import Postpone
 
 _PERIOD: Final = timedelta(days=7)
 _MAX_MESSAGES: Final = 300

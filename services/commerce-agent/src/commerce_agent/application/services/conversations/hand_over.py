@@ -12,7 +12,8 @@ from commerce_agent.application.services.notifications.confirmations import anno
 from commerce_agent.application.services.notifications.orders import send_notice
 from commerce_agent.application.tasks import deal_task, turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.conversation import Conversation, HandOver
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.conversations.ownership import HandOver
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.entities.ticket import PLATFORM
 from commerce_agent.domain.services.ai_modes import STAFF_ACTIVE_FOR

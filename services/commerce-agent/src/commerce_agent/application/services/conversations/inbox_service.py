@@ -27,7 +27,7 @@ from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from shared.channels.attention import Attention
 from shared.kernel.errors import Invalid, NotFound
 from shared.kernel.ids import ConversationId, TenantId
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 
 
 class BadSnooze(Invalid):

@@ -24,7 +24,8 @@ from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.events.order_events import OrderEvent
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from shared.kernel.ids import ConversationId
-from shared.messaging.port import Claim, Postpone
+from shared.kernel.tasks import Claim
+from shared.messaging.port import Postpone
 
 MAX_DELAY: Final = timedelta(minutes=1)
 

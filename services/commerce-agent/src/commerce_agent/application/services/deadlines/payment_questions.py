@@ -12,7 +12,7 @@ from commerce_agent.application.tasks import expiry_task, notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.activity.orders import AnsweredUnpaid
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.orders.decisions import Decision, Hold
+from commerce_agent.domain.entities.orders.decisions import BlockableStep, Decision
 from commerce_agent.domain.services.ai_modes import chat_mode
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.services.payments.deadlines import reservation_time
@@ -31,7 +31,7 @@ async def wait_for_staff(uow: UnitOfWork, order: Order, *, at: datetime) -> date
     caller holds the order's lock and commits.
     """
     for decision in Decision:
-        if Hold.EXPIRY in decision.rules.blocks:
+        if BlockableStep.EXPIRY in decision.rules.blocks:
             wait = _WAITS[decision]
             if until := await wait(uow, order, at=at):
                 return until
@@ -133,7 +133,7 @@ _WAITS: Final = {
     Decision.PROPOSAL: _wait_for_card,
     Decision.OTHER_PROOF: _wait_for_proof,
 }
-"""One for each decision that blocks `Hold.EXPIRY`."""
+"""One for each decision that blocks `BlockableStep.EXPIRY`."""
 
 
 async def has_staff_written(uow: UnitOfWork, order: Order, *, since: datetime | None) -> bool:

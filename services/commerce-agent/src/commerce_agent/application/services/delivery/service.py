@@ -18,7 +18,8 @@ from commerce_agent.application.services.delivery.terms import weigh
 from commerce_agent.application.services.pricing.order_terms import Item, todays_subtotal
 from commerce_agent.application.services.tickets.opening import open_ticket
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
-from commerce_agent.domain.entities.order import Order, OrderIncomplete
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import OrderIncomplete
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.entities.ticket import TicketDraft
 from commerce_agent.domain.services.delivery.couriers import (

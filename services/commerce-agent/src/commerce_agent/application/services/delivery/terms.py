@@ -8,7 +8,8 @@ from math import ceil
 from commerce_agent.application.services.pricing.order_terms import Item
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.catalogue.variant import Variant
-from commerce_agent.domain.entities.order import Order, RecapOutdated
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import RecapOutdated
 from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.services.delivery.limits import (

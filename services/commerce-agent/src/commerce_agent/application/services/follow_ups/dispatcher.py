@@ -21,8 +21,9 @@ from commerce_agent.domain.entities.channels.template import (
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.entities.follow_up import FollowUp, FollowUpState, SkipReason
-from commerce_agent.domain.entities.order import Order, OrderLine
-from commerce_agent.domain.entities.orders.decisions import Hold
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.decisions import BlockableStep
+from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.customer_texts.follow_ups import (
     RATING_LIST_LABEL,
@@ -36,7 +37,8 @@ from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import FollowUpId, ReplyId
 from commerce_agent.domain.value_objects.whatsapp_templates import WindowClosed
 from shared.channels.choices import Choice, Choices
-from shared.messaging.port import Claim, Postpone
+from shared.kernel.tasks import Claim
+from shared.messaging.port import Postpone
 
 
 class NothingInStock(Exception):
@@ -248,6 +250,6 @@ async def _earliest_time(
         at = max(at, written_at + tenant.follow_ups[follow_up.kind].delay)
     if follow_up.kind is FollowUpKind.ABANDONED_BASKET and follow_up.order_id is not None:
         basket = await uow.orders.get(follow_up.order_id)
-        if basket.blocked_by(Hold.BASKET_REMINDER):
+        if basket.blocked_by(BlockableStep.BASKET_REMINDER):
             at += tenant.follow_ups[follow_up.kind].delay
     return after_quiet_hours(tenant, at)

@@ -34,6 +34,7 @@ from commerce_agent.domain.services.text.message_text import IS_PREVIEW, PAYMENT
 from commerce_agent.domain.value_objects.ids import MessageId
 from shared.kernel.errors import Invalid, Unavailable
 from shared.kernel.ids import TenantId
+from shared.kernel.tasks import Claim
 from shared.media.dimensions import oversize_reason
 from shared.media.folder import MediaStore, NoMediaFolder
 from shared.media.kinds import (
@@ -45,7 +46,6 @@ from shared.media.kinds import (
     private_path,
 )
 from shared.media.shop import ShopMedia
-from shared.messaging.port import Claim
 
 MAX_ATTACHMENT_BYTES: Final = 16_000_000
 """WhatsApp has the same limit for audio and video."""

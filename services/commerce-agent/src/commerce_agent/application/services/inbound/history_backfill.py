@@ -33,7 +33,7 @@ from commerce_agent.domain.services.inbound.alias_rules import (
 from shared.channels.json_fields import read_timestamp
 from shared.kernel.errors import Conflict, Forbidden, Unavailable
 from shared.kernel.ids import ChannelId
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 from shared.waha.errors import WahaTooOld
 from shared.waha.identity import is_with_bot, native_of
 

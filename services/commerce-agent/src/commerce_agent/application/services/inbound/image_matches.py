@@ -11,9 +11,9 @@ from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactor
 from commerce_agent.domain.services.text.message_text import image_of_message
 from commerce_agent.domain.value_objects.catalogue.shown import SHOWS, shows_content
 from commerce_agent.domain.value_objects.ids import MessageId
+from shared.kernel.tasks import Claim
 from shared.media.folder import MediaStore
 from shared.media.shop import ShopMedia
-from shared.messaging.port import Claim
 
 
 @dataclass(frozen=True, slots=True)

@@ -37,9 +37,9 @@ from commerce_agent.domain.services.text.silence import is_silence
 from commerce_agent.domain.value_objects.ids import MessageId
 from shared.health.service_calls import UNWATCHED, OutsideService, ServiceCall, ServiceWatch
 from shared.kernel.ids import ConversationId, TenantId
+from shared.kernel.tasks import Claim
 from shared.media.folder import MediaStore
 from shared.media.shop import ShopMedia
-from shared.messaging.port import Claim
 
 log = structlog.get_logger()
 

@@ -29,7 +29,7 @@ from commerce_agent.domain.value_objects.knowledge import (
 from commerce_agent.domain.value_objects.text import line, tidy_line
 from shared.kernel import limits
 from shared.kernel.ids import TenantId, new_id
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 
 
 @dataclass(frozen=True, slots=True)

@@ -26,7 +26,8 @@ from commerce_agent.domain.value_objects.ids import KnowledgeId
 from shared.health.service_calls import UNWATCHED, OutsideService, ServiceCall, ServiceWatch
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
-from shared.messaging.port import Claim, Postpone
+from shared.kernel.tasks import Claim
+from shared.messaging.port import Postpone
 
 QUERY_TIMEOUT_SECONDS: Final = 2.0
 OUTAGE_PAUSE_SECONDS: Final = 30.0

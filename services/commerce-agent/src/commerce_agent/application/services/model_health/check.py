@@ -18,7 +18,7 @@ from commerce_agent.domain.value_objects.ticket_status import TicketStatus
 from shared.health.problems import ModelFault, ModelRole
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import TenantId
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

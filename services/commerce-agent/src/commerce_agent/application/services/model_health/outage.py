@@ -13,7 +13,8 @@ from commerce_agent.application.services.conversations.hand_over import (
 )
 from commerce_agent.application.services.tickets.opening import open_ticket
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.conversation import Conversation, HandOver
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.conversations.ownership import HandOver
 from commerce_agent.domain.entities.model_health import FAULTS_BY_CODE, MODEL_TICKET
 from commerce_agent.domain.entities.ticket import PLATFORM, TicketDraft
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus

@@ -25,7 +25,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactor
 from commerce_agent.domain.entities.conversation import Conversation
 from shared.channels.attention import Attention
 from shared.kernel.ids import ConversationId
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 
 Writer: TypeAlias = Callable[[UnitOfWork, Conversation, WaitingNotice], Awaitable[Notice | None]]
 """Writes a waiting notice as it would be now, or returns ``None`` if it is no longer due."""

@@ -64,7 +64,7 @@ from commerce_agent.domain.value_objects.order_status import (
 )
 from shared.kernel.ids import new_id
 from shared.kernel.money import Money
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 
 
 async def find_fallback(

@@ -11,10 +11,11 @@ from commerce_agent.application.services.payments.held_money import use_held_mon
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.activity.orders import GoodsDelivered
-from commerce_agent.domain.entities.order import CancellationRequest, Order
+from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.orders.guards import require_cash_due
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
+from commerce_agent.domain.value_objects.orders.cancellation import CancellationRequest
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from shared.kernel.ids import TenantId
 

@@ -9,7 +9,7 @@ from commerce_agent.application.services.orders.items import OrderItem, add_to
 from commerce_agent.application.tasks import deal_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.orders.decisions import Hold
+from commerce_agent.domain.entities.orders.decisions import BlockableStep
 from commerce_agent.domain.events.order_events import OrderEvent
 from commerce_agent.domain.services.orders.changes import (
     is_void,
@@ -53,7 +53,7 @@ class OrderChanges:
             basket = await find_basket(uow, customer_id)
             original = await uow.orders.get(order_id)
             await require_open_to_change(uow, original)
-            original.require_not_blocked(Hold.CHANGE)
+            original.require_not_blocked(BlockableStep.CHANGE)
             if basket is None or basket.replaces != order_id:
                 basket = await _replace_basket(uow, basket, original)
             basket.become_staff_change(notify=notify)

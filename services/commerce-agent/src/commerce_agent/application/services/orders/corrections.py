@@ -39,9 +39,9 @@ from commerce_agent.application.services.pricing.order_terms import terms_of
 from commerce_agent.application.services.vouchers import retake_voucher_use
 from commerce_agent.application.tasks import check_task, correction_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from commerce_agent.domain.entities.order import Order, RecapOutdated
-from commerce_agent.domain.entities.orders.decisions import Hold
-from commerce_agent.domain.entities.orders.errors import NoRequestWaiting
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.decisions import BlockableStep
+from commerce_agent.domain.entities.orders.errors import NoRequestWaiting, RecapOutdated
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.catalogue.line_prices import Quantities
 from commerce_agent.domain.services.catalogue.price_sheets import offer_on
@@ -312,7 +312,7 @@ def _request_for(order: Order, wanted: Correction) -> CorrectionRequest:
         return wanted.request
     if order.waiting_request is None:
         raise NoRequestWaiting
-    order.require_not_blocked(Hold.CHANGE)
+    order.require_not_blocked(BlockableStep.CHANGE)
     if not order.waiting_request.names_a_change:
         raise NothingToCorrect("The request has only the customer's words. Enter the change.")
     return order.waiting_request

@@ -8,7 +8,8 @@ from commerce_agent.application.services.payments.applications import complete_s
 from commerce_agent.application.services.payments.booking import ReceiptOptions, book_receipts
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.customer import WALK_IN_NAMES, Customer
-from commerce_agent.domain.entities.order import BadOrder, Order
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import BadOrder
 from commerce_agent.domain.value_objects.ids import WALK_IN
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 

@@ -34,8 +34,9 @@ from commerce_agent.application.services.vouchers import refresh_voucher, take_v
 from commerce_agent.application.tasks import correction_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.orders import PaydaySet
-from commerce_agent.domain.entities.order import NotForSale, Order, OrderIncomplete, RecapOutdated
-from commerce_agent.domain.entities.orders.decisions import Hold
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.decisions import BlockableStep
+from commerce_agent.domain.entities.orders.errors import NotForSale, OrderIncomplete, RecapOutdated
 from commerce_agent.domain.services.delivery.limits import Warnings
 from commerce_agent.domain.services.orders.approvals import needs_approval
 from commerce_agent.domain.services.orders.changes import (
@@ -84,7 +85,7 @@ async def price(
     """
     if not basket.lines:
         raise OrderIncomplete("the order is empty", missing="lines")
-    basket.require_not_blocked(Hold.RECAP)
+    basket.require_not_blocked(BlockableStep.RECAP)
     for line in basket.catalogue_lines:
         if basket.units_of(line.variant_id) > order.units_of(line.variant_id):
             product = await uow.products.get(line.product_id)
@@ -151,7 +152,7 @@ async def correct(
     With ``notify``, the customer is sent the new summary.
     Raises `CancellationWaiting`, and as `take_voucher_use` and `correct_to` do.
     """
-    order.require_not_blocked(Hold.CHANGE)
+    order.require_not_blocked(BlockableStep.CHANGE)
     at = await uow.now()
     after = replace(order)
     after.take_content(replace(basket, adjustments=adjustments_after(basket, order)))

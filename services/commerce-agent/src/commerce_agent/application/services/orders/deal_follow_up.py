@@ -53,7 +53,8 @@ from shared.channels.attention import Attention
 from shared.channels.choices import MAX_BODY_LENGTH
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.ids import new_id
-from shared.messaging.port import Claim, Postpone
+from shared.kernel.tasks import Claim
+from shared.messaging.port import Postpone
 
 _MAX_RECAP_DELAY: Final = timedelta(hours=24)
 """A recap that could not be sent for this long would be out of place."""

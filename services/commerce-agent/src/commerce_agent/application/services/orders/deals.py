@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from commerce_agent.application.ports.turns.shop_agent import Effect, journal_step_for
-from commerce_agent.application.services.orders.order_service import CUSTOMER
+from commerce_agent.application.services.orders.changes import CUSTOMER
 from commerce_agent.application.services.orders.steps import note_deal
 from commerce_agent.application.services.orders.transitions import grant_credit
 from commerce_agent.application.services.payments.applications import close_outdated_links

@@ -9,15 +9,9 @@ from enum import StrEnum
 from commerce_agent.application.services.pricing.order_terms import products_in, todays_sheet
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.catalogue.variant import Variant
-from commerce_agent.domain.entities.order import (
-    BadOrder,
-    BadQuantity,
-    NotForSale,
-    Order,
-    OrderLine,
-    PriceChange,
-)
-from commerce_agent.domain.entities.orders.line import custom_line, new_line
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import BadOrder, BadQuantity, NotForSale
+from commerce_agent.domain.entities.orders.line import OrderLine, PriceChange, custom_line, new_line
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.services.catalogue.option_choice import (
     OptionRequest,

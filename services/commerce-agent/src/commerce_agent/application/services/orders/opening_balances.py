@@ -17,7 +17,8 @@ from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.activity.orders import OldDebtEntered
 from commerce_agent.domain.entities.customer import require_real_customer
-from commerce_agent.domain.entities.order import Order, OrderNotFound
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import OrderNotFound
 from commerce_agent.domain.entities.orders.opening_balance import BadOpeningBalance
 from commerce_agent.domain.services.customer_texts.balance_summary import (
     money_holder_name,

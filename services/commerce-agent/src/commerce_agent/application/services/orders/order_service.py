@@ -41,7 +41,8 @@ from commerce_agent.domain.entities.activity.orders import (
     PackingStarted,
 )
 from commerce_agent.domain.entities.customer import require_real_customer
-from commerce_agent.domain.entities.order import CancellationRequest, Order, PriceChange
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.line import PriceChange
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.services.orders.recap_content import recap_content
@@ -56,6 +57,7 @@ from commerce_agent.domain.value_objects.ids import (
     VariantId,
 )
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.orders.cancellation import CancellationRequest
 from commerce_agent.domain.value_objects.orders.corrections import ItemChange
 from commerce_agent.domain.value_objects.orders.open_line import LineOpen, OpenLine
 from commerce_agent.domain.value_objects.orders.recap_content import RecapContent
@@ -66,8 +68,6 @@ from shared.kernel.cart import Cart
 from shared.kernel.exact import Exact
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
-
-__all__ = ["CUSTOMER", "OrderPreview", "OrderService", "preview_order"]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

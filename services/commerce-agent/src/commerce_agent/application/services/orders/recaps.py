@@ -9,7 +9,8 @@ from commerce_agent.application.services.payments.methods import with_payment_te
 from commerce_agent.application.services.pricing.order_terms import products_in
 from commerce_agent.application.services.vouchers import refresh_voucher
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.order import Order, RecapOutdated
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import RecapOutdated
 from commerce_agent.domain.services.delivery.limits import Warnings
 from commerce_agent.domain.services.delivery.schedule import opening_hours
 from commerce_agent.domain.services.orders.price_terms import with_cash_terms

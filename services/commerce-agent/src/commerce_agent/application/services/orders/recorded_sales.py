@@ -10,7 +10,8 @@ from commerce_agent.application.services.delivery.terms import (
 )
 from commerce_agent.application.services.orders.recaps import ready_day_of
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.order import Order, OrderNotFound, OrderNotOpen
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import OrderNotFound, OrderNotOpen
 from commerce_agent.domain.services.customer_texts.deals import approval_reason
 from commerce_agent.domain.services.delivery.limits import Warnings
 from commerce_agent.domain.services.payments.deposit_terms import DepositTerms

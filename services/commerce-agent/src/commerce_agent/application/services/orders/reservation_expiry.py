@@ -11,7 +11,7 @@ from commerce_agent.application.services.deadlines.outages import (
     unheard_since,
 )
 from commerce_agent.application.services.deadlines.payment_questions import wait_for_staff
-from commerce_agent.application.services.orders.order_service import CUSTOMER
+from commerce_agent.application.services.orders.changes import CUSTOMER
 from commerce_agent.application.services.orders.transitions import open_payment
 from commerce_agent.application.services.payments.cod.collections import follow_collection
 from commerce_agent.application.services.payments.endings import cancel_order
@@ -37,7 +37,8 @@ from commerce_agent.domain.services.payments.deposits import rest_request_time
 from commerce_agent.domain.services.payments.rules import PaymentIssue
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from shared.messaging.port import Claim, Postpone
+from shared.kernel.tasks import Claim
+from shared.messaging.port import Postpone
 
 _RECHECK_DELAY: Final = timedelta(minutes=5)
 _MAX_PROVIDER_WAIT: Final = timedelta(hours=2)

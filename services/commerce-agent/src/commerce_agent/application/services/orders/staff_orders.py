@@ -35,9 +35,10 @@ from commerce_agent.application.tasks import expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.activity.orders import GoodsDelivered, PaydaySet
 from commerce_agent.domain.entities.customer import require_real_customer
-from commerce_agent.domain.entities.order import MAX_QUANTITY, BadOrder, Order, RecapOutdated
-from commerce_agent.domain.entities.orders.decisions import Hold
-from commerce_agent.domain.entities.orders.errors import OrderNotFound
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.basket import MAX_QUANTITY
+from commerce_agent.domain.entities.orders.decisions import BlockableStep
+from commerce_agent.domain.entities.orders.errors import BadOrder, OrderNotFound, RecapOutdated
 from commerce_agent.domain.services.ai_modes import chat_mode
 from commerce_agent.domain.services.catalogue.price_sheets import agreed_on, with_agreed
 from commerce_agent.domain.services.delivery.limits import Warnings
@@ -57,8 +58,6 @@ from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import StaffDiscount, StaffShippingFee
 from shared.kernel.ids import ConversationId, TenantId
-
-__all__ = ["NewOrder", "OrderItem", "StaffOrderService"]
 
 
 class Checkout(Enum):
@@ -416,7 +415,7 @@ async def _link_original(uow: UnitOfWork, order: Order, new: NewOrder) -> Order 
     if new.recorded and is_abandoned(original):  # the sale in the chat still stands
         return None
     await require_open_to_change(uow, original)
-    original.require_not_blocked(Hold.CHANGE)
+    original.require_not_blocked(BlockableStep.CHANGE)
     return original
 
 

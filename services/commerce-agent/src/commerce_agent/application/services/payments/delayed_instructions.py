@@ -39,7 +39,8 @@ from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 from shared.channels.attention import Attention
 from shared.kernel.ids import TenantId
-from shared.messaging.port import Claim, Postpone
+from shared.kernel.tasks import Claim
+from shared.messaging.port import Postpone
 
 _RETRY_DELAY: Final = timedelta(seconds=15)
 _MIN_TIME_LEFT: Final = timedelta(minutes=10)

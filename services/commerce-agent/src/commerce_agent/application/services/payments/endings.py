@@ -17,7 +17,7 @@ from commerce_agent.application.services.tickets.returns import sync_ticket
 from commerce_agent.application.tasks import notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.activity.orders import SaleCancelled
-from commerce_agent.domain.entities.order import CancellationRequest, Order
+from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import ReturnAmounts
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.services.orders.guards import require_returns_received
@@ -29,6 +29,7 @@ from commerce_agent.domain.services.orders.return_credits import (
 )
 from commerce_agent.domain.services.returns import credit_of, is_all_back
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.orders.cancellation import CancellationRequest
 
 
 async def follow_debt(uow: UnitOfWork, order: Order, before: Order, *, at: datetime) -> bool:

@@ -5,7 +5,8 @@ from datetime import datetime
 
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.channels.channel import was_made_by_setup
-from commerce_agent.domain.entities.order import Order, RecapOutdated
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import RecapOutdated
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.orders.price_terms import with_cash_terms, without_payment_terms
 from commerce_agent.domain.services.payments.deposits import dues_of

@@ -21,7 +21,6 @@ from commerce_agent.application.services.payments.escalations import (
 )
 from commerce_agent.application.services.payments.methods import direct_methods, has_provider
 from commerce_agent.application.services.payments.refunds import (
-    NotPaid,
     RefundRequest,
     orders_concerned,
     refund_order,
@@ -211,15 +210,6 @@ class PaymentService:
                 await uow.tx.enqueue(instructions_task(order_id))
             await uow.commit()
         return methods
-
-    async def get_settled_payment(self, tenant_id: TenantId, order_id: OrderId) -> PaymentId:
-        """Return the id of the payment that paid the order. Raises `OrderNotFound`, `NotPaid`."""
-        async with self.uow(tenant_id) as uow:
-            order = await uow.orders.get(order_id)
-            for payment in await uow.payments.receipts_of(order.id):
-                if order.id in payment.applied:
-                    return payment.id
-        raise NotPaid
 
     async def refund(
         self,

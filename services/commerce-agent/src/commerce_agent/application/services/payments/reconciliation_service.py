@@ -20,7 +20,8 @@ from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.value_objects.ids import PaymentId
 from shared.kernel.ids import TenantId
-from shared.messaging.port import Claim, Postpone
+from shared.kernel.tasks import Claim
+from shared.messaging.port import Postpone
 
 log = structlog.get_logger()
 

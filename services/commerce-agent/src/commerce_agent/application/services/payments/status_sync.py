@@ -49,7 +49,8 @@ from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentMethod, PaymentStatus
 from shared.kernel.errors import DomainError, Unavailable
 from shared.kernel.ids import TenantId
-from shared.messaging.port import Claim, ClaimLost, Finish, Postpone
+from shared.kernel.tasks import Claim, ClaimLost, Finish
+from shared.messaging.port import Postpone
 
 log = structlog.get_logger()
 

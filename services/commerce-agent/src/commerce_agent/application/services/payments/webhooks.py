@@ -24,7 +24,7 @@ from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.payments.rules import PaymentIssue
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from shared.kernel.ids import InboxId
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,7 +5,8 @@ from dataclasses import replace
 from typing import Protocol
 
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.order import Order, OrderLine
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.services.catalogue.line_prices import LowerPrices, Quantities
 from commerce_agent.domain.services.catalogue.option_choice import (

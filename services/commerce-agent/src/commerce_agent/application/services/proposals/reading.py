@@ -66,7 +66,8 @@ from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.domain.value_objects.ticket_texts import SystemText
 from shared.health.problems import ModelRole
 from shared.kernel.ids import ConversationId, new_id
-from shared.messaging.port import Claim, Postpone
+from shared.kernel.tasks import Claim
+from shared.messaging.port import Postpone
 
 _WINDOW: Final = timedelta(days=8)
 """The period before a chat's last message that is read."""

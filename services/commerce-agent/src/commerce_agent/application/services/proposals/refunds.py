@@ -15,12 +15,13 @@ from commerce_agent.application.services.payments.refunds import (
 )
 from commerce_agent.application.services.tickets.called_off import report_called_off
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.order import CancellationRequest, Order
+from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.proposals.content import ProposedRefund
 from commerce_agent.domain.entities.proposals.proposal import NothingToRefund
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.order_status import IN_PROGRESS_STATUSES
+from commerce_agent.domain.value_objects.orders.cancellation import CancellationRequest
 
 
 async def lock_refundable(uow: UnitOfWork, books: InBooks, customer_id: CustomerId) -> None:

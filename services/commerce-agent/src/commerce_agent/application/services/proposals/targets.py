@@ -12,7 +12,8 @@ from commerce_agent.application.services.conversations.recorded_proposals import
 from commerce_agent.application.services.payments.receipts import BadReceipt
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.customer import require_real_customer
-from commerce_agent.domain.entities.order import Order, OrderNotFound
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import OrderNotFound
 from commerce_agent.domain.entities.proposals.content import ProposedPayment
 from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.services.bank_lines.candidates import SEARCHED_WITHIN

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.services.pricing.returns import price_wanted
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.order import Order, OrderLine
+from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import (
     BadReturn,
     NotReturnable,
@@ -15,6 +15,7 @@ from commerce_agent.domain.entities.order_return import (
     ReturnReason,
     WantedItem,
 )
+from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.services.orders.exchanges import (
     require_for_sale,
     require_same_steps,

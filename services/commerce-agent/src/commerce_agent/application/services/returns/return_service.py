@@ -41,7 +41,7 @@ from commerce_agent.domain.entities.activity.returns import (
     ReturnRequested,
     ReturnStep,
 )
-from commerce_agent.domain.entities.order import Order, OrderNotFound
+from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import (
     BadReturn,
     NotReturnable,
@@ -49,6 +49,7 @@ from commerce_agent.domain.entities.order_return import (
     ReturnAmounts,
     ReturnStatus,
 )
+from commerce_agent.domain.entities.orders.errors import OrderNotFound
 from commerce_agent.domain.entities.ticket import PLATFORM
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.services.orders.guards import require_one_debtor
@@ -77,8 +78,6 @@ from commerce_agent.domain.value_objects.pricing import Share
 from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
 from shared.kernel.exact import Exact
 from shared.kernel.ids import TenantId, new_id
-
-__all__ = ["ReturnItem", "ReturnService"]
 
 
 @dataclass(slots=True)

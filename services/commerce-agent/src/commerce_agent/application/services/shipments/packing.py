@@ -18,8 +18,12 @@ from commerce_agent.application.services.orders.transitions import ship_order
 from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.activity.orders import GoodsShipped, PackingStarted
-from commerce_agent.domain.entities.order import Order, OrderNotFound
-from commerce_agent.domain.entities.orders.errors import IllegalOrderTransition, RestUnpaid
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import (
+    IllegalOrderTransition,
+    OrderNotFound,
+    RestUnpaid,
+)
 from commerce_agent.domain.entities.shipment import UNCONFIRMED_STATUSES, Shipment
 from commerce_agent.domain.services.shipments.packing import is_packable, packing_blocker
 from commerce_agent.domain.value_objects.ids import OrderId

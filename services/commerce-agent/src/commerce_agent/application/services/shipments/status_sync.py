@@ -27,7 +27,7 @@ from commerce_agent.domain.services.delivery.couriers import BookingStatus
 from commerce_agent.domain.value_objects.ids import ShipmentId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from shared.kernel.errors import DomainError, Unavailable
-from shared.messaging.port import Claim, ClaimLost, Finish
+from shared.kernel.tasks import Claim, ClaimLost, Finish
 
 _RETRY_TIME: Final = timedelta(minutes=15)
 """Time for which a booking or its cancellation is tried before staff get a ticket."""

@@ -26,7 +26,8 @@ from commerce_agent.application.services.shipments.packing import (
     ship_once,
 )
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from commerce_agent.domain.entities.order import Order, OrderNotFound
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import OrderNotFound
 from commerce_agent.domain.entities.shipment import AlreadyBooked
 from commerce_agent.domain.services.delivery.tracking_numbers import (
     NotAParcel,

@@ -28,7 +28,7 @@ from commerce_agent.domain.value_objects.ids import BoardId, TicketId, UserId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import ConversationId, TenantId
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 
 AI: Final = "ai"
 """The actor name of the AI."""

@@ -23,7 +23,8 @@ from commerce_agent.application.services.turns.journal_view import (
 from commerce_agent.application.services.turns.open_question import with_open_question
 from commerce_agent.application.tasks import turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.conversation import Conversation, HandOver
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.conversations.ownership import HandOver
 from commerce_agent.domain.repositories.conversation_repository import Lease, ReplyCommitContext
 from commerce_agent.domain.services.text.blocks import insert_blocks
 from commerce_agent.domain.services.text.message_text import text_for_agent
@@ -34,7 +35,7 @@ from commerce_agent.domain.value_objects.ids import ReplyId
 from commerce_agent.domain.value_objects.questions import Question
 from shared.channels.choices import MAX_BODY_LENGTH
 from shared.kernel.ids import ChannelId, new_id
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 
 
 class EmptyDraft(Exception):

@@ -40,7 +40,8 @@ from commerce_agent.domain.value_objects.conversation_state import Owner
 from llm_worker.domain.entities.llm_budget import LLMBudgetSpent
 from shared.channels.quotes import QUOTED_MEDIA
 from shared.kernel.ids import ConversationId
-from shared.messaging.port import Claim, Postpone
+from shared.kernel.tasks import Claim
+from shared.messaging.port import Postpone
 
 _SUSPENDED_RETRY_DELAY: Final = timedelta(minutes=5)
 """Delay before the turn of a suspended shop is tried again."""

@@ -4,7 +4,8 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 from commerce_agent.application.ports.turns.store import TurnSnapshot
-from commerce_agent.domain.entities.conversation import Conversation, HandOver
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.conversations.ownership import HandOver
 from commerce_agent.domain.services.turn_rules import MAX_MESSAGE_AGE
 
 

@@ -9,7 +9,8 @@ from typing import Final
 from commerce_agent.application.ports.turns.shop_agent import HistoryMessage
 from commerce_agent.application.ports.turns.store import TurnSnapshot
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.conversation import Conversation, HandOver
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.conversations.ownership import HandOver
 from commerce_agent.domain.services.reply_check.amounts import find_amounts
 from commerce_agent.domain.services.text.message_text import as_typed, image_of_message
 from commerce_agent.domain.services.text.repetition import Wording

@@ -18,7 +18,8 @@ from commerce_agent.application.ports.turns.tool_names import (
 from commerce_agent.application.services.turns.code_steps import hand_over_step
 from commerce_agent.application.services.turns.situation import Situation
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.conversation import Conversation, HandOver
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.conversations.ownership import HandOver
 from commerce_agent.domain.services.knowledge.personal_details import ORDER_NUMBER
 from commerce_agent.domain.value_objects.tenants.restore_review import RestoreReview
 

@@ -39,7 +39,8 @@ from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import ReplyId
 from shared.health.problems import ModelRole
 from shared.kernel.ids import TenantId, new_id
-from shared.messaging.port import Claim, Postpone
+from shared.kernel.tasks import Claim
+from shared.messaging.port import Postpone
 
 log = structlog.get_logger()
 

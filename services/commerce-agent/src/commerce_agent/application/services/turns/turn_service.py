@@ -25,11 +25,12 @@ from commerce_agent.application.services.turns.lease import HeldLease, LeaseKeep
 from commerce_agent.application.services.turns.limits import TurnLimits
 from commerce_agent.application.services.turns.runner import TurnRun
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from commerce_agent.domain.entities.conversation import HandOver
+from commerce_agent.domain.entities.conversations.ownership import HandOver
 from commerce_agent.domain.repositories.conversation_repository import Lease
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from shared.kernel.ids import ConversationId, new_id
-from shared.messaging.port import Claim, Postpone
+from shared.kernel.tasks import Claim
+from shared.messaging.port import Postpone
 
 _LEASE_RETRY_DELAY: Final = timedelta(seconds=1)
 """Minimum delay before retrying a conversation that another worker holds."""

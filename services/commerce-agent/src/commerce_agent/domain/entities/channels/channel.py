@@ -8,12 +8,8 @@ from enum import StrEnum
 from commerce_agent.domain.entities.channels.catch_up import HISTORY_SYNC_TIME, CatchUp
 from commerce_agent.domain.entities.channels.errors import (
     BadChannel,
-    ChannelNameTaken,
-    ChannelNotFound,
-    NumberDeleted,
 )
 from commerce_agent.domain.entities.channels.server_address import (
-    hosted_session_prefix,
     parse_base_url,
     parse_session_name,
 )
@@ -31,19 +27,6 @@ from shared.channels.errors import SENDS_FAILING
 from shared.channels.lockouts import Lockout
 from shared.kernel import limits
 from shared.kernel.ids import ChannelId, TenantId
-
-__all__ = [
-    "PLAYGROUND_SESSION",
-    "BadChannel",
-    "Channel",
-    "ChannelKind",
-    "ChannelNameTaken",
-    "ChannelNotFound",
-    "ChannelState",
-    "NumberDeleted",
-    "hosted_session_prefix",
-    "was_made_by_setup",
-]
 
 PLAYGROUND_SESSION = "playground"
 """The session name of a test channel that a shop got later, for trying its AI."""

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
-from commerce_agent.domain.entities.orders.decisions import Hold
+from commerce_agent.domain.entities.orders.decisions import BlockableStep
 from commerce_agent.domain.entities.orders.errors import (
     BadOrder,
     BadQuantity,
@@ -35,7 +35,6 @@ from commerce_agent.domain.services.pricing import (
     Bill,
     ChargeKind,
     PriceTerms,
-    ShippingRule,
     discounts,
     price,
 )
@@ -46,6 +45,7 @@ from commerce_agent.domain.value_objects.ids import LineId, ProductId, ReplyId, 
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.open_line import OpenLine, still_open
 from commerce_agent.domain.value_objects.orders.selling import Recap
+from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import MAX_AMOUNT, Adjustments, AppliedVoucher
 from commerce_agent.domain.value_objects.text import line, optional_line
@@ -314,7 +314,7 @@ class Basket(OrderState):
         """
         self._require_open()
         bill = self.bill(rule, terms)
-        self.require_not_blocked(Hold.RECAP)
+        self.require_not_blocked(BlockableStep.RECAP)
         assert self.delivery is not None
         self.take_bill(
             bill, replace(terms.under(rule, self.delivery, self.adjustments), ready=None)

@@ -11,8 +11,8 @@ from commerce_agent.domain.value_objects.tenants.role import Right
 from shared.kernel.errors import Conflict
 
 
-class Hold(Flag):
-    """A step of an order that a decision can block. Release 0.7.0 promises this class name."""
+class BlockableStep(Flag):
+    """A step of an order that a decision can block."""
 
     RECAP = auto()
     """Showing the recap, without which a basket cannot be placed."""
@@ -32,7 +32,7 @@ class Answer(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class DecisionRules:
-    blocks: Hold
+    blocks: BlockableStep
     refusal: type[Conflict] = Conflict
     """The error of a blocked step. Reminders and the expiry are postponed instead."""
     right: Right = Right.MANAGE_ORDERS
@@ -71,16 +71,23 @@ class Decision(StrEnum):
 
 _DAY: Final = timedelta(days=1)
 _RULES: Final = {
-    Decision.CORRECTION: DecisionRules(Hold.DISPATCH, CorrectionWaiting),
+    Decision.CORRECTION: DecisionRules(BlockableStep.DISPATCH, CorrectionWaiting),
     Decision.CANCELLATION: DecisionRules(
-        Hold.DISPATCH | Hold.CHANGE, CancellationWaiting, answers=(Answer.DECLINE,)
+        BlockableStep.DISPATCH | BlockableStep.CHANGE,
+        CancellationWaiting,
+        answers=(Answer.DECLINE,),
     ),
-    Decision.APPROVAL: DecisionRules(Hold.BASKET_REMINDER),
+    Decision.APPROVAL: DecisionRules(BlockableStep.BASKET_REMINDER),
     Decision.DEAL: DecisionRules(
-        Hold.RECAP | Hold.BASKET_REMINDER | Hold.EXPIRY, DealWaiting, Right.DISCOUNT, max_wait=_DAY
+        BlockableStep.RECAP | BlockableStep.BASKET_REMINDER | BlockableStep.EXPIRY,
+        DealWaiting,
+        Right.DISCOUNT,
+        max_wait=_DAY,
     ),
-    Decision.PAYMENT_QUESTION: DecisionRules(Hold.EXPIRY, right=Right.TAKE_CASH, max_wait=_DAY),
-    Decision.CHANGE_APPROVAL: DecisionRules(Hold.EXPIRY, answers=(), max_wait=_DAY),
-    Decision.PROPOSAL: DecisionRules(Hold.EXPIRY, answers=(), max_wait=7 * _DAY),
-    Decision.OTHER_PROOF: DecisionRules(Hold.EXPIRY, answers=()),
+    Decision.PAYMENT_QUESTION: DecisionRules(
+        BlockableStep.EXPIRY, right=Right.TAKE_CASH, max_wait=_DAY
+    ),
+    Decision.CHANGE_APPROVAL: DecisionRules(BlockableStep.EXPIRY, answers=(), max_wait=_DAY),
+    Decision.PROPOSAL: DecisionRules(BlockableStep.EXPIRY, answers=(), max_wait=7 * _DAY),
+    Decision.OTHER_PROOF: DecisionRules(BlockableStep.EXPIRY, answers=()),
 }

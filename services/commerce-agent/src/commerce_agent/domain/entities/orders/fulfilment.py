@@ -2,7 +2,7 @@
 
 from datetime import datetime
 
-from commerce_agent.domain.entities.orders.decisions import Hold
+from commerce_agent.domain.entities.orders.decisions import BlockableStep
 from commerce_agent.domain.entities.orders.errors import (
     IllegalOrderTransition,
     RestUnpaid,
@@ -142,7 +142,7 @@ class Fulfilment(Settlement):
         if self.is_in_shop and not has_left:
             self.require_paid_for(target)
             if target in (FulfilmentStatus.SHIPPED, FulfilmentStatus.DELIVERED):
-                self.require_not_blocked(Hold.DISPATCH)
+                self.require_not_blocked(BlockableStep.DISPATCH)
         self._move_to(self.status if keeps_status else OrderStatus(target.value))
         self.fulfilment_status = target
         self.expires_at = None

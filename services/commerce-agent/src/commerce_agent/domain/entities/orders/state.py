@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Self, TypedDict
 
-from commerce_agent.domain.entities.orders.decisions import Decision, Hold
+from commerce_agent.domain.entities.orders.decisions import BlockableStep, Decision
 from commerce_agent.domain.entities.orders.errors import illegal_transition
 from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.events.order_events import OrderCancelled, OrderLineSet
@@ -140,12 +140,12 @@ class OrderState(Aggregate):
         }
         return tuple(decision for decision in is_waiting if is_waiting[decision])
 
-    def blocked_by(self, step: Hold) -> Decision | None:
+    def blocked_by(self, step: BlockableStep) -> Decision | None:
         """Return the first of `decisions` that blocks a step."""
         blocking = (decision for decision in self.decisions if step in decision.rules.blocks)
         return next(blocking, None)
 
-    def require_not_blocked(self, step: Hold) -> None:
+    def require_not_blocked(self, step: BlockableStep) -> None:
         """Raise the `refusal` of the decision that blocks a step."""
         if decision := self.blocked_by(step):
             raise decision.rules.refusal

@@ -13,9 +13,9 @@ from babel.dates import format_date, format_datetime, format_timedelta
 from commerce_agent.domain.services.delivery.couriers import COURIERS, Rate, ShippingOffer, Tracking
 from commerce_agent.domain.services.delivery.regions import Region
 from commerce_agent.domain.services.delivery.rules import DeliveryRules
-from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, has_hour
+from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
 from commerce_agent.domain.value_objects.questions import RegionQuestion
 from shared.channels.choices import MAX_DESCRIPTION_LENGTH, MAX_TITLE_LENGTH, Choice, Choices
 from shared.kernel.money import Money

@@ -5,8 +5,9 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Final, TypeAlias
 
-from commerce_agent.domain.entities.order import Order, OrderLine
+from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return
+from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.services.customer_texts.delivery import detail_lines
 from commerce_agent.domain.services.delivery.regions import Level, find_region
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit

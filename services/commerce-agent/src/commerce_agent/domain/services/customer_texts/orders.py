@@ -9,7 +9,8 @@ from datetime import datetime
 from typing import Final
 from zoneinfo import ZoneInfo
 
-from commerce_agent.domain.entities.order import Order, OrderLine, PriceChange
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.line import OrderLine, PriceChange
 from commerce_agent.domain.entities.payments.proof import Proof
 from commerce_agent.domain.services.customer_texts.delivery import (
     date_text,

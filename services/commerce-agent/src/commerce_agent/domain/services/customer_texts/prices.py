@@ -3,7 +3,8 @@
 from collections.abc import Iterator
 from typing import Final
 
-from commerce_agent.domain.entities.order import Order, OrderLine
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.services.customer_texts.delivery import day_text
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit, Units
 from commerce_agent.domain.value_objects.order_status import OrderStatus

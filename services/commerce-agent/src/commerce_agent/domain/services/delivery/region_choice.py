@@ -31,8 +31,8 @@ from commerce_agent.domain.services.delivery.routes import (
     route_to,
 )
 from commerce_agent.domain.services.delivery.rules import Coverage, DeliveryRules
-from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.value_objects.delivery import Delivery
+from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
 
 _HOME_CITY_METRES: Final = 20_000
 

@@ -8,8 +8,9 @@ from typing import Final
 from commerce_agent.domain.services.delivery.places import Place, places_of
 from commerce_agent.domain.services.delivery.regions import Level
 from commerce_agent.domain.services.delivery.rules import Coverage, DeliveryRules, Zone
-from commerce_agent.domain.services.pricing import ShippingRule, free_threshold
+from commerce_agent.domain.services.pricing import free_threshold
 from commerce_agent.domain.value_objects.delivery import Delivery, Location
+from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
 from shared.kernel.errors import Invalid
 
 MAX_CHOICES: Final = 5

@@ -17,8 +17,8 @@ from commerce_agent.domain.services.delivery.places import (
     places_of,
 )
 from commerce_agent.domain.services.delivery.regions import Level, official_regions
-from commerce_agent.domain.services.pricing import MAX_FEE
 from commerce_agent.domain.value_objects.delivery import Delivery
+from commerce_agent.domain.value_objects.orders.shipping_rule import MAX_FEE
 from commerce_agent.domain.value_objects.text import line, lines, optional_line
 from shared.kernel import limits
 from shared.kernel.errors import Detail, Invalid

@@ -102,15 +102,3 @@ def _clear_language(text: str, shop: str) -> str | None:
     language = max(found, key=lambda each: len(found[each]))
     minimum = 3 if language == "en" and words.isdisjoint(_SENTENCE_WORDS) else 2
     return language if language == shop or len(found[language]) >= minimum else None
-
-
-def detect_language(text: str) -> str | None:
-    """Return ``id`` or ``en``, or ``None`` if the text is inconclusive ("ok", "2 americano")."""
-    words = _WORD.findall(_HOUSE.sub(" ", text.lower()))
-    indonesian = sum(word in _INDONESIAN for word in words)
-    if _ENGLISH_GRAMMAR.isdisjoint(words):
-        indonesian += sum(word in _MENU_WORDS for word in words)
-    english = sum(word in _ENGLISH for word in words)
-    if indonesian == english:
-        return None
-    return "id" if indonesian > english else "en"

@@ -2,7 +2,9 @@
 
 from collections.abc import Mapping, Sequence
 
-from commerce_agent.domain.entities.order import BadOrder, Order, OrderLine
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import BadOrder
+from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.services.catalogue.price_sheets import (
     AgreedPrice,

@@ -7,7 +7,9 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
-from commerce_agent.domain.entities.order import MAX_LINES, BadOrder, Order, OrderIncomplete
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.basket import MAX_LINES
+from commerce_agent.domain.entities.orders.errors import BadOrder, OrderIncomplete
 from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.services.delivery.places import keeps_region
 from commerce_agent.domain.services.payments.rules import Obstacle, PaymentChoices

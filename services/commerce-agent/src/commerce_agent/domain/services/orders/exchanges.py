@@ -27,17 +27,12 @@ from commerce_agent.domain.services.catalogue.price_sheets import (
 )
 from commerce_agent.domain.services.orders.price_terms import unit_discounts
 from commerce_agent.domain.services.payments.deposit_terms import DepositTerms
-from commerce_agent.domain.services.pricing import (
-    MAX_FEE,
-    ChargeKind,
-    PriceTerms,
-    price_on,
-    tax_charges,
-)
+from commerce_agent.domain.services.pricing import ChargeKind, PriceTerms, price_on, tax_charges
 from commerce_agent.domain.services.refund_shares import with_rounding
 from commerce_agent.domain.services.returns import credit_shares
 from commerce_agent.domain.value_objects.catalogue.prices import Offer, PriceKind
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from commerce_agent.domain.value_objects.orders.shipping_rule import MAX_FEE
 from commerce_agent.domain.value_objects.orders.terms import KeptDiscount, UnitDiscount, price_after
 from commerce_agent.domain.value_objects.pricing import (
     RefundItems,

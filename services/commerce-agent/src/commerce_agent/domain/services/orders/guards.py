@@ -5,10 +5,14 @@ A service calls one before it acts, and `progress_of` calls it to see whether to
 
 from collections.abc import Iterable
 
-from commerce_agent.domain.entities.order import IllegalOrderTransition, Order
+from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return, ReturnStatus, ReturnUnderWay
-from commerce_agent.domain.entities.orders.decisions import Hold
-from commerce_agent.domain.entities.orders.errors import CustomerStillOwes, OrderNotChangeable
+from commerce_agent.domain.entities.orders.decisions import BlockableStep
+from commerce_agent.domain.entities.orders.errors import (
+    CustomerStillOwes,
+    IllegalOrderTransition,
+    OrderNotChangeable,
+)
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.orders.corrections import OrderNotCorrectable
 from commerce_agent.domain.value_objects.order_status import IN_PROGRESS_STATUSES
@@ -71,7 +75,7 @@ def require_cash_due(order: Order) -> None:
             "only an open cash or COD order is paid at hand-over", status=order.status.value
         )
     if order.is_in_shop:
-        order.require_not_blocked(Hold.DISPATCH)
+        order.require_not_blocked(BlockableStep.DISPATCH)
 
 
 def require_settled(order: Order, payments: Iterable[Payment]) -> None:

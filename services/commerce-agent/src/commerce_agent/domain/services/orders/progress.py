@@ -11,7 +11,7 @@ from typing import Final, TypeAlias
 
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return, ReturnStatus
-from commerce_agent.domain.entities.orders.decisions import Decision, Hold
+from commerce_agent.domain.entities.orders.decisions import BlockableStep, Decision
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.orders import guards
 from commerce_agent.domain.services.orders.changes import is_changeable
@@ -109,7 +109,7 @@ def _usual(order: Order, stage: Stage) -> Iterator[Action]:
     if order.proof_at is not None:
         yield from (Action.APPROVE_PROOF, Action.REJECT_PROOF, Action.DISMISS_PROOF)
     yield from _answers(order)
-    if not order.blocked_by(Hold.DISPATCH):
+    if not order.blocked_by(BlockableStep.DISPATCH):
         for each in _STEPS.get(stage, ()):
             yield from _collection(order, stage) if each is None else (each,)
 
@@ -238,7 +238,11 @@ _RULES: Final[tuple[tuple[Action, Rights, _Rule], ...]] = (
         _accepts(lambda o, f: o.allow_collect_later(at=f.now)),
     ),
     (Action.WAIVE, Rights.RECORD_MONEY, _accepts(lambda o, _: guards.require_waivable(o))),
-    (Action.CHANGE, Rights.WRITE, lambda o, f: _can_change(o, f) and not o.blocked_by(Hold.CHANGE)),
+    (
+        Action.CHANGE,
+        Rights.WRITE,
+        lambda o, f: _can_change(o, f) and not o.blocked_by(BlockableStep.CHANGE),
+    ),
     (Action.CORRECT, Rights.WRITE, lambda o, _: is_correctable(o)),
     (Action.APPROVE_REQUEST, Rights.WRITE, _can_approve),
     (Action.DECLINE_REQUEST, Rights.WRITE, lambda o, _: o.waiting_request),

@@ -3,7 +3,8 @@
 from dataclasses import dataclass
 from typing import Final
 
-from commerce_agent.domain.entities.order import Order, OrderLine
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.entities.shipment import (
     UNCONFIRMED_STATUSES,
     Shipment,

@@ -6,7 +6,7 @@ from datetime import date, datetime, tzinfo
 from enum import StrEnum
 
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.orders.decisions import Hold
+from commerce_agent.domain.entities.orders.decisions import BlockableStep
 from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.entities.payment import Payment, RefundInProgress
 from commerce_agent.domain.services.orders.progress import is_refunding, stage_of
@@ -44,7 +44,7 @@ def packing_blocker(order: Order, payments: Collection[Payment]) -> Conflict | N
         return CancellationUnderWay()
     try:
         if not order.status.is_final:
-            order.require_not_blocked(Hold.DISPATCH)
+            order.require_not_blocked(BlockableStep.DISPATCH)
         if is_refunding(order, payments):
             return RefundInProgress(Detail("A refund is under way. Wait before you pack."))
         order.require_paid_for(FulfilmentStatus.SHIPPED)

@@ -144,12 +144,6 @@ def without_quote(text: str) -> str:
     return _QUOTE.sub("", text, count=1)
 
 
-def quoted_text(text: str) -> str:
-    """Return the quoted text from the prefix that `text_for_agent` added, without its label."""
-    match = _QUOTE.match(text)
-    return _LABEL.sub("", match[1]) if match else ""
-
-
 def _detail(content: Mapping[str, Any]) -> str:
     if isinstance(contacts := content.get("contacts"), list):
         cards = (_contact(contact) for contact in contacts[:3] if isinstance(contact, dict))

@@ -8,10 +8,10 @@ from datetime import datetime, timedelta
 from math import ceil
 from typing import Protocol
 
-from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice
 from commerce_agent.domain.value_objects.catalogue.units import Unit
 from commerce_agent.domain.value_objects.customers.contact import QuietHours, VipRule
+from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingRule
 from shared.kernel.errors import Invalid
 
 _PREFIX = re.compile(r"[A-Z0-9]{1,8}")

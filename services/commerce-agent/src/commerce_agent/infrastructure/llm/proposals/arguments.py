@@ -4,7 +4,7 @@ from typing import Annotated, Any, Final, Literal
 
 from pydantic import BeforeValidator, ConfigDict, Field
 
-from commerce_agent.domain.entities.order import MAX_LINES
+from commerce_agent.domain.entities.orders.basket import MAX_LINES
 from commerce_agent.infrastructure.llm.tools.arguments import Handle, Quantity, ToolArguments
 from commerce_agent.infrastructure.llm.tools.knowledge_tools import Amount, DealAmounts
 from shared.kernel import limits

@@ -7,7 +7,7 @@ from langchain_core.tools import BaseTool
 from pydantic import Field
 
 from commerce_agent.application.agent_tools.context import ToolExecutor
-from commerce_agent.domain.entities.order import MAX_LINES
+from commerce_agent.domain.entities.orders.basket import MAX_LINES
 from commerce_agent.infrastructure.llm.tools.arguments import (
     Handle,
     ToolArguments,

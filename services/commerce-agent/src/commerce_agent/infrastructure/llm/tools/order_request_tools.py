@@ -8,8 +8,8 @@ from pydantic import Field
 
 from commerce_agent.application.agent_tools.basket_lines import WantedReturn
 from commerce_agent.application.agent_tools.context import ToolExecutor
-from commerce_agent.domain.entities.order import MAX_LINES
 from commerce_agent.domain.entities.order_return import ReturnReason
+from commerce_agent.domain.entities.orders.basket import MAX_LINES
 from commerce_agent.infrastructure.llm.tools.arguments import (
     OrderNumber,
     Quantity,

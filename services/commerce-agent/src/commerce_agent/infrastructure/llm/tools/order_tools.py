@@ -11,7 +11,7 @@ from pydantic import Field, WithJsonSchema, model_validator
 from commerce_agent.application.agent_tools.basket_lines import WantedChange
 from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.application.ports.turns.tool_names import REPLY
-from commerce_agent.domain.entities.order import MAX_LINES
+from commerce_agent.domain.entities.orders.basket import MAX_LINES
 from commerce_agent.domain.value_objects.catalogue.units import UnreadableQuantity, parse_quantity
 from commerce_agent.infrastructure.llm.tools.arguments import (
     Handle,

@@ -47,7 +47,7 @@ from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.work.kinds import PROOFS
 from shared.alerts import MAX_ALERT_AGE
 from shared.channels.attention import Attention
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 

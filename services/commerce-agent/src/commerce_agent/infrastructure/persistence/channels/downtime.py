@@ -15,8 +15,9 @@ from commerce_agent.application.tasks import repair_task
 from shared.channels.hearing_sql import hold_back_sql
 from shared.kernel.clock import Clock, utc_now
 from shared.kernel.ids import TenantId
+from shared.kernel.tasks import Claim
 from shared.messaging.heartbeats import MAX_SILENCE, WEBHOOKS
-from shared.messaging.port import Claim, Route
+from shared.messaging.port import Route
 from shared.persistence.database import Database, SystemRole, system_transaction
 from shared.persistence.tables import channels
 from shared.persistence.unit_of_work import Transaction

@@ -8,7 +8,7 @@ from sqlalchemy import exists, func, select, text
 from commerce_agent.application.ports.conversations.message_store import THROUGH_API
 from commerce_agent.application.queries.channel_queries import ChannelRow, ChannelTraffic, OwnChat
 from commerce_agent.application.queries.page import Page
-from commerce_agent.domain.entities.channels.channel import ChannelNotFound
+from commerce_agent.domain.entities.channels.errors import ChannelNotFound
 from commerce_agent.domain.services.inbound.auto_replies import MAX_DELAY_WITH_MODE
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.tables import messages

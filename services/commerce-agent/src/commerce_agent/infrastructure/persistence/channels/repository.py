@@ -8,13 +8,8 @@ from sqlalchemy.exc import IntegrityError
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.channels.catch_up import CatchUp
-from commerce_agent.domain.entities.channels.channel import (
-    Channel,
-    ChannelKind,
-    ChannelNameTaken,
-    ChannelNotFound,
-    ChannelState,
-)
+from commerce_agent.domain.entities.channels.channel import Channel, ChannelState
+from commerce_agent.domain.entities.channels.errors import ChannelNameTaken, ChannelNotFound
 from commerce_agent.domain.entities.channels.session_upkeep import Presence, Restarts, Shutdown
 from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.infrastructure.persistence.base.identity_map import (
@@ -23,6 +18,7 @@ from commerce_agent.infrastructure.persistence.base.identity_map import (
     violated_constraint,
 )
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
+from shared.channels.capabilities import ChannelKind
 from shared.channels.lockouts import Lockout
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ChannelId, TenantId

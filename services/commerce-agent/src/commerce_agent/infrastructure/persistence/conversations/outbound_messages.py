@@ -25,7 +25,7 @@ from shared.channels.choices import Choices
 from shared.channels.events import StatusEvent
 from shared.kernel.audit_actor import current_actor
 from shared.kernel.ids import ChannelId, ConversationId, SendId, new_id
-from shared.messaging.port import Queue, Task
+from shared.kernel.tasks import Queue, Task
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.tables import channels, sends
 from shared.persistence.unit_of_work import Transaction

@@ -34,7 +34,7 @@ from commerce_agent.infrastructure.persistence.tables import (
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.channels.events import BROADCAST_LIST
 from shared.kernel.ids import ConversationId
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 from shared.persistence.database import Database
 
 _RECHECK_AFTER: Final = timedelta(days=1)

@@ -24,11 +24,8 @@ from sqlalchemy.dialects.postgresql import INTERVAL
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.conversations.send_store import SendKind
-from commerce_agent.domain.entities.conversation import (
-    Conversation,
-    ConversationNotFound,
-    HandOver,
-)
+from commerce_agent.domain.entities.conversation import Conversation, ConversationNotFound
+from commerce_agent.domain.entities.conversations.ownership import HandOver
 from commerce_agent.domain.repositories.conversation_repository import (
     Lease,
     LeaseTaken,

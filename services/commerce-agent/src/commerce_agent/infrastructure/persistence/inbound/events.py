@@ -20,7 +20,7 @@ from commerce_agent.infrastructure.persistence.customers.private_contacts import
 )
 from shared.channels.webhooks import SOURCES
 from shared.kernel.ids import ChannelId, InboxId, new_id
-from shared.messaging.port import Queue, Task
+from shared.kernel.tasks import Queue, Task
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.metadata import sql_list
 from shared.persistence.tables import inbox_events

@@ -30,7 +30,8 @@ from commerce_agent.application.queries.order_queries import (
     TimelineEntry,
 )
 from commerce_agent.application.queries.page import Page
-from commerce_agent.domain.entities.order import Order, OrderNotFound
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import OrderNotFound
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.events.order_events import OrderPrepared
 from commerce_agent.domain.services.imports.cells import BadCell, read_money

@@ -29,12 +29,9 @@ from sqlalchemy.dialects.postgresql import insert as upsert
 from sqlalchemy.ext.asyncio import AsyncConnection
 from sqlalchemy.types import Text
 
-from commerce_agent.domain.entities.order import (
-    CancellationRequest,
-    Order,
-    OrderLine,
-    OrderNotFound,
-)
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import OrderNotFound
+from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.entities.orders.write_off import WriteOff, WriteOffKind
 from commerce_agent.domain.value_objects.catalogue.prices import PriceKind
 from commerce_agent.domain.value_objects.ids import (
@@ -45,6 +42,7 @@ from commerce_agent.domain.value_objects.ids import (
     VariantId,
 )
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.orders.cancellation import CancellationRequest
 from commerce_agent.domain.value_objects.orders.open_line import OpenLine
 from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay
 from commerce_agent.domain.value_objects.orders.selling import Recap

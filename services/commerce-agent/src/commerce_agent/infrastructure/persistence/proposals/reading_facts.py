@@ -31,7 +31,7 @@ from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from commerce_agent.infrastructure.persistence.turns.journal_codec import from_json
 from shared.channels.events import BROADCAST_LIST
 from shared.kernel.ids import ConversationId
-from shared.messaging.port import Queue
+from shared.kernel.tasks import Queue
 from shared.persistence.tables import queue_messages, sends
 
 _HAS_PRODUCT: Final = text(

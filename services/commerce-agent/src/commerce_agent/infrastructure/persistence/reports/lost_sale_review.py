@@ -26,7 +26,7 @@ from commerce_agent.infrastructure.persistence.tables import turn_steps, turns
 from commerce_agent.infrastructure.persistence.turns.journal_codec import from_json
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import ConversationId, new_id
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 from shared.persistence.database import Database
 
 _MAX_MESSAGES: Final = 30

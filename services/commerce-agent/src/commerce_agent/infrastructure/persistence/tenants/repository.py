@@ -18,10 +18,10 @@ from commerce_agent.domain.entities.tenant import (
     TenantNotFound,
     TenantStatus,
 )
-from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.customers.contact import QuietHours, VipRule
 from commerce_agent.domain.value_objects.delivery import Location
 from commerce_agent.domain.value_objects.orders.selling import SellingRules
+from commerce_agent.domain.value_objects.orders.shipping_rule import DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.pricing import Percent, TaxRule
 from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
 from commerce_agent.domain.value_objects.tenants.locale import Language

@@ -15,7 +15,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolResultStep,
 )
 from commerce_agent.application.ports.turns.store import JournalEntry, OpenTurn, TurnOutcome
-from commerce_agent.domain.entities.conversation import HandOver
+from commerce_agent.domain.entities.conversations.ownership import HandOver
 from commerce_agent.domain.repositories.conversation_repository import Lease
 from commerce_agent.domain.value_objects.ids import ReplyId, TurnId
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore

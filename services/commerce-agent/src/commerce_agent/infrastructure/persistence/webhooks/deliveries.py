@@ -31,7 +31,8 @@ from commerce_agent.infrastructure.persistence.webhooks.endpoints import endpoin
 from commerce_agent.infrastructure.persistence.webhooks.secrets import cipher_of, signing_secrets
 from shared.jobs import callback_task, delivery_task
 from shared.kernel.ids import new_id
-from shared.messaging.port import Claim, ClaimLost, Finish, Postpone, Task
+from shared.kernel.tasks import Claim, ClaimLost, Finish, Task
+from shared.messaging.port import Postpone
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 from shared.security.crypto import KeyRing

@@ -25,7 +25,7 @@ from commerce_agent.infrastructure.persistence.tables import webhook_deliveries,
 from commerce_agent.infrastructure.persistence.webhooks.secrets import cipher_of
 from shared.jobs import delivery_task, dispatch_events_task
 from shared.kernel.ids import TenantId, new_id, new_ids
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 from shared.persistence.database import Database
 from shared.persistence.metadata import NOW
 from shared.persistence.unit_of_work import Transaction

@@ -27,7 +27,7 @@ from shared.cache.port import Cache
 from shared.kernel.errors import Conflict, Detail, Invalid, Unavailable
 from shared.kernel.ids import TenantId, new_id
 from shared.kernel.json_codec import decode_json
-from shared.messaging.port import Queue, Task
+from shared.kernel.tasks import Queue, Task
 
 _STATES: Final = ("unused", "closed", "half_open", "open")
 """From best to worst. ``unused``: no running worker has called the model."""

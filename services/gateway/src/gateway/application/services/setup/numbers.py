@@ -7,12 +7,10 @@ from dataclasses import dataclass
 from pydantic import SecretStr
 
 from commerce_agent.application.services.channels.channel_service import ChannelService
-from commerce_agent.domain.entities.channels.channel import (
-    Channel,
-    ChannelKind,
-    hosted_session_prefix,
-)
+from commerce_agent.domain.entities.channels.channel import Channel
+from commerce_agent.domain.entities.channels.server_address import hosted_session_prefix
 from commerce_agent.domain.value_objects.ai_mode import AiMode
+from shared.channels.capabilities import ChannelKind
 from shared.kernel.demo import DEMO_SLUGS
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import TenantId

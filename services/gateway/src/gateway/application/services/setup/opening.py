@@ -12,7 +12,7 @@ from typing import Final
 
 from commerce_agent.application.services.channels.channel_service import new_webhook_secret
 from commerce_agent.application.services.channels.secrets import WEBHOOK_SECRET, ChannelSecrets
-from commerce_agent.domain.entities.channels.channel import Channel, ChannelKind
+from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.member import Member, normalize_email
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.value_objects.deposits import ROUNDING_STEP
@@ -22,6 +22,7 @@ from gateway.application.ports.auth import Accounts
 from gateway.application.ports.setup import SetupStore
 from gateway.application.services.auth.passwords import Passwords
 from gateway.domain.entities.staff import check_password
+from shared.channels.capabilities import ChannelKind
 from shared.kernel import limits
 from shared.kernel.clock import Clock
 from shared.kernel.errors import NotFound

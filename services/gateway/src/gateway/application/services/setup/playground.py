@@ -4,12 +4,8 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from commerce_agent.application.services.channels.channel_service import ChannelService
-from commerce_agent.domain.entities.channels.channel import (
-    PLAYGROUND_SESSION,
-    Channel,
-    ChannelKind,
-    ChannelNameTaken,
-)
+from commerce_agent.domain.entities.channels.channel import PLAYGROUND_SESSION, Channel
+from commerce_agent.domain.entities.channels.errors import ChannelNameTaken
 from gateway.application.ports.simulated_phone import Chat, SimulatedShop
 from gateway.application.services.whatsapp.simulator import (
     Deliver,
@@ -18,6 +14,7 @@ from gateway.application.services.whatsapp.simulator import (
     SimulatorService,
     Text,
 )
+from shared.channels.capabilities import ChannelKind
 from shared.kernel.ids import TenantId
 
 

@@ -11,7 +11,8 @@ from pydantic import SecretStr
 from commerce_agent.application.services.channels.secrets import ChannelSecrets
 from commerce_agent.application.tasks import session_check_task
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
-from commerce_agent.domain.entities.channels.channel import Channel, ChannelNotFound
+from commerce_agent.domain.entities.channels.channel import Channel
+from commerce_agent.domain.entities.channels.errors import ChannelNotFound
 from commerce_agent.domain.value_objects.customers.phone import parse_phone
 from gateway.application.public_urls import PublicAddresses
 from shared.channels.lockouts import Lockout

@@ -29,7 +29,7 @@ from commerce_agent.domain.value_objects.text import BadText
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on, parse_money
 from gateway.interface.console.routing import console_router
-from gateway.interface.console.setup.steps import moved_to, read_area
+from gateway.interface.console.setup.steps import read_area
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
@@ -83,11 +83,6 @@ class TrialForm(FormModel):
 def read_threshold(field: str, text: str, currency: str) -> int | None:
     """Read the subtotal from which delivery is free. An empty field means none."""
     return parse_money(field, text, currency).amount if text else None
-
-
-@router.get("")
-async def delivery_page(view: CurrentView) -> Response:
-    return moved_to(view, "shipping", "zones")
 
 
 @router.post("/area")

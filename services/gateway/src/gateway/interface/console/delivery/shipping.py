@@ -12,9 +12,14 @@ from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.services.delivery.couriers import COURIERS
 from commerce_agent.domain.services.delivery.routes import Charge, chosen_charge
 from commerce_agent.domain.services.delivery.schedule import opening_hours
-from commerce_agent.domain.services.pricing import MAX_FEE, MAX_TIERS, DistanceTier, ShippingRule
 from commerce_agent.domain.services.text.map_links import find_map_link
 from commerce_agent.domain.value_objects.delivery import Location
+from commerce_agent.domain.value_objects.orders.shipping_rule import (
+    MAX_FEE,
+    MAX_TIERS,
+    DistanceTier,
+    ShippingRule,
+)
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.delivery.settings import (

@@ -19,7 +19,8 @@ from commerce_agent.application.services.orders.corrections import (
 )
 from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.application.services.tenants import TenantService
-from commerce_agent.domain.entities.order import Order, RecapOutdated
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import RecapOutdated
 from commerce_agent.domain.services.orders.corrections import (
     can_change_payment_method,
     corrected_delivery,

@@ -14,7 +14,8 @@ from commerce_agent.application.services.orders.deposits import BadDueDate, Depo
 from commerce_agent.application.services.orders.opening_balances import OpeningBalanceService
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.payment_service import NothingToPay
-from commerce_agent.domain.entities.order import Order, OrderNotFound
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import OrderNotFound
 from commerce_agent.domain.entities.orders.opening_balance import BadOpeningBalance
 from commerce_agent.domain.entities.orders.settlement import REST_TERM
 from commerce_agent.domain.services.payments.debts import outstanding_of

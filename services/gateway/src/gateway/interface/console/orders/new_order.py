@@ -9,18 +9,20 @@ from starlette.responses import Response
 
 from commerce_agent.application.queries.customer_queries import CustomerRow
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
+from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.orders.shortages import Shortage
-from commerce_agent.application.services.orders.staff_orders import NewOrder, OrderItem
+from commerce_agent.application.services.orders.staff_orders import NewOrder
 from commerce_agent.application.services.pricing.order_terms import Item
-from commerce_agent.domain.entities.order import Order, OrderLine, RecapOutdated
-from commerce_agent.domain.entities.orders.decisions import Hold
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.decisions import BlockableStep
+from commerce_agent.domain.entities.orders.errors import RecapOutdated
+from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.entities.proposals.proposal import ProposalNotFound
 from commerce_agent.domain.services.catalogue.line_prices import Quantities
 from commerce_agent.domain.services.catalogue.stock_use import Goods, sellable_beside
 from commerce_agent.domain.services.delivery.limits import Warnings
 from commerce_agent.domain.services.orders.changes import is_changeable, require_changeable
 from commerce_agent.domain.services.orders.tender import likely_tenders
-from commerce_agent.domain.services.pricing import LocationNeeded
 from commerce_agent.domain.value_objects.catalogue.prices import Offer
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.customers.phone import BadPhone, parse_phone
@@ -35,7 +37,11 @@ from commerce_agent.domain.value_objects.ids import (
 )
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
-from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingFeeNeeded, ShippingRule
+from commerce_agent.domain.value_objects.orders.shipping_rule import (
+    LocationNeeded,
+    ShippingFeeNeeded,
+    ShippingRule,
+)
 from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.delivery.warnings import time_errors, warning_texts, with_warnings
@@ -209,7 +215,7 @@ async def _order_to_change(view: View, order_id: OrderId | None) -> Order | None
     order = await _find_order(view, order_id)
     if order is not None:
         require_changeable(order)
-        order.require_not_blocked(Hold.CHANGE)
+        order.require_not_blocked(BlockableStep.CHANGE)
     return order
 
 

@@ -9,11 +9,10 @@ from urllib.parse import urlencode
 
 from pydantic import Field, ValidationError
 
-from commerce_agent.application.services.orders.staff_orders import NewOrder, OrderItem
-from commerce_agent.domain.entities.order import (
-    MAX_LINES,
-    BadOrder,
-)
+from commerce_agent.application.services.orders.items import OrderItem
+from commerce_agent.application.services.orders.staff_orders import NewOrder
+from commerce_agent.domain.entities.orders.basket import MAX_LINES
+from commerce_agent.domain.entities.orders.errors import BadOrder
 from commerce_agent.domain.services.delivery.couriers import ShippingOffer
 from commerce_agent.domain.services.orders.tender import Tender
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit

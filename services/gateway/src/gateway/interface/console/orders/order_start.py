@@ -3,8 +3,9 @@
 from typing import Final
 
 from commerce_agent.application.queries.product_queries import ProductRow, for_sale
-from commerce_agent.application.services.orders.staff_orders import OrderItem
-from commerce_agent.domain.entities.order import Order, OrderLine
+from commerce_agent.application.services.orders.items import OrderItem
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.services.catalogue.option_choice import (
     UnknownOption,
     cheapest_options,

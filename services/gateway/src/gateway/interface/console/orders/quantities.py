@@ -6,7 +6,7 @@ from typing import Annotated, TypeAlias
 from pydantic import Field
 
 from commerce_agent.application.queries.product_queries import ProductRow
-from commerce_agent.domain.entities.order import MAX_QUANTITY
+from commerce_agent.domain.entities.orders.basket import MAX_QUANTITY
 from commerce_agent.domain.value_objects.catalogue.units import (
     NO_UNIT,
     QuantityNotInSteps,

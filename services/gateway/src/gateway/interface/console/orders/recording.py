@@ -17,7 +17,8 @@ from commerce_agent.application.queries.order_queries import OrderFilter, OrderO
 from commerce_agent.application.services.payments.booking import AlreadyPaid, ReceiptOptions
 from commerce_agent.application.services.payments.payment_service import NothingToPay
 from commerce_agent.application.services.payments.receipts import BadReceipt
-from commerce_agent.domain.entities.order import Order, OrderNotFound
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.errors import OrderNotFound
 from commerce_agent.domain.entities.payments.courier_payout import FeeUnclear
 from commerce_agent.domain.entities.payments.proof import ProofStatus
 from commerce_agent.domain.entities.proposals.proposal import Proposal

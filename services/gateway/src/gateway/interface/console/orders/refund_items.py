@@ -9,7 +9,9 @@ from pydantic import Field
 
 from commerce_agent.application.ports.payments.gateway import AccountRefused, ProviderRefused
 from commerce_agent.application.services.payments.refunds import split_refund
-from commerce_agent.domain.entities.order import MAX_LINES, Order, OrderLine
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.orders.basket import MAX_LINES
+from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.refund_shares import quote_refund, refundable
 from commerce_agent.domain.value_objects.ids import LineId, OrderId, PaymentId

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from commerce_agent.application.services.orders.staff_orders import OrderItem
+from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.events.order_events import OrderConfirmed, OrderDelivered
 from commerce_agent.domain.services.orders.agreed_prices import specially_priced

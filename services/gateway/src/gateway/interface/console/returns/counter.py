@@ -11,9 +11,11 @@ from commerce_agent.application.services.returns.counter_returns import (
     CounterReturn,
     CounterReturnService,
 )
-from commerce_agent.application.services.returns.return_service import ReturnItem, ReturnService
-from commerce_agent.domain.entities.order import MAX_LINES, Order
+from commerce_agent.application.services.returns.lines import ReturnItem
+from commerce_agent.application.services.returns.return_service import ReturnService
+from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import NotReturnable, ReturnReason
+from commerce_agent.domain.entities.orders.basket import MAX_LINES
 from commerce_agent.domain.value_objects.ids import LineId, OrderId, ReturnId
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope

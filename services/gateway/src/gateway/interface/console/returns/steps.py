@@ -10,9 +10,10 @@ from pydantic import Field
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.product_queries import ProductRow, for_sale
 from commerce_agent.application.services.payments.refunds import split_refund
-from commerce_agent.application.services.returns.return_service import ReturnItem, ReturnService
-from commerce_agent.domain.entities.order import MAX_LINES
+from commerce_agent.application.services.returns.lines import ReturnItem
+from commerce_agent.application.services.returns.return_service import ReturnService
 from commerce_agent.domain.entities.order_return import ReturnReason
+from commerce_agent.domain.entities.orders.basket import MAX_LINES
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.ids import LineId, OrderId, ProductId, ReturnId, VariantId
 from commerce_agent.domain.value_objects.text import BadText

@@ -7,9 +7,8 @@ from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.services.channels.cloud_numbers import BadPin
-from commerce_agent.domain.entities.channels.channel import (
+from commerce_agent.domain.entities.channels.errors import (
     BadChannel,
-    ChannelKind,
     ChannelNameTaken,
     ChannelNotFound,
 )
@@ -22,6 +21,7 @@ from gateway.interface.console.setup.numbers import free_name
 from gateway.interface.console.setup.steps import is_from_setup
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
+from shared.channels.capabilities import ChannelKind
 from shared.kernel import limits
 from shared.kernel.ids import ChannelId
 from shared.persistence.unit_of_work import all_or_nothing

@@ -18,7 +18,7 @@ from commerce_agent.domain.value_objects.tenants.service_rules import (
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done
 from gateway.interface.console.routing import console_router
-from gateway.interface.console.setup.steps import errors_by_field, moved_to, step_done
+from gateway.interface.console.setup.steps import errors_by_field, step_done
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _, current_language
 from shared.kernel.clock import utc_now
@@ -39,11 +39,6 @@ class PeriodForm(FormModel):
         if not timedelta(0) <= length <= _MAX_HOLIDAY:
             raise FieldError("last", _("Choose a last day within 90 days after the first."))
         return {self.first + timedelta(days=number) for number in range(length.days + 1)}
-
-
-@router.get("")
-async def hours_page(view: CurrentView) -> Response:
-    return moved_to(view, "shop", "hours")
 
 
 async def hours_context(view: CurrentView) -> dict[str, Any]:

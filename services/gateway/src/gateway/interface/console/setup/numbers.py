@@ -13,12 +13,8 @@ from fastapi.responses import JSONResponse, RedirectResponse
 from pydantic import Field, Json
 
 from commerce_agent.application.services.channels.channel_service import ChannelService
-from commerce_agent.domain.entities.channels.channel import (
-    BadChannel,
-    Channel,
-    ChannelKind,
-    ChannelNameTaken,
-)
+from commerce_agent.domain.entities.channels.channel import Channel
+from commerce_agent.domain.entities.channels.errors import BadChannel, ChannelNameTaken
 from commerce_agent.domain.value_objects.customers.phone import BadPhone
 from gateway.application.services.whatsapp.sessions import WhatsAppSessions
 from gateway.crm.dependencies import Service
@@ -30,6 +26,7 @@ from gateway.interface.console.setup.steps import errors_by_field, is_from_setup
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.translations import _
 from gateway.interface.schemas.whatsapp import PasskeyAssertion
+from shared.channels.capabilities import ChannelKind
 from shared.kernel import limits
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import ChannelId

@@ -20,7 +20,7 @@ from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, parse_money
 from gateway.interface.console.pricing.fields import parse_percent
 from gateway.interface.console.routing import console_router
-from gateway.interface.console.setup.steps import errors_by_field, moved_to
+from gateway.interface.console.setup.steps import errors_by_field
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
@@ -44,11 +44,6 @@ class AccountForm(KeysForm):
 class FeeForm(FormModel):
     percent: str = Field(default="", max_length=limits.AMOUNT)
     fee: str = Field(default="", max_length=limits.AMOUNT)
-
-
-@router.get("")
-async def accounts_page(view: CurrentView) -> Response:
-    return moved_to(view, "payment-methods", "accounts")
 
 
 @router.post("")

@@ -8,13 +8,13 @@ from typing import Annotated, Final, Literal
 from fastapi import Form, Response, UploadFile
 from pydantic import Field
 
-from commerce_agent.domain.services.pricing import MAX_FEE
 from commerce_agent.domain.value_objects.deposits import (
     MAX_DUE_DAYS,
     ROUNDING_STEP,
     BadDeposit,
     DepositSettings,
 )
+from commerce_agent.domain.value_objects.orders.shipping_rule import MAX_FEE
 from commerce_agent.domain.value_objects.payment_settings import (
     MAX_BANK_ACCOUNTS,
     BadPaymentSettings,

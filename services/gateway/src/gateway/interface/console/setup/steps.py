@@ -7,7 +7,7 @@ from typing import Final
 from urllib.parse import parse_qs, urlsplit
 from zoneinfo import available_timezones
 
-from starlette.responses import RedirectResponse, Response
+from starlette.responses import Response
 
 from commerce_agent.domain.services.delivery.places import split_places
 from commerce_agent.domain.services.delivery.rules import AmbiguousPlace, Area, UnknownPlace
@@ -55,12 +55,6 @@ def after_step(view: View, otherwise: str | None = None) -> str | None:
 def step_done(view: View, message: str) -> Response:
     """Confirm a saved form, and lead on if the member came from the checklist."""
     return done(message, go_to=after_step(view), reload=True)
-
-
-def moved_to(view: View, page: str, part: str) -> Response:
-    """Redirect a former page to its part of another settings page."""
-    url = view.request.url
-    return RedirectResponse(f"/console/settings/{page}{'?' if url.query else ''}{url.query}#{part}")
 
 
 @contextmanager

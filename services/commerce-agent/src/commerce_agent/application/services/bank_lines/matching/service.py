@@ -64,7 +64,7 @@ from shared.kernel import limits
 from shared.kernel.audit_actor import acting_as, current_actor
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 
 _LINKED_WITHIN: Final = timedelta(days=366)
 

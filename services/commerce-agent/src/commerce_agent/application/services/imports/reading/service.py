@@ -37,7 +37,7 @@ from commerce_agent.application.services.imports.reading.rows import ListProgres
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.kernel import limits
 from shared.kernel.errors import Detail, Invalid
-from shared.messaging.port import Claim
+from shared.kernel.tasks import Claim
 
 log = structlog.get_logger()
 

@@ -12,7 +12,7 @@ from commerce_agent.application.queries.packing_queries import (
     PackingFilter,
     PackingGroup,
 )
-from commerce_agent.domain.entities.conversation import CUSTOMER
+from commerce_agent.domain.entities.conversations.inbox import CUSTOMER
 from commerce_agent.domain.entities.order_return import ReturnStatus
 from commerce_agent.domain.entities.shipment import ENDED_BOOKING_PROBLEMS
 from commerce_agent.domain.value_objects.alert import AlertKind

@@ -6,7 +6,7 @@ from fastapi import APIRouter, Depends, Response
 
 from commerce_agent.application.queries.channel_queries import ChannelQueries, ChannelRow
 from commerce_agent.application.services.channels.channel_service import ChannelService
-from commerce_agent.domain.entities.channels.channel import ChannelKind, ChannelNotFound
+from commerce_agent.domain.entities.channels.errors import ChannelNotFound
 from gateway.application.public_urls import PublicAddresses
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
@@ -27,6 +27,7 @@ from gateway.interface.schemas.common import (
     page_of,
     set_etag,
 )
+from shared.channels.capabilities import ChannelKind
 from shared.kernel.ids import ChannelId, TenantId
 
 router = APIRouter(

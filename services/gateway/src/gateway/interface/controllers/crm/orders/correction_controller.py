@@ -14,8 +14,7 @@ from commerce_agent.application.services.orders.corrections import (
     Correction,
     CorrectionService,
 )
-from commerce_agent.domain.entities.order import MAX_LINES
-from commerce_agent.domain.entities.orders.basket import MAX_LINE_STEPS
+from commerce_agent.domain.entities.orders.basket import MAX_LINE_STEPS, MAX_LINES
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.ids import LineId, OrderId, ProductId, VariantId
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange

@@ -9,8 +9,8 @@ from pydantic import Field
 
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.domain.services.delivery.rules import MAX_ENTRIES, Area
-from commerce_agent.domain.services.pricing import MAX_FEE
 from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.orders.shipping_rule import MAX_FEE
 from commerce_agent.domain.value_objects.payment_settings import (
     MAX_BANK_ACCOUNTS,
     BankAccount,

@@ -9,7 +9,7 @@ from fastapi import Depends
 from commerce_agent.application.queries.order_queries import OrderOverviews
 from commerce_agent.application.services.orders.receipts import NewReceipt, ReceiptService
 from commerce_agent.application.services.payments.booking import ReceiptOptions
-from commerce_agent.domain.entities.order import OrderNotFound
+from commerce_agent.domain.entities.orders.errors import OrderNotFound
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from gateway.crm.dependencies import CurrentCaller, Service
