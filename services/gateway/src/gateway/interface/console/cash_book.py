@@ -75,7 +75,7 @@ async def account_values(view: View) -> dict[str, object]:
     """Return what the tab "Accounts" shows. Raises `ScopeMissing`."""
     view.require(Scope.BANK_READ)
     return {
-        "balances": await view.money_accounts.balances(view.tenant_id),
+        "balances": await view.services.money_accounts.balances(view.tenant_id),
         "no_account": NO_ACCOUNT,
         "earliest_day": _today(view) - timedelta(days=MAX_DAYS - 1),
     }
@@ -148,4 +148,6 @@ async def _open(view: View, first: date, last: date) -> CashBook:
         member_id=member_id,
         money_account_id=MoneyAccountId(account_id) if account_id else None,
     )
-    return await view.cash_book.open(view.tenant_id, first, last, visible_to(view.caller, which))
+    return await view.services.cash_book.open(
+        view.tenant_id, first, last, visible_to(view.caller, which)
+    )

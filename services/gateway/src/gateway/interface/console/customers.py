@@ -7,10 +7,7 @@ from fastapi import Form, Response
 from fastapi.responses import RedirectResponse
 
 from commerce_agent.application.ports.imports.sheets import SheetFormat
-from commerce_agent.application.queries.customer_queries import CustomerQueries
 from commerce_agent.application.queries.order_queries import OrderFilter
-from commerce_agent.application.services.channels.channel_service import ChannelService
-from commerce_agent.application.services.conversations.contact_modes import ContactModeService
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.domain.entities.customer import PhoneRequired, PhoneTaken, RecipientOptedOut
 from commerce_agent.domain.entities.order import Order
@@ -26,7 +23,6 @@ from gateway.application.services.conversations.balance_summaries import (
     CustomerUnreachable,
 )
 from gateway.application.services.conversations.outreach import ChatOfColleague
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.console.downloads import TranslatedFiles
@@ -39,7 +35,6 @@ from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.files import sheet_download
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _, current_language
-from gateway.wiring.container import SetupServices
 from shared.kernel.errors import Conflict
 
 router = console_router("/console/customers", Scope.CUSTOMERS_READ)
@@ -66,7 +61,7 @@ class ContactModeForm(FormModel):
 async def customers_page(
     view: CurrentView, q: Search = "", cursor: str | None = None, private: bool = False
 ) -> Response:
-    queries = view.customer_queries
+    queries = view.services.customer_queries
     first_private = await queries.list(view.tenant_id, limit=1, ai_mode=AiMode.PRIVATE)
     return await view.page(
         "console/customers/list.html",
@@ -89,7 +84,7 @@ async def customers_page(
 async def export_customers(view: CurrentView, format: SheetFormat = SheetFormat.XLSX) -> Response:
     view.caller.require_right(Right.EXPORT)
     await audit_export(view.request, view.caller, view.tenant_id, ExportKind.CUSTOMERS)
-    sheets = replace(view.customer_sheets, files=TranslatedFiles())
+    sheets = replace(view.services.customer_sheets, files=TranslatedFiles())
     content = sheets.export_file(view.tenant_id, format)
     return sheet_download(content, "customers", format)
 
@@ -120,8 +115,8 @@ async def customer_page(
         return RedirectResponse(f"/console/orders?customer={WALK_IN}", status_code=303)
 
     caller = view.caller
-    customer = await view.customer_queries.get(view.tenant_id, customer_id)
-    timeline = await view.customer_timeline.list(
+    customer = await view.services.customer_queries.get(view.tenant_id, customer_id)
+    timeline = await view.services.customer_timeline.list(
         view.tenant_id,
         customer_id,
         kinds=timeline_kinds(caller),
@@ -135,32 +130,30 @@ async def customer_page(
     return await view.page(
         "console/customers/profile.html",
         balance=balance,
-        held=await view.debt_queries.held_for(view.tenant_id, customer_id) if balance else (),
+        held=await view.services.debt_queries.held_for(view.tenant_id, customer_id)
+        if balance
+        else (),
         last_order=await _order_to_repeat(view, customer_id),
-        orders=await view.order_overviews.get_many(view.tenant_id, order_ids),
+        orders=await view.services.order_overviews.get_many(view.tenant_id, order_ids),
         customer=customer,
         timeline=timeline,
-        price_list=await view.price_lists.of_customer(view.tenant_id, customer_id),
+        price_list=await view.services.price_lists.of_customer(view.tenant_id, customer_id),
     )
 
 
 @router.get("/{customer_id}/balance")
-async def balance_summary_dialog(
-    view: CurrentView, customer_id: CustomerId, summaries: Service[BalanceSummaries]
-) -> Response:
+async def balance_summary_dialog(view: CurrentView, customer_id: CustomerId) -> Response:
     view.caller.require_right(Right.MANAGE_ORDERS)
-    summary = await summaries.write(view.tenant_id, customer_id)
-    return await _preview(view, summaries, summary)
+    summary = await view.helpdesk.balance_summaries.write(view.tenant_id, customer_id)
+    return await _preview(view, view.helpdesk.balance_summaries, summary)
 
 
 @router.post("/{customer_id}/balance")
 async def send_balance_summary(
-    view: CurrentView,
-    customer_id: CustomerId,
-    summaries: Service[BalanceSummaries],
-    digest: Annotated[str, Form()] = "",
+    view: CurrentView, customer_id: CustomerId, digest: Annotated[str, Form()] = ""
 ) -> Response:
     """Send the summary that was previewed, or else show the current one."""
+    summaries = view.helpdesk.balance_summaries
     view.caller.require_right(Right.MANAGE_ORDERS)
     view.require(Scope.CONVERSATIONS_WRITE)
     summary = await summaries.write(view.tenant_id, customer_id)
@@ -175,7 +168,7 @@ async def send_balance_summary(
 
 @router.get("/{customer_id}/edit")
 async def edit_customer_dialog(view: CurrentView, customer_id: CustomerId) -> Response:
-    customer = await view.customer_queries.get(view.tenant_id, customer_id)
+    customer = await view.services.customer_queries.get(view.tenant_id, customer_id)
     return view.fragment("console/customers/form.html", customer=customer)
 
 
@@ -208,18 +201,12 @@ async def unblock_customer(view: CurrentView, customer_id: CustomerId) -> Respon
 
 
 @router.get("/{customer_id}/ai-mode")
-async def contact_mode_dialog(
-    view: CurrentView,
-    customer_id: CustomerId,
-    customers: Service[CustomerQueries],
-    setup: Service[SetupServices],
-    channels: Service[ChannelService],
-) -> Response:
+async def contact_mode_dialog(view: CurrentView, customer_id: CustomerId) -> Response:
     view.require(Scope.CHANNELS_WRITE)
-    customer = await customers.get(view.tenant_id, customer_id)
+    customer = await view.services.customer_queries.get(view.tenant_id, customer_id)
     barring_demo = []
-    if (await setup.queries.demo_parts(view.tenant_id)).demo_model:
-        numbers = await channels.list(view.tenant_id)
+    if (await view.services.setup.queries.demo_parts(view.tenant_id)).demo_model:
+        numbers = await view.services.channels.list(view.tenant_id)
         barring_demo = [each for each in numbers if each.active and not may_demo_model_answer(each)]
     return view.fragment(
         "console/customers/ai_mode.html", customer=customer, numbers_barring_demo=barring_demo
@@ -228,15 +215,12 @@ async def contact_mode_dialog(
 
 @router.post("/{customer_id}/ai-mode")
 async def set_contact_mode(
-    view: CurrentView,
-    customer_id: CustomerId,
-    form: Annotated[ContactModeForm, Form()],
-    modes: Service[ContactModeService],
+    view: CurrentView, customer_id: CustomerId, form: Annotated[ContactModeForm, Form()]
 ) -> Response:
     view.require(Scope.CHANNELS_WRITE)  # it overrides the mode of a number
     if form.erase:
         view.require(Scope.TENANT_WRITE)
-    contact = await modes.set_mode(
+    contact = await view.helpdesk.contact_modes.set_mode(
         view.tenant_id, customer_id, form.ai_mode, erase=form.erase, actor=view.caller.name
     )
     message = _("This contact is now private.") if contact.is_private else _("Customer saved")
@@ -263,7 +247,7 @@ async def _order_to_repeat(view: View, customer_id: CustomerId) -> Order | None:
         statuses=(OrderStatus.CONFIRMED, *PAID_STATUSES),
         include_opening_balances=False,
     )
-    latest = await view.order_overviews.list(view.tenant_id, which, limit=_RECENT_ORDERS)
+    latest = await view.services.order_overviews.list(view.tenant_id, which, limit=_RECENT_ORDERS)
     orders = (overview.order for overview in latest.data)
     return next((order for order in orders if not order.adjustments.exchange_of), None)
 
@@ -287,7 +271,7 @@ async def _preview(
 
 def _writer(view: View) -> CustomerService:
     view.require(Scope.CUSTOMERS_WRITE)
-    return view.customers
+    return view.helpdesk.customers
 
 
 async def _reject_known_number(view: View, text: str) -> None:
@@ -295,6 +279,6 @@ async def _reject_known_number(view: View, text: str) -> None:
     if not text:
         return
     phone = parse_phone(text)
-    found = await view.customer_queries.list(view.tenant_id, search=phone)
+    found = await view.services.customer_queries.list(view.tenant_id, search=phone)
     if any(customer.phone == phone for customer in found.data):
         raise FieldError("phone", _("A customer with this number exists already."))

@@ -9,8 +9,6 @@ from uuid import UUID
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.queries.packing_queries import PackingQueries
-from commerce_agent.application.services.activity.service import UndoService
 from commerce_agent.application.services.expenses import ExpenseService
 from commerce_agent.application.services.money_accounts.service import MoneyAccountService
 from commerce_agent.application.services.reports.figures import Amount
@@ -20,7 +18,6 @@ from commerce_agent.domain.entities.proposals.proposal import PossibleDuplicate
 from commerce_agent.domain.value_objects.delivery import END_OF_DAY
 from commerce_agent.domain.value_objects.ids import MoneyAccountId
 from commerce_agent.domain.value_objects.payments import ManualMethod
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.activity.routes import undo_entry
 from gateway.interface.console.forms import FieldError, done, parse_money
@@ -66,37 +63,35 @@ def expense_errors() -> Iterator[None]:
 
 
 @router.get("/new")
-async def new_expense_dialog(view: CurrentView, accounts: Service[MoneyAccountService]) -> Response:
+async def new_expense_dialog(view: CurrentView) -> Response:
     view.caller.require_may_collect(Right.TAKE_CASH)
     return view.fragment(
         "console/payments/new_expense.html",
         currency=view.shop.currency,
         categories=categories_for(view.caller),
         is_cash_only=not view.caller.may(Scope.PAYMENTS_RECORD),
-        accounts=await accounts.in_use(view.tenant_id),
+        accounts=await view.services.money_accounts.in_use(view.tenant_id),
     )
 
 
 @router.post("")
-async def record_expense(
-    view: CurrentView,
-    form: Annotated[ExpenseForm, Form()],
-    expenses: Service[ExpenseService],
-    packing: Service[PackingQueries],
-    accounts: Service[MoneyAccountService],
-) -> Response:
+async def record_expense(view: CurrentView, form: Annotated[ExpenseForm, Form()]) -> Response:
     if not isinstance(form.category, ExpenseCategory):
-        return await _record_top_up(view, form, accounts)
+        return await _record_top_up(view, form, view.services.money_accounts)
     require_may_spend(view.caller, form.category, form.method, form.money_account_id)
     if form.supplier.strip() or form.due:
-        return await _record_unpaid(view, form, form.category, expenses)
+        return await _record_unpaid(view, form, form.category, view.services.expenses)
     order_id = None
     if form.order:
-        if not (found := await packing.find_by_numbers(view.tenant_id, [form.order.upper()], [])):
+        if not (
+            found := await view.services.packing_queries.find_by_numbers(
+                view.tenant_id, [form.order.upper()], []
+            )
+        ):
             raise FieldError("order", _("No order has this number."))
         order_id = found[0][0]
     with expense_errors():
-        await expenses.record(
+        await view.services.expenses.record(
             view.tenant_id,
             parse_money("amount", form.amount, view.shop.currency),
             category=form.category,
@@ -162,20 +157,13 @@ async def _record_unpaid(
 
 
 @router.get("/{expense_id:uuid}")
-async def expense_dialog(
-    view: CurrentView, expense_id: UUID, expenses: Service[ExpenseService]
-) -> Response:
-    expense = await get_reversible(view.caller, expenses, view.tenant_id, expense_id)
+async def expense_dialog(view: CurrentView, expense_id: UUID) -> Response:
+    expense = await get_reversible(view.caller, view.services.expenses, view.tenant_id, expense_id)
     amount = Amount(expense.amount, expense.currency)
     return view.fragment("console/payments/expense.html", expense=expense, amount=amount)
 
 
 @router.post("/{expense_id:uuid}/undo")
-async def undo_expense(
-    view: CurrentView,
-    expense_id: UUID,
-    expenses: Service[ExpenseService],
-    service: Service[UndoService],
-) -> Response:
-    expense = await get_reversible(view.caller, expenses, view.tenant_id, expense_id)
-    return await undo_entry(view, service, ExpenseRecorded.of(expense))
+async def undo_expense(view: CurrentView, expense_id: UUID) -> Response:
+    expense = await get_reversible(view.caller, view.services.expenses, view.tenant_id, expense_id)
+    return await undo_entry(view, view.services.undo, ExpenseRecorded.of(expense))

@@ -37,41 +37,43 @@ async def home_page(view: CurrentView) -> Response:
         if view.region:
             values["hidden"] = await view.hidden()
     if shows("setup", Scope.TENANT_WRITE) and not view.is_demo:
-        values["setup"] = await view.setup.queries.progress(view.tenant_id)
+        values["setup"] = await view.services.setup.queries.progress(view.tenant_id)
     return await view.page("console/home.html", max_count=MAX_COUNT, **values)
 
 
 async def _attention(view: View) -> dict[str, Any]:
     """Load the open work that the member may do, and what else needs them."""
-    channels = await view.channel_queries.list(view.tenant_id)
+    channels = await view.services.channel_queries.list(view.tenant_id)
     changeable = channels.data if view.caller.may(Scope.CHANNELS_WRITE) else ()
     numbers = [each for each in changeable if each.active and is_linked(each)]
     behind = [each for each in channels.data if each.heard_until and not is_disconnected(each)]
     reads_chats = view.caller.may(Scope.CONVERSATIONS_READ)
     may_erase = view.caller.may(Scope.TENANT_WRITE) and any(each.phone for each in changeable)
     return {
-        "work": await view.open_work.list(view.tenant_id, *work_of(view.caller)),
+        "work": await view.helpdesk.open_work.list(view.tenant_id, *work_of(view.caller)),
         "numbers_down": sum(map(is_disconnected, channels.data)) if reads_chats else 0,
         "numbers_behind": len(behind) if reads_chats else 0,
         "awaiting_private": [each for each in numbers if each.awaits_private_contacts],
         "without_mode": [
             each for each in numbers if not (each.ai_mode or each.mode_offer_dismissed)
         ],
-        "own_chats": await view.channel_queries.own_chats(view.tenant_id) if may_erase else (),
+        "own_chats": await view.services.channel_queries.own_chats(view.tenant_id)
+        if may_erase
+        else (),
         "without_auto_replies": [each for each in channels.data if each.awaits_auto_replies],
         "offers_forgetting": await offers_forgetting(view, [each.ai_mode for each in changeable]),
-        "recovery_key": await view.recovery_key.is_open(view.session.session),
+        "recovery_key": await view.services.recovery_key.is_open(view.session.session),
     }
 
 
 async def _today(view: View) -> dict[str, Any]:
     today = utc_now().astimezone(view.zone).date()
-    reports = await view.reports.open(
+    reports = await view.services.reports.open(
         view.tenant_id, today, today, limit=5, refresh_seconds=_REFRESH_SECONDS
     )
     yesterday = datetime.combine(today - timedelta(days=1), time.min, view.zone)
     wanted = ActivityFilter(since=yesterday, only_undos=True)
-    undos = await view.activity_queries.list(view.tenant_id, view.caller.undoer, wanted)
+    undos = await view.services.activity_queries.list(view.tenant_id, view.caller.undoer, wanted)
     return {
         "undos_by_others": sum(row.tap.actor_id != view.caller.key_id for row in undos.data),
         "is_complete": reports.is_complete,

@@ -19,9 +19,7 @@ from commerce_agent.application.services.imports.options import (
 )
 from commerce_agent.application.services.imports.questions import counting_matters
 from commerce_agent.application.services.imports.wizard import ImportWizard
-from commerce_agent.application.services.stock import StockService
 from commerce_agent.domain.services.imports.number_format import NumberFormat
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console import import_texts
 from gateway.interface.console.downloads import TranslatedFiles
@@ -78,8 +76,8 @@ class CountingForm(FormModel):
 def _wizard(kind: ListKind, scope: Scope) -> APIRouter:
     router = console_router(f"/console/{kind}/import", scope)
 
-    async def get_run(view: CurrentView, run_id: UUID, wizard: Service[ImportWizard]) -> ImportRun:
-        run = await wizard.get(view.tenant_id, run_id)
+    async def get_run(view: CurrentView, run_id: UUID) -> ImportRun:
+        run = await view.services.import_wizard.get(view.tenant_id, run_id)
         if run.kind is not kind:
             raise ImportNotFound
         return run
@@ -94,9 +92,11 @@ def _add_upload_routes(router: APIRouter, kind: ListKind) -> None:
     """Add the first step: choosing a file."""
 
     @router.get("")
-    async def upload_page(view: CurrentView, sheets: Service[CatalogueSheets]) -> Response:
+    async def upload_page(view: CurrentView) -> Response:
         return await view.page(
-            "console/imports/upload.html", kind=kind, last=await _last_import(view, kind, sheets)
+            "console/imports/upload.html",
+            kind=kind,
+            last=await _last_import(view, kind, view.services.catalogue_sheets),
         )
 
     @router.get("/example")
@@ -105,19 +105,19 @@ def _add_upload_routes(router: APIRouter, kind: ListKind) -> None:
         return _csv(f"{kind}-example", [str(name) for name in header], rows)
 
     @router.post("/upload")
-    async def upload(
-        view: CurrentView, file: list[UploadFile], wizard: Service[ImportWizard]
-    ) -> Response:
+    async def upload(view: CurrentView, file: list[UploadFile]) -> Response:
         contents = [await part.read() for part in file]
         if not all(contents):
             raise FieldError("file", _("This file is empty."))
 
         if kind is ListKind.PRODUCTS and all(map(_is_picture, contents)):
-            run = await _upload_pictures(view, wizard, contents)
+            run = await _upload_pictures(view, view.services.import_wizard, contents)
         elif len(contents) > 1:
             raise FieldError("file", _("Choose one file. Only photos can be sent together."))
         else:
-            run = await wizard.upload(view.tenant_id, kind, file[0].filename or "", contents[0])
+            run = await view.services.import_wizard.upload(
+                view.tenant_id, kind, file[0].filename or "", contents[0]
+            )
         return _open_run(view, run)
 
 
@@ -145,20 +145,15 @@ def _add_report_routes(router: APIRouter, kind: ListKind, get_run: _GetRun) -> N
     """Add the routes that show a run: its report, progress and errors."""
 
     @router.get("/{run_id}")
-    async def run_page(
-        view: CurrentView,
-        sheets: Service[CatalogueSheets],
-        stock: Service[StockService],
-        run: Annotated[ImportRun, Depends(get_run)],
-    ) -> Response:
+    async def run_page(view: CurrentView, run: Annotated[ImportRun, Depends(get_run)]) -> Response:
         return await view.page(
             "console/imports/run.html",
             kind=kind,
             run=run,
             texts=import_texts,
             counting_matters=counting_matters,
-            shop_counts=await stock.counts_stock(view.tenant_id),
-            last=await _last_import(view, kind, sheets),
+            shop_counts=await view.services.stock.counts_stock(view.tenant_id),
+            last=await _last_import(view, kind, view.services.catalogue_sheets),
         )
 
     @router.get("/{run_id}/progress")
@@ -187,7 +182,6 @@ def _add_choice_routes(router: APIRouter, kind: ListKind, get_run: _GetRun) -> N
     async def preview(
         view: CurrentView,
         form: Annotated[ReadingForm, Form()],
-        wizard: Service[ImportWizard],
         run: Annotated[ImportRun, Depends(get_run)],
     ) -> Response:
         fields = await view.request.form()
@@ -202,25 +196,27 @@ def _add_choice_routes(router: APIRouter, kind: ListKind, get_run: _GetRun) -> N
             columns = import_texts.columns_of(run)
             mapping = import_texts.chosen_mapping(columns, fields, run.options.columns)
             options = replace(options, columns=mapping, repairs=run.options.repairs)
-        await wizard.preview(run, options)
+        await view.services.import_wizard.preview(run, options)
         return done(reload=True)
 
     async def choose_repairs(
         form: Annotated[RepairsForm, Form()],
-        wizard: Service[ImportWizard],
+        view: CurrentView,
         run: Annotated[ImportRun, Depends(get_run)],
     ) -> Response:
         others = [repair for repair in run.options.repairs if repair not in form.repair]
         repairs = (*others, *form.repair) if form.accept else tuple(others)
-        await wizard.preview(run, replace(run.options, repairs=repairs))
+        await view.services.import_wizard.preview(run, replace(run.options, repairs=repairs))
         return done(reload=True)
 
     async def choose_counting(
         form: Annotated[CountingForm, Form()],
-        wizard: Service[ImportWizard],
+        view: CurrentView,
         run: Annotated[ImportRun, Depends(get_run)],
     ) -> Response:
-        await wizard.preview(run, replace(run.options, counts_stock=form.counts_stock))
+        await view.services.import_wizard.preview(
+            run, replace(run.options, counts_stock=form.counts_stock)
+        )
         return done(reload=True)
 
     if kind is ListKind.PRODUCTS:
@@ -229,11 +225,11 @@ def _add_choice_routes(router: APIRouter, kind: ListKind, get_run: _GetRun) -> N
 
     @router.post("/{run_id}/apply")
     async def apply(
-        wizard: Service[ImportWizard],
+        view: CurrentView,
         run: Annotated[ImportRun, Depends(get_run)],
         confirms_prices: bool = False,
     ) -> Response:
-        await wizard.apply(run, confirms_prices=confirms_prices)
+        await view.services.import_wizard.apply(run, confirms_prices=confirms_prices)
         return done(reload=True)
 
 
@@ -254,23 +250,19 @@ customers_router = _wizard(ListKind.CUSTOMERS, Scope.CUSTOMERS_WRITE)
 
 
 @products_router.post("/text/upload")
-async def paste_list(
-    view: CurrentView, form: Annotated[PasteForm, Form()], wizard: Service[ImportWizard]
-) -> Response:
+async def paste_list(view: CurrentView, form: Annotated[PasteForm, Form()]) -> Response:
     if not form.text:
         raise FieldError("text", _("Paste your price list first."))
     if len(form.text) > limits.LIST_TEXT:  # a `maxlength` would cut it without a word
         raise FieldError("text", _("This list is too long to paste. Upload it as a file."))
 
-    run = await wizard.upload(
+    run = await view.services.import_wizard.upload(
         view.tenant_id, ListKind.PRODUCTS, _("Pasted list"), form.text.encode()
     )
     return _open_run(view, run)
 
 
 @products_router.post("/{import_id}/undo")
-async def undo_import(
-    view: CurrentView, import_id: UUID, catalogue_sheets: Service[CatalogueSheets]
-) -> Response:
-    report = await catalogue_sheets.undo_import(view.tenant_id, import_id)
+async def undo_import(view: CurrentView, import_id: UUID) -> Response:
+    report = await view.services.catalogue_sheets.undo_import(view.tenant_id, import_id)
     return view.fragment("console/imports/undone.html", report=report, texts=import_texts)

@@ -27,7 +27,7 @@ async def jobs_page(
     view: CurrentView, status: JobStatus | None = None, cursor: Cursor = None
 ) -> Response:
     filters = JobFilter(statuses=frozenset([status] if status else ()))
-    async with view.open_jobs(view.tenant_id) as work:
+    async with view.services.open_jobs(view.tenant_id) as work:
         jobs = await work.jobs.list_jobs(filters, limit=_PAGE_SIZE, cursor=cursor)
     return await view.page("console/jobs/list.html", jobs=jobs, job_status=status)
 
@@ -35,28 +35,28 @@ async def jobs_page(
 @router.get("/failed")
 async def failed_work_page(view: CurrentView, cursor: Cursor = None) -> Response:
     view.require(Scope.WORK_READ)
-    failed = await view.dead_letters.list(view.tenant_id, limit=_PAGE_SIZE, cursor=cursor)
+    failed = await view.services.dead_letters.list(view.tenant_id, limit=_PAGE_SIZE, cursor=cursor)
     return await view.page("console/jobs/failed.html", failed=failed)
 
 
 @router.post("/failed/{dead_letter_id}/retry")
 async def retry_failed_work(view: CurrentView, dead_letter_id: UUID) -> Response:
     view.require(Scope.WORK_WRITE)
-    await view.dead_letters.redrive(view.tenant_id, dead_letter_id)
+    await view.services.dead_letters.redrive(view.tenant_id, dead_letter_id)
     return done(_("It is being tried again."))
 
 
 @router.get("/models")
 async def models_page(view: CurrentView) -> Response:
     view.require(Scope.MODELS_READ)
-    breakers = await view.llm_configs.breakers(view.tenant_id)
+    breakers = await view.services.llm_configs.breakers(view.tenant_id)
     return await view.page("console/jobs/models.html", breakers=breakers)
 
 
 @router.get("/{job_id}")
 async def job_page(view: CurrentView, job_id: UUID) -> Response:
-    job = await view.job_looks.get(view.tenant_id, JobId.of(job_id))
-    async with view.open_jobs(view.tenant_id) as work:
+    job = await view.services.job_looks.get(view.tenant_id, JobId.of(job_id))
+    async with view.services.open_jobs(view.tenant_id) as work:
         prompt = await work.jobs.get_prompt(job.job_id)
         messages = await work.jobs.get_messages(job.job_id)
         steps = await work.jobs.list_steps(job.job_id, limit=MAX_PAGE_SIZE)
@@ -71,7 +71,7 @@ async def job_page(view: CurrentView, job_id: UUID) -> Response:
 
 
 async def _is_budget_spent(view: CurrentView) -> bool:
-    async with view.open_models(view.tenant_id) as work:
+    async with view.services.open_models(view.tenant_id) as work:
         usage = await work.budget.today()
         return usage.exhausts(await work.budget.get())
 
@@ -79,7 +79,7 @@ async def _is_budget_spent(view: CurrentView) -> bool:
 @router.post("/{job_id}/retry")
 async def retry_job(view: CurrentView, job_id: UUID) -> Response:
     view.require(Scope.JOBS_WRITE)
-    async with view.open_jobs(view.tenant_id) as work:
+    async with view.services.open_jobs(view.tenant_id) as work:
         job = await work.jobs.retry_job(JobId.of(job_id))
         await work.commit()
     return done(_("It is being tried again."), go_to=f"/console/jobs/{job.job_id}")
@@ -89,7 +89,7 @@ async def retry_job(view: CurrentView, job_id: UUID) -> Response:
 async def cancel_job(view: CurrentView, job_id: UUID) -> Response:
     view.require(Scope.JOBS_WRITE)
     try:
-        async with view.open_jobs(view.tenant_id) as work:
+        async with view.services.open_jobs(view.tenant_id) as work:
             await work.jobs.cancel_job(JobId.of(job_id))
             await work.commit()
     except IllegalJobTransition:

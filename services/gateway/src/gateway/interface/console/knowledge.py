@@ -117,7 +117,7 @@ class AnswerForm(FormModel):
 
 @router.get("")
 async def entries_page(view: CurrentView, q: Search = "", cursor: str | None = None) -> Response:
-    knowledge = view.knowledge
+    knowledge = view.services.knowledge
     tenant = view.tenant_id
     return await view.page(
         "console/knowledge/entries.html",
@@ -135,7 +135,7 @@ async def add_entry(view: CurrentView, form: Annotated[EntryForm, Form()]) -> Re
     view.require(Scope.KNOWLEDGE_WRITE)
     kind = EntryKind.QA if form.kind is EntryKind.QA else EntryKind.TEXT
     with errors_on("image", BadImage):
-        await view.knowledge.entries.add(
+        await view.services.knowledge.entries.add(
             view.tenant_id,
             title=form.title,
             text=form.text,
@@ -150,7 +150,9 @@ async def upload_file(view: CurrentView, file: UploadFile) -> Response:
     view.require(Scope.KNOWLEDGE_WRITE)
     content = await file.read(MAX_FILE_BYTES + 1)
     try:
-        await view.knowledge.documents.add_file(view.tenant_id, content, name=file.filename or "")
+        await view.services.knowledge.documents.add_file(
+            view.tenant_id, content, name=file.filename or ""
+        )
     except UnreadableDocument as error:
         raise FieldError("file", _(_FAILURES[error.reason])) from error
     return done(_("The file is being read."))
@@ -160,7 +162,7 @@ async def upload_file(view: CurrentView, file: UploadFile) -> Response:
 async def add_page(view: CurrentView, form: Annotated[PageForm, Form()]) -> Response:
     view.require(Scope.KNOWLEDGE_WRITE)
     try:
-        await view.knowledge.documents.add_page(view.tenant_id, form.url)
+        await view.services.knowledge.documents.add_page(view.tenant_id, form.url)
     except UnreadableDocument as error:
         raise FieldError("url", _(_FAILURES[error.reason])) from error
     return done(_("The page is being read."))
@@ -169,7 +171,7 @@ async def add_page(view: CurrentView, form: Annotated[PageForm, Form()]) -> Resp
 @router.get("/questions")
 async def questions_page(view: CurrentView, cursor: str | None = None) -> Response:
     view.require(Scope.KNOWLEDGE_WRITE)
-    queries = view.knowledge.queries
+    queries = view.services.knowledge.queries
     return await view.page(
         "console/knowledge/questions.html",
         questions=await queries.questions(view.tenant_id, limit=_QUESTIONS_PER_PAGE, cursor=cursor),
@@ -185,7 +187,7 @@ async def answer_question(
     if not form.as_knowledge:
         view.require(Scope.CONVERSATIONS_WRITE)
         with errors_on("text", BadText, NothingToSend):
-            await view.knowledge.questions.reply(
+            await view.services.knowledge.questions.reply(
                 view.tenant_id, question_id, text=form.text, actor=view.caller.name
             )
         return done(_("Sent to this customer only."), reload=True)
@@ -193,7 +195,7 @@ async def answer_question(
     if not form.title:
         raise FieldError("title", _("Write the question as any customer could ask it."))
     with asking_about_personal_details():
-        await view.knowledge.questions.answer(
+        await view.services.knowledge.questions.answer(
             view.tenant_id,
             question_id,
             title=form.title,
@@ -208,13 +210,13 @@ async def answer_question(
 @router.post("/questions/{question_id}/dismiss")
 async def dismiss_question(view: CurrentView, question_id: QuestionId) -> Response:
     view.require(Scope.KNOWLEDGE_WRITE)
-    await view.knowledge.questions.dismiss(view.tenant_id, question_id)
+    await view.services.knowledge.questions.dismiss(view.tenant_id, question_id)
     return done(_("Question dismissed"), reload=True)
 
 
 @router.get("/{entry_id}")
 async def entry_page(view: CurrentView, entry_id: KnowledgeId) -> Response:
-    entry = await view.knowledge.queries.entry(view.tenant_id, entry_id)
+    entry = await view.services.knowledge.queries.entry(view.tenant_id, entry_id)
     return await view.page(
         "console/knowledge/entry.html", entry=entry, failures=_FAILURES, warnings=_WARNINGS
     )
@@ -226,7 +228,7 @@ async def change_entry(
 ) -> Response:
     view.require(Scope.KNOWLEDGE_WRITE)
     with errors_on("image", BadImage):
-        await view.knowledge.entries.change(
+        await view.services.knowledge.entries.change(
             view.tenant_id,
             entry_id,
             title=form.title,
@@ -241,14 +243,14 @@ async def change_entry(
 @router.post("/{entry_id}/refresh")
 async def refresh_page(view: CurrentView, entry_id: KnowledgeId) -> Response:
     view.require(Scope.KNOWLEDGE_WRITE)
-    await view.knowledge.documents.refresh(view.tenant_id, entry_id)
+    await view.services.knowledge.documents.refresh(view.tenant_id, entry_id)
     return done(_("The page is being read."), go_to=router.prefix)
 
 
 @router.post("/{entry_id}/delete")
 async def delete_entry(view: CurrentView, entry_id: KnowledgeId) -> Response:
     view.require(Scope.KNOWLEDGE_WRITE)
-    await view.knowledge.entries.remove(view.tenant_id, entry_id)
+    await view.services.knowledge.entries.remove(view.tenant_id, entry_id)
     return done(_("Deleted. The AI no longer uses it."), go_to=router.prefix)
 
 

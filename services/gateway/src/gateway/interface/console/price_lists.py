@@ -5,13 +5,9 @@ from typing import Annotated, Final
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.ports.catalogue import CatalogueSearch
-from commerce_agent.application.queries.product_queries import ProductQueries
-from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.domain.entities.catalogue.price_list import BadPriceList, PriceListNameTaken
 from commerce_agent.domain.value_objects.ids import CustomerId, PriceListId, ProductId, VariantId
 from commerce_agent.domain.value_objects.text import BadText
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.catalogue.fields import money_in
 from gateway.interface.console.catalogue.price_changes import (
@@ -44,34 +40,24 @@ class ChoiceForm(FormModel):
 
 
 @router.get("")
-async def price_lists_page(view: CurrentView, price_lists: Service[PriceListService]) -> Response:
-    overviews = await price_lists.overviews(view.tenant_id)
+async def price_lists_page(view: CurrentView) -> Response:
+    overviews = await view.services.price_lists.overviews(view.tenant_id)
     return await view.page("console/price_lists/list.html", overviews=overviews)
 
 
 @router.post("")
-async def create_price_list(
-    view: CurrentView,
-    form: Annotated[PriceListForm, Form()],
-    price_lists: Service[PriceListService],
-) -> Response:
+async def create_price_list(view: CurrentView, form: Annotated[PriceListForm, Form()]) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
     percent = parse_percent("percent", form.percent)
     with errors_on("name", BadText, PriceListNameTaken), errors_on("percent", BadPriceList):
-        new = await price_lists.create(view.tenant_id, form.name, percent)
+        new = await view.services.price_lists.create(view.tenant_id, form.name, percent)
     return done(_("Saved"), go_to=f"/console/price-lists/{new.id}")
 
 
 @router.get("/{list_id:uuid}")
-async def price_list_page(
-    view: CurrentView,
-    list_id: PriceListId,
-    price_lists: Service[PriceListService],
-    catalogue_search: Service[CatalogueSearch],
-    q: Search = "",
-) -> Response:
-    overview, prices = await price_lists.get(view.tenant_id, list_id)
-    found = await catalogue_search.search(view.tenant_id, q, limit=_MAX_FOUND)
+async def price_list_page(view: CurrentView, list_id: PriceListId, q: Search = "") -> Response:
+    overview, prices = await view.services.price_lists.get(view.tenant_id, list_id)
+    found = await view.services.catalogue_search.search(view.tenant_id, q, limit=_MAX_FOUND)
     return await view.page(
         "console/price_lists/price_list.html", overview=overview, prices=prices, found=found, q=q
     )
@@ -79,14 +65,11 @@ async def price_list_page(
 
 @router.post("/{list_id:uuid}")
 async def update_price_list(
-    view: CurrentView,
-    list_id: PriceListId,
-    form: Annotated[PriceListForm, Form()],
-    price_lists: Service[PriceListService],
+    view: CurrentView, list_id: PriceListId, form: Annotated[PriceListForm, Form()]
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
     with errors_on("name", BadText, PriceListNameTaken), errors_on("percent", BadPriceList):
-        await price_lists.change(
+        await view.services.price_lists.change(
             view.tenant_id,
             list_id,
             name=form.name,
@@ -97,45 +80,35 @@ async def update_price_list(
 
 
 @router.post("/{list_id:uuid}/delete")
-async def delete_price_list(
-    view: CurrentView, list_id: PriceListId, price_lists: Service[PriceListService]
-) -> Response:
+async def delete_price_list(view: CurrentView, list_id: PriceListId) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    await price_lists.remove(view.tenant_id, list_id)
+    await view.services.price_lists.remove(view.tenant_id, list_id)
     return done(_("Price list deleted."), go_to="/console/price-lists")
 
 
 @router.get("/{list_id:uuid}/products/{product_id}")
 async def single_prices_dialog(
-    view: CurrentView,
-    list_id: PriceListId,
-    product_id: ProductId,
-    price_lists: Service[PriceListService],
-    product_queries: Service[ProductQueries],
+    view: CurrentView, list_id: PriceListId, product_id: ProductId
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    overview, prices = await price_lists.get(view.tenant_id, list_id)
+    overview, prices = await view.services.price_lists.get(view.tenant_id, list_id)
     return view.fragment(
         "console/price_lists/single_prices.html",
         price_list=overview.price_list,
-        product=await product_queries.get(view.tenant_id, product_id),
+        product=await view.services.product_queries.get(view.tenant_id, product_id),
         prices={each.variant_id: each.price for each in prices},
     )
 
 
 @router.post("/{list_id:uuid}/products/{product_id}")
 async def set_single_prices(
-    view: CurrentView,
-    list_id: PriceListId,
-    product_id: ProductId,
-    product_queries: Service[ProductQueries],
-    price_lists: Service[PriceListService],
+    view: CurrentView, list_id: PriceListId, product_id: ProductId
 ) -> Response:
     """Save a field for each variant, named by its id. An empty one removes the single price."""
     view.require(Scope.PRODUCTS_WRITE)
     form = await view.request.form()
-    product = await product_queries.get(view.tenant_id, product_id)
-    _overview, saved = await price_lists.get(view.tenant_id, list_id)
+    product = await view.services.product_queries.get(view.tenant_id, product_id)
+    _overview, saved = await view.services.price_lists.get(view.tenant_id, list_id)
     old = {each.variant_id: each.price for each in saved}
     prices: dict[VariantId, Price | None] = {}
     new = []
@@ -149,30 +122,25 @@ async def set_single_prices(
         before = old.get(variant.id, variant.price)
         new.append(NewPrice(variant.name or product.name, price, before, unit=variant.unit))
     await require_agreement(view, price_warnings(new))
-    await price_lists.change(view.tenant_id, list_id, prices=prices)
+    await view.services.price_lists.change(view.tenant_id, list_id, prices=prices)
     return done(_("Saved"))
 
 
 @router.get("/customers/{customer_id}")
-async def choice_dialog(
-    view: CurrentView, customer_id: CustomerId, price_lists: Service[PriceListService]
-) -> Response:
+async def choice_dialog(view: CurrentView, customer_id: CustomerId) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
     return view.fragment(
         "console/price_lists/choice.html",
         customer_id=customer_id,
-        chosen=await price_lists.of_customer(view.tenant_id, customer_id),
-        overviews=await price_lists.overviews(view.tenant_id),
+        chosen=await view.services.price_lists.of_customer(view.tenant_id, customer_id),
+        overviews=await view.services.price_lists.overviews(view.tenant_id),
     )
 
 
 @router.post("/customers/{customer_id}")
 async def choose_price_list(
-    view: CurrentView,
-    customer_id: CustomerId,
-    form: Annotated[ChoiceForm, Form()],
-    price_lists: Service[PriceListService],
+    view: CurrentView, customer_id: CustomerId, form: Annotated[ChoiceForm, Form()]
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    await price_lists.assign(view.tenant_id, customer_id, form.price_list)
+    await view.services.price_lists.assign(view.tenant_id, customer_id, form.price_list)
     return done(_("Saved"))

@@ -24,7 +24,6 @@ from commerce_agent.application.services.reports.financial_summary import (
 from commerce_agent.application.services.reports.lost_sales import LostReason
 from commerce_agent.application.services.reports.report_service import Reports, ReportService
 from commerce_agent.domain.value_objects.reports.period import BadPeriod, Interval, Period
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.console.downloads import TranslatedFiles
@@ -53,8 +52,8 @@ _OFFERED_MONTHS: Final = 12
 
 @router.get("")
 async def reports_page(view: CurrentView, first: FirstDay = "", last: LastDay = "") -> Response:
-    values = await _read(view, view.reports, first, last, ())
-    summary = await _summary(view, view.financial_summaries, values["reports"])
+    values = await _read(view, view.services.reports, first, last, ())
+    summary = await _summary(view, view.services.financial_summaries, values["reports"])
     return await view.page(
         "console/reports/summary.html",
         sheet=summary and sheet_of(summary),
@@ -64,15 +63,9 @@ async def reports_page(view: CurrentView, first: FirstDay = "", last: LastDay = 
 
 
 @router.get("/summary.pdf")
-async def summary_pdf(
-    view: CurrentView,
-    service: Service[ReportService],
-    summaries: Service[FinancialSummaryService],
-    first: FirstDay = "",
-    last: LastDay = "",
-) -> Response:
-    reports = await _open(view, service, first, last)
-    summary = await _summary(view, summaries, reports)
+async def summary_pdf(view: CurrentView, first: FirstDay = "", last: LastDay = "") -> Response:
+    reports = await _open(view, view.services.reports, first, last)
+    summary = await _summary(view, view.services.financial_summaries, reports)
     if summary is None:  # the page says why
         return RedirectResponse(f"/console/reports?{view.request.url.query}", 303)
     sheet = sheet_of(summary)
@@ -109,13 +102,9 @@ async def _chats_of(
 
 @router.get("/more")
 async def more_reports_page(
-    view: CurrentView,
-    service: Service[ReportService],
-    conversations: Service[ConversationQueries],
-    first: FirstDay = "",
-    last: LastDay = "",
+    view: CurrentView, first: FirstDay = "", last: LastDay = ""
 ) -> Response:
-    values = await _read(view, service, first, last, REPORTS.keys() - _NOT_UNDER_MORE)
+    values = await _read(view, view.services.reports, first, last, REPORTS.keys() - _NOT_UNDER_MORE)
     month_costs = (await values["reports"].this_month.costs()).total
     lost = values["lost_sales"].rows
     missed = values["missed_searches"].rows
@@ -125,7 +114,7 @@ async def more_reports_page(
         "console/reports/page.html",
         month_costs=month_costs,
         unmet_demand=demand.most_common(),
-        lost_chats=await _chats_of(view, conversations, lost),
+        lost_chats=await _chats_of(view, view.helpdesk.conversation_queries, lost),
         **values,
     )
 
@@ -137,10 +126,12 @@ async def export_report(
     if name not in REPORTS:
         raise NotFound
     view.require(REPORTS[name].scope)
-    reports = await _open(view, view.reports, first, last, limit=_MAX_EXPORTED_ROWS)
+    reports = await _open(view, view.services.reports, first, last, limit=_MAX_EXPORTED_ROWS)
     await audit_export(view.request, view.caller, view.tenant_id, ExportKind.REPORT, name)
     files = TranslatedFiles(name)
-    return await download(replace(view.reports, files=files), reports, name, SheetFormat.CSV)
+    return await download(
+        replace(view.services.reports, files=files), reports, name, SheetFormat.CSV
+    )
 
 
 async def _read(

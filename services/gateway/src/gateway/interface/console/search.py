@@ -4,11 +4,8 @@ from typing import Any, Final
 
 from fastapi import Response
 
-from commerce_agent.application.queries.customer_queries import CustomerQueries
-from commerce_agent.application.queries.order_queries import OrderFilter, OrderOverviews
-from commerce_agent.application.queries.product_queries import ProductQueries
+from commerce_agent.application.queries.order_queries import OrderFilter
 from commerce_agent.domain.value_objects.tenants.locale import Language
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.interface.console.guide_contents import guide_pages
 from gateway.interface.console.navigation import MENU, SETTINGS_PAGES, Link, Page, visible_pages
@@ -23,14 +20,7 @@ _HITS: Final = 5
 
 
 @router.get("")
-async def search_page(
-    view: CurrentView,
-    customer_queries: Service[CustomerQueries],
-    product_queries: Service[ProductQueries],
-    order_overviews: Service[OrderOverviews],
-    q: str = "",
-    unused: bool = False,
-) -> Response:
+async def search_page(view: CurrentView, q: str = "", unused: bool = False) -> Response:
     text = " ".join(q.split())[: limits.SEARCH]
     tenant_id = view.tenant_id
     may = view.caller.may
@@ -46,14 +36,16 @@ async def search_page(
     # The order list reads a lone "#" as no search, and would return every order.
     if text.removeprefix("#") and may(Scope.ORDERS_READ):
         which = OrderFilter(search=text)
-        found["orders"] = (await order_overviews.list(tenant_id, which, limit=_HITS)).data
+        found["orders"] = (
+            await view.services.order_overviews.list(tenant_id, which, limit=_HITS)
+        ).data
     if text and may(Scope.CUSTOMERS_READ):
-        customers = await customer_queries.list(
+        customers = await view.services.customer_queries.list(
             tenant_id, limit=_HITS, search=text, include_tests=False
         )
         found["customers"] = customers.data
     if text and may(Scope.PRODUCTS_READ):
-        products = await product_queries.list(
+        products = await view.services.product_queries.list(
             tenant_id, limit=_HITS, search=text, active=True, by_name=True
         )
         found["products"] = products.data

@@ -42,8 +42,8 @@ async def settings_page(view: CurrentView) -> Response:
 
 @router.get("/account")
 async def account_page(view: CurrentView) -> Response:
-    me = await view.staff.get(view.tenant_id, view.session.session.user_id)
-    two_factor = await view.two_factor.status(view.session.session)
+    me = await view.services.staff.get(view.tenant_id, view.session.session.user_id)
+    two_factor = await view.services.two_factor.status(view.session.session)
     return await view.page(
         "console/shell/account.html", on_break=not me.available, has_two_factor=two_factor.enabled
     )
@@ -54,14 +54,14 @@ async def set_availability(
     view: CurrentView, on_break: Annotated[bool, Form()] = False
 ) -> Response:
     member = view.session.session.user_id
-    await view.staff.change(view.tenant_id, member, available=not on_break)
+    await view.services.staff.change(view.tenant_id, member, available=not on_break)
     return done(_("You are on a break.") if on_break else _("You are available again."))
 
 
 @router.post("/account/language")
 async def set_language(view: CurrentView, form: Annotated[LanguageForm, Form()]) -> Response:
     """Set the member's language, or let it follow the browser again."""
-    await view.login.set_language(view.session.session, form.language)
+    await view.services.login.set_language(view.session.session, form.language)
     response = done(reload=True)
     response.delete_cookie(negotiation.COOKIE)
     return response

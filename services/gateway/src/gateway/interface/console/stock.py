@@ -6,14 +6,11 @@ from uuid import UUID
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.queries.product_queries import ProductQueries, ProductRow
-from commerce_agent.application.queries.stock_queries import StockQueries
-from commerce_agent.application.services.catalogue import ProductService
-from commerce_agent.application.services.stock import ReceivedGoods, StockService
+from commerce_agent.application.queries.product_queries import ProductRow
+from commerce_agent.application.services.stock import ReceivedGoods
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.value_objects.catalogue.units import Unit
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.catalogue.counts import counting_warning
 from gateway.interface.console.catalogue.fields import count_in, first_filled, money_in
@@ -62,34 +59,26 @@ class LossForm(FormModel):
 
 
 @router.get("")
-async def low_stock_page(
-    view: CurrentView,
-    stock_queries: Service[StockQueries],
-    stock: Service[StockService],
-    cursor: str | None = None,
-) -> Response:
-    rules = await stock.rules(view.tenant_id)
+async def low_stock_page(view: CurrentView, cursor: str | None = None) -> Response:
+    rules = await view.services.stock.rules(view.tenant_id)
     return await view.page(
         "console/stock/low.html",
-        levels=await stock_queries.levels(view.tenant_id, low=True, cursor=cursor),
+        levels=await view.services.stock_queries.levels(view.tenant_id, low=True, cursor=cursor),
         limit=rules.low_stock_at,
         counts_stock=rules.counts_stock is not False,
     )
 
 
 @router.post("/limit")
-async def set_shop_limit(
-    view: CurrentView, form: Annotated[LimitForm, Form()], stock: Service[StockService]
-) -> Response:
+async def set_shop_limit(view: CurrentView, form: Annotated[LimitForm, Form()]) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    await stock.set_low_stock_limit(view.tenant_id, form.whole_units())
+    await view.services.stock.set_low_stock_limit(view.tenant_id, form.whole_units())
     return done(_("Saved"))
 
 
 @router.post("/counting")
-async def set_counting(
-    view: CurrentView, form: Annotated[CountingForm, Form()], stock: Service[StockService]
-) -> Response:
+async def set_counting(view: CurrentView, form: Annotated[CountingForm, Form()]) -> Response:
+    stock = view.services.stock
     view.require(Scope.PRODUCTS_WRITE)
     if not form.for_existing:
         await stock.set_counts_stock(view.tenant_id, form.counts_stock)
@@ -106,12 +95,13 @@ async def set_counting(
 async def set_sold_out_today(
     view: CurrentView,
     product_id: ProductId,
-    stock: Service[StockService],
     sold_out: bool = True,
     variant_id: VariantId | None = None,
 ) -> Response:
     view.require(Scope.STOCK_WRITE)
-    await stock.set_sold_out_today(view.tenant_id, product_id, variant_id, is_sold_out=sold_out)
+    await view.services.stock.set_sold_out_today(
+        view.tenant_id, product_id, variant_id, is_sold_out=sold_out
+    )
     return done(_("Sold out until midnight") if sold_out else _("Available again"))
 
 
@@ -119,19 +109,16 @@ async def set_sold_out_today(
 async def history_page(
     view: CurrentView,
     product_id: ProductId,
-    products: Service[ProductService],
-    stock: Service[StockService],
-    stock_queries: Service[StockQueries],
     variant: VariantId | None = None,
     cursor: str | None = None,
 ) -> Response:
     return await view.page(
         "console/stock/product.html",
-        product=await products.get(view.tenant_id, product_id),
-        shelves=await stock_queries.shelves(view.tenant_id, [product_id]),
+        product=await view.services.products.get(view.tenant_id, product_id),
+        shelves=await view.services.stock_queries.shelves(view.tenant_id, [product_id]),
         chosen=variant,
-        limit=await stock.low_stock_limit(view.tenant_id),
-        movements=await stock_queries.history(
+        limit=await view.services.stock.low_stock_limit(view.tenant_id),
+        movements=await view.services.stock_queries.history(
             view.tenant_id,
             product_id,
             variant_id=variant,
@@ -147,75 +134,61 @@ async def set_variant_limit(
     product_id: ProductId,
     variant_id: VariantId,
     form: Annotated[LimitForm, Form()],
-    products: Service[ProductService],
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    product = await products.get(view.tenant_id, product_id)
+    product = await view.services.products.get(view.tenant_id, product_id)
     limit = form.units(product.variant(variant_id).unit)
-    await products.update_variant(view.tenant_id, product_id, variant_id, low_stock_at=limit)
+    await view.services.products.update_variant(
+        view.tenant_id, product_id, variant_id, low_stock_at=limit
+    )
     return done(_("Saved"))
 
 
 @router.get("/{product_id:uuid}/receive")
-async def receive_dialog(
-    view: CurrentView, product_id: ProductId, product_queries: Service[ProductQueries]
-) -> Response:
+async def receive_dialog(view: CurrentView, product_id: ProductId) -> Response:
     view.require(Scope.STOCK_WRITE)
-    product = await product_queries.get(view.tenant_id, product_id)
+    product = await view.services.product_queries.get(view.tenant_id, product_id)
     return view.fragment("console/stock/receive.html", product=product, receipt_id=new_id())
 
 
 @router.post("/{product_id:uuid}/receive")
 async def receive_goods(
-    view: CurrentView,
-    product_id: ProductId,
-    form: Annotated[GoodsReceiptForm, Form()],
-    product_queries: Service[ProductQueries],
-    products: Service[ProductService],
-    stock: Service[StockService],
+    view: CurrentView, product_id: ProductId, form: Annotated[GoodsReceiptForm, Form()]
 ) -> Response:
     view.require(Scope.STOCK_WRITE)
-    product = await product_queries.get(view.tenant_id, product_id)
+    product = await view.services.product_queries.get(view.tenant_id, product_id)
     goods = await _typed_goods(view, product, with_costs=True)
     if any(item.cost is not None for item in goods):
         view.require(Scope.PRODUCTS_WRITE)
 
-    stored = await products.get(view.tenant_id, product_id)
+    stored = await view.services.products.get(view.tenant_id, product_id)
     await require_agreement(view, _cost_warnings(stored, goods))
-    await stock.receive(view.tenant_id, form.receipt_id, goods, form.note)
+    await view.services.stock.receive(view.tenant_id, form.receipt_id, goods, form.note)
     return done(_("Added to the stock: %(count)s", count=_total(product, goods)))
 
 
 @router.get("/{product_id:uuid}/sold")
-async def sold_elsewhere_dialog(
-    view: CurrentView, product_id: ProductId, product_queries: Service[ProductQueries]
-) -> Response:
+async def sold_elsewhere_dialog(view: CurrentView, product_id: ProductId) -> Response:
     view.require(Scope.STOCK_WRITE)
-    product = await product_queries.get(view.tenant_id, product_id)
+    product = await view.services.product_queries.get(view.tenant_id, product_id)
     return view.fragment("console/stock/sold.html", product=product, receipt_id=new_id())
 
 
 @router.post("/{product_id:uuid}/sold")
 async def sell_elsewhere(
-    view: CurrentView,
-    product_id: ProductId,
-    form: Annotated[GoodsReceiptForm, Form()],
-    product_queries: Service[ProductQueries],
-    stock: Service[StockService],
+    view: CurrentView, product_id: ProductId, form: Annotated[GoodsReceiptForm, Form()]
 ) -> Response:
     view.require(Scope.STOCK_WRITE)
-    product = await product_queries.get(view.tenant_id, product_id)
+    product = await view.services.product_queries.get(view.tenant_id, product_id)
     goods = await _typed_goods(view, product)
-    await stock.sell_elsewhere(view.tenant_id, form.receipt_id, goods)
+    await view.services.stock.sell_elsewhere(view.tenant_id, form.receipt_id, goods)
     return done(_("Taken off the stock: %(count)s", count=_total(product, goods)))
 
 
 @router.post("/losses")
-async def record_losses(
-    view: CurrentView, form: Annotated[LossForm, Form()], stock: Service[StockService]
-) -> Response:
+async def record_losses(view: CurrentView, form: Annotated[LossForm, Form()]) -> Response:
     view.require(Scope.STOCK_WRITE)
-    await stock.record_losses(view.tenant_id, form.count)
+    await view.services.stock.record_losses(view.tenant_id, form.count)
     return done(_("Recorded in the profit report.") if form.count else "")
 
 

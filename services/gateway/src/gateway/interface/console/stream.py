@@ -7,8 +7,8 @@ from fastapi import APIRouter, Depends
 from fastapi.sse import EventSourceResponse, ServerSentEvent
 
 from gateway.application.ports.event_stream import StreamCursor
-from gateway.application.services.conversations.live_stream import LiveStream, TransientEvent
-from gateway.crm.dependencies import Service
+from gateway.application.services.conversations.live_stream import TransientEvent
+from gateway.interface.console.view import CurrentView
 from gateway.interface.controllers.stream_controller import MAX_STREAM_DURATION, resume_cursor
 from gateway.interface.http.console_session import CurrentSession
 
@@ -18,7 +18,7 @@ router = APIRouter(include_in_schema=False)
 @router.get("/console/stream", response_class=EventSourceResponse)
 async def stream(
     desk: CurrentSession,
-    live: Service[LiveStream],
+    view: CurrentView,
     seen: Annotated[StreamCursor | None, Depends(resume_cursor)],
 ) -> AsyncIterator[ServerSentEvent]:
     """Send `changed` at once and after each change that the member may see.
@@ -26,7 +26,7 @@ async def stream(
     All but the first name the event and the ids that it concerns. The stream ends after ten
     minutes; the page then reconnects.
     """
-    async for event in live.stream_events(
+    async for event in view.services.live.stream_events(
         desk.tenant_id, desk.caller, seen=seen, lasting=MAX_STREAM_DURATION
     ):
         if isinstance(event, TransientEvent):

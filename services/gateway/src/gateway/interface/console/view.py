@@ -2,7 +2,7 @@
 
 from collections.abc import Set
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Annotated, Any, Final
+from typing import Annotated, Any, Final
 from urllib.parse import urlencode
 from zoneinfo import ZoneInfo
 
@@ -30,33 +30,9 @@ from shared.kernel.ids import TenantId
 _REGION_HEADER: Final = "x-region"
 _PAGES_WITH_ADVICE: Final = ("/console/home", "/console/settings", "/console/health")
 
-if TYPE_CHECKING:
-
-    class Services(HelpdeskServices, Container):  # type: ignore[misc]  # both have an `inbox`
-        def __init__(self, request: Request) -> None: ...
-
-else:
-
-    class Services:
-        """The services of `Service` parameters by name, with the same limit on visible chats.
-
-        Only for released functions, which cannot gain a parameter, and for their helpers.
-        """
-
-        def __init__(self, request):
-            self.request = request
-
-        def __getattr__(self, name):
-            if name in HelpdeskServices.__dataclass_fields__:
-                viewer = self.request.scope["state"]["caller"].viewer
-                return getattr(get_container(self.request).desk_for(viewer), name)
-            if name in Container.__dataclass_fields__ and name != "desk_for":
-                return getattr(get_container(self.request), name)
-            raise AttributeError(name)
-
 
 @dataclass(frozen=True, slots=True)
-class View(Services):
+class View:
     """One request of a signed-in member, with their shop."""
 
     request: Request
@@ -76,13 +52,18 @@ class View(Services):
         return ZoneInfo(self.shop.timezone)
 
     @property
-    def container(self) -> Container:
+    def services(self) -> Container:
         return get_container(self.request)
+
+    @property
+    def helpdesk(self) -> HelpdeskServices:
+        """The services that reach conversations, limited to those that the member may see."""
+        return self.services.desk_for(self.caller.viewer)
 
     @property
     def is_demo(self) -> bool:
         """True in a demo shop of a server that only this machine can reach."""
-        http = self.settings.http
+        http = self.services.settings.http
         return http.demo_enabled and not http.is_public and self.shop.slug in DEMO_SLUGS
 
     @property
@@ -108,7 +89,7 @@ class View(Services):
 
     async def status(self) -> ShopStatus:
         """Load the status. Advice is only for Home and Settings; a demo shop gets only outages."""
-        status = await load_status(self.container, self.caller, self.tenant_id)
+        status = await load_status(self.services, self.caller, self.tenant_id)
         path = self.request.query_params.get("shown_on", self.request.url.path)
         lowest = Severity.ADVICE if path in _PAGES_WITH_ADVICE else Severity.WARNING
         lowest = Severity.OUTAGE if self.is_demo else lowest
@@ -119,7 +100,7 @@ class View(Services):
 
     async def hidden(self) -> frozenset[str]:
         """Load the hidden features, for a region or a fragment: only a whole page has a status."""
-        return await self.setup.queries.unused_features(self.tenant_id)
+        return await self.services.setup.queries.unused_features(self.tenant_id)
 
     def fragment(self, template: str, /, **values: Any) -> Response:
         """Render a template that has no layout, such as a dialog's content."""
@@ -173,8 +154,8 @@ class View(Services):
 
 
 async def get_view(request: Request, session: CurrentSession) -> View:
-    shop = await Services(request).tenant_queries.get(session.tenant_id)
-    return View(request, session, shop)  # type: ignore[call-arg]  # `Services` has no fields
+    shop = await get_container(request).tenant_queries.get(session.tenant_id)
+    return View(request, session, shop)
 
 
 CurrentView = Annotated[View, Depends(get_view)]

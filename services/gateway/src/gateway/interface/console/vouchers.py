@@ -94,7 +94,7 @@ class VoucherForm(FormModel):
 
 @router.get("")
 async def vouchers_page(view: CurrentView, q: Search = "", cursor: str | None = None) -> Response:
-    vouchers = await view.voucher_queries.list(view.tenant_id, cursor=cursor, search=q)
+    vouchers = await view.services.voucher_queries.list(view.tenant_id, cursor=cursor, search=q)
     return await view.page(
         "console/vouchers/vouchers.html", vouchers=vouchers, search=q, days_of=days_of
     )
@@ -120,13 +120,13 @@ async def find_products(
 async def create_voucher(view: CurrentView, form: Annotated[VoucherForm, Form()]) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
     with errors_on("code", voucher.BadVoucherCode, voucher.VoucherCodeTaken):
-        await view.vouchers.create(view.tenant_id, form.code, form.terms(view))
+        await view.services.vouchers.create(view.tenant_id, form.code, form.terms(view))
     return done(_("The voucher is ready. Share its code."), go_to="/console/vouchers")
 
 
 @router.get("/{voucher_id:uuid}")
 async def voucher_page(view: CurrentView, voucher_id: VoucherId) -> Response:
-    overview = await view.voucher_queries.get(view.tenant_id, voucher_id)
+    overview = await view.services.voucher_queries.get(view.tenant_id, voucher_id)
     return await _form_page(view, overview)
 
 
@@ -136,7 +136,7 @@ async def update_voucher(
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
     with errors_on("max_uses", voucher.BadVoucherLimit):
-        await view.vouchers.change(
+        await view.services.vouchers.change(
             view.tenant_id,
             voucher_id,
             lambda old: form.terms(view, old),
@@ -148,7 +148,7 @@ async def update_voucher(
 @router.post("/{voucher_id:uuid}/delete")
 async def delete_voucher(view: CurrentView, voucher_id: VoucherId) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    await view.vouchers.remove(view.tenant_id, voucher_id)
+    await view.services.vouchers.remove(view.tenant_id, voucher_id)
     return done(_("Voucher deleted."), go_to="/console/vouchers")
 
 
@@ -206,8 +206,8 @@ async def _product_choices(
     view: View, ticked: Sequence[ProductId], search: str = ""
 ) -> list[tuple[ProductId, str, bool]]:
     """List the ticked products, and then the others that the search finds."""
-    chosen = await view.product_queries.get_many(view.tenant_id, ticked)
-    found = await view.catalogue_search.search(view.tenant_id, search, limit=_MAX_FOUND)
+    chosen = await view.services.product_queries.get_many(view.tenant_id, ticked)
+    found = await view.services.catalogue_search.search(view.tenant_id, search, limit=_MAX_FOUND)
     return [
         *((each.id, each.name, True) for each in chosen),
         *((each.id, each.name, False) for each in found.products if each.id not in ticked),

@@ -9,14 +9,12 @@ from fastapi import Query, Response
 
 from commerce_agent.application.queries.activity_queries import (
     ActivityFilter,
-    ActivityQueries,
     ActivityRow,
 )
 from commerce_agent.application.services.activity.service import Undone, UndoService
 from commerce_agent.application.services.activity.undoing import Remainder
 from commerce_agent.domain.entities.activity.step import LaterStep, Step
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId, RefundId, ReturnId
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.activity.texts import REMAINDERS, describe
 from gateway.interface.console.forms import done
@@ -41,14 +39,13 @@ Earlier: TypeAlias = Annotated[tuple[UUID, ...], Query(max_length=limits.WAITING
 @router.get("")
 async def activity_page(
     view: CurrentView,
-    activity: Service[ActivityQueries],
     about: UUID | None = None,
     customer: UUID | None = None,
     undos: bool = False,
     cursor: Cursor = None,
 ) -> Response:
     wanted = ActivityFilter(subject_id=about, customer_id=customer, only_undos=undos)
-    page = await activity.list(
+    page = await view.services.activity_queries.list(
         view.tenant_id, view.caller.undoer, wanted, limit=_PAGE_SIZE, cursor=cursor
     )
     values = list_values(view, page.data)
@@ -57,44 +54,38 @@ async def activity_page(
 
 @router.get("/{activity_id:uuid}")
 async def one_activity_page(
-    view: CurrentView, activity_id: UUID, activity: Service[ActivityQueries], earlier: Earlier = ()
+    view: CurrentView, activity_id: UUID, earlier: Earlier = ()
 ) -> Response:
     """Show the later step that is in the way of an undo, above those that wait for it."""
     ids = list(dict.fromkeys([activity_id, *earlier]))
-    rows = [await activity.get(view.tenant_id, view.caller.undoer, each) for each in ids]
+    rows = [
+        await view.services.activity_queries.get(view.tenant_id, view.caller.undoer, each)
+        for each in ids
+    ]
     queries = {each: _earlier_query(ids[place:]) for place, each in enumerate(ids, 1)}
     return await view.page("console/activity/one.html", queries=queries, **list_values(view, rows))
 
 
 @router.post("/{activity_id:uuid}/undo")
 async def undo(
-    view: CurrentView,
-    activity_id: UUID,
-    service: Service[UndoService],
-    about: UUID | None = None,
-    earlier: Earlier = (),
+    view: CurrentView, activity_id: UUID, about: UUID | None = None, earlier: Earlier = ()
 ) -> Response:
-    attempt = service.undo(view.tenant_id, activity_id, view.caller.undoer, about=about)
+    attempt = view.services.undo.undo(view.tenant_id, activity_id, view.caller.undoer, about=about)
     # The later step's page would offer to undo the whole of a bulk step.
     waiting = () if about else (activity_id, *earlier)
     return await _confirm(view, attempt, _("Undone."), waiting)
 
 
 @router.post("/batches/{batch_id:uuid}/undo")
-async def undo_batch(
-    view: CurrentView,
-    batch_id: UUID,
-    service: Service[UndoService],
-    activity: Service[ActivityQueries],
-) -> Response:
+async def undo_batch(view: CurrentView, batch_id: UUID) -> Response:
     """Take back each activity of a batch that can be, and say why the others stay."""
-    parts = await activity.standing_parts(view.tenant_id, batch_id)
+    parts = await view.services.activity_queries.standing_parts(view.tenant_id, batch_id)
     remainders: list[Remainder] = []
     refusals: list[DomainError] = []
     for part in parts:
         try:
             with as_part_of_batch():
-                undone = await service.undo(view.tenant_id, part, view.caller.undoer)
+                undone = await view.services.undo.undo(view.tenant_id, part, view.caller.undoer)
             remainders += undone.remainders
         except (Conflict, Forbidden) as error:
             refusals.append(error)
@@ -112,18 +103,14 @@ async def undo_batch(
 
 
 @router.post("/orders/{order_id:uuid}/void")
-async def void_sale(
-    view: CurrentView, order_id: OrderId, service: Service[UndoService]
-) -> Response:
-    attempt = service.void(view.tenant_id, order_id, view.caller.undoer)
+async def void_sale(view: CurrentView, order_id: OrderId) -> Response:
+    attempt = view.services.undo.void(view.tenant_id, order_id, view.caller.undoer)
     return await _confirm(view, attempt, _("The sale is taken out of your books."))
 
 
 @router.post("/payments/{payment_id:uuid}/undo")
-async def take_back_payment(
-    view: CurrentView, payment_id: PaymentId, service: Service[UndoService]
-) -> Response:
-    attempt = service.take_back_payment(view.tenant_id, payment_id, view.caller.undoer)
+async def take_back_payment(view: CurrentView, payment_id: PaymentId) -> Response:
+    attempt = view.services.undo.take_back_payment(view.tenant_id, payment_id, view.caller.undoer)
     return await _confirm(view, attempt, _("The payment is taken out of your books."))
 
 
@@ -135,18 +122,20 @@ async def undo_entry(view: View, service: UndoService, step: Step) -> Response:
 
 @router.post("/payments/{payment_id:uuid}/refunds/{refund_id:uuid}/undo")
 async def take_back_refund(
-    view: CurrentView, payment_id: PaymentId, refund_id: RefundId, service: Service[UndoService]
+    view: CurrentView, payment_id: PaymentId, refund_id: RefundId
 ) -> Response:
-    attempt = service.take_back_refund(view.tenant_id, payment_id, refund_id, view.caller.undoer)
+    attempt = view.services.undo.take_back_refund(
+        view.tenant_id, payment_id, refund_id, view.caller.undoer
+    )
     return await _confirm(view, attempt, _("Undone."))
 
 
 @router.post("/returns/{return_id:uuid}/undo")
-async def take_back_return_step(
-    view: CurrentView, return_id: ReturnId, version: int, service: Service[UndoService]
-) -> Response:
+async def take_back_return_step(view: CurrentView, return_id: ReturnId, version: int) -> Response:
     by = view.caller.undoer
-    attempt = service.take_back_return_step(view.tenant_id, return_id, by, expected_version=version)
+    attempt = view.services.undo.take_back_return_step(
+        view.tenant_id, return_id, by, expected_version=version
+    )
     return await _confirm(view, attempt, _("Undone."))
 
 

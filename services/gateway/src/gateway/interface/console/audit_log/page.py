@@ -41,8 +41,10 @@ async def audit_log_page(
     )
     return await view.page(
         "console/settings/audit_log.html",
-        entries=await view.audit_log.list(view.tenant_id, filters, limit=_PAGE_SIZE, cursor=cursor),
-        members=[(each.id, each.name) for each in await view.staff.list(view.tenant_id)],
+        entries=await view.services.audit_log.list(
+            view.tenant_id, filters, limit=_PAGE_SIZE, cursor=cursor
+        ),
+        members=[(each.id, each.name) for each in await view.services.staff.list(view.tenant_id)],
         categories=[(value, _(label)) for value, label in CATEGORIES.items()],
         sentence=sentence,
         origin=origin,

@@ -17,13 +17,13 @@ router = console_router("/console/marketing-consent", Scope.CUSTOMERS_WRITE)
 
 @router.post("/{customer_id}/give")
 async def give_consent(view: CurrentView, customer_id: CustomerId) -> Response:
-    await view.customers.set_marketing_consent(view.tenant_id, customer_id, given=True)
+    await view.helpdesk.customers.set_marketing_consent(view.tenant_id, customer_id, given=True)
     return done(_("The customer now gets your offers."))
 
 
 @router.post("/{customer_id}/withdraw")
 async def withdraw_consent(view: CurrentView, customer_id: CustomerId) -> Response:
-    await view.customers.set_marketing_consent(view.tenant_id, customer_id, given=False)
+    await view.helpdesk.customers.set_marketing_consent(view.tenant_id, customer_id, given=False)
     return done(_("The customer gets no more offers."))
 
 
@@ -32,10 +32,12 @@ async def ask_for_consent(view: CurrentView, conversation_id: ConversationId) ->
     """Send the invitation as a notification, so that the chat keeps its owner."""
     view.require(Scope.CONVERSATIONS_WRITE)
     tenant = view.tenant_id
-    conversation = await view.conversation_queries.get(tenant, conversation_id)
-    customer = await view.customer_queries.get(tenant, conversation.customer_id)
+    conversation = await view.helpdesk.conversation_queries.get(tenant, conversation_id)
+    customer = await view.services.customer_queries.get(tenant, conversation.customer_id)
     text = invitation_text(
         language_of(customer.preferred_language, view.shop.language), shop=view.shop.name
     )
-    await view.conversations.send_notice(tenant, conversation_id, text, actor=view.caller.name)
+    await view.helpdesk.conversations.send_notice(
+        tenant, conversation_id, text, actor=view.caller.name
+    )
     return done(_("The question was sent."))

@@ -20,8 +20,6 @@ from commerce_agent.domain.value_objects.ids import (
     WhatsAppTemplateId,
 )
 from commerce_agent.domain.value_objects.text import BadText
-from gateway.application.services.product_images import ProductImageService
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.broadcasts.texts import PLACEHOLDERS, TEXTS
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
@@ -94,7 +92,7 @@ async def new_broadcast_page(
     view: CurrentView, channel_id: ChannelId | None = None, copy: BroadcastId | None = None
 ) -> Response:
     if copy is not None:
-        original = await view.broadcasts.queries.get(view.tenant_id, copy)
+        original = await view.services.broadcasts.queries.get(view.tenant_id, copy)
         return await _editor(view, original.draft)
     channels = await list_numbers(view)
     if not channels:
@@ -111,7 +109,7 @@ async def create_broadcast(view: CurrentView, form: Submitted) -> Response:
 @router.post("/preview")
 async def preview(view: CurrentView, form: Submitted) -> Response:
     """Count and render as the form is filled in. A mistake is shown in place and moves no focus."""
-    service = view.broadcasts.service
+    service = view.services.broadcasts.service
     shown = None
     problem = None
     try:
@@ -124,11 +122,9 @@ async def preview(view: CurrentView, form: Submitted) -> Response:
 
 
 @router.post("/poster/upload")
-async def upload_poster(
-    view: CurrentView, poster_file: UploadFile, images: Service[ProductImageService]
-) -> Response:
+async def upload_poster(view: CurrentView, poster_file: UploadFile) -> Response:
     with errors_on("poster_file", BadImage):
-        poster = await images.save(view.tenant_id, await poster_file.read())
+        poster = await view.services.pictures.save(view.tenant_id, await poster_file.read())
     return view.fragment("console/broadcasts/poster.html", poster=poster)
 
 
@@ -140,7 +136,7 @@ async def template_variables(view: CurrentView, form: Submitted) -> Response:
 
 @router.get("/{broadcast_id}/edit")
 async def edit_broadcast_page(view: CurrentView, broadcast_id: BroadcastId) -> Response:
-    broadcast = await view.broadcasts.queries.get(view.tenant_id, broadcast_id)
+    broadcast = await view.services.broadcasts.queries.get(view.tenant_id, broadcast_id)
     return await _editor(view, broadcast.draft, broadcast=broadcast)
 
 
@@ -151,7 +147,7 @@ async def edit_broadcast(view: CurrentView, broadcast_id: BroadcastId, form: Sub
 
 async def list_numbers(view: View) -> list[ChannelRow]:
     """List the shop's active numbers, the safest real one first."""
-    page = await view.channel_queries.list(view.tenant_id, limit=MAX_PAGE_SIZE)
+    page = await view.services.channel_queries.list(view.tenant_id, limit=MAX_PAGE_SIZE)
     return sorted(
         (each for each in page.data if each.active),
         key=lambda each: (each.is_test, each.capabilities.simulated, each.capabilities.ban_risk),
@@ -159,7 +155,7 @@ async def list_numbers(view: View) -> list[ChannelRow]:
 
 
 async def _save(view: View, form: BroadcastForm, broadcast_id: BroadcastId | None) -> Response:
-    service = view.broadcasts.service
+    service = view.services.broadcasts.service
     try:
         with errors_on("text", UnknownPlaceholder):
             draft = form.draft(view.shop.currency)
@@ -184,8 +180,8 @@ async def _editor(
     channels: Sequence[ChannelRow] = (),
 ) -> Response:
     tenant = view.tenant_id
-    channel = await view.channel_queries.get(tenant, draft.channel_id)
-    labels = await view.desk_queries.labels(tenant)
+    channel = await view.services.channel_queries.get(tenant, draft.channel_id)
+    labels = await view.helpdesk.desk_queries.labels(tenant)
     spent = draft.audience.min_spent
     return await view.page(
         "console/broadcasts/editor.html",
@@ -196,7 +192,7 @@ async def _editor(
         sending=sending_limits(channel.capabilities),
         labels=[label for label, _uses in labels],
         products=await _products(view, draft),
-        preview=await view.broadcasts.service.preview(tenant, draft),
+        preview=await view.services.broadcasts.service.preview(tenant, draft),
         problem=None,
         texts=TEXTS,
         **await _templates(view, draft),
@@ -205,7 +201,7 @@ async def _editor(
 
 async def _templates(view: View, draft: BroadcastDraft) -> dict[str, Any]:
     """Return the number's templates, and the variables of the chosen one that staff fill in."""
-    service = view.broadcasts.service
+    service = view.services.broadcasts.service
     templates = await service.list_templates(view.tenant_id, draft.channel_id)
     names = next((each.variables for each in templates if each.id == draft.template_id), ())
     variables = [name for name in names if name not in VARIABLES]
@@ -214,7 +210,7 @@ async def _templates(view: View, draft: BroadcastDraft) -> dict[str, Any]:
 
 async def _products(view: View, draft: BroadcastDraft) -> list[ProductRow]:
     """List the products to choose from: the draft's own, then the first page by name."""
-    queries = view.product_queries
+    queries = view.services.product_queries
     chosen = [*draft.audience.product_ids, *filter(None, [draft.photo_product_id])]
     own = await queries.get_many(view.tenant_id, [*dict.fromkeys(chosen)])
     page = await queries.list(view.tenant_id, limit=MAX_PAGE_SIZE, active=True, by_name=True)

@@ -38,7 +38,7 @@ class ScheduleForm(FormModel):
 
 @router.get("")
 async def broadcasts_page(view: CurrentView, cursor: str | None = None) -> Response:
-    queries = view.broadcasts.queries
+    queries = view.services.broadcasts.queries
     tenant = view.tenant_id
     page = await queries.list(tenant, limit=_BROADCASTS_PER_PAGE, cursor=cursor)
     keyword = SUBSCRIBE_KEYWORD[view.shop.language]
@@ -64,15 +64,15 @@ async def broadcast_page(
     status: RecipientStatus | None = None,
     cursor: str | None = None,
 ) -> Response:
-    queries = view.broadcasts.queries
+    queries = view.services.broadcasts.queries
     tenant = view.tenant_id
     broadcast = await queries.get(tenant, broadcast_id)
-    channel = await view.channel_queries.get(tenant, broadcast.draft.channel_id)
+    channel = await view.services.channel_queries.get(tenant, broadcast.draft.channel_id)
     values: dict[str, Any] = {"preview": None, "report": None, "recipients": None}
     # the progress is polled, so each region loads only what it shows
     confirms_cost = broadcast.is_editable and channel.capabilities.charges
     if view.region in (None, "message") or (confirms_cost and view.region != "results"):
-        values["preview"] = await view.broadcasts.service.preview(tenant, broadcast.draft)
+        values["preview"] = await view.services.broadcasts.service.preview(tenant, broadcast.draft)
         values["filters"] = await _filter_names(view, broadcast)
     if broadcast.started_at and view.region in (None, "results"):
         values["report"] = await queries.report(tenant, broadcast_id)
@@ -139,13 +139,13 @@ async def delete(view: CurrentView, broadcast_id: BroadcastId) -> Response:
 
 def _writer(view: View) -> BroadcastService:
     view.require(Scope.BROADCASTS_WRITE)
-    return view.broadcasts.service
+    return view.services.broadcasts.service
 
 
 async def _filter_names(view: View, broadcast: Broadcast) -> dict[str, list[str]]:
     audience = broadcast.draft.audience
-    labels = await view.desk_queries.labels(view.tenant_id)
-    products = await view.product_queries.get_many(view.tenant_id, audience.product_ids)
+    labels = await view.helpdesk.desk_queries.labels(view.tenant_id)
+    products = await view.services.product_queries.get_many(view.tenant_id, audience.product_ids)
     return {
         "labels": [label.name for label, _uses in labels if label.id in audience.label_ids],
         "products": [each.name for each in products],

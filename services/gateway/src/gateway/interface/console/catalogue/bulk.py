@@ -9,13 +9,11 @@ from fastapi import Depends, Form, Response
 from pydantic import Field
 from starlette.datastructures import FormData
 
-from commerce_agent.application.queries.product_queries import ProductQueries, VariantRow
-from commerce_agent.application.queries.stock_queries import StockQueries
-from commerce_agent.application.services.variants import VariantChange, VariantService
+from commerce_agent.application.queries.product_queries import VariantRow
+from commerce_agent.application.services.variants import VariantChange
 from commerce_agent.domain.value_objects.catalogue.stock import StockMode
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.ids import ProductId
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.catalogue.counts import (
     counting_warning,
@@ -123,7 +121,6 @@ def _shown_values(fields: FormData) -> dict[str, _Shown]:
 
 async def chosen_products(
     view: CurrentView,
-    product_queries: Service[ProductQueries],
     q: Search = "",
     category: str = "",
     product: ProductId | None = None,
@@ -132,9 +129,9 @@ async def chosen_products(
     """Return one product or a page of a search, as the template's ``products`` and ``page``."""
     if product:
         page = None
-        products = [await product_queries.get(view.tenant_id, product)]
+        products = [await view.services.product_queries.get(view.tenant_id, product)]
     else:
-        page = await product_queries.list(
+        page = await view.services.product_queries.list(
             view.tenant_id,
             limit=_PAGE_SIZE,
             cursor=cursor,
@@ -151,27 +148,19 @@ ChosenProducts = Annotated[dict[str, Any], Depends(chosen_products)]
 
 
 @router.get("")
-async def bulk_page(
-    view: CurrentView, chosen: ChosenProducts, stock_queries: Service[StockQueries]
-) -> Response:
+async def bulk_page(view: CurrentView, chosen: ChosenProducts) -> Response:
     product_ids = [product.id for product in chosen["products"]]
-    shelves = await stock_queries.shelves(view.tenant_id, product_ids)
+    shelves = await view.services.stock_queries.shelves(view.tenant_id, product_ids)
     return await view.page("console/products/bulk.html", shelves=shelves, **chosen)
 
 
 @router.post("")
-async def save_bulk(
-    view: CurrentView,
-    form: Annotated[BulkForm, Form()],
-    product_queries: Service[ProductQueries],
-    variants: Service[VariantService],
-    stock_queries: Service[StockQueries],
-) -> Response:
+async def save_bulk(view: CurrentView, form: Annotated[BulkForm, Form()]) -> Response:
     """Change the ticked products. A variant's field comes before its product's and all's."""
     fields = await view.request.form()
     currency = view.shop.currency
-    products = await product_queries.get_many(view.tenant_id, form.product)
-    shelves = await stock_queries.shelves(view.tenant_id, form.product)
+    products = await view.services.product_queries.get_many(view.tenant_id, form.product)
+    shelves = await view.services.stock_queries.shelves(view.tenant_id, form.product)
     shown = _shown_values(fields)
     changes = []
     prices = []
@@ -220,11 +209,11 @@ async def save_bulk(
     if any(change.stock_mode and change.counted is None for change in changes):
         sentences.append(counting_warning(counts=form.stock_mode is StockMode.COUNTED))
     await require_agreement(view, [*shortened(overwritten), *sentences, *shortened(shortfalls)])
-    await variants.change_many(view.tenant_id, changes)
+    await view.services.variants.change_many(view.tenant_id, changes)
     message = _("Variants changed: %(count)s", count=len(changes))
     if prices:
         return done(message)
-    return await counts_saved(view, stock_queries, still_on_sale, message)
+    return await counts_saved(view, view.services.stock_queries, still_on_sale, message)
 
 
 def price_for_all(fields: FormData, mode: PriceMode, old: Price, unit: Unit = NO_UNIT) -> Price:

@@ -8,9 +8,7 @@ from typing import Any
 from fastapi import Response
 from starlette.datastructures import FormData
 
-from commerce_agent.application.queries.stock_queries import StockQueries
-from commerce_agent.application.services.catalogue import ProductService
-from commerce_agent.application.services.variants import GridEdit, VariantChange, VariantService
+from commerce_agent.application.services.variants import GridEdit, VariantChange
 from commerce_agent.domain.entities.catalogue.variant import Variant, VariantDraft
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.services.catalogue.variant_grid import Cell, axes_on_sale, grid_of
@@ -18,7 +16,6 @@ from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.catalogue.axes import MAX_AXES, Axis, validate_axes
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.ids import ProductId
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.catalogue.counts import shortfall_warnings
 from gateway.interface.console.catalogue.fields import (
@@ -96,34 +93,26 @@ class GridForm:
 
 
 @router.get("/grid")
-async def grid_fragment(
-    view: CurrentView,
-    products: Service[ProductService],
-    stock_queries: Service[StockQueries],
-    product_id: ProductId | None = None,
-) -> Response:
+async def grid_fragment(view: CurrentView, product_id: ProductId | None = None) -> Response:
     """Render the cells of the axes that are being typed."""
-    product = await products.get(view.tenant_id, product_id) if product_id else None
+    product = await view.services.products.get(view.tenant_id, product_id) if product_id else None
     try:
         typed = FormData(dict(view.request.query_params))
         grid = GridForm.read(typed, view.shop.currency, product)
     except (Invalid, FieldError) as error:
         problem = error.message if isinstance(error, FieldError) else error_message(error)
         return view.fragment("console/products/_cells.html", problem=problem)
-    shelves = await stock_queries.shelves(view.tenant_id, [product.id]) if product else {}
+    shelves = (
+        await view.services.stock_queries.shelves(view.tenant_id, [product.id]) if product else {}
+    )
     shown = _shown(grid.axes, product)
     return view.fragment("console/products/_cells.html", shelves=shelves, **shown)
 
 
 @router.get("/{product_id}/grid")
-async def grid_page(
-    view: CurrentView,
-    product_id: ProductId,
-    products: Service[ProductService],
-    stock_queries: Service[StockQueries],
-) -> Response:
-    product = await products.get(view.tenant_id, product_id)
-    shelves = await stock_queries.shelves(view.tenant_id, [product_id])
+async def grid_page(view: CurrentView, product_id: ProductId) -> Response:
+    product = await view.services.products.get(view.tenant_id, product_id)
+    shelves = await view.services.stock_queries.shelves(view.tenant_id, [product_id])
     axes = axes_on_sale(product)
     typed = [(axis.name, _join(axis.values)) for axis in axes]
     try:
@@ -136,21 +125,15 @@ async def grid_page(
 
 
 @router.post("/{product_id}/grid/upload")
-async def save_grid(
-    view: CurrentView,
-    product_id: ProductId,
-    products: Service[ProductService],
-    variants: Service[VariantService],
-    stock_queries: Service[StockQueries],
-) -> Response:
-    product = await products.get(view.tenant_id, product_id)
+async def save_grid(view: CurrentView, product_id: ProductId) -> Response:
+    product = await view.services.products.get(view.tenant_id, product_id)
     fields = await view.request.form()
     version = text_in(fields, "version")
     expect_version(product.version, parse_count("version", version) if version else None)
     grid = GridForm.read(fields, view.shop.currency, product)
     if not grid.axes:
         raise FieldError("values-0", _("Enter at least one choice."))
-    shelves = await stock_queries.shelves(view.tenant_id, [product_id])
+    shelves = await view.services.stock_queries.shelves(view.tenant_id, [product_id])
     added = []
     changed = []
     prices = []
@@ -193,16 +176,16 @@ async def save_grid(
         changed=changed,
         removed=[each.id for each in removed],
     )
-    await variants.save_grid(view.tenant_id, product_id, edit, expected_version=product.version)
+    await view.services.variants.save_grid(
+        view.tenant_id, product_id, edit, expected_version=product.version
+    )
     return done(_("Variants saved"), go_to=f"/console/products/{product_id}")
 
 
 @router.post("/{product_id}/photos/value")
-async def assign_photo(
-    view: CurrentView, product_id: ProductId, path: str, products: Service[ProductService]
-) -> Response:
+async def assign_photo(view: CurrentView, product_id: ProductId, path: str) -> Response:
     """Make a photo that of one row of the grid, such as a colour, or of none."""
-    product = await products.get(view.tenant_id, product_id)
+    product = await view.services.products.get(view.tenant_id, product_id)
     value = text_in(await view.request.form(), "value")
     axes = list(product.axes)
     for first in axes[:1]:
@@ -210,7 +193,9 @@ async def assign_photo(
         shown = next((name for name, other in first.images.items() if other == path), None)
         images = {name: other for name, other in first.images.items() if name != shown}
         axes[0] = replace(first, images=images | ({value: path} if value else {}))
-    await products.update(view.tenant_id, product_id, axes=axes, expected_version=product.version)
+    await view.services.products.update(
+        view.tenant_id, product_id, axes=axes, expected_version=product.version
+    )
     return done(_("Saved"))
 
 

@@ -36,7 +36,7 @@ class GroupForm(FormModel):
 
 @router.get("")
 async def group_dialog(view: CurrentView, product_id: ProductId, group: str = "") -> Response:
-    product = await view.products.get(view.tenant_id, product_id)
+    product = await view.services.products.get(view.tenant_id, product_id)
     return view.fragment(
         "console/products/option_group.html",
         product=product,
@@ -55,7 +55,7 @@ async def save_group(
     if not choices:
         raise FieldError("choice-0", _("Enter at least one choice."))
     exactly = parse_count("exactly", form.exactly) if form.multiple and form.exactly else None
-    product = await view.products.get(view.tenant_id, product_id)
+    product = await view.services.products.get(view.tenant_id, product_id)
     saved = OptionGroup(
         name=form.name,
         choices=choices,
@@ -65,7 +65,7 @@ async def save_group(
         by_count=_is_charged_by_count(form, product, group),
     )
     others = await _same_category(view, product_id) if form.whole_category else []
-    await view.products.save_option_group(
+    await view.services.products.save_option_group(
         view.tenant_id, product_id, saved, replacing=group, also=others
     )
     return done(_("Options saved"))
@@ -81,8 +81,8 @@ def _is_charged_by_count(form: GroupForm, product: Product, replaced: str) -> bo
 
 @router.post("/remove")
 async def remove_group(view: CurrentView, product_id: ProductId, group: str) -> Response:
-    product = await view.products.get(view.tenant_id, product_id)
-    await view.products.update(
+    product = await view.services.products.get(view.tenant_id, product_id)
+    await view.services.products.update(
         view.tenant_id,
         product_id,
         option_groups=[each for each in product.option_groups if each.name != group],
@@ -100,7 +100,7 @@ def _choices(fields: FormData, currency: str) -> Iterator[OptionChoice]:
 
 
 async def _same_category(view: View, product_id: ProductId) -> list[ProductId]:
-    queries = view.product_queries
+    queries = view.services.product_queries
     category = (await queries.get(view.tenant_id, product_id)).category
     page = await queries.list(view.tenant_id, category=category)
     found = list(page.data)

@@ -13,17 +13,12 @@ from starlette.datastructures import FormData
 from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.queries.follow_up_queries import FollowUpFilter, FollowUpStatus
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
-from commerce_agent.application.queries.product_queries import ProductQueries
-from commerce_agent.application.queries.stock_queries import StockQueries
-from commerce_agent.application.services.catalogue import ProductService
-from commerce_agent.application.services.variants import VariantService
 from commerce_agent.domain.entities.catalogue.errors import BadProduct, SkuTaken
 from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.product import ProductDraft
 from commerce_agent.domain.value_objects.catalogue.stock import StockMode
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.console.catalogue.counts import counts_saved
@@ -112,7 +107,7 @@ async def products_page(
     show: Shown = Shown.ON_SALE,
     cursor: str | None = None,
 ) -> Response:
-    products = await view.product_queries.list(
+    products = await view.services.product_queries.list(
         view.tenant_id,
         limit=_PAGE_SIZE,
         cursor=cursor,
@@ -137,7 +132,7 @@ async def products_page(
 async def _most_requested(view: View) -> list[tuple[tuple[ProductId | None, str | None], int]]:
     """List the sold-out products that most customers wait for, with their number."""
     which = FollowUpFilter(kind=FollowUpKind.BACK_IN_STOCK, is_open=True)
-    queries = view.follow_ups.queries
+    queries = view.helpdesk.follow_ups.queries
     requests = (await queries.list(view.tenant_id, which, limit=MAX_PAGE_SIZE)).data
     waiting = (each for each in requests if each.status is FollowUpStatus.WAITING)
     return Counter((each.product_id, each.product_name) for each in waiting).most_common(5)
@@ -147,7 +142,7 @@ async def _most_requested(view: View) -> list[tuple[tuple[ProductId | None, str 
 async def export_products(view: CurrentView, format: SheetFormat = SheetFormat.XLSX) -> Response:
     view.caller.require_right(Right.EXPORT)
     await audit_export(view.request, view.caller, view.tenant_id, ExportKind.PRODUCTS)
-    sheets = replace(view.catalogue_sheets, files=TranslatedFiles())
+    sheets = replace(view.services.catalogue_sheets, files=TranslatedFiles())
     content = sheets.export_file(
         view.tenant_id, format, with_cost=view.caller.may(Scope.PRODUCTS_WRITE)
     )
@@ -160,7 +155,7 @@ async def new_product_page(view: CurrentView) -> Response:
     return await view.page(
         "console/products/new.html",
         categories=await _categories(view),
-        counts_stock=await view.stock.counts_stock(view.tenant_id),
+        counts_stock=await view.services.stock.counts_stock(view.tenant_id),
         step_choices=step_choices(),
     )
 
@@ -184,9 +179,9 @@ async def create_product(view: CurrentView, form: Annotated[NewProductForm, Form
     draft = ProductDraft(variants=variants, images=images, axes=axes, **terms)
     try:
         async with all_or_nothing():
-            await view.products.create(view.tenant_id, draft)
+            await view.services.products.create(view.tenant_id, draft)
             if (counts := counting_answer(fields)) is not None:
-                await view.stock.set_counts_stock(view.tenant_id, counts)
+                await view.services.stock.set_counts_stock(view.tenant_id, counts)
     except SkuTaken as error:
         raise _sku_error(error) from error
     return done(_("Product added"), go_to=after_step(view, "/console/products"))
@@ -194,7 +189,7 @@ async def create_product(view: CurrentView, form: Annotated[NewProductForm, Form
 
 @router.get("/{product_id}")
 async def product_page(view: CurrentView, product_id: ProductId) -> Response:
-    product = await view.product_queries.get(view.tenant_id, product_id)
+    product = await view.services.product_queries.get(view.tenant_id, product_id)
     model = max(product.variants, key=lambda variant: (not variant.pack, variant.active))
     return await view.page(
         "console/products/product.html",
@@ -209,16 +204,10 @@ async def product_page(view: CurrentView, product_id: ProductId) -> Response:
 
 
 @router.get("/{product_id}/quick")
-async def quick_edit_dialog(
-    view: CurrentView,
-    product_id: ProductId,
-    products: Service[ProductQueries],
-    stock_queries: Service[StockQueries],
-    focus: str = "",
-) -> Response:
+async def quick_edit_dialog(view: CurrentView, product_id: ProductId, focus: str = "") -> Response:
     view.require(Scope.STOCK_WRITE)
-    product = await products.get(view.tenant_id, product_id)
-    shelves = await stock_queries.shelves(view.tenant_id, [product_id])
+    product = await view.services.product_queries.get(view.tenant_id, product_id)
+    shelves = await view.services.stock_queries.shelves(view.tenant_id, [product_id])
     return view.fragment(
         "console/products/quick.html", product=product, shelves=shelves, focus=focus
     )
@@ -230,43 +219,38 @@ async def save_product(
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
     changes = _product_terms(view, form, await view.request.form())
-    await view.products.update(view.tenant_id, product_id, **changes)
+    await view.services.products.update(view.tenant_id, product_id, **changes)
     return done(_("Product saved"), reload=True)
 
 
 @router.post("/{product_id}/archive")
 async def archive_product(view: CurrentView, product_id: ProductId) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    await view.products.retire(view.tenant_id, product_id)
+    await view.services.products.retire(view.tenant_id, product_id)
     return done(_("Product archived"))
 
 
 @router.post("/{product_id}/delete")
-async def delete_product(
-    view: CurrentView, product_id: ProductId, products: Service[ProductService]
-) -> Response:
+async def delete_product(view: CurrentView, product_id: ProductId) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    if await products.delete(view.tenant_id, product_id):
+    if await view.services.products.delete(view.tenant_id, product_id):
         return done(_("Product deleted"), go_to="/console/products")
     return done(_("Archived instead: an order, basket, voucher or broadcast has this product."))
 
 
 @router.post("/{product_id}/duplicate")
 async def duplicate_product(
-    view: CurrentView,
-    product_id: ProductId,
-    form: Annotated[CopyForm, Form()],
-    variants: Service[VariantService],
+    view: CurrentView, product_id: ProductId, form: Annotated[CopyForm, Form()]
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    copy = await variants.duplicate(view.tenant_id, product_id, **form.model_dump())
+    copy = await view.services.variants.duplicate(view.tenant_id, product_id, **form.model_dump())
     return done(_("This is the copy"), go_to=f"/console/products/{copy.id}")
 
 
 @router.post("/{product_id}/restore")
 async def restore_product(view: CurrentView, product_id: ProductId) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    await view.products.update(view.tenant_id, product_id, active=True)
+    await view.services.products.update(view.tenant_id, product_id, active=True)
     return done(_("The product is on sale again"))
 
 
@@ -275,36 +259,36 @@ async def add_photos(
     view: CurrentView, product_id: ProductId, photos: list[UploadFile]
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    product = await view.products.get(view.tenant_id, product_id)
+    product = await view.services.products.get(view.tenant_id, product_id)
     paths = await store_photos(view, photos, existing=len(product.images))
     async with all_or_nothing():
         for path in paths:
-            await view.products.add_image(view.tenant_id, product_id, path)
+            await view.services.products.add_image(view.tenant_id, product_id, path)
     return done(_("Photo added"))
 
 
 @router.post("/{product_id}/photos/first")
 async def show_photo_first(view: CurrentView, product_id: ProductId, path: str) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    product = await view.products.get(view.tenant_id, product_id)
+    product = await view.services.products.get(view.tenant_id, product_id)
     images = sorted(product.images, key=lambda image: image != path)
-    await view.products.update(view.tenant_id, product_id, images=images)
+    await view.services.products.update(view.tenant_id, product_id, images=images)
     return done(_("Main photo changed"))
 
 
 @router.post("/{product_id}/photos/remove")
 async def remove_photo(view: CurrentView, product_id: ProductId, path: str) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    product = await view.products.get(view.tenant_id, product_id)
+    product = await view.services.products.get(view.tenant_id, product_id)
     images = [image for image in product.images if image != path]
-    await view.products.update(view.tenant_id, product_id, images=images)
+    await view.services.products.update(view.tenant_id, product_id, images=images)
     return done(_("Photo removed"))
 
 
 @router.post("/{product_id}/variants")
 async def add_variant(view: CurrentView, product_id: ProductId) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    product = await view.products.get(view.tenant_id, product_id)
+    product = await view.services.products.get(view.tenant_id, product_id)
     fields = await view.request.form()
     draft = single_draft(fields, view.shop.currency, product.name)
     if not draft.name:
@@ -315,7 +299,7 @@ async def add_variant(view: CurrentView, product_id: ProductId) -> Response:
     await require_agreement(view, warnings)
     try:
         with errors_on("sku", BadProduct):
-            await view.products.add_variant(view.tenant_id, product_id, draft)
+            await view.services.products.add_variant(view.tenant_id, product_id, draft)
     except SkuTaken as error:
         raise _sku_error(error) from error
     return done(_("Variant added"))
@@ -326,7 +310,7 @@ async def variant_dialog(
     view: CurrentView, product_id: ProductId, variant_id: VariantId
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    product = await view.products.get(view.tenant_id, product_id)
+    product = await view.services.products.get(view.tenant_id, product_id)
     variant = product.variant(variant_id)
     return view.fragment(
         "console/products/variant.html",
@@ -347,13 +331,13 @@ async def save_variant(
 ) -> Response:
     """Save a variant. With ``for_all``, those of its unit get the terms that were changed."""
     view.require(Scope.PRODUCTS_WRITE)
-    product = await view.products.get(view.tenant_id, product_id)
+    product = await view.services.products.get(view.tenant_id, product_id)
     fields = await view.request.form()
     edit = VariantEdit.read(fields, product, product.variant(variant_id), for_all=form.for_all)
 
     await require_agreement(view, edit.warnings() + rounding_warnings(fields, edit.unit))
 
-    await view.variants.change_many(
+    await view.services.variants.change_many(
         view.tenant_id, edit.changes(name=form.name, active=form.active)
     )
     return done(_("Variant saved"))
@@ -367,7 +351,7 @@ async def set_price(
     price: Annotated[str, Form()] = "",
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    product = await view.products.get(view.tenant_id, product_id)
+    product = await view.services.products.get(view.tenant_id, product_id)
     variant = product.variant(variant_id)
     amount = parse_step_price("price", price, view.shop.currency, variant.unit)
     prices = [
@@ -380,7 +364,7 @@ async def set_price(
     ]
     await require_agreement(view, price_warnings(prices))
     with errors_on("price", BadProduct):
-        await view.products.set_price(view.tenant_id, product_id, variant_id, amount)
+        await view.services.products.set_price(view.tenant_id, product_id, variant_id, amount)
     return done(_("Price saved"))
 
 
@@ -392,13 +376,13 @@ async def set_stock(
     stock: Annotated[str, Form()] = "",
 ) -> Response:
     view.require(Scope.STOCK_WRITE)
-    product = await view.products.get(view.tenant_id, product_id)
+    product = await view.services.products.get(view.tenant_id, product_id)
     units = parse_steps("stock", stock, product.variant(variant_id).unit)
-    await view.products.set_available(view.tenant_id, product_id, variant_id, units)
+    await view.services.products.set_available(view.tenant_id, product_id, variant_id, units)
     if not units:
         return done(_("Marked as sold out"))
     sku = product.variant(variant_id).sku
-    return await counts_saved(view, view.stock_queries, [sku], _("Stock saved"))
+    return await counts_saved(view, view.services.stock_queries, [sku], _("Stock saved"))
 
 
 @router.post("/{product_id}/sold-out")
@@ -406,18 +390,18 @@ async def mark_sold_out(
     view: CurrentView, product_id: ProductId, variant_id: VariantId | None = None
 ) -> Response:
     view.require(Scope.STOCK_WRITE)
-    await view.products.set_available(view.tenant_id, product_id, variant_id, 0)
+    await view.services.products.set_available(view.tenant_id, product_id, variant_id, 0)
     return done(_("Marked as sold out"))
 
 
 async def _categories(view: View) -> Sequence[str]:
-    return () if view.region else await view.catalogue_search.categories(view.tenant_id)
+    return () if view.region else await view.services.catalogue_search.categories(view.tenant_id)
 
 
 async def _starts_counted(view: View, mode: StockMode) -> bool:
     """Return the state of "Count its stock". For goods made to order, it is the shop's answer."""
     if mode is StockMode.MADE_TO_ORDER:
-        return await view.stock.counts_stock(view.tenant_id) is not False
+        return await view.services.stock.counts_stock(view.tenant_id) is not False
     return mode is StockMode.COUNTED
 
 

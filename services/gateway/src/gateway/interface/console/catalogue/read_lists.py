@@ -9,14 +9,12 @@ from pydantic import Field
 
 from commerce_agent.application.ports.imports.import_store import ImportNotFound, ImportRun
 from commerce_agent.application.services.imports.reading.rows import ListChoice, ListRow, ReadList
-from commerce_agent.application.services.imports.wizard import ImportWizard
 from commerce_agent.domain.services.imports.updates import Answer
 from commerce_agent.domain.value_objects.catalogue.options import (
     BadOptionGroup,
     validate_exact_number,
 )
 from commerce_agent.domain.value_objects.catalogue.units import UnreadableQuantity, parse_quantity
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import (
     FieldError,
@@ -91,8 +89,8 @@ class GroupForm(FormModel):
             return validate_exact_number(parse_count("exactly", self.exactly))
 
 
-async def _get_run(view: CurrentView, run_id: UUID, wizard: Service[ImportWizard]) -> ImportRun:
-    return await wizard.get(view.tenant_id, run_id)
+async def _get_run(view: CurrentView, run_id: UUID) -> ImportRun:
+    return await view.services.import_wizard.get(view.tenant_id, run_id)
 
 
 Run = Annotated[ImportRun, Depends(_get_run)]
@@ -109,28 +107,30 @@ Found = Annotated[ReadList, Depends(_get_list)]
 
 @router.post("/answers")
 async def answer_questions(
-    run: Run, form: Annotated[AnswerForm, Form()], wizard: Service[ImportWizard]
+    run: Run, form: Annotated[AnswerForm, Form()], view: CurrentView
 ) -> Response:
     answers = {**run.options.answers, **dict.fromkeys(form.question, form.answer)}
-    await wizard.preview(run, replace(run.options, answers=answers))
+    await view.services.import_wizard.preview(run, replace(run.options, answers=answers))
     return done(reload=True)
 
 
 @router.post("/unlisted")
-async def choose_unlisted(run: Run, sold_out: bool, wizard: Service[ImportWizard]) -> Response:
-    await wizard.preview(run, replace(run.options, sells_out_unlisted=sold_out))
+async def choose_unlisted(run: Run, sold_out: bool, view: CurrentView) -> Response:
+    await view.services.import_wizard.preview(
+        run, replace(run.options, sells_out_unlisted=sold_out)
+    )
     return done(reload=True)
 
 
 @router.post("/skip-model")
-async def skip_model(run: Run, wizard: Service[ImportWizard]) -> Response:
-    await wizard.skip_model(run)
+async def skip_model(run: Run, view: CurrentView) -> Response:
+    await view.services.import_wizard.skip_model(run)
     return done(reload=True)
 
 
 @router.get("/pictures/{position}")
-async def list_picture(run: Run, position: int, wizard: Service[ImportWizard]) -> Response:
-    picture = await wizard.picture(run, position)
+async def list_picture(run: Run, position: int, view: CurrentView) -> Response:
+    picture = await view.services.import_wizard.picture(run, position)
     headers = {"cache-control": "private, max-age=3600"}
     return Response(picture, media_type=image_type(picture), headers=headers)
 
@@ -145,16 +145,12 @@ async def new_row_dialog(
 
 @router.post("/rows")
 async def add_row(
-    view: CurrentView,
-    run: Run,
-    found: Found,
-    form: Annotated[RowForm, Form()],
-    wizard: Service[ImportWizard],
+    view: CurrentView, run: Run, found: Found, form: Annotated[RowForm, Form()]
 ) -> Response:
     row = form.row(found, view.shop.currency)
     if run.reading and form.picture in range(run.reading.pictures):
         row = replace(row, picture=form.picture)
-    await wizard.edit(run, found.with_new_row(row))
+    await view.services.import_wizard.edit(run, found.with_new_row(row))
     return _show_row(view, run, found.next_id)
 
 
@@ -166,22 +162,17 @@ async def row_dialog(view: CurrentView, run: Run, found: Found, row_id: int) -> 
 
 @router.post("/rows/{row_id}")
 async def change_row(
-    view: CurrentView,
-    run: Run,
-    found: Found,
-    row_id: int,
-    form: Annotated[RowForm, Form()],
-    wizard: Service[ImportWizard],
+    view: CurrentView, run: Run, found: Found, row_id: int, form: Annotated[RowForm, Form()]
 ) -> Response:
-    await wizard.edit(run, found.with_changed_row(row_id, form.row(found, view.shop.currency)))
+    await view.services.import_wizard.edit(
+        run, found.with_changed_row(row_id, form.row(found, view.shop.currency))
+    )
     return _show_row(view, run, row_id)
 
 
 @router.post("/rows/{row_id}/remove")
-async def remove_row(
-    run: Run, found: Found, row_id: int, wizard: Service[ImportWizard]
-) -> Response:
-    await wizard.edit(run, found.without_row(row_id))
+async def remove_row(run: Run, found: Found, row_id: int, view: CurrentView) -> Response:
+    await view.services.import_wizard.edit(run, found.without_row(row_id))
     return done(reload=True)
 
 
@@ -193,12 +184,7 @@ async def group_dialog(view: CurrentView, run: Run, found: Found, position: int)
 
 @router.post("/groups/{position}")
 async def change_group(
-    view: CurrentView,
-    run: Run,
-    found: Found,
-    position: int,
-    form: Annotated[GroupForm, Form()],
-    wizard: Service[ImportWizard],
+    view: CurrentView, run: Run, found: Found, position: int, form: Annotated[GroupForm, Form()]
 ) -> Response:
     group = found.group(position)
     fields = await view.request.form()
@@ -218,7 +204,7 @@ async def change_group(
         multiple=form.multiple,
         exactly=form.exact_number(),
     )
-    await wizard.edit(run, found.with_group(position, group))
+    await view.services.import_wizard.edit(run, found.with_group(position, group))
     return done(reload=True)
 
 

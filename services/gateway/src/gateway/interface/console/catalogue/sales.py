@@ -6,9 +6,8 @@ from typing import Annotated
 from fastapi import Form, Response
 
 from commerce_agent.application.queries.product_queries import ProductQueries, VariantRow
-from commerce_agent.application.services.variants import VariantChange, VariantService
+from commerce_agent.application.services.variants import VariantChange
 from commerce_agent.domain.value_objects.catalogue.prices import SalePrice
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.catalogue.bulk import BulkForm, ChosenProducts, price_for_all
 from gateway.interface.console.catalogue.fields import text_in
@@ -35,12 +34,7 @@ async def sale_page(view: CurrentView, chosen: ChosenProducts) -> Response:
 
 
 @router.post("")
-async def start_sale(
-    view: CurrentView,
-    form: Annotated[SaleForm, Form()],
-    products: Service[ProductQueries],
-    variants: Service[VariantService],
-) -> Response:
+async def start_sale(view: CurrentView, form: Annotated[SaleForm, Form()]) -> Response:
     """Put the ticked products on sale, in place of any sale that they have."""
     fields = await view.request.form()
     if not text_in(fields, "price"):
@@ -52,7 +46,7 @@ async def start_sale(
             variant.price,
             variant.unit,
         )
-        for name, variant in await _ticked(view, form, products)
+        for name, variant in await _ticked(view, form, view.services.product_queries)
         if variant.price.amount  # what is free cannot get cheaper
     }
     await require_agreement(view, price_warnings(prices.values()))
@@ -60,20 +54,15 @@ async def start_sale(
         VariantChange(sku=sku, sale=SalePrice(price=new.price, last_day=form.last_day))
         for sku, new in prices.items()
     ]
-    await variants.change_many(view.tenant_id, changes)
+    await view.services.variants.change_many(view.tenant_id, changes)
     return done(_("Variants changed: %(count)s", count=len(changes)))
 
 
 @router.post("/end")
-async def end_sale(
-    view: CurrentView,
-    form: Annotated[BulkForm, Form()],
-    products: Service[ProductQueries],
-    variants: Service[VariantService],
-) -> Response:
-    ticked = await _ticked(view, form, products)
+async def end_sale(view: CurrentView, form: Annotated[BulkForm, Form()]) -> Response:
+    ticked = await _ticked(view, form, view.services.product_queries)
     changes = [VariantChange(sku=each.sku, sale=None) for _name, each in ticked if each.sale]
-    await variants.change_many(view.tenant_id, changes)
+    await view.services.variants.change_many(view.tenant_id, changes)
     return done(_("Variants changed: %(count)s", count=len(changes)))
 
 

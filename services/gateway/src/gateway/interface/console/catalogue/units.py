@@ -3,15 +3,13 @@
 from fastapi import Response
 from starlette.datastructures import FormData
 
-from commerce_agent.application.services.catalogue import ProductService
-from commerce_agent.application.services.variants import GridEdit, VariantChange, VariantService
+from commerce_agent.application.services.variants import GridEdit, VariantChange
 from commerce_agent.domain.entities.catalogue.variant import Variant, VariantDraft
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.services.catalogue.price_warnings import PriceWarning, price_warning
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, USUAL_STEPS, Pack, Unit
 from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.domain.value_objects.text import BadText
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.catalogue.fields import text_in
 from gateway.interface.console.catalogue.price_changes import (
@@ -31,22 +29,15 @@ router = console_router("/console/products", Scope.PRODUCTS_WRITE)
 
 
 @router.get("/{product_id}/packs")
-async def pack_dialog(
-    view: CurrentView, product_id: ProductId, products: Service[ProductService]
-) -> Response:
-    product = await products.get(view.tenant_id, product_id)
+async def pack_dialog(view: CurrentView, product_id: ProductId) -> Response:
+    product = await view.services.products.get(view.tenant_id, product_id)
     return view.fragment("console/products/pack.html", product=product)
 
 
 @router.post("/{product_id}/packs")
-async def add_pack(
-    view: CurrentView,
-    product_id: ProductId,
-    products: Service[ProductService],
-    variants: Service[VariantService],
-) -> Response:
+async def add_pack(view: CurrentView, product_id: ProductId) -> Response:
     """Add a pack. Its content gets a unit and a name if it has none, so that the two differ."""
-    product = await products.get(view.tenant_id, product_id)
+    product = await view.services.products.get(view.tenant_id, product_id)
     fields = await view.request.form()
     unit = unit_in(fields)
     if not unit.name:
@@ -73,7 +64,9 @@ async def add_pack(
         added=[VariantDraft(sku="", name=name, price=price, unit=unit, pack=pack)],
         changed=[VariantChange(sku=base.sku, name=base_name, unit_name=base_unit.name)],
     )
-    await variants.save_grid(view.tenant_id, product_id, edit, expected_version=product.version)
+    await view.services.variants.save_grid(
+        view.tenant_id, product_id, edit, expected_version=product.version
+    )
     return done(_("Pack added"))
 
 

@@ -53,7 +53,7 @@ class DeliveryDetailsForm(FormModel):
                 delivery = replace(
                     delivery, sender_name=self.sender_name, sender_phone=self.sender_phone
                 )
-        shipping = view.shipping
+        shipping = view.services.shipping
         offer = None
         needs_fee = delivery.method is DeliveryMethod.SHIPPING and new.shipping_fee is None
         if needs_fee and (await shipping.settings.get(view.tenant_id)).account:
@@ -87,8 +87,8 @@ def details_of(delivery: Delivery | None) -> dict[str, Any]:
 
 @router.get("/{order_id}/tracking")
 async def tracking_dialog(view: CurrentView, order_id: OrderId) -> Response:
-    order = await view.order_queries.get(view.tenant_id, order_id)
-    tracking = await view.shipping.track(order)
+    order = await view.services.order_queries.get(view.tenant_id, order_id)
+    tracking = await view.services.shipping.track(order)
     if tracking is None:
         raise NotTrackable
     return view.fragment("console/delivery/tracking.html", tracking=tracking)

@@ -90,7 +90,9 @@ async def save_area(view: CurrentView, form: Annotated[AreaForm, Form()]) -> Res
     changes = form.model_dump(include={"outside", "home_city", "default_grams"})
     changes["area"] = read_area("places", form.places)
     with errors_on("home_city", UnknownPlace, AmbiguousPlace, BadText):
-        await view.shipping.settings.change(view.tenant_id, lambda rules: replace(rules, **changes))
+        await view.services.shipping.settings.change(
+            view.tenant_id, lambda rules: replace(rules, **changes)
+        )
     return done(_("Saved"))
 
 
@@ -102,7 +104,7 @@ async def suggest_places(view: CurrentView, name: Annotated[Places, Query()] = "
 
 @router.get("/zone")
 async def zone_dialog(view: CurrentView, name: str = "") -> Response:
-    rules = await view.shipping.settings.get(view.tenant_id)
+    rules = await view.services.shipping.settings.get(view.tenant_id)
     return view.fragment(
         "console/delivery/zone.html",
         zone_to_edit=next((each for each in rules.zones if each.name == name), None),
@@ -130,13 +132,13 @@ async def save_zone(
         is_new = all(each.name != replaces for each in rules.zones)
         return replace(rules, zones=(*zones, zone) if is_new else tuple(zones))
 
-    await view.shipping.settings.change(view.tenant_id, with_zone)
+    await view.services.shipping.settings.change(view.tenant_id, with_zone)
     return done(_("Saved"))
 
 
 @router.post("/zone/delete")
 async def delete_zone(view: CurrentView, name: str) -> Response:
-    await view.shipping.settings.change(
+    await view.services.shipping.settings.change(
         view.tenant_id,
         lambda rules: replace(rules, zones=tuple(e for e in rules.zones if e.name != name)),
     )
@@ -146,7 +148,7 @@ async def delete_zone(view: CurrentView, name: str) -> Response:
 @router.post("/couriers")
 async def save_couriers(view: CurrentView, form: Annotated[CourierForm, Form()]) -> Response:
     with errors_on("api_key", CourierKeyRefused), errors_on("contact_phone", BadPhone):
-        await view.shipping.settings.connect(
+        await view.services.shipping.settings.connect(
             view.tenant_id, key=form.api_key, **form.model_dump(exclude={"api_key"})
         )
     return done(_("Courier rates are on"), reload=True)
@@ -154,14 +156,14 @@ async def save_couriers(view: CurrentView, form: Annotated[CourierForm, Form()])
 
 @router.post("/couriers/delete")
 async def delete_couriers(view: CurrentView) -> Response:
-    await view.shipping.settings.disconnect(view.tenant_id)
+    await view.services.shipping.settings.disconnect(view.tenant_id)
     return done(_("Courier rates are off"), reload=True)
 
 
 @router.post("/times")
 async def save_times(view: CurrentView, form: Annotated[TimesForm, Form()]) -> Response:
     lead_time = timedelta(minutes=form.lead_minutes)
-    await view.shipping.settings.change(
+    await view.services.shipping.settings.change(
         view.tenant_id,
         lambda rules: replace(
             rules,
@@ -177,5 +179,7 @@ async def save_times(view: CurrentView, form: Annotated[TimesForm, Form()]) -> R
 async def try_address(view: CurrentView, form: Annotated[TrialForm, Form()]) -> Response:
     """Show what a customer would be quoted."""
     delivery = Delivery(method=DeliveryMethod.SHIPPING, address=form.address)
-    offer = await view.shipping.offer(view.tenant_id, delivery, grams=form.grams, is_estimate=True)
+    offer = await view.services.shipping.offer(
+        view.tenant_id, delivery, grams=form.grams, is_estimate=True
+    )
     return view.fragment("console/delivery/rates.html", offer=offer)

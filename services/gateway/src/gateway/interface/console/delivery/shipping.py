@@ -20,7 +20,6 @@ from commerce_agent.domain.value_objects.orders.shipping_rule import (
     DistanceTier,
     ShippingRule,
 )
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.delivery.settings import (
     AreaForm,
@@ -71,7 +70,7 @@ class ShippingPageForm(ShippingForm, AreaForm, TimesForm):
 
 @router.get("/shipping")
 async def shipping_page(view: CurrentView) -> Response:
-    tenant = await view.tenants.get(view.tenant_id)
+    tenant = await view.services.tenants.get(view.tenant_id)
     rule = tenant.selling.shipping
     blank_rows = min(max(2, 4 - len(rule.tiers)), MAX_TIERS - len(rule.tiers))
     return await view.page(
@@ -82,9 +81,9 @@ async def shipping_page(view: CurrentView) -> Response:
         tiers=[*rule.tiers, *[None] * blank_rows],
         amount=lambda value: None if value is None else Money(value, view.shop.currency),
         couriers=COURIERS,
-        has_test_key=view.shipping.settings.has_test_key(tenant),
-        webhook_url=view.addresses.courier_webhook(tenant.id),
-        has_sandbox=view.settings.http.simulator_enabled,
+        has_test_key=view.services.shipping.settings.has_test_key(tenant),
+        webhook_url=view.services.addresses.courier_webhook(tenant.id),
+        has_sandbox=view.services.settings.http.simulator_enabled,
         has_hours=not opening_hours(tenant.business_hours, tenant.profile.hours).is_always,
         lead_minutes=tenant.delivery.lead_time // timedelta(minutes=1),
     )
@@ -92,20 +91,20 @@ async def shipping_page(view: CurrentView) -> Response:
 
 @router.post("/shipping/all")
 async def save_shipping_page(
-    view: CurrentView, form: Annotated[ShippingPageForm, Form()], tenants: Service[TenantService]
+    view: CurrentView, form: Annotated[ShippingPageForm, Form()]
 ) -> Response:
     async with all_or_nothing():
         await save_area(view, form)
         await save_times(view, form)
         response = await save_shipping(view, form)
         if form.offers_pick_up and not view.shop.profile.address:
-            await _save_address(view, tenants, form.shop_address)
+            await _save_address(view, view.services.tenants, form.shop_address)
         return response
 
 
 @router.post("/shipping")
 async def save_shipping(view: CurrentView, form: Annotated[ShippingForm, Form()]) -> Response:
-    await view.tenants.set_shipping(view.tenant_id, await _shipping_rule(view, form))
+    await view.services.tenants.set_shipping(view.tenant_id, await _shipping_rule(view, form))
     return step_done(view, _("Shipping saved"))
 
 
@@ -123,7 +122,7 @@ async def _shipping_rule(view: CurrentView, form: ShippingForm) -> ShippingRule:
     currency = view.shop.currency
     charge = Charge.DISTANCE if form.by_distance else form.charge or Charge.FLAT
     flat_fee = _fee("flat_fee", form.flat_fee, currency) if charge is Charge.FLAT else None
-    has_zones = (await view.shipping.settings.get(view.tenant_id)).has_fees
+    has_zones = (await view.services.shipping.settings.get(view.tenant_id)).has_fees
     if charge is Charge.FLAT and not flat_fee:
         raise FieldError("charge", _("Choose what delivery costs. One fee needs an amount."))
     if charge is Charge.ZONES and not has_zones:

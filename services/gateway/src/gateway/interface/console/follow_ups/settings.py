@@ -15,7 +15,6 @@ from commerce_agent.domain.value_objects.follow_up_rules import (
     FollowUpRule,
 )
 from commerce_agent.domain.value_objects.tenants.locale import Language
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
@@ -26,7 +25,6 @@ from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import N_, _
 from gateway.interface.schemas.common import Cursor
 from gateway.interface.schemas.follow_ups import AutomaticKind
-from gateway.wiring.container import FollowUpServices
 from shared.kernel import limits
 from shared.kernel.errors import Invalid
 
@@ -60,12 +58,9 @@ class QuietHoursForm(FormModel):
 
 @router.get("")
 async def follow_ups_page(
-    view: CurrentView,
-    follow_ups: Service[FollowUpServices],
-    language: Language | None = None,
-    cursor: Cursor = None,
+    view: CurrentView, language: Language | None = None, cursor: Cursor = None
 ) -> Response:
-    tenant = await view.tenants.get(view.tenant_id)
+    tenant = await view.services.tenants.get(view.tenant_id)
     language = language or tenant.language
     values = await examples(view)
     rules = [
@@ -77,7 +72,7 @@ async def follow_ups_page(
         )
         for kind, rule in tenant.follow_ups.items()
     ]
-    recent = await follow_ups.queries.list(
+    recent = await view.helpdesk.follow_ups.queries.list(
         view.tenant_id, FollowUpFilter(), limit=_PAGE_SIZE, cursor=cursor
     )
     return await view.page(
@@ -90,24 +85,15 @@ async def follow_ups_page(
 
 
 @router.post("/quiet-hours")
-async def save_quiet_hours(
-    view: CurrentView,
-    follow_ups: Service[FollowUpServices],
-    form: Annotated[QuietHoursForm, Form()],
-) -> Response:
-    await follow_ups.settings.set_quiet_hours(view.tenant_id, form.hours())
+async def save_quiet_hours(view: CurrentView, form: Annotated[QuietHoursForm, Form()]) -> Response:
+    await view.helpdesk.follow_ups.settings.set_quiet_hours(view.tenant_id, form.hours())
     return done(_("Saved"))
 
 
 @router.get("/{name}/{language}")
-async def rule_dialog(
-    view: CurrentView,
-    follow_ups: Service[FollowUpServices],
-    name: AutomaticKind,
-    language: Language,
-) -> Response:
+async def rule_dialog(view: CurrentView, name: AutomaticKind, language: Language) -> Response:
     kind = FollowUpKind(name)
-    rule = (await follow_ups.settings.rules(view.tenant_id))[kind]
+    rule = (await view.helpdesk.follow_ups.settings.rules(view.tenant_id))[kind]
     text = texts.text_in_effect(kind, rule, language)
     return view.fragment(
         "console/follow_ups/rule.html",
@@ -116,7 +102,7 @@ async def rule_dialog(
         text=editable(text, _PLACEHOLDER_LABELS),
         delay=_in_largest_unit(rule.delay),
         placeholders=_labels(kind),
-        templates=await follow_ups.settings.template_names(view.tenant_id, kind),
+        templates=await view.helpdesk.follow_ups.settings.template_names(view.tenant_id, kind),
         preview=_preview(await examples(view), kind, text, language),
         problem=None,
     )
@@ -140,14 +126,10 @@ async def preview(
 
 @router.post("/{name}/{language}")
 async def save_rule(
-    view: CurrentView,
-    follow_ups: Service[FollowUpServices],
-    name: AutomaticKind,
-    language: Language,
-    form: Annotated[RuleForm, Form()],
+    view: CurrentView, name: AutomaticKind, language: Language, form: Annotated[RuleForm, Form()]
 ) -> Response:
     kind = FollowUpKind(name)
-    before = (await follow_ups.settings.rules(view.tenant_id))[kind]
+    before = (await view.helpdesk.follow_ups.settings.rules(view.tenant_id))[kind]
     with errors_on("text", Invalid):
         text = texts.validate_follow_up_text(kind, with_names(form.text, _labels(kind)))
     with errors_on("delay", BadFollowUpDelay):
@@ -157,7 +139,7 @@ async def save_rule(
             texts={**before.texts, language.value: text},
             template=form.template,
         )
-    await follow_ups.settings.set_rule(view.tenant_id, kind, rule)
+    await view.helpdesk.follow_ups.settings.set_rule(view.tenant_id, kind, rule)
     return done(_("Saved"))
 
 

@@ -8,19 +8,13 @@ from uuid import UUID
 from fastapi import Form, Request, Response
 from pydantic import NaiveDatetime
 
-from commerce_agent.application.services.conversations.ai_pause import AiPauseService
-from commerce_agent.application.services.conversations.conversation_service import (
-    ConversationService,
-)
 from commerce_agent.application.services.conversations.inbox_service import (
     InboxChanges,
-    InboxService,
 )
 from commerce_agent.domain.entities.conversation import ConversationNotFound
 from commerce_agent.domain.entities.member import MemberNotFound
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
 from commerce_agent.domain.value_objects.ids import UserId
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, done
 from gateway.interface.console.inbox.page import CurrentInboxPage
@@ -48,26 +42,24 @@ class SnoozeChoice(StrEnum):
 
 
 @router.post("/ai/pause")
-async def pause_ai(view: CurrentView, ai: Service[AiPauseService]) -> Response:
+async def pause_ai(view: CurrentView) -> Response:
     view.require(Scope.TENANT_WRITE)
-    await ai.pause(view.tenant_id, actor=view.caller.name)
+    await view.services.ai_pause.pause(view.tenant_id, actor=view.caller.name)
     return done(_("The AI is paused."))
 
 
 @router.post("/ai/resume")
-async def resume_ai(view: CurrentView, ai: Service[AiPauseService]) -> Response:
+async def resume_ai(view: CurrentView) -> Response:
     view.require(Scope.TENANT_WRITE)
-    await ai.resume(view.tenant_id, actor=view.caller.name)
+    await view.services.ai_pause.resume(view.tenant_id, actor=view.caller.name)
     return done(_("The AI is answering again."))
 
 
 @router.post("/{conversation_id}/take-over")
 async def take_over(
-    conversation_id: ConversationId,
-    read: CurrentInboxPage,
-    conversations: Service[ConversationService],
+    conversation_id: ConversationId, read: CurrentInboxPage, view: CurrentView
 ) -> Response:
-    await conversations.take_over(
+    await view.helpdesk.conversations.take_over(
         read.tenant_id, conversation_id, actor=read.view.caller.name, member_id=read.member_id
     )
     return done()
@@ -75,30 +67,32 @@ async def take_over(
 
 @router.post("/{conversation_id}/return-to-ai")
 async def return_to_ai(
-    conversation_id: ConversationId,
-    read: CurrentInboxPage,
-    conversations: Service[ConversationService],
+    conversation_id: ConversationId, read: CurrentInboxPage, view: CurrentView
 ) -> Response:
-    await conversations.return_to_ai(read.tenant_id, conversation_id, actor=read.view.caller.name)
+    await view.helpdesk.conversations.return_to_ai(
+        read.tenant_id, conversation_id, actor=read.view.caller.name
+    )
     return done()
 
 
 @router.post("/{conversation_id}/resolve")
 async def resolve(
-    conversation_id: ConversationId, read: CurrentInboxPage, inbox: Service[InboxService]
+    conversation_id: ConversationId, read: CurrentInboxPage, view: CurrentView
 ) -> Response:
     """Resolve the conversation, which returns it to the AI."""
     changes = InboxChanges(status=ConversationStatus.RESOLVED)
-    await inbox.change(read.tenant_id, conversation_id, changes, actor=read.view.caller.name)
+    await view.helpdesk.inbox.change(
+        read.tenant_id, conversation_id, changes, actor=read.view.caller.name
+    )
     return done()
 
 
 @router.post("/{conversation_id}/reopen")
-async def reopen(
-    conversation_id: ConversationId, view: CurrentView, inbox: Service[InboxService]
-) -> Response:
+async def reopen(conversation_id: ConversationId, view: CurrentView) -> Response:
     changes = InboxChanges(status=ConversationStatus.OPEN)
-    await inbox.change(view.tenant_id, conversation_id, changes, actor=view.caller.name)
+    await view.helpdesk.inbox.change(
+        view.tenant_id, conversation_id, changes, actor=view.caller.name
+    )
     return done()
 
 
@@ -106,7 +100,7 @@ async def reopen(
 async def snooze(
     conversation_id: ConversationId,
     read: CurrentInboxPage,
-    inbox: Service[InboxService],
+    view: CurrentView,
     choice: Annotated[SnoozeChoice, Form()] = SnoozeChoice.REPLY,
     until: Annotated[NaiveDatetime | None, Form()] = None,
 ) -> Response:
@@ -115,21 +109,22 @@ async def snooze(
     changes = InboxChanges(
         status=ConversationStatus.SNOOZED, snoozed_until=end and end.astimezone(UTC)
     )
-    await inbox.change(read.tenant_id, conversation_id, changes, actor=read.view.caller.name)
+    await view.helpdesk.inbox.change(
+        read.tenant_id, conversation_id, changes, actor=read.view.caller.name
+    )
     return done()
 
 
 @router.post("/{conversation_id}/assignee")
 async def assign(
-    request: Request,
-    conversation_id: ConversationId,
-    read: CurrentInboxPage,
-    inbox: Service[InboxService],
+    request: Request, conversation_id: ConversationId, read: CurrentInboxPage, view: CurrentView
 ) -> Response:
     """Assign the conversation to a member, who replies from then on, or unassign it."""
     member = (await read_form(request)).get("member")
     changes = InboxChanges(assignee=_parse_member_id(member) if member else None, unassign=True)
-    await inbox.change(read.tenant_id, conversation_id, changes, actor=read.view.caller.name)
+    await view.helpdesk.inbox.change(
+        read.tenant_id, conversation_id, changes, actor=read.view.caller.name
+    )
     try:
         await read.conversation(conversation_id)
     except ConversationNotFound:  # an agent who sees only their own chats gave it away
@@ -139,11 +134,13 @@ async def assign(
 
 @router.post("/{conversation_id}/seen")
 async def mark_read(
-    conversation_id: ConversationId, read: CurrentInboxPage, inbox: Service[InboxService]
+    conversation_id: ConversationId, read: CurrentInboxPage, view: CurrentView
 ) -> Response:
     """Mark the customer's messages, and a mention of this member, as read."""
     changes = InboxChanges(read=True, reader=read.member_id)
-    await inbox.change(read.tenant_id, conversation_id, changes, actor=read.view.caller.name)
+    await view.helpdesk.inbox.change(
+        read.tenant_id, conversation_id, changes, actor=read.view.caller.name
+    )
     return done()
 
 

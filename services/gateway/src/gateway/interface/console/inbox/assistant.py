@@ -6,8 +6,6 @@ from fastapi import Form, Response
 from fastapi.responses import PlainTextResponse
 from pydantic import Field
 
-from gateway.application.services.assistant import StaffAssistant
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel
 from gateway.interface.console.routing import console_router
@@ -25,37 +23,33 @@ class TextForm(FormModel):
 
 
 @router.post("/{conversation_id}/suggest-reply")
-async def suggest_reply(
-    conversation_id: ConversationId, view: CurrentView, assistant: Service[StaffAssistant]
-) -> Response:
-    text = await assistant.propose_reply(view.tenant_id, conversation_id, view.caller)
+async def suggest_reply(conversation_id: ConversationId, view: CurrentView) -> Response:
+    text = await view.helpdesk.assistant.propose_reply(view.tenant_id, conversation_id, view.caller)
     return PlainTextResponse(text)
 
 
 @router.post("/{conversation_id}/summary")
-async def summarise(
-    conversation_id: ConversationId, view: CurrentView, assistant: Service[StaffAssistant]
-) -> Response:
-    summary = await assistant.summarise(view.tenant_id, conversation_id, current_language.get())
+async def summarise(conversation_id: ConversationId, view: CurrentView) -> Response:
+    summary = await view.helpdesk.assistant.summarise(
+        view.tenant_id, conversation_id, current_language.get()
+    )
     return view.fragment("console/inbox/_summary.html", summary=summary)
 
 
 @router.post("/{conversation_id}/improve-text")
 async def improve_text(
-    conversation_id: ConversationId,
-    view: CurrentView,
-    assistant: Service[StaffAssistant],
-    form: Annotated[TextForm, Form()],
+    conversation_id: ConversationId, view: CurrentView, form: Annotated[TextForm, Form()]
 ) -> Response:
-    return PlainTextResponse(await assistant.improve(view.tenant_id, conversation_id, form.text))
+    return PlainTextResponse(
+        await view.helpdesk.assistant.improve(view.tenant_id, conversation_id, form.text)
+    )
 
 
 @router.post("/{conversation_id}/translate-text")
 async def translate_text(
-    conversation_id: ConversationId,
-    view: CurrentView,
-    assistant: Service[StaffAssistant],
-    form: Annotated[TextForm, Form()],
+    conversation_id: ConversationId, view: CurrentView, form: Annotated[TextForm, Form()]
 ) -> Response:
-    text = await assistant.translate(view.tenant_id, conversation_id, form.text, form.language)
+    text = await view.helpdesk.assistant.translate(
+        view.tenant_id, conversation_id, form.text, form.language
+    )
     return PlainTextResponse(text)

@@ -6,20 +6,14 @@ from uuid import UUID
 
 from fastapi import Header, Request, Response
 
-from commerce_agent.application.services.conversations.conversation_service import (
-    ConversationService,
-)
-from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.application.services.quick_reply_service import ReplyIncomplete
 from commerce_agent.domain.value_objects.whatsapp_templates import WindowClosed
-from gateway.application.services.conversations.attachments import ChatFiles
-from gateway.application.services.conversations.presence import Presence
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, done
 from gateway.interface.console.inbox.page import CurrentInboxPage
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.sign_in.login import read_form
+from gateway.interface.console.view import CurrentView
 from gateway.interface.formatting.placeholders import STAFF_TEXTS
 from gateway.interface.http.console_session import CurrentSession
 from gateway.interface.i18n.translations import _
@@ -37,8 +31,7 @@ async def send_message_or_note(
     request: Request,
     conversation_id: ConversationId,
     read: CurrentInboxPage,
-    conversations: Service[ConversationService],
-    inbox: Service[InboxService],
+    view: CurrentView,
     x_reply_to: QuotedId = "",
 ) -> Response:
     """Send a staff reply, which takes over from the AI, or with ``as=note`` an internal note."""
@@ -47,15 +40,15 @@ async def send_message_or_note(
     text = form.get("text", "")
     actor = read.view.caller.name
     if form.get("as") == "note":
-        await inbox.write_note(tenant_id, conversation_id, text, actor=actor)
+        await view.helpdesk.inbox.write_note(tenant_id, conversation_id, text, actor=actor)
         # The note may have begun as a reply, whose draft would come back as one.
-        await inbox.keep_draft(tenant_id, conversation_id, read.member_id, "")
+        await view.helpdesk.inbox.keep_draft(tenant_id, conversation_id, read.member_id, "")
         return done()
     # The messenger would fail it. Refusing now keeps the text in the composer.
     if not (await read.window(await read.conversation(conversation_id))).is_open:
         raise WindowClosed
     try:
-        await conversations.send_as_staff(
+        await view.helpdesk.conversations.send_as_staff(
             tenant_id,
             conversation_id,
             text,
@@ -74,12 +67,14 @@ async def resend_message(
     conversation_id: ConversationId,
     message_id: UUID,
     read: CurrentInboxPage,
-    files: Service[ChatFiles],
+    view: CurrentView,
 ) -> Response:
     """Resend a message that was not delivered."""
     text = (await read_form(request)).get("text", "")
     actor = read.view.caller.name
-    await files.send_again(read.tenant_id, conversation_id, message_id, text, actor=actor)
+    await view.helpdesk.chat_files.send_again(
+        read.tenant_id, conversation_id, message_id, text, actor=actor
+    )
     return done()
 
 
@@ -88,7 +83,7 @@ async def send_file(
     request: Request,
     conversation_id: ConversationId,
     read: CurrentInboxPage,
-    files: Service[ChatFiles],
+    view: CurrentView,
     x_file_name: Annotated[str, Header(max_length=limits.URL)] = "",
     x_caption: Annotated[str, Header(max_length=limits.RAW_TEXT)] = "",
     x_reply_to: QuotedId = "",
@@ -97,7 +92,7 @@ async def send_file(
 
     The name and caption come URL-encoded in headers, because headers are not logged.
     """
-    await files.send(
+    await view.helpdesk.chat_files.send(
         read.tenant_id,
         conversation_id,
         await request.body(),
@@ -112,17 +107,13 @@ async def send_file(
 
 @router.put("/{conversation_id}/draft")
 async def save_draft(
-    request: Request,
-    conversation_id: ConversationId,
-    desk: CurrentSession,
-    inbox: Service[InboxService],
-    presence: Service[Presence],
+    request: Request, conversation_id: ConversationId, desk: CurrentSession, view: CurrentView
 ) -> Response:
     """Save the member's reply draft."""
     text = (await read_form(request)).get("text", "")
     me = desk.session.user_id
-    await inbox.keep_draft(desk.tenant_id, conversation_id, me, text)
-    await presence.notify_draft_saved(desk.tenant_id, conversation_id, me)
+    await view.helpdesk.inbox.keep_draft(desk.tenant_id, conversation_id, me, text)
+    await view.services.presence.notify_draft_saved(desk.tenant_id, conversation_id, me)
     return Response(status_code=204)
 
 

@@ -5,17 +5,12 @@ from typing import Annotated, Final
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.ports.catalogue import CatalogueSearch
-from commerce_agent.application.queries.channel_queries import ChannelQueries
-from commerce_agent.application.queries.conversation_queries import ConversationQueries
-from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.services.notifications.send import NothingToSend
 from commerce_agent.domain.entities.customer import RecipientOptedOut
 from commerce_agent.domain.value_objects.customers.phone import BadPhone
 from commerce_agent.domain.value_objects.ids import OrderId, ProductId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from gateway.application.services.conversations.outreach import ChatOfColleague, Outreach
-from gateway.crm.dependencies import Service
+from gateway.application.services.conversations.outreach import ChatOfColleague
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, Search, done, errors_on
 from gateway.interface.console.routing import console_router
@@ -37,21 +32,19 @@ class NewChatForm(FormModel):
 
 
 @router.get("/new")
-async def new_chat_dialog(view: CurrentView, channels: Service[ChannelQueries]) -> Response:
-    page = await channels.list(view.tenant_id)
+async def new_chat_dialog(view: CurrentView) -> Response:
+    page = await view.services.channel_queries.list(view.tenant_id)
     usable = [(each.id, each.name) for each in page.data if each.active and not each.is_test]
     return view.fragment("console/inbox/_new_chat.html", channels=usable)
 
 
 @router.post("/new")
-async def start_chat(
-    view: CurrentView, outreach: Service[Outreach], form: Annotated[NewChatForm, Form()]
-) -> Response:
+async def start_chat(view: CurrentView, form: Annotated[NewChatForm, Form()]) -> Response:
     with (
         errors_on("phone", BadPhone, RecipientOptedOut, ChatOfColleague),
         errors_on("text", NothingToSend),
     ):
-        conversation_id, _sent = await outreach.start_chat(
+        conversation_id, _sent = await view.helpdesk.outreach.start_chat(
             view.tenant_id,
             phone=form.phone,
             text=form.text,
@@ -64,37 +57,30 @@ async def start_chat(
 
 @router.get("/{conversation_id}/product")
 async def product_dialog(
-    conversation_id: ConversationId,
-    view: CurrentView,
-    catalogue: Service[CatalogueSearch],
-    search: Search = "",
+    conversation_id: ConversationId, view: CurrentView, search: Search = ""
 ) -> Response:
-    found = await catalogue.search(view.tenant_id, search, limit=_MAX_CHOICES)
-    chat = await view.conversation_queries.get(view.tenant_id, conversation_id)
-    products = await view.price_lists.priced_for(view.tenant_id, chat.customer_id, found.products)
+    found = await view.services.catalogue_search.search(view.tenant_id, search, limit=_MAX_CHOICES)
+    chat = await view.helpdesk.conversation_queries.get(view.tenant_id, conversation_id)
+    products = await view.services.price_lists.priced_for(
+        view.tenant_id, chat.customer_id, found.products
+    )
     return view.fragment("console/inbox/_send_product.html", products=products, search=search)
 
 
 @router.post("/{conversation_id}/product")
 async def send_product(
-    conversation_id: ConversationId,
-    view: CurrentView,
-    outreach: Service[Outreach],
-    product_id: Annotated[ProductId, Form()],
+    conversation_id: ConversationId, view: CurrentView, product_id: Annotated[ProductId, Form()]
 ) -> Response:
-    await outreach.send_product(view.tenant_id, conversation_id, product_id, sender=view.caller)
+    await view.helpdesk.outreach.send_product(
+        view.tenant_id, conversation_id, product_id, sender=view.caller
+    )
     return done()
 
 
 @router.get("/{conversation_id}/payment-link")
-async def payment_link_dialog(
-    conversation_id: ConversationId,
-    view: CurrentView,
-    chats: Service[ConversationQueries],
-    orders: Service[OrderQueries],
-) -> Response:
-    chat = await chats.get(view.tenant_id, conversation_id)
-    unpaid = await orders.list(
+async def payment_link_dialog(conversation_id: ConversationId, view: CurrentView) -> Response:
+    chat = await view.helpdesk.conversation_queries.get(view.tenant_id, conversation_id)
+    unpaid = await view.services.order_queries.list(
         view.tenant_id, customer_id=chat.customer_id, status=OrderStatus.CONFIRMED
     )
     return view.fragment(
@@ -104,10 +90,9 @@ async def payment_link_dialog(
 
 @router.post("/{conversation_id}/payment-link")
 async def send_payment_link(
-    conversation_id: ConversationId,
-    view: CurrentView,
-    outreach: Service[Outreach],
-    order_id: Annotated[OrderId, Form()],
+    conversation_id: ConversationId, view: CurrentView, order_id: Annotated[OrderId, Form()]
 ) -> Response:
-    await outreach.send_payment_link(view.tenant_id, conversation_id, order_id, sender=view.caller)
+    await view.helpdesk.outreach.send_payment_link(
+        view.tenant_id, conversation_id, order_id, sender=view.caller
+    )
     return done(_("Payment link sent."))

@@ -7,22 +7,13 @@ from typing import Annotated, Any, Final, TypeAlias
 from fastapi import Depends
 from starlette.responses import Response
 
-from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.queries.conversation_queries import (
-    ConversationQueries,
     ConversationRow,
 )
-from commerce_agent.application.queries.customer_queries import CustomerQueries
 from commerce_agent.application.queries.follow_up_queries import FollowUpFilter
-from commerce_agent.application.queries.order_queries import OrderQueries
-from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.queries.ticket_queries import TicketFilter
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.whatsapp_templates import ServiceWindow
-from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpdeskQueries
-from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
-from gateway.application.services.auth.staff import StaffService
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.value_objects.features import Feature
 from gateway.interface.console.inbox.filters import PAGE_SIZE, CurrentFilter
@@ -44,34 +35,21 @@ _VIEW: Final = Depends(get_view)
 class InboxPage:
     """Queries run one after another, so that one page never holds several connections."""
 
-    def __init__(
-        self,
-        desk: CurrentSession,
-        wanted: CurrentFilter,
-        conversations: Service[ConversationQueries],
-        customers: Service[CustomerQueries],
-        orders: Service[OrderQueries],
-        tickets: Service[SqlTicketQueries],
-        desks: Service[SqlHelpdeskQueries],
-        channels: Service[ChannelQueries],
-        tenants: Service[TenantQueries],
-        staff: Service[StaffService],
-        view: View = _VIEW,
-    ) -> None:
+    def __init__(self, desk: CurrentSession, wanted: CurrentFilter, view: View = _VIEW) -> None:
         self.view = view
         self.tenant_id = desk.tenant_id
         self.member_id = desk.session.user_id
         self._filter = wanted
-        self._conversations = conversations
-        self._customers = customers
-        self._orders = orders
-        self._tickets = tickets
-        self._helpdesk = desks
-        self._channels = channels
-        self._staff = staff
-        self._inbox = view.inbox_queries
-        self._templates = view.chat_templates
-        self._follow_ups = view.follow_ups.queries
+        self._conversations = view.helpdesk.conversation_queries
+        self._customers = view.services.customer_queries
+        self._orders = view.services.order_queries
+        self._tickets = view.helpdesk.ticket_queries
+        self._helpdesk = view.helpdesk.desk_queries
+        self._channels = view.services.channel_queries
+        self._staff = view.services.staff
+        self._inbox = view.helpdesk.inbox_queries
+        self._templates = view.helpdesk.chat_templates
+        self._follow_ups = view.helpdesk.follow_ups.queries
 
     async def page(self, conversation_id: ConversationId | None = None) -> Response:
         """Render the whole inbox, optionally with one chat open, or only the list's tabs."""
@@ -162,7 +140,7 @@ class InboxPage:
             "known": self._known(),
             "mentions": await self._inbox.unread_mentions(self.tenant_id, self.member_id),
             "channels": [channel for channel in channels if channel.active],
-            "has_simulator": self.view.settings.http.simulator_enabled,
+            "has_simulator": self.view.services.settings.http.simulator_enabled,
         }
 
     async def _header(self, conversation_id: ConversationId) -> TemplateContext:
@@ -174,10 +152,10 @@ class InboxPage:
     async def _chat(self, conversation_id: ConversationId, hidden: Set[str]) -> TemplateContext:
         values = await self._header(conversation_id)
         if self.view.region is None and self.view.caller.may(Scope.ORDERS_READ):
-            await self.view.readings.read_when_quiet(self.tenant_id, conversation_id)
+            await self.view.helpdesk.readings.read_when_quiet(self.tenant_id, conversation_id)
         quick_replies = await self._helpdesk.quick_replies(self.tenant_id, limit=200)
         draft = await self._conversations.draft(self.tenant_id, conversation_id, self.member_id)
-        account = await self.view.payment_accounts.default(self.tenant_id)
+        account = await self.view.services.payment_accounts.default(self.tenant_id)
         is_test = values["conversation"].is_test
         return {
             **values,

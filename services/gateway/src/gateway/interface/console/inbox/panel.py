@@ -6,22 +6,18 @@ from uuid import UUID
 from fastapi import Form, Request, Response
 from pydantic import Field
 
-from commerce_agent.application.queries.customer_queries import CustomerQueries
-from commerce_agent.application.services.customers.customer_service import CustomerService
-from commerce_agent.application.services.label_service import LabelService
-from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.domain.entities.customer import PhoneRequired, PhoneTaken
 from commerce_agent.domain.entities.ticket import IllegalTicketTransition, TicketDraft, TicketLinks
 from commerce_agent.domain.value_objects.customers.phone import BadPhone
 from commerce_agent.domain.value_objects.ids import LabelId, TicketId
 from commerce_agent.domain.value_objects.text import tidy_line
 from commerce_agent.domain.value_objects.ticket_status import TicketStatus
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.inbox.page import CurrentInboxPage
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.sign_in.login import read_form
+from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
 from shared.kernel.ids import ConversationId
@@ -48,10 +44,10 @@ async def details_fragment(conversation_id: ConversationId, read: CurrentInboxPa
 
 @router.get("/{conversation_id}/customer")
 async def customer_dialog(
-    conversation_id: ConversationId, read: CurrentInboxPage, customers: Service[CustomerQueries]
+    conversation_id: ConversationId, read: CurrentInboxPage, view: CurrentView
 ) -> Response:
     conversation = await read.conversation(conversation_id)
-    customer = await customers.get(read.tenant_id, conversation.customer_id)
+    customer = await view.services.customer_queries.get(read.tenant_id, conversation.customer_id)
     return read.view.fragment("console/inbox/_edit_customer.html", customer=customer)
 
 
@@ -59,13 +55,13 @@ async def customer_dialog(
 async def edit_customer(
     conversation_id: ConversationId,
     read: CurrentInboxPage,
-    customers: Service[CustomerService],
+    view: CurrentView,
     form: Annotated[CustomerForm, Form()],
 ) -> Response:
     read.view.require(Scope.CUSTOMERS_WRITE)
     conversation = await read.conversation(conversation_id)
     with errors_on("phone", BadPhone, PhoneTaken, PhoneRequired):
-        await customers.update(
+        await view.helpdesk.customers.update(
             read.tenant_id,
             conversation.customer_id,
             name=form.name,
@@ -82,36 +78,34 @@ async def edit_customer(
 async def set_blocked(
     conversation_id: ConversationId,
     read: CurrentInboxPage,
-    customers: Service[CustomerService],
+    view: CurrentView,
     blocked: Annotated[bool, Form()] = True,
 ) -> Response:
     read.view.require(Scope.CUSTOMERS_WRITE)
     conversation = await read.conversation(conversation_id)
-    await customers.update(read.tenant_id, conversation.customer_id, blocked=blocked)
+    await view.helpdesk.customers.update(read.tenant_id, conversation.customer_id, blocked=blocked)
     return done(_("Customer blocked.") if blocked else _("Customer unblocked."))
 
 
 @router.post("/{conversation_id}/labels/{label_id}")
 async def add_label(
-    conversation_id: ConversationId,
-    label_id: LabelId,
-    read: CurrentInboxPage,
-    labels: Service[LabelService],
+    conversation_id: ConversationId, label_id: LabelId, read: CurrentInboxPage, view: CurrentView
 ) -> Response:
     read.view.require(Scope.CONVERSATIONS_WRITE)
-    await labels.apply(read.tenant_id, [conversation_id], [label_id], actor=read.view.caller.name)
+    await view.helpdesk.labels.apply(
+        read.tenant_id, [conversation_id], [label_id], actor=read.view.caller.name
+    )
     return done()
 
 
 @router.delete("/{conversation_id}/labels/{label_id}")
 async def remove_label(
-    conversation_id: ConversationId,
-    label_id: LabelId,
-    read: CurrentInboxPage,
-    labels: Service[LabelService],
+    conversation_id: ConversationId, label_id: LabelId, read: CurrentInboxPage, view: CurrentView
 ) -> Response:
     read.view.require(Scope.CONVERSATIONS_WRITE)
-    await labels.remove(read.tenant_id, conversation_id, label_id, actor=read.view.caller.name)
+    await view.helpdesk.labels.remove(
+        read.tenant_id, conversation_id, label_id, actor=read.view.caller.name
+    )
     return done()
 
 
@@ -121,7 +115,7 @@ async def open_ticket(
     conversation_id: ConversationId,
     message_id: UUID,
     read: CurrentInboxPage,
-    tickets: Service[TicketService],
+    view: CurrentView,
 ) -> Response:
     """Create a ticket from a message. Idempotent: a message gets at most one ticket."""
     read.view.require(Scope.TICKETS_WRITE)
@@ -132,7 +126,7 @@ async def open_ticket(
         links=TicketLinks(conversation_id=conversation_id),
         source_key=f"message {message_id}",
     )
-    await tickets.open(read.tenant_id, draft, actor=read.view.caller.name)
+    await view.helpdesk.tickets.open(read.tenant_id, draft, actor=read.view.caller.name)
     return done(_("This message now has a ticket."))
 
 
@@ -142,11 +136,13 @@ async def move_ticket(
     conversation_id: ConversationId,
     ticket_id: TicketId,
     read: CurrentInboxPage,
-    tickets: Service[TicketService],
+    view: CurrentView,
 ) -> Response:
     read.view.require(Scope.TICKETS_WRITE)
     status = (await read_form(request)).get("status", "")
     if status not in tuple(TicketStatus):
         raise IllegalTicketTransition
-    await tickets.move(read.tenant_id, ticket_id, TicketStatus(status), actor=read.view.caller.name)
+    await view.helpdesk.tickets.move(
+        read.tenant_id, ticket_id, TicketStatus(status), actor=read.view.caller.name
+    )
     return done()

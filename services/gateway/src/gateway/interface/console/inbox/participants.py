@@ -2,15 +2,13 @@
 
 from fastapi import Response
 
-from commerce_agent.application.queries.conversation_queries import ConversationQueries
-from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.domain.value_objects.ids import UserId
-from gateway.application.services.conversations.presence import Presence, PresenceActivity
-from gateway.crm.dependencies import Service
+from gateway.application.services.conversations.presence import PresenceActivity
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import done
 from gateway.interface.console.inbox.page import CurrentInboxPage
 from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView
 from gateway.interface.http.console_session import CurrentSession
 from gateway.interface.pages import page
 from shared.kernel.ids import ConversationId
@@ -20,14 +18,11 @@ router = console_router("/console/inbox", Scope.CONVERSATIONS_READ)
 
 @router.get("/{conversation_id}/presence")
 async def presence_fragment(
-    conversation_id: ConversationId,
-    desk: CurrentSession,
-    rows: Service[ConversationQueries],
-    presence: Service[Presence],
+    conversation_id: ConversationId, desk: CurrentSession, view: CurrentView
 ) -> Response:
     """Render the other members who have the conversation open."""
-    await rows.get(desk.tenant_id, conversation_id)
-    present = await presence.at(desk.tenant_id, conversation_id)
+    await view.helpdesk.conversation_queries.get(desk.tenant_id, conversation_id)
+    present = await view.services.presence.at(desk.tenant_id, conversation_id)
     others = [each for each in present if each.member_id != desk.session.user_id]
     return page("console/inbox/_presence.html", people=others)
 
@@ -37,38 +32,35 @@ async def update_presence(
     conversation_id: ConversationId,
     doing: PresenceActivity,
     desk: CurrentSession,
-    rows: Service[ConversationQueries],
-    presence: Service[Presence],
+    view: CurrentView,
 ) -> Response:
     """Record that the member is viewing, is typing or has left."""
-    await rows.get(desk.tenant_id, conversation_id)
+    await view.helpdesk.conversation_queries.get(desk.tenant_id, conversation_id)
     me = desk.session.user_id
     name = desk.caller.name
-    await presence.note(desk.tenant_id, conversation_id, me, name, doing)
+    await view.services.presence.note(desk.tenant_id, conversation_id, me, name, doing)
     return Response(status_code=204)
 
 
 @router.post("/{conversation_id}/participants/{member_id}")
 async def add_participant(
-    conversation_id: ConversationId,
-    member_id: UserId,
-    read: CurrentInboxPage,
-    inbox: Service[InboxService],
+    conversation_id: ConversationId, member_id: UserId, read: CurrentInboxPage, view: CurrentView
 ) -> Response:
     read.view.require(Scope.CONVERSATIONS_WRITE)
     actor = read.view.caller.name
-    await inbox.add_participant(read.tenant_id, conversation_id, member_id, actor=actor)
+    await view.helpdesk.inbox.add_participant(
+        read.tenant_id, conversation_id, member_id, actor=actor
+    )
     return done()
 
 
 @router.delete("/{conversation_id}/participants/{member_id}")
 async def remove_participant(
-    conversation_id: ConversationId,
-    member_id: UserId,
-    read: CurrentInboxPage,
-    inbox: Service[InboxService],
+    conversation_id: ConversationId, member_id: UserId, read: CurrentInboxPage, view: CurrentView
 ) -> Response:
     read.view.require(Scope.CONVERSATIONS_WRITE)
     actor = read.view.caller.name
-    await inbox.remove_participant(read.tenant_id, conversation_id, member_id, actor=actor)
+    await view.helpdesk.inbox.remove_participant(
+        read.tenant_id, conversation_id, member_id, actor=actor
+    )
     return done()

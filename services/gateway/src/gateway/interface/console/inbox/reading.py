@@ -5,13 +5,11 @@ from uuid import UUID
 
 from fastapi import Header, Response
 
-from gateway.application.services.conversations.attachments import ChatFiles
-from gateway.application.services.conversations.reply_trace import ReplyTraceService
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.inbox.filters import PAGE_SIZE, PageSize
 from gateway.interface.console.inbox.page import CurrentInboxPage
 from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView
 from gateway.interface.http.console_session import CurrentSession
 from gateway.interface.http.files import file_response
 from gateway.interface.pages import page
@@ -65,13 +63,10 @@ async def messages_fragment(
 
 @router.get("/{conversation_id}/messages/{message_id}/why")
 async def reply_trace_fragment(
-    conversation_id: ConversationId,
-    message_id: UUID,
-    desk: CurrentSession,
-    explanations: Service[ReplyTraceService],
+    conversation_id: ConversationId, message_id: UUID, desk: CurrentSession, view: CurrentView
 ) -> Response:
     """Render the trace of an AI reply: its input, tool calls and tool results."""
-    turn = await explanations.get_turn(desk.tenant_id, conversation_id, message_id)
+    turn = await view.helpdesk.explanations.get_turn(desk.tenant_id, conversation_id, message_id)
     return page("console/inbox/_why.html", turn=turn)
 
 
@@ -80,9 +75,9 @@ async def download_file(
     conversation_id: ConversationId,
     message_id: UUID,
     desk: CurrentSession,
-    files: Service[ChatFiles],
+    view: CurrentView,
     range: Annotated[str | None, Header(max_length=limits.HEADER)] = None,
 ) -> Response:
     """Serve a message's attachment."""
-    attachment = await files.get(desk.tenant_id, conversation_id, message_id)
+    attachment = await view.helpdesk.chat_files.get(desk.tenant_id, conversation_id, message_id)
     return file_response(attachment.data, attachment.mimetype, attachment.filename, wanted=range)

@@ -6,8 +6,6 @@ from uuid import UUID
 from fastapi import Form, Response
 from pydantic import Field
 
-from gateway.application.services.conversations.reply_corrections import ReplyCorrections
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel
 from gateway.interface.console.knowledge import asking_about_personal_details
@@ -27,12 +25,11 @@ class CorrectionForm(FormModel):
 
 @router.get("/{conversation_id}/messages/{message_id}/correction")
 async def correction_dialog(
-    conversation_id: ConversationId,
-    message_id: UUID,
-    view: CurrentView,
-    corrections: Service[ReplyCorrections],
+    conversation_id: ConversationId, message_id: UUID, view: CurrentView
 ) -> Response:
-    rows, earlier = await corrections.read(view.tenant_id, conversation_id, message_id)
+    rows, earlier = await view.helpdesk.reply_corrections.read(
+        view.tenant_id, conversation_id, message_id
+    )
     return view.fragment("console/inbox/_correction.html", reply=rows[0], earlier=earlier)
 
 
@@ -41,11 +38,10 @@ async def correct_reply(
     conversation_id: ConversationId,
     message_id: UUID,
     view: CurrentView,
-    corrections: Service[ReplyCorrections],
     form: Annotated[CorrectionForm, Form()],
 ) -> Response:
     with asking_about_personal_details():
-        result = await corrections.correct(
+        result = await view.helpdesk.reply_corrections.correct(
             view.tenant_id,
             conversation_id,
             message_id,

@@ -9,9 +9,6 @@ from uuid import UUID
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.services.activity.service import UndoService
-from commerce_agent.application.services.money_accounts.service import MoneyAccountService
-from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.application.services.reports.figures import Amount
 from commerce_agent.domain.entities.activity.accounts import EntryStep
 from commerce_agent.domain.entities.money_account import (
@@ -22,7 +19,6 @@ from commerce_agent.domain.entities.money_account import (
 )
 from commerce_agent.domain.value_objects.ids import MoneyAccountId
 from commerce_agent.domain.value_objects.text import BadText
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.activity.routes import undo_entry
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
@@ -36,8 +32,6 @@ from shared.kernel.clock import utc_now
 from shared.kernel.money import Money
 
 router = console_router("/console/money-accounts", Scope.BANK_READ)
-
-Accounts = Service[MoneyAccountService]
 
 
 class BankForm(FormModel):
@@ -75,29 +69,27 @@ async def new_bank_dialog(view: CurrentView) -> Response:
 
 
 @router.post("")
-async def add_bank_account(
-    view: CurrentView, form: Annotated[BankForm, Form()], accounts: Accounts
-) -> Response:
+async def add_bank_account(view: CurrentView, form: Annotated[BankForm, Form()]) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
     with _errors_on_their_fields(), errors_on("number", MoneyAccountExists):
-        await accounts.add_bank(view.tenant_id, bank=form.bank, number=form.number)
+        await view.services.money_accounts.add_bank(
+            view.tenant_id, bank=form.bank, number=form.number
+        )
     return done(_("The account is added."))
 
 
 @router.get("/moves/new")
-async def new_move_dialog(view: CurrentView, accounts: Accounts) -> Response:
-    shown = (await accounts.balances(view.tenant_id)).shown
+async def new_move_dialog(view: CurrentView) -> Response:
+    shown = (await view.services.money_accounts.balances(view.tenant_id)).shown
     own = [held.account for held in shown if held.account.kind is not AccountKind.COURIER]
     return view.fragment("console/money/new_move.html", accounts=own)
 
 
 @router.post("/moves")
-async def record_move(
-    view: CurrentView, form: Annotated[MoveForm, Form()], accounts: Accounts
-) -> Response:
+async def record_move(view: CurrentView, form: Annotated[MoveForm, Form()]) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
     with _errors_on_their_fields():
-        await accounts.move(
+        await view.services.money_accounts.move(
             view.tenant_id,
             form.from_account_id,
             form.to_account_id,
@@ -111,18 +103,16 @@ async def record_move(
 
 
 @router.get("/income/new")
-async def new_income_dialog(view: CurrentView, accounts: Accounts) -> Response:
-    in_use = await accounts.in_use(view.tenant_id)
+async def new_income_dialog(view: CurrentView) -> Response:
+    in_use = await view.services.money_accounts.in_use(view.tenant_id)
     return view.fragment("console/money/new_income.html", accounts=in_use)
 
 
 @router.post("/income")
-async def record_income(
-    view: CurrentView, form: Annotated[IncomeForm, Form()], accounts: Accounts
-) -> Response:
+async def record_income(view: CurrentView, form: Annotated[IncomeForm, Form()]) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
     with _errors_on_their_fields():
-        await accounts.record_income(
+        await view.services.money_accounts.record_income(
             view.tenant_id,
             form.account_id,
             parse_money("amount", form.amount, view.shop.currency),
@@ -134,62 +124,55 @@ async def record_income(
 
 
 @router.get("/entries/{source_id:uuid}")
-async def entry_dialog(view: CurrentView, source_id: UUID, accounts: Accounts) -> Response:
-    entry = await accounts.first_entry(view.tenant_id, source_id)
+async def entry_dialog(view: CurrentView, source_id: UUID) -> Response:
+    entry = await view.services.money_accounts.first_entry(view.tenant_id, source_id)
     amount = Amount(abs(entry.amount), entry.currency)
     return view.fragment("console/money/account_entry.html", entry=entry, amount=amount)
 
 
 @router.post("/entries/{source_id:uuid}/undo")
-async def undo_move_or_income(
-    view: CurrentView, source_id: UUID, accounts: Accounts, service: Service[UndoService]
-) -> Response:
+async def undo_move_or_income(view: CurrentView, source_id: UUID) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
-    entry = await accounts.first_entry(view.tenant_id, source_id)
-    return await undo_entry(view, service, EntryStep.of(entry))
+    entry = await view.services.money_accounts.first_entry(view.tenant_id, source_id)
+    return await undo_entry(view, view.services.undo, EntryStep.of(entry))
 
 
 @router.get("/{account_id:uuid}")
-async def account_dialog(
-    view: CurrentView,
-    account_id: MoneyAccountId,
-    accounts: Accounts,
-    settings: Service[PaymentSettingsService],
-) -> Response:
-    held = (await accounts.balances(view.tenant_id)).of(account_id)
+async def account_dialog(view: CurrentView, account_id: MoneyAccountId) -> Response:
+    held = (await view.services.money_accounts.balances(view.tenant_id)).of(account_id)
     return view.fragment(
         "console/money/account.html",
         account=held.account,
         balance=held.balance,
         opening=Amount(held.account.opening_balance, held.balance.currency),
-        can_rename=held.account.can_be_renamed(await settings.get(view.tenant_id)),
+        can_rename=held.account.can_be_renamed(
+            await view.services.payment_settings.get(view.tenant_id)
+        ),
     )
 
 
 @router.post("/{account_id:uuid}")
 async def change_account(
-    view: CurrentView,
-    account_id: MoneyAccountId,
-    form: Annotated[AccountForm, Form()],
-    accounts: Accounts,
+    view: CurrentView, account_id: MoneyAccountId, form: Annotated[AccountForm, Form()]
 ) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
     with _errors_on_their_fields():
-        await accounts.change(view.tenant_id, account_id, bank=form.bank, is_hidden=form.is_hidden)
+        await view.services.money_accounts.change(
+            view.tenant_id, account_id, bank=form.bank, is_hidden=form.is_hidden
+        )
     return done(_("The account is saved."))
 
 
 @router.post("/{account_id:uuid}/opening-balance")
 async def set_opening_balance(
-    view: CurrentView,
-    account_id: MoneyAccountId,
-    form: Annotated[OpeningForm, Form()],
-    accounts: Accounts,
+    view: CurrentView, account_id: MoneyAccountId, form: Annotated[OpeningForm, Form()]
 ) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
     amount = _parse_balance(form.amount, view.shop.currency)
     with _errors_on_their_fields():
-        await accounts.set_opening_balance(view.tenant_id, account_id, amount, day=form.day)
+        await view.services.money_accounts.set_opening_balance(
+            view.tenant_id, account_id, amount, day=form.day
+        )
     return done(_("The balance is set."))
 
 

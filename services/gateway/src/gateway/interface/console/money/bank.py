@@ -23,10 +23,7 @@ from commerce_agent.application.services.bank_lines.matching.comparisons import 
     BankComparisonService,
     find_offers,
 )
-from commerce_agent.application.services.bank_lines.matching.private_lines import PrivateLineService
 from commerce_agent.application.services.bank_lines.matching.service import BankLineService
-from commerce_agent.application.services.money_accounts.service import MoneyAccountService
-from commerce_agent.application.services.proposals.requests import ReadingRequests
 from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.entities.money_account import AccountKind, MoneyAccount
 from commerce_agent.domain.services.bank_lines.matching import RecordedEntry
@@ -37,7 +34,6 @@ from commerce_agent.domain.value_objects.bank_readings import (
     LineSource,
 )
 from commerce_agent.domain.value_objects.ids import MoneyAccountId
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
 from gateway.interface.console.pricing.fields import parse_positive
@@ -62,24 +58,24 @@ class TransferForm(FormModel):
 @router.get("")
 async def bank_page(
     view: CurrentView,
-    accounts: Service[MoneyAccountService],
-    comparisons: Service[BankComparisonService],
-    queries: Service[BankComparisonQueries],
-    service: Service[BankLineService],
-    lines: Service[BankLineQueries],
-    private: Service[PrivateLineService],
-    readings: Service[ReadingRequests],
     account: MoneyAccountId | None = None,
     line: UUID | None = None,
     show: Literal["unexplained", "missing", "private", "all"] = "unexplained",
     cursor: str | None = None,
 ) -> Response:
     """Show one account; by default the one with the latest line. ``line`` shows only that line."""
+    queries = view.services.bank_comparison_queries
+    service = view.services.bank_lines
+    lines = view.services.bank_line_queries
     if view.region is None:
         # A line may be the money of a sale whose chat is still unread.
-        await readings.read_when_quiet(view.tenant_id, drafts_reply=False)
+        await view.helpdesk.readings.read_when_quiet(view.tenant_id, drafts_reply=False)
     tenant_id = view.tenant_id
-    banks = [each for each in await accounts.in_use(tenant_id) if each.kind is AccountKind.BANK]
+    banks = [
+        each
+        for each in await view.services.money_accounts.in_use(tenant_id)
+        if each.kind is AccountKind.BANK
+    ]
     named = await service.get(tenant_id, line) if line else None
     if named is not None:
         account = MoneyAccountId(named.account_id)
@@ -90,19 +86,23 @@ async def bank_page(
 
     compared = await queries.compare(tenant_id, account)
     [comparison] = compared.accounts
-    returned = await private.returned(tenant_id, account)
+    returned = await view.services.private_lines.returned(tenant_id, account)
     values: dict[str, Any]
     if show == "missing":
         entries = await queries.missing_entries(tenant_id, account, limit=_PAGE_SIZE, cursor=cursor)
         values = {"entries": entries}
     elif named is not None:
-        values = await _describe(view, Page((named,)), service, comparisons, compared.balances)
+        values = await _describe(
+            view, Page((named,)), service, view.services.bank_comparisons, compared.balances
+        )
     else:
         which = _filter_of(show, comparison)
         page = await lines.list(tenant_id, which, limit=_PAGE_SIZE, cursor=cursor)
         if show == "unexplained" and cursor is None:
             page = replace(page, data=(*returned, *page.data))
-        values = await _describe(view, page, service, comparisons, compared.balances)
+        values = await _describe(
+            view, page, service, view.services.bank_comparisons, compared.balances
+        )
     any_line = await lines.list(tenant_id, BankLineFilter(account_id=account), limit=1)
     return await view.page(
         "console/money/bank/page.html",
@@ -120,11 +120,9 @@ async def bank_page(
 
 
 @router.post("/accounts/{account_id:uuid}/opening-balance")
-async def take_opening_balance(
-    view: CurrentView, account_id: MoneyAccountId, comparisons: Service[BankComparisonService]
-) -> Response:
+async def take_opening_balance(view: CurrentView, account_id: MoneyAccountId) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
-    await comparisons.take_opening_balance(view.tenant_id, account_id)
+    await view.services.bank_comparisons.take_opening_balance(view.tenant_id, account_id)
     return done(_("The opening balance is taken from the bank."))
 
 
@@ -134,9 +132,7 @@ async def new_transfer_dialog(view: CurrentView, account: MoneyAccountId) -> Res
 
 
 @router.post("/transfers")
-async def enter_transfer(
-    view: CurrentView, form: Annotated[TransferForm, Form()], service: Service[BankLineService]
-) -> Response:
+async def enter_transfer(view: CurrentView, form: Annotated[TransferForm, Form()]) -> Response:
     """Store a transfer whose order is not known. The bank's own line will take its place."""
     view.require(Scope.PAYMENTS_RECORD)
     amount = parse_positive("amount", form.amount, view.shop.currency)
@@ -145,7 +141,7 @@ async def enter_transfer(
     with errors_on("day", BadBankLine):
         line = IncomingLine(amount=Decimal(amount), text=form.text, day=form.day)
         reading = BankReading(source=LineSource.MANUAL, account_id=form.account, lines=[line])
-        result = await service.add(view.tenant_id, reading)
+        result = await view.services.bank_lines.add(view.tenant_id, reading)
     if result.known:
         return done(_("The bank has already reported this transfer. Nothing was added."))
     if result.lines[0].is_explained:

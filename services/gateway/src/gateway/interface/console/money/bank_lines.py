@@ -9,16 +9,8 @@ from fastapi import Depends, Form, Query, Response
 from pydantic import Field
 
 from commerce_agent.application.ports.catalogue import OutOfStock
-from commerce_agent.application.queries.bank_comparisons import BankComparisonQueries
-from commerce_agent.application.queries.order_queries import OrderFilter, OrderOverviews
-from commerce_agent.application.queries.supplier_debts import SupplierDebtQueries
-from commerce_agent.application.services.activity.service import UndoService
-from commerce_agent.application.services.bank_lines.matching.bookings import BankLineBookings
-from commerce_agent.application.services.bank_lines.matching.comparisons import (
-    BankComparisonService,
-)
+from commerce_agent.application.queries.order_queries import OrderFilter
 from commerce_agent.application.services.bank_lines.matching.service import BankLineService
-from commerce_agent.application.services.money_accounts.service import MoneyAccountService
 from commerce_agent.domain.entities.activity.bank import LineExplained
 from commerce_agent.domain.entities.bank_line import BadLink, BankLine, LineOrigin
 from commerce_agent.domain.entities.expense import ExpenseCategory
@@ -32,7 +24,6 @@ from commerce_agent.domain.services.payments.debts import by_age
 from commerce_agent.domain.value_objects.ids import MoneyAccountId, OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import ManualMethod
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.activity.routes import undo_entry
 from gateway.interface.console.forms import (
@@ -67,13 +58,10 @@ _LIKELY_SOURCES: Final = {
     None: AccountKind.CASH,
 }
 
-Lines = Service[BankLineService]
-Bookings = Service[BankLineBookings]
 
-
-async def _get_line(view: CurrentView, line_id: UUID, lines: Lines) -> BankLine:
+async def _get_line(view: CurrentView, line_id: UUID) -> BankLine:
     view.require(Scope.PAYMENTS_RECORD)
-    return await lines.get(view.tenant_id, line_id)
+    return await view.services.bank_lines.get(view.tenant_id, line_id)
 
 
 Line = Annotated[BankLine, Depends(_get_line)]
@@ -108,17 +96,11 @@ class LinkForm(FormModel):
 
 
 @router.get("/candidates")
-async def candidates_dialog(
-    view: CurrentView,
-    line: Line,
-    lines: Lines,
-    accounts: Service[MoneyAccountService],
-    comparisons: Service[BankComparisonService],
-) -> Response:
+async def candidates_dialog(view: CurrentView, line: Line) -> Response:
     line.require_unexplained()
-    balances = await accounts.balances(view.tenant_id)
-    moves = await comparisons.suggest_moves(view.tenant_id, [line], balances)
-    candidates = await _candidates(lines, line)
+    balances = await view.services.money_accounts.balances(view.tenant_id)
+    moves = await view.services.bank_comparisons.suggest_moves(view.tenant_id, [line], balances)
+    candidates = await _candidates(view.services.bank_lines, line)
     return view.fragment(
         "console/money/bank/candidates.html",
         line=line,
@@ -132,18 +114,16 @@ async def candidates_dialog(
 async def accept_candidate(
     view: CurrentView,
     line: Line,
-    lines: Lines,
-    overviews: Service[OrderOverviews],
     candidate: Annotated[list[UUID], Query(max_length=limits.PAID_ORDERS)],
     if_certain: bool = False,
 ) -> Response:
     """An expired order whose stock or voucher is gone leads to the form that asks what to do."""
     try:
-        explained = await lines.accept(
+        explained = await view.services.bank_lines.accept(
             view.tenant_id, line.id, candidate, actor=view.caller.name, if_certain=if_certain
         )
     except OutOfStock, VoucherRefused:
-        return await orders_dialog(view, line, lines, overviews, [*map(OrderId, candidate)])
+        return await orders_dialog(view, line, [*map(OrderId, candidate)])
 
     if any(link.is_booked for link in explained.links):
         return done(_("The payment is recorded."))
@@ -157,11 +137,10 @@ async def add_payout_fee(
     view: CurrentView,
     line: Line,
     form: Annotated[PayoutFeeForm, Form()],
-    bookings: Bookings,
     candidate: Annotated[list[UUID], Query(max_length=limits.PAID_ORDERS)],
 ) -> Response:
     try:
-        await bookings.add_payout_fee(
+        await view.services.bank_line_bookings.add_payout_fee(
             view.tenant_id,
             line.id,
             candidate,
@@ -177,8 +156,6 @@ async def add_payout_fee(
 async def orders_dialog(
     view: CurrentView,
     line: Line,
-    lines: Lines,
-    overviews: Service[OrderOverviews],
     order: Annotated[list[OrderId], Query(max_length=limits.PAID_ORDERS)] = [],  # noqa: B006
     search: Search | None = None,
     in_turn: bool = False,
@@ -187,13 +164,13 @@ async def orders_dialog(
 
     A search also finds paid and ended orders, whose customers may have paid twice or too late.
     """
-    candidates = [] if search else await _candidates(lines, line)
+    candidates = [] if search else await _candidates(view.services.bank_lines, line)
     first = [*order, *(each.id for candidate in candidates for each in candidate.orders)]
-    rows = await overviews.get_many(view.tenant_id, first)
+    rows = await view.services.order_overviews.get_many(view.tenant_id, first)
     which = OrderFilter(search=search or "", include_tests=False)
     if not search:
         which = replace(which, statuses=[OrderStatus.CONFIRMED])
-    found = await overviews.list(view.tenant_id, which, limit=_MAX_CHOICES)
+    found = await view.services.order_overviews.list(view.tenant_id, which, limit=_MAX_CHOICES)
 
     offered = {key: rows[key] for key in first if key in rows}
     offered |= {row.order.id: row for row in found.data if row.order.number}
@@ -215,20 +192,16 @@ async def orders_dialog(
 
 @router.post("/orders")
 async def pay_orders(
-    view: CurrentView,
-    line: Line,
-    form: Annotated[OrdersForm, Form()],
-    lines: Lines,
-    overviews: Service[OrderOverviews],
+    view: CurrentView, line: Line, form: Annotated[OrdersForm, Form()]
 ) -> Response:
     """Record the line as any transfer is, with the same questions if it does not fit."""
     line.require_unexplained()
-    orders = await ticked_orders(view, overviews, form.order)
+    orders = await ticked_orders(view, view.services.order_overviews, form.order)
 
     async def record(
         claims: Mapping[OrderId, Money | None], *, method: ManualMethod, amount: Money, **more: Any
     ) -> None:
-        await lines.pay_orders(view.tenant_id, line.id, claims, **more)
+        await view.services.bank_lines.pay_orders(view.tenant_id, line.id, claims, **more)
 
     receipt = _receipt_of(line, **form.model_dump(exclude={"order", "in_turn"}))
     return await record_receipt(view, receipt, orders, record=record, pays_in_turn=form.in_turn)
@@ -240,34 +213,33 @@ def _receipt_of(line: BankLine, **answers: Any) -> RecordForm:
 
 
 @router.get("/expense")
-async def expense_dialog(
-    view: CurrentView,
-    line: Line,
-    debts: Service[SupplierDebtQueries],
-    accounts: Service[MoneyAccountService],
-) -> Response:
+async def expense_dialog(view: CurrentView, line: Line) -> Response:
     return view.fragment(
         "console/money/bank/expense.html",
-        prepaid=[each for each in await accounts.in_use(view.tenant_id) if each.is_prepaid],
+        prepaid=[
+            each
+            for each in await view.services.money_accounts.in_use(view.tenant_id)
+            if each.is_prepaid
+        ],
         line=line,
         categories=ExpenseCategory,
-        supplier_debts=await debts.owed(view.tenant_id),
+        supplier_debts=await view.services.supplier_debts.owed(view.tenant_id),
     )
 
 
 @router.post("/suppliers/{supplier_id:uuid}")
-async def pay_supplier(
-    view: CurrentView, line: Line, supplier_id: UUID, bookings: Bookings
-) -> Response:
-    await bookings.pay_supplier(view.tenant_id, line.id, supplier_id, actor=view.caller.name)
+async def pay_supplier(view: CurrentView, line: Line, supplier_id: UUID) -> Response:
+    await view.services.bank_line_bookings.pay_supplier(
+        view.tenant_id, line.id, supplier_id, actor=view.caller.name
+    )
     return done(_("The payment is recorded."))
 
 
 @router.post("/expense")
 async def book_expense(
-    view: CurrentView, line: Line, form: Annotated[LineExpenseForm, Form()], bookings: Bookings
+    view: CurrentView, line: Line, form: Annotated[LineExpenseForm, Form()]
 ) -> Response:
-    await bookings.book_expense(
+    await view.services.bank_line_bookings.book_expense(
         view.tenant_id, line.id, form.category, note=form.note, actor=view.caller.name
     )
     return done(_("The expense is recorded."))
@@ -279,20 +251,18 @@ async def income_dialog(view: CurrentView, line: Line) -> Response:
 
 
 @router.post("/income")
-async def book_income(
-    view: CurrentView, line: Line, form: Annotated[NoteForm, Form()], bookings: Bookings
-) -> Response:
-    await bookings.book_income(view.tenant_id, line.id, note=form.note, actor=view.caller.name)
+async def book_income(view: CurrentView, line: Line, form: Annotated[NoteForm, Form()]) -> Response:
+    await view.services.bank_line_bookings.book_income(
+        view.tenant_id, line.id, note=form.note, actor=view.caller.name
+    )
     return done(_("The income is recorded."))
 
 
 @router.get("/move")
-async def move_dialog(
-    view: CurrentView, line: Line, accounts: Service[MoneyAccountService]
-) -> Response:
+async def move_dialog(view: CurrentView, line: Line) -> Response:
     others = [
         held.account
-        for held in (await accounts.balances(view.tenant_id)).accounts
+        for held in (await view.services.money_accounts.balances(view.tenant_id)).accounts
         if held.is_shown or held.account.kind is AccountKind.QRIS
         if held.account.id != line.account_id and held.account.kind is not AccountKind.COURIER
     ]
@@ -307,21 +277,19 @@ async def move_dialog(
 
 @router.post("/move")
 async def book_move(
-    view: CurrentView, line: Line, form: Annotated[LineMoveForm, Form()], bookings: Bookings
+    view: CurrentView, line: Line, form: Annotated[LineMoveForm, Form()]
 ) -> Response:
     fee = parse_money("fee", form.fee or "0", line.currency)
-    await bookings.book_move(
+    await view.services.bank_line_bookings.book_move(
         view.tenant_id, line.id, form.account, fee=fee.amount, actor=view.caller.name
     )
     return done(_("The move is recorded."))
 
 
 @router.get("/link")
-async def link_dialog(
-    view: CurrentView, line: Line, lines: Lines, queries: Service[BankComparisonQueries]
-) -> Response:
-    entries = await queries.entries_near(line, limit=2 * _MAX_CHOICES)
-    recorded = [each for each in await _candidates(lines, line) if each.entries]
+async def link_dialog(view: CurrentView, line: Line) -> Response:
+    entries = await view.services.bank_comparison_queries.entries_near(line, limit=2 * _MAX_CHOICES)
+    recorded = [each for each in await _candidates(view.services.bank_lines, line) if each.entries]
     return view.fragment(
         "console/money/bank/link.html", line=line, entries=entries, recorded=recorded
     )
@@ -329,31 +297,31 @@ async def link_dialog(
 
 @router.post("/link")
 async def link_entries(
-    view: CurrentView, line: Line, form: Annotated[LinkForm, Form()], lines: Lines
+    view: CurrentView, line: Line, form: Annotated[LinkForm, Form()]
 ) -> Response:
     if not form.entry:
         raise FieldError("entry", _("Choose one."))
     with errors_on("entry", BadLink):
-        await lines.link(
+        await view.services.bank_lines.link(
             view.tenant_id, line.id, form.entry, actor=view.caller.name, accept_near=True
         )
     return done(_("The line is linked."))
 
 
 @router.post("/undo")
-async def undo_line(view: CurrentView, line: Line, service: Service[UndoService]) -> Response:
-    return await undo_entry(view, service, LineExplained.of(line))
+async def undo_line(view: CurrentView, line: Line) -> Response:
+    return await undo_entry(view, view.services.undo, LineExplained.of(line))
 
 
 @router.post("/dismiss")
-async def dismiss_line(view: CurrentView, line: Line, lines: Lines) -> Response:
-    await lines.dismiss(view.tenant_id, line.id)
+async def dismiss_line(view: CurrentView, line: Line) -> Response:
+    await view.services.bank_lines.dismiss(view.tenant_id, line.id)
     return done(_("It stays here as money without an order."))
 
 
 @router.post("/remove")
-async def remove_line(view: CurrentView, line: Line, bookings: Bookings) -> Response:
-    await bookings.remove(view.tenant_id, line.id)
+async def remove_line(view: CurrentView, line: Line) -> Response:
+    await view.services.bank_line_bookings.remove(view.tenant_id, line.id)
     page = f"/console/payments/bank?account={line.account_id}"
     return done(_("The transfer is removed."), go_to=page)
 

@@ -10,11 +10,7 @@ from uuid import UUID
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.queries.courier_payouts import CourierPayoutQueries
-from commerce_agent.application.queries.receivables import ReceivableQueries
-from commerce_agent.application.services.activity.service import UndoService
-from commerce_agent.application.services.bank_lines.matching.bookings import BankLineBookings
-from commerce_agent.application.services.courier_payouts import CourierPayoutService, NewPayout
+from commerce_agent.application.services.courier_payouts import NewPayout
 from commerce_agent.application.services.money_accounts.service import MoneyAccountService
 from commerce_agent.domain.entities.activity.accounts import PayoutRecorded
 from commerce_agent.domain.entities.money_account import MoneyAccount, MoneyAccountNotFound
@@ -28,7 +24,6 @@ from commerce_agent.domain.entities.payments.courier_payout import (
 )
 from commerce_agent.domain.services.payments.courier_payouts import is_likely_fee
 from commerce_agent.domain.value_objects.ids import CourierPayoutId, MoneyAccountId, PaymentId
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.activity.routes import undo_entry
 from gateway.interface.console.forms import (
@@ -52,8 +47,6 @@ from shared.kernel.money import Money
 
 router = console_router("/console/courier-payouts", Scope.PAYMENTS_RECORD)
 
-Payouts = Service[CourierPayoutService]
-Accounts = Service[MoneyAccountService]
 Recorder = Callable[[NewPayout], Awaitable[CourierPayout]]
 
 _PAGE_SIZE: Final = 25
@@ -84,16 +77,13 @@ class PayoutDaysForm(FormModel):
 
 
 @router.get("")
-async def payouts_page(
-    view: CurrentView,
-    payouts: Service[CourierPayoutQueries],
-    accounts: Accounts,
-    cursor: str | None = None,
-) -> Response:
+async def payouts_page(view: CurrentView, cursor: str | None = None) -> Response:
     return await view.page(
         "console/money/payouts.html",
-        payouts=await payouts.list(view.tenant_id, limit=_PAGE_SIZE, cursor=cursor),
-        accounts=await _by_id(view, accounts),
+        payouts=await view.services.courier_payout_queries.list(
+            view.tenant_id, limit=_PAGE_SIZE, cursor=cursor
+        ),
+        accounts=await _by_id(view, view.services.money_accounts),
     )
 
 
@@ -103,16 +93,18 @@ async def new_payout_dialog(dialog: PayoutDialog) -> Response:
 
 
 @router.post("")
-async def record_payout(
-    view: CurrentView,
-    form: Annotated[PayoutForm, Form()],
-    payouts: Payouts,
-    bookings: Service[BankLineBookings],
-) -> Response:
-    record: Recorder = partial(payouts.record, view.tenant_id, actor=view.caller.name)
+async def record_payout(view: CurrentView, form: Annotated[PayoutForm, Form()]) -> Response:
+    record: Recorder = partial(
+        view.services.courier_payouts.record, view.tenant_id, actor=view.caller.name
+    )
     if form.line is not None:
         view.require(Scope.BANK_READ)
-        record = partial(bookings.book_payout, view.tenant_id, form.line, actor=view.caller.name)
+        record = partial(
+            view.services.bank_line_bookings.book_payout,
+            view.tenant_id,
+            form.line,
+            actor=view.caller.name,
+        )
 
     new = _read_payout(view, form)
     try:
@@ -129,44 +121,33 @@ async def record_payout(
 
 
 @router.get("/{payout_id:uuid}")
-async def payout_dialog(
-    view: CurrentView,
-    payout_id: CourierPayoutId,
-    payouts: Service[CourierPayoutQueries],
-    accounts: Accounts,
-) -> Response:
-    return await _details(view, await payouts.get(view.tenant_id, payout_id), accounts)
+async def payout_dialog(view: CurrentView, payout_id: CourierPayoutId) -> Response:
+    return await _details(
+        view,
+        await view.services.courier_payout_queries.get(view.tenant_id, payout_id),
+        view.services.money_accounts,
+    )
 
 
 @router.get("/of-payment/{payment_id:uuid}")
-async def payout_of_payment_dialog(
-    view: CurrentView,
-    payment_id: PaymentId,
-    payouts: Service[CourierPayoutQueries],
-    accounts: Accounts,
-) -> Response:
-    found = await payouts.list(view.tenant_id, payment_id=payment_id, limit=1)
+async def payout_of_payment_dialog(view: CurrentView, payment_id: PaymentId) -> Response:
+    found = await view.services.courier_payout_queries.list(
+        view.tenant_id, payment_id=payment_id, limit=1
+    )
     if not found.data:
         raise CourierPayoutNotFound
-    return await _details(view, found.data[0], accounts)
+    return await _details(view, found.data[0], view.services.money_accounts)
 
 
 @router.post("/{payout_id:uuid}/undo")
-async def undo_payout(
-    view: CurrentView,
-    payout_id: CourierPayoutId,
-    payouts: Service[CourierPayoutQueries],
-    service: Service[UndoService],
-) -> Response:
-    payout = await payouts.get(view.tenant_id, payout_id)
-    return await undo_entry(view, service, PayoutRecorded.of(payout))
+async def undo_payout(view: CurrentView, payout_id: CourierPayoutId) -> Response:
+    payout = await view.services.courier_payout_queries.get(view.tenant_id, payout_id)
+    return await undo_entry(view, view.services.undo, PayoutRecorded.of(payout))
 
 
 @router.get("/couriers/{account_id:uuid}")
-async def payout_days_dialog(
-    view: CurrentView, account_id: MoneyAccountId, receivables: Service[ReceivableQueries]
-) -> Response:
-    couriers = await receivables.couriers(view.tenant_id)
+async def payout_days_dialog(view: CurrentView, account_id: MoneyAccountId) -> Response:
+    couriers = await view.services.receivables.couriers(view.tenant_id)
     courier = next((each for each in couriers if each.account_id == account_id), None)
     if courier is None:
         raise MoneyAccountNotFound
@@ -177,12 +158,9 @@ async def payout_days_dialog(
 
 @router.post("/couriers/{account_id:uuid}")
 async def save_payout_days(
-    view: CurrentView,
-    account_id: MoneyAccountId,
-    form: Annotated[PayoutDaysForm, Form()],
-    payouts: Payouts,
+    view: CurrentView, account_id: MoneyAccountId, form: Annotated[PayoutDaysForm, Form()]
 ) -> Response:
-    await payouts.set_payout_days(view.tenant_id, account_id, form.days)
+    await view.services.courier_payouts.set_payout_days(view.tenant_id, account_id, form.days)
     return done(_("Saved."))
 
 

@@ -6,9 +6,7 @@ from uuid import UUID
 from fastapi import Form, Response
 from pydantic import Field, field_validator
 
-from commerce_agent.application.services.bank_lines.matching.private_lines import PrivateLineService
 from commerce_agent.domain.value_objects.ids import MoneyAccountId
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done
 from gateway.interface.console.routing import console_router
@@ -17,8 +15,6 @@ from gateway.interface.i18n.translations import _
 from shared.kernel import limits
 
 router = console_router("/console/payments/bank", Scope.BANK_READ)
-
-PrivateLines = Service[PrivateLineService]
 
 
 class LinesForm(FormModel):
@@ -32,31 +28,27 @@ class LinesForm(FormModel):
 
 
 @router.post("/lines/{line_id:uuid}/private")
-async def mark_private_line(view: CurrentView, line_id: UUID, private: PrivateLines) -> Response:
+async def mark_private_line(view: CurrentView, line_id: UUID) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
-    await private.mark(view.tenant_id, line_id)
+    await view.services.private_lines.mark(view.tenant_id, line_id)
     return done(_("Marked as not the shop's."))
 
 
 @router.get("/private")
-async def private_lines_dialog(
-    view: CurrentView, account: MoneyAccountId, private: PrivateLines
-) -> Response:
+async def private_lines_dialog(view: CurrentView, account: MoneyAccountId) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
-    lines = await private.without_candidate(view.tenant_id, account)
-    known = await private.from_known_senders(view.tenant_id, lines)
+    lines = await view.services.private_lines.without_candidate(view.tenant_id, account)
+    known = await view.services.private_lines.from_known_senders(view.tenant_id, lines)
     known_ids = {line.id for line in known}
     return view.fragment("console/money/bank/private.html", lines=lines, known_ids=known_ids)
 
 
 @router.post("/private")
-async def mark_private_lines(
-    view: CurrentView, form: Annotated[LinesForm, Form()], private: PrivateLines
-) -> Response:
+async def mark_private_lines(view: CurrentView, form: Annotated[LinesForm, Form()]) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
     if not form.line:
         raise FieldError("line", _("Choose one."))
-    marked = await private.mark_many(view.tenant_id, form.line)
+    marked = await view.services.private_lines.mark_many(view.tenant_id, form.line)
     message = _(
         "Lines marked as not the shop's: %(count)s of %(total)s.",
         count=len(marked),
@@ -66,9 +58,7 @@ async def mark_private_lines(
 
 
 @router.post("/private/undo")
-async def unmark_private_lines(
-    view: CurrentView, form: Annotated[LinesForm, Form()], private: PrivateLines
-) -> Response:
+async def unmark_private_lines(view: CurrentView, form: Annotated[LinesForm, Form()]) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
-    await private.unmark(view.tenant_id, form.line)
+    await view.services.private_lines.unmark(view.tenant_id, form.line)
     return done(_("The mark is removed."))

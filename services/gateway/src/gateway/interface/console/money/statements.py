@@ -26,8 +26,6 @@ from commerce_agent.application.services.imports.statements.errors import (
     PasswordRequired,
     WrongFilePassword,
 )
-from commerce_agent.application.services.statements import StatementService
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console import import_texts
 from gateway.interface.console.forms import FieldError, FormModel, errors_on
@@ -68,21 +66,15 @@ class StatementForm(FormModel):
 
 
 @router.get("")
-async def statement_page(
-    view: CurrentView, statements: Service[StatementService], account: UUID | None = None
-) -> Response:
+async def statement_page(view: CurrentView, account: UUID | None = None) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
-    accounts = await statements.accounts(view.tenant_id)
+    accounts = await view.services.statements.accounts(view.tenant_id)
     chosen = next((each.number for each in accounts if each.id == account), "")
     return await view.page("console/money/statement.html", accounts=accounts, chosen=chosen)
 
 
 @router.post("/upload")
-async def upload_statement(
-    view: CurrentView,
-    form: Annotated[StatementForm, Form()],
-    statements: Service[StatementService],
-) -> Response:
+async def upload_statement(view: CurrentView, form: Annotated[StatementForm, Form()]) -> Response:
     """Show what the file would add, or add it if that was shown."""
     view.require(Scope.PAYMENTS_RECORD)
     content = await form.file.read()
@@ -112,7 +104,7 @@ async def upload_statement(
             errors_on("account", AccountRequired, OtherAccount, InOtherAccount),
             errors_on("password", WrongFilePassword),
         ):
-            imported = await statements.import_file(
+            imported = await view.services.statements.import_file(
                 view.tenant_id,
                 BytesIO(content),
                 options=options,

@@ -6,10 +6,7 @@ from uuid import UUID
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.services.expenses import ExpenseService
-from commerce_agent.application.services.money_accounts.service import MoneyAccountService
 from commerce_agent.domain.value_objects.ids import MoneyAccountId
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.expenses import expense_errors
 from gateway.interface.console.forms import done, parse_money
@@ -29,28 +26,20 @@ class SupplierPaymentForm(DatedForm):
 
 
 @router.get("")
-async def payment_dialog(
-    view: CurrentView,
-    supplier_id: UUID,
-    expenses: Service[ExpenseService],
-    accounts: Service[MoneyAccountService],
-) -> Response:
+async def payment_dialog(view: CurrentView, supplier_id: UUID) -> Response:
     return view.fragment(
         "console/payments/pay_supplier.html",
-        debt=await expenses.debt_to(view.tenant_id, supplier_id),
-        accounts=await accounts.in_use(view.tenant_id),
+        debt=await view.services.expenses.debt_to(view.tenant_id, supplier_id),
+        accounts=await view.services.money_accounts.in_use(view.tenant_id),
     )
 
 
 @router.post("")
 async def pay_supplier(
-    view: CurrentView,
-    supplier_id: UUID,
-    form: Annotated[SupplierPaymentForm, Form()],
-    expenses: Service[ExpenseService],
+    view: CurrentView, supplier_id: UUID, form: Annotated[SupplierPaymentForm, Form()]
 ) -> Response:
     with expense_errors():
-        await expenses.pay_supplier(
+        await view.services.expenses.pay_supplier(
             view.tenant_id,
             supplier_id,
             parse_money("amount", form.amount, view.shop.currency),

@@ -6,11 +6,9 @@ from fastapi import Form
 from pydantic import Field
 from starlette.responses import Response
 
-from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.domain.entities.conversation import ConversationNotFound
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.text import BadText
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
@@ -36,7 +34,7 @@ class CancelForm(FormModel):
 
 @fulfilment_router.post("/prepare")
 async def prepare(view: CurrentView, order_id: OrderId) -> Response:
-    await view.orders.prepare(view.tenant_id, order_id)
+    await view.services.orders.prepare(view.tenant_id, order_id)
     return done(_("The order is being prepared."))
 
 
@@ -44,9 +42,9 @@ async def prepare(view: CurrentView, order_id: OrderId) -> Response:
 async def ship_dialog(view: CurrentView, order_id: OrderId) -> Response:
     return view.fragment(
         "console/orders/dialogs/ship.html",
-        order=await view.order_queries.get(view.tenant_id, order_id),
-        postage=await view.tracking_numbers.offered_postage(view.tenant_id, order_id),
-        accounts=await postage_accounts(view, view.money_accounts),
+        order=await view.services.order_queries.get(view.tenant_id, order_id),
+        postage=await view.services.tracking_numbers.offered_postage(view.tenant_id, order_id),
+        accounts=await postage_accounts(view, view.services.money_accounts),
     )
 
 
@@ -54,7 +52,7 @@ async def ship_dialog(view: CurrentView, order_id: OrderId) -> Response:
 async def ship(view: CurrentView, order_id: OrderId, form: Annotated[ShipForm, Form()]) -> Response:
     postage = form.entered_postage(view) if form.tracking else None  # hidden without a number
     with errors_on("tracking", BadText):
-        order = await view.orders.ship(
+        order = await view.services.orders.ship(
             view.tenant_id, order_id, tracking=form.tracking, postage=postage
         )
     if order.is_pick_up:
@@ -64,7 +62,7 @@ async def ship(view: CurrentView, order_id: OrderId, form: Annotated[ShipForm, F
 
 @fulfilment_router.post("/deliver")
 async def deliver(view: CurrentView, order_id: OrderId) -> Response:
-    await view.orders.deliver(view.tenant_id, order_id)
+    await view.services.orders.deliver(view.tenant_id, order_id)
     return done(_("The order is completed."))
 
 
@@ -80,7 +78,7 @@ async def cancel(
     if form.keep_deposit:
         view.require(Scope.PAYMENTS_RECORD)
     with errors_on("reason", BadText):
-        order = await view.orders.cancel(
+        order = await view.services.orders.cancel(
             view.tenant_id,
             order_id,
             actor=view.caller.name,
@@ -94,10 +92,8 @@ async def cancel(
 
 
 @router.post("/silence")
-async def set_silence(
-    view: CurrentView, order_id: OrderId, is_silent: bool, orders: Service[OrderService]
-) -> Response:
-    await orders.set_silent(view.tenant_id, order_id, is_silent)
+async def set_silence(view: CurrentView, order_id: OrderId, is_silent: bool) -> Response:
+    await view.services.orders.set_silent(view.tenant_id, order_id, is_silent)
     if is_silent:
         return done(_("The customer gets no messages about this order."))
     return done(_("From now on, the customer gets messages about this order."))
@@ -105,7 +101,7 @@ async def set_silence(
 
 @router.post("/payment-link")
 async def create_link(view: CurrentView, order_id: OrderId) -> Response:
-    await view.payments.start(view.tenant_id, order_id)
+    await view.services.payments.start(view.tenant_id, order_id)
     return done(_("The payment link is ready."))
 
 
@@ -118,7 +114,7 @@ async def send_link(view: CurrentView, order_id: OrderId, conversation: Conversa
 async def send_payment_link(view: View, conversation_id: ConversationId, order_id: OrderId) -> None:
     """Send the link as the signed-in member. Raises as `Outreach.send_payment_link` does."""
     view.require(Scope.CONVERSATIONS_WRITE)
-    outreach = view.outreach
+    outreach = view.helpdesk.outreach
     await outreach.send_payment_link(view.tenant_id, conversation_id, order_id, sender=view.caller)
 
 
@@ -126,12 +122,12 @@ async def visible_chat(view: View, chat: ConversationId | None) -> ConversationI
     """Return the chat's id, unless the member may not open it."""
     if chat and view.caller.viewer:
         try:
-            await view.conversation_queries.get(view.tenant_id, chat)
+            await view.helpdesk.conversation_queries.get(view.tenant_id, chat)
         except ConversationNotFound:
             return None
     return chat
 
 
 async def order_dialog(view: View, name: str, order_id: OrderId) -> Response:
-    order = await view.order_queries.get(view.tenant_id, order_id)
+    order = await view.services.order_queries.get(view.tenant_id, order_id)
     return view.fragment(f"console/orders/dialogs/{name}.html", order=order)

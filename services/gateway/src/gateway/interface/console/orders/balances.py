@@ -12,13 +12,13 @@ async def balance_of(view: View, customer: CustomerRow) -> CustomerBalance | Non
     """Return the balance, if the member may see it."""
     if not view.caller.has_right(Right.MANAGE_ORDERS):
         return None
-    summaries = view.balance_summaries
+    summaries = view.helpdesk.balance_summaries
     return await summaries.balance(view.tenant_id, customer)
 
 
 async def held_money(view: View, customer_id: CustomerId) -> Money | None:
     """Return what the shop holds for a customer before her debts, if anything."""
-    payments = await view.debt_queries.held_for(view.tenant_id, customer_id)
+    payments = await view.services.debt_queries.held_for(view.tenant_id, customer_id)
     amount = sum(payment.balance.unapplied for payment in payments)
     return Money(amount, view.shop.currency) if amount else None
 
@@ -29,7 +29,7 @@ async def usable_credit(view: View, customer_id: CustomerId) -> Money | None:
         return None
     if not await held_money(view, customer_id):
         return None
-    customer = await view.customer_queries.get(view.tenant_id, customer_id)
-    summaries = view.balance_summaries
+    customer = await view.services.customer_queries.get(view.tenant_id, customer_id)
+    summaries = view.helpdesk.balance_summaries
     credit = (await summaries.balance(view.tenant_id, customer)).credit
     return credit if credit.amount else None

@@ -5,13 +5,10 @@ from typing import Annotated
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.queries.order_queries import OrderQueries
-from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.application.services.payments.refunds import RefundRequest
 from commerce_agent.domain.entities.payment import BadRefund
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.tenants.role import Right
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, done, parse_money
 from gateway.interface.console.orders.payments import RefundWayForm
@@ -35,25 +32,19 @@ class CodRefundForm(RefundWayForm):
 
 
 @router.get("")
-async def refund_dialog(
-    view: CurrentView, order_id: OrderId, orders: Service[OrderQueries]
-) -> Response:
+async def refund_dialog(view: CurrentView, order_id: OrderId) -> Response:
     view.caller.require_right(Right.REFUND)
-    order = await orders.get(view.tenant_id, order_id)
+    order = await view.services.order_queries.get(view.tenant_id, order_id)
     accounts = await account_names(view)
     return view.fragment("console/orders/dialogs/refund.html", order=order, accounts=accounts)
 
 
 @router.post("")
 async def refund(
-    view: CurrentView,
-    order_id: OrderId,
-    form: Annotated[CodRefundForm, Form()],
-    orders: Service[OrderQueries],
-    payments: Service[PaymentService],
+    view: CurrentView, order_id: OrderId, form: Annotated[CodRefundForm, Form()]
 ) -> Response:
     view.caller.require_right(Right.REFUND)
-    order = await orders.get(view.tenant_id, order_id)
+    order = await view.services.order_queries.get(view.tenant_id, order_id)
     amount = parse_money("amount", form.amount, order.currency)
     request = RefundRequest(
         actor=view.caller.name,
@@ -65,7 +56,9 @@ async def refund(
         paid_from=form.paid_from,
     )
     try:
-        await payments.refund_order(view.tenant_id, order_id, request, expected_paid=form.paid)
+        await view.services.payments.refund_order(
+            view.tenant_id, order_id, request, expected_paid=form.paid
+        )
     except BadRefund as error:
         left = money(Money(int(str(error.data["left"])), order.currency))
         message = _("Enter more than zero and at most %(amount)s.", amount=left)

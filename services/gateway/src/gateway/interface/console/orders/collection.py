@@ -7,9 +7,7 @@ from fastapi import Form
 from pydantic import Field, NaiveDatetime
 from starlette.responses import Response
 
-from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.payment_checks import likely_total
-from commerce_agent.application.services.payments.proofs import PaymentProofService
 from commerce_agent.domain.entities.payments.proof import (
     ProofStatus,
     WrongOrderForProof,
@@ -18,7 +16,6 @@ from commerce_agent.domain.services.payments.proof_matching import due_by_transf
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.text import BadText
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.orders.actions import CancelForm, order_dialog
@@ -66,15 +63,10 @@ async def download_proof(view: CurrentView, proof_id: MessageId) -> Response:
 
 
 @files_router.get("/{proof_id:uuid}/assign")
-async def assign_dialog(
-    view: CurrentView,
-    proof_id: MessageId,
-    payment_proofs: Service[PaymentProofService],
-    order_queries: Service[OrderQueries],
-) -> Response:
+async def assign_dialog(view: CurrentView, proof_id: MessageId) -> Response:
     view.caller.require_may_collect(Right.CHECK_PROOFS)
-    proof = await payment_proofs.get_unmatched(view.tenant_id, proof_id)
-    page = await order_queries.list(
+    proof = await view.services.payment_proofs.get_unmatched(view.tenant_id, proof_id)
+    page = await view.services.order_queries.list(
         view.tenant_id, customer_id=proof.customer_id, limit=_MAX_ORDERS
     )
     placed = [order for order in page.data if order.number]
@@ -84,41 +76,36 @@ async def assign_dialog(
 
 @files_router.post("/{proof_id:uuid}/assign")
 async def assign(
-    view: CurrentView,
-    proof_id: MessageId,
-    form: Annotated[AssignForm, Form()],
-    payment_proofs: Service[PaymentProofService],
+    view: CurrentView, proof_id: MessageId, form: Annotated[AssignForm, Form()]
 ) -> Response:
     view.caller.require_may_collect(Right.CHECK_PROOFS)
     with errors_on("orders", WrongOrderForProof):
-        await payment_proofs.assign(view.tenant_id, proof_id, form.orders)
+        await view.services.payment_proofs.assign(view.tenant_id, proof_id, form.orders)
     return done(_("The proof is on the order. Check the payment next."))
 
 
 @files_router.get("/{proof_id:uuid}/dismiss")
-async def dismiss_unmatched_dialog(
-    view: CurrentView, proof_id: MessageId, payment_proofs: Service[PaymentProofService]
-) -> Response:
+async def dismiss_unmatched_dialog(view: CurrentView, proof_id: MessageId) -> Response:
     view.caller.require_may_collect(Right.CHECK_PROOFS)
-    proof = await payment_proofs.get_unmatched(view.tenant_id, proof_id)
+    proof = await view.services.payment_proofs.get_unmatched(view.tenant_id, proof_id)
     return view.fragment("console/payments/dismiss_proof.html", proof=proof)
 
 
 @files_router.post("/{proof_id:uuid}/dismiss")
-async def dismiss_unmatched(
-    view: CurrentView, proof_id: MessageId, payment_proofs: Service[PaymentProofService]
-) -> Response:
+async def dismiss_unmatched(view: CurrentView, proof_id: MessageId) -> Response:
     view.caller.require_may_collect(Right.CHECK_PROOFS)
-    await payment_proofs.dismiss_unmatched(view.tenant_id, proof_id, actor=view.caller.name)
+    await view.services.payment_proofs.dismiss_unmatched(
+        view.tenant_id, proof_id, actor=view.caller.name
+    )
     return done(_("The file is no longer waiting to be checked."))
 
 
 @router.get("/approve-proof")
 async def approve_dialog(view: CurrentView, order_id: OrderId) -> Response:
     view.caller.require_may_collect(Right.CHECK_PROOFS)
-    overview = await view.order_overviews.get(view.tenant_id, order_id)
+    overview = await view.services.order_overviews.get(view.tenant_id, order_id)
     order = overview.to_pay
-    proofs = await view.payment_checks.of_order(view.tenant_id, order_id)
+    proofs = await view.services.payment_checks.of_order(view.tenant_id, order_id)
     waiting = [each for each in proofs if each.proof.status is ProofStatus.WAITING]
     row = waiting[-1] if waiting else None
     amount = likely_total(waiting, order)
@@ -149,14 +136,16 @@ async def approve(
 ) -> Response:
     view.caller.require_may_collect(Right.CHECK_PROOFS)
     form = form or ApproveForm()
-    overview = await view.order_overviews.get(view.tenant_id, order_id)
+    overview = await view.services.order_overviews.get(view.tenant_id, order_id)
     order = overview.order
 
     async def record(
         claims: Mapping[OrderId, Money | None], *, method: ManualMethod, **more: Any
     ) -> None:
         debts = [key for key in claims if key != order_id]
-        await view.payment_proofs.approve(view.tenant_id, order_id, other_debts=debts, **more)
+        await view.services.payment_proofs.approve(
+            view.tenant_id, order_id, other_debts=debts, **more
+        )
 
     asked = overview.to_pay.due_now if order.due_now.amount else order.total
     receipt = RecordForm(
@@ -177,11 +166,9 @@ async def dismiss_dialog(view: CurrentView, order_id: OrderId) -> Response:
 
 
 @router.post("/dismiss-proof")
-async def dismiss(
-    view: CurrentView, order_id: OrderId, payment_proofs: Service[PaymentProofService]
-) -> Response:
+async def dismiss(view: CurrentView, order_id: OrderId) -> Response:
     view.caller.require_may_collect(Right.CHECK_PROOFS)
-    await payment_proofs.dismiss(view.tenant_id, order_id, actor=view.caller.name)
+    await view.services.payment_proofs.dismiss(view.tenant_id, order_id, actor=view.caller.name)
     return done(_("The file is no longer waiting to be checked."))
 
 
@@ -197,7 +184,7 @@ async def reject(
 ) -> Response:
     view.caller.require_may_collect(Right.CHECK_PROOFS)
     with errors_on("reason", BadText):
-        await view.payment_proofs.reject(
+        await view.services.payment_proofs.reject(
             view.tenant_id, order_id, reason=form.reason, actor=view.caller.name
         )
     return done(_("The proof is rejected."))
@@ -206,14 +193,14 @@ async def reject(
 @router.get("/hand-over")
 async def hand_over_dialog(view: CurrentView, order_id: OrderId) -> Response:
     view.caller.require_may_collect(Right.TAKE_CASH)
-    overview = await view.order_overviews.get(view.tenant_id, order_id)
+    overview = await view.services.order_overviews.get(view.tenant_id, order_id)
     return view.fragment("console/orders/dialogs/hand_over.html", overview=overview)
 
 
 @router.post("/hand-over")
 async def hand_over(view: CurrentView, order_id: OrderId) -> Response:
     view.caller.require_may_collect(Right.TAKE_CASH)
-    await view.cash_orders.hand_over(
+    await view.services.cash_orders.hand_over(
         view.tenant_id, order_id, actor=view.caller.name, uses_held=True
     )
     return done(_("The order is completed."))
@@ -237,7 +224,7 @@ async def take_back(
     if form.keep_deposit:
         view.require(Scope.PAYMENTS_RECORD)
     with errors_on("reason", BadText):
-        await view.cash_orders.take_back(
+        await view.services.cash_orders.take_back(
             view.tenant_id,
             order_id,
             actor=view.caller.name,

@@ -8,17 +8,12 @@ from fastapi import Form
 from pydantic import Field, NaiveDatetime
 from starlette.responses import Response
 
-from commerce_agent.application.ports.catalogue import CatalogueSearch
-from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.product_queries import ProductRow
 from commerce_agent.application.services.orders.correction_pricing import NO_CHOICE, ShippingChoice
 from commerce_agent.application.services.orders.corrections import (
     CorrectedOrder,
     Correction,
-    CorrectionService,
 )
-from commerce_agent.application.services.payments.methods import PaymentSettingsService
-from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.errors import RecapOutdated
 from commerce_agent.domain.services.orders.corrections import (
@@ -39,7 +34,6 @@ from commerce_agent.domain.value_objects.ids import (
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.tenants.role import Right
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.catalogue.price_changes import require_agreement
 from gateway.interface.console.delivery.warnings import time_errors, warning_texts, with_warnings
@@ -157,19 +151,10 @@ class CorrectionForm(ReviewedForm, ItemsForm):
 
 
 @router.get("/correct")
-async def correction_page(
-    view: CurrentView,
-    order_id: OrderId,
-    order_queries: Service[OrderQueries],
-    catalogue_search: Service[CatalogueSearch],
-    corrections: Service[CorrectionService],
-    tenants: Service[TenantService],
-    payment_settings: Service[PaymentSettingsService],
-    search: Search = "",
-) -> Response:
+async def correction_page(view: CurrentView, order_id: OrderId, search: Search = "") -> Response:
     """Show the order as a form, with the customer's waiting request filled in."""
     tenant_id = view.tenant_id
-    order = await order_queries.get(tenant_id, order_id)
+    order = await view.services.order_queries.get(tenant_id, order_id)
     require_correctable(order)
     request = order.waiting_request or CorrectionRequest()
     delivery = corrected_delivery(order, request)
@@ -185,16 +170,16 @@ async def correction_page(
         scheduled_for=time and time.replace(second=0, microsecond=0, tzinfo=None),
         note=order.note if request.note is None else request.note,
     )
-    found = await catalogue_search.search(tenant_id, search, limit=_MAX_RESULTS)
+    found = await view.services.catalogue_search.search(tenant_id, search, limit=_MAX_RESULTS)
     return await view.page(
         "console/corrections/form.html",
         form=form,
         search=search,
-        shipping=(await tenants.selling(tenant_id)).shipping,
-        payment=await payment_settings.get(tenant_id),
+        shipping=(await view.services.tenants.selling(tenant_id)).shipping,
+        payment=await view.services.payment_settings.get(tenant_id),
         can_change_method=can_change_payment_method(order),
         products=found,
-        offers=await corrections.offers(order, found.products),
+        offers=await view.services.corrections.offers(order, found.products),
         **await _summary(view, order, form, _starting_rows(order)),
     )
 
@@ -204,13 +189,12 @@ async def preview(
     view: CurrentView,
     order_id: OrderId,
     form: Annotated[CorrectionForm, Form()],
-    order_queries: Service[OrderQueries],
     add_product: ProductId | None = None,
     add: VariantId | None = None,
     add_custom: bool = False,
 ) -> Response:
     """Draw the rows and the total again, after a change to the form."""
-    order = await order_queries.get(view.tenant_id, order_id)
+    order = await view.services.order_queries.get(view.tenant_id, order_id)
     units = await form.load_units(view, add_product)
     rows = form.changes(order.currency, units)
     if add_custom:
@@ -223,12 +207,9 @@ async def preview(
 
 @router.post("/correct")
 async def correct(
-    view: CurrentView,
-    order_id: OrderId,
-    form: Annotated[CorrectionForm, Form()],
-    order_queries: Service[OrderQueries],
+    view: CurrentView, order_id: OrderId, form: Annotated[CorrectionForm, Form()]
 ) -> Response:
-    order = await order_queries.get(view.tenant_id, order_id)
+    order = await view.services.order_queries.get(view.tenant_id, order_id)
     rows = form.changes(order.currency, await form.load_units(view))
     if form.version != order.version:
         require_correctable(order)
@@ -256,11 +237,9 @@ async def correct(
 
 
 @router.get("/approve-request")
-async def approve_dialog(
-    view: CurrentView, order_id: OrderId, order_queries: Service[OrderQueries]
-) -> Response:
+async def approve_dialog(view: CurrentView, order_id: OrderId) -> Response:
     """Show what the request would cost, or why it cannot be approved."""
-    order = await order_queries.get(view.tenant_id, order_id)
+    order = await view.services.order_queries.get(view.tenant_id, order_id)
     priced = await _trial(view, order, lambda: Correction(actor=view.caller.name))
     return view.fragment("console/corrections/approve.html", **priced)
 
@@ -280,7 +259,7 @@ async def approve_request(view: View, order_id: OrderId, form: ReviewedForm) -> 
 async def products_of(view: View, items: Sequence[ItemChange]) -> dict[ProductId, ProductRow]:
     if not (ids := list({each.product_id for each in items if each.product_id})):
         return {}
-    return {e.id: e for e in await view.product_queries.get_many(view.tenant_id, ids)}
+    return {e.id: e for e in await view.services.product_queries.get_many(view.tenant_id, ids)}
 
 
 def requested_items(order: Order) -> list[ItemChange]:
@@ -350,7 +329,7 @@ async def _correct(
 ) -> CorrectedOrder:
     wanted = replace(wanted, allows_exceptions=True)
     with stock_errors(), time_errors(), errors_on("recipient_phone", BadPhone):
-        corrections = view.corrections
+        corrections = view.services.corrections
         return await corrections.correct(view.tenant_id, order_id, wanted, is_trial=is_trial)
 
 

@@ -5,13 +5,9 @@ from typing import Annotated, Final
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.services.conversations.conversation_service import (
-    ConversationService,
-)
 from commerce_agent.application.services.notifications.send import NothingToSend
-from commerce_agent.application.services.orders.debt_reminders import DebtReminderService, Obstacle
+from commerce_agent.application.services.orders.debt_reminders import Obstacle
 from commerce_agent.domain.value_objects.ids import CustomerId
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
@@ -40,32 +36,26 @@ class ReminderForm(FormModel):
 
 
 @router.get("")
-async def reminder_dialog(
-    view: CurrentView, customer_id: CustomerId, reminders: Service[DebtReminderService]
-) -> Response:
+async def reminder_dialog(view: CurrentView, customer_id: CustomerId) -> Response:
     _require_may_remind(view)
-    reminder = await reminders.draft(view.tenant_id, customer_id)
+    reminder = await view.services.debt_reminders.draft(view.tenant_id, customer_id)
     problem = _(_OBSTACLES[reminder.obstacle]) if reminder.obstacle else ""
     return view.fragment("console/customers/reminder.html", reminder=reminder, problem=problem)
 
 
 @router.post("")
 async def send_reminder(
-    view: CurrentView,
-    customer_id: CustomerId,
-    form: Annotated[ReminderForm, Form()],
-    reminders: Service[DebtReminderService],
-    conversations: Service[ConversationService],
+    view: CurrentView, customer_id: CustomerId, form: Annotated[ReminderForm, Form()]
 ) -> Response:
     _require_may_remind(view)
-    reminder = await reminders.draft(view.tenant_id, customer_id)
+    reminder = await view.services.debt_reminders.draft(view.tenant_id, customer_id)
     if reminder.obstacle or reminder.conversation_id is None:
         raise FieldError("", _(_OBSTACLES[reminder.obstacle or Obstacle.NO_CHAT]))
     if reminder.owed != form.owed:
         raise FieldError("", _("What this customer owes has changed. Close this and look again."))
     # Unlike a reply, a notification leaves her waiting messages unanswered, and the chat its owner.
     with errors_on("text", NothingToSend):
-        await conversations.send_notice(
+        await view.helpdesk.conversations.send_notice(
             view.tenant_id, reminder.conversation_id, form.text, actor=view.caller.name
         )
     return done(_("The reminder is being sent."))

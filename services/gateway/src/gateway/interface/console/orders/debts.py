@@ -7,11 +7,7 @@ from fastapi import Form
 from pydantic import Field
 from starlette.responses import Response
 
-from commerce_agent.application.queries.customer_queries import CustomerQueries
-from commerce_agent.application.queries.order_queries import OrderQueries
-from commerce_agent.application.services.orders.debts import DebtService
-from commerce_agent.application.services.orders.deposits import BadDueDate, DepositService
-from commerce_agent.application.services.orders.opening_balances import OpeningBalanceService
+from commerce_agent.application.services.orders.deposits import BadDueDate
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.payment_service import NothingToPay
 from commerce_agent.domain.entities.order import Order
@@ -23,7 +19,6 @@ from commerce_agent.domain.services.payments.held_money import left_after_held
 from commerce_agent.domain.value_objects.deposits import DUE_TIME
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
 from gateway.interface.console.orders.pages import receipts_of
@@ -58,15 +53,10 @@ class DebtPaymentForm(RecordForm):
 
 
 @router.get("/customers/{customer_id:uuid}/opening-balance")
-async def opening_balance_dialog(
-    view: CurrentView,
-    customer_id: CustomerId,
-    customers: Service[CustomerQueries],
-    deposits: Service[DepositService],
-) -> Response:
+async def opening_balance_dialog(view: CurrentView, customer_id: CustomerId) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
-    await customers.get(view.tenant_id, customer_id)
-    term = (await deposits.settings(view.tenant_id)).term or REST_TERM
+    await view.services.customer_queries.get(view.tenant_id, customer_id)
+    term = (await view.services.deposits.settings(view.tenant_id)).term or REST_TERM
     return view.fragment(
         "console/customers/opening_balance.html", order_id=new_id(), due_at=utc_now() + term
     )
@@ -74,14 +64,11 @@ async def opening_balance_dialog(
 
 @router.post("/customers/{customer_id:uuid}/opening-balance")
 async def add_opening_balance(
-    view: CurrentView,
-    customer_id: CustomerId,
-    form: Annotated[OpeningBalanceForm, Form()],
-    balances: Service[OpeningBalanceService],
+    view: CurrentView, customer_id: CustomerId, form: Annotated[OpeningBalanceForm, Form()]
 ) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
     with errors_on("amount", BadOpeningBalance), errors_on("due_at", BadDueDate):
-        await balances.add(
+        await view.services.opening_balances.add(
             view.tenant_id,
             customer_id,
             parse_money("amount", form.amount, view.shop.currency),
@@ -94,11 +81,9 @@ async def add_opening_balance(
 
 
 @router.get("/orders/{order_id:uuid}/opening-balance")
-async def correction_dialog(
-    view: CurrentView, order_id: OrderId, orders: Service[OrderQueries]
-) -> Response:
+async def correction_dialog(view: CurrentView, order_id: OrderId) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
-    order = await orders.get(view.tenant_id, order_id)
+    order = await view.services.order_queries.get(view.tenant_id, order_id)
     if order.kind is not SaleKind.OPENING_BALANCE:
         raise OrderNotFound
     return view.fragment("console/customers/correct_opening_balance.html", order=order)
@@ -106,31 +91,25 @@ async def correction_dialog(
 
 @router.post("/orders/{order_id:uuid}/opening-balance")
 async def correct_opening_balance(
-    view: CurrentView,
-    order_id: OrderId,
-    form: Annotated[CorrectionForm, Form()],
-    balances: Service[OpeningBalanceService],
+    view: CurrentView, order_id: OrderId, form: Annotated[CorrectionForm, Form()]
 ) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
     amount = parse_money("amount", form.amount, view.shop.currency)
     with errors_on("amount", BadOpeningBalance):
-        await balances.correct(
+        await view.services.opening_balances.correct(
             view.tenant_id, order_id, amount, actor=view.caller.name, expected_version=form.version
         )
     return done(_("The old debt is saved.") if amount.amount else _("The old debt is cancelled."))
 
 
 @router.get("/customers/{customer_id:uuid}/record-payment")
-async def payment_dialog(
-    view: CurrentView,
-    customer_id: CustomerId,
-    customers: Service[CustomerQueries],
-    debts: Service[DebtService],
-    payments: Service[ManualPaymentService],
-) -> Response:
+async def payment_dialog(view: CurrentView, customer_id: CustomerId) -> Response:
     _require_may_collect(view)
-    customer = await customers.get(view.tenant_id, customer_id)
-    owed, held = await _after_held(payments, await debts.of_customer(view.tenant_id, customer_id))
+    customer = await view.services.customer_queries.get(view.tenant_id, customer_id)
+    owed, held = await _after_held(
+        view.services.manual_payments,
+        await view.services.debts.of_customer(view.tenant_id, customer_id),
+    )
     return view.fragment(
         "console/customers/record_payment.html",
         customer=customer,
@@ -144,15 +123,11 @@ async def payment_dialog(
 
 @router.post("/customers/{customer_id:uuid}/record-payment")
 async def record_payment(
-    view: CurrentView,
-    customer_id: CustomerId,
-    form: Annotated[DebtPaymentForm, Form()],
-    debts: Service[DebtService],
-    payments: Service[ManualPaymentService],
+    view: CurrentView, customer_id: CustomerId, form: Annotated[DebtPaymentForm, Form()]
 ) -> Response:
     _require_may_collect(view)
-    orders = await debts.of_customer(view.tenant_id, customer_id)
-    owed, _held = await _after_held(payments, orders)
+    orders = await view.services.debts.of_customer(view.tenant_id, customer_id)
+    owed, _held = await _after_held(view.services.manual_payments, orders)
     if outstanding_of(owed).amount != form.owed:
         raise FieldError("", _("What this customer owes has changed. Close this and look again."))
     return await record_receipt(view, form, orders, pays_in_turn=True)

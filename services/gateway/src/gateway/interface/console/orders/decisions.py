@@ -6,18 +6,12 @@ from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.queries.order_queries import OrderOverviews
-from commerce_agent.application.services.deadlines.payment_questions import PaymentQuestionService
-from commerce_agent.application.services.orders.approvals import OrderApprovalService
-from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
-from commerce_agent.application.services.orders.deals import DealService
 from commerce_agent.domain.entities.orders.decisions import Answer, Decision
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.text import BadText
 from commerce_agent.infrastructure.persistence.work.kinds import PAYMENT_QUESTIONS
-from commerce_agent.infrastructure.persistence.work.queries import SqlOpenWork
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, done, errors_on
 from gateway.interface.console.orders.corrections import ReviewedForm, approve_request
@@ -44,13 +38,11 @@ class _Seen(TypedDict):
 
 
 @router.get("/payment-questions")
-async def questions_page(
-    view: CurrentView, open_work: Service[SqlOpenWork], overviews: Service[OrderOverviews]
-) -> Response:
+async def questions_page(view: CurrentView) -> Response:
     view.caller.require_may_decide(Decision.PAYMENT_QUESTION)
-    work = await open_work.list(view.tenant_id, PAYMENT_QUESTIONS)
+    work = await view.helpdesk.open_work.list(view.tenant_id, PAYMENT_QUESTIONS)
     order_ids = [OrderId(item.id) for item in work.get(PAYMENT_QUESTIONS, ())]
-    found = await overviews.get_many(view.tenant_id, order_ids)
+    found = await view.services.order_overviews.get_many(view.tenant_id, order_ids)
     return await view.page(
         "console/orders/payment_questions.html",
         decision=Decision.PAYMENT_QUESTION,
@@ -66,11 +58,6 @@ async def decide(
     decision: Decision,
     answer: Answer,
     form: Annotated[AnswerForm, Form()],
-    deals: Service[DealService],
-    approvals: Service[OrderApprovalService],
-    requests: Service[CorrectionRequests],
-    questions: Service[PaymentQuestionService],
-    overviews: Service[OrderOverviews],
 ) -> Response:
     """Pass an answer to its use case."""
     caller = view.caller
@@ -80,27 +67,33 @@ async def decide(
 
     match decision, answer:
         case Decision.DEAL, Answer.APPROVE:
-            await deals.approve(tenant_id, order_id, check=caller.require_may_approve, **seen)
+            await view.services.deals.approve(
+                tenant_id, order_id, check=caller.require_may_approve, **seen
+            )
             return done(_("Deal approved."))
         case Decision.DEAL, Answer.DECLINE:
-            await deals.decline(tenant_id, order_id, **seen)
+            await view.services.deals.decline(tenant_id, order_id, **seen)
             return done(_("Deal declined."))
         case Decision.APPROVAL, Answer.APPROVE:
-            await approvals.approve(tenant_id, order_id, check=caller.require_may_approve, **seen)
+            await view.services.order_approvals.approve(
+                tenant_id, order_id, check=caller.require_may_approve, **seen
+            )
             return done(_("Order accepted. The customer gets the confirmation."))
         case Decision.APPROVAL, Answer.DECLINE:
-            await approvals.decline(tenant_id, order_id, **seen)
+            await view.services.order_approvals.decline(tenant_id, order_id, **seen)
             return done(_("Order declined. The customer is told."))
         case Decision.CORRECTION, Answer.APPROVE:
             return await approve_request(view, order_id, form)
         case Decision.CORRECTION | Decision.CANCELLATION, Answer.DECLINE:
             with errors_on("reason", BadText):
-                await requests.decline(tenant_id, order_id, reason=form.reason, **seen)
+                await view.services.correction_requests.decline(
+                    tenant_id, order_id, reason=form.reason, **seen
+                )
             return done(_("The request is declined."))
         case Decision.PAYMENT_QUESTION, Answer.APPROVE:
-            return await _record_paid(view, overviews, order_id, form)
+            return await _record_paid(view, view.services.order_overviews, order_id, form)
         case Decision.PAYMENT_QUESTION, Answer.DECLINE:
-            await questions.answer_unpaid(tenant_id, order_id)
+            await view.services.payment_questions.answer_unpaid(tenant_id, order_id)
             return done(_("The order waits for payment as usual."))
     raise NotFound
 

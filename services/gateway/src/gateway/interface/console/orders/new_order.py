@@ -158,9 +158,15 @@ async def new_order_page(
     if edited:
         conversation = edited.proposal.conversation_id
     if conversation is not None:
-        customer = (await view.conversation_queries.get(tenant_id, conversation)).customer_id
+        customer = (
+            await view.helpdesk.conversation_queries.get(tenant_id, conversation)
+        ).customer_id
     customer = customer or WALK_IN
-    buyer = None if customer == WALK_IN else await view.customer_queries.get(tenant_id, customer)
+    buyer = (
+        None
+        if customer == WALK_IN
+        else await view.services.customer_queries.get(tenant_id, customer)
+    )
     if edited:
         opening = await _proposal_opening(view, edited)
     else:
@@ -169,10 +175,12 @@ async def new_order_page(
         )
 
     if buyer and not conversation:
-        conversation = await view.order_overviews.latest_chat(tenant_id, customer)
+        conversation = await view.services.order_overviews.latest_chat(tenant_id, customer)
     if conversation and not (edited or opening.replaced):
-        opening.form.starts_silent = await view.staff_orders.starts_silent(tenant_id, conversation)
-    customers = await view.customer_queries.list(
+        opening.form.starts_silent = await view.services.staff_orders.starts_silent(
+            tenant_id, conversation
+        )
+    customers = await view.services.customer_queries.list(
         tenant_id, limit=_MAX_CUSTOMERS, search=customer_search, include_tests=False
     )
     last_sale = await _find_order(view, sold)
@@ -232,8 +240,8 @@ async def _opening(
     source = replaced or repeated or (None if entered else basket)
     if basket and source is basket and (original := await _find_order(view, basket.replaces)):
         replaced = original if is_changeable(original) else None
-    shipping = (await view.tenants.selling(view.tenant_id)).shipping
-    payment = await view.payment_settings.get(view.tenant_id)
+    shipping = (await view.services.tenants.selling(view.tenant_id)).shipping
+    payment = await view.services.payment_settings.get(view.tenant_id)
 
     delivery = source.delivery if source else None
     form = await starting_form(view, customer_id, delivery, may_pick_up=shipping.pick_up)
@@ -270,13 +278,13 @@ async def _opening(
 async def _proposal_opening(view: View, edited: EditedProposal) -> _Opening:
     form, items = await proposal_form(view, edited)
     replaced = await _find_order(view, form.replaces)
-    shipping = (await view.tenants.selling(view.tenant_id)).shipping
-    payment = await view.payment_settings.get(view.tenant_id)
+    shipping = (await view.services.tenants.selling(view.tenant_id)).shipping
+    payment = await view.services.payment_settings.get(view.tenant_id)
     return _Opening(form, items, [], replaced, shipping, payment)
 
 
 async def _find_basket(view: View, customer_id: CustomerId) -> Order | None:
-    baskets = await view.order_queries.list(
+    baskets = await view.services.order_queries.list(
         view.tenant_id, customer_id=customer_id, status=OrderStatus.DRAFT, limit=1
     )
     return next(iter(baskets.data), None)
@@ -297,11 +305,11 @@ async def add_customer(view: CurrentView, form: Annotated[CustomerForm, Form()])
     with errors_on("phone", BadPhone):
         phone = parse_phone(form.phone) if form.phone else None
     if phone is not None:
-        similar = await view.customer_queries.list(view.tenant_id, search=phone)
+        similar = await view.services.customer_queries.list(view.tenant_id, search=phone)
         if known := next((each for each in similar.data if each.phone == phone), None):
             message = _("This number belongs to a customer that you already have.")
             return done(message, go_to=form.url_for(known.id))
-    customer = await view.customers.create(view.tenant_id, name=form.name, phone=phone)
+    customer = await view.helpdesk.customers.create(view.tenant_id, name=form.name, phone=phone)
     return done(go_to=form.url_for(customer.id))
 
 
@@ -395,8 +403,10 @@ async def _place(view: View, form: OrderForm, new: NewOrder, warnings: Warnings)
         has_open_day = proposed.order.has_open_day
     async with all_or_nothing():
         if form.proposal:
-            await view.proposals.close_edited(view.tenant_id, form.proposal, actor=view.caller.name)
-        order = await view.staff_orders.place(
+            await view.helpdesk.proposals.close_edited(
+                view.tenant_id, form.proposal, actor=view.caller.name
+            )
+        order = await view.services.staff_orders.place(
             view.tenant_id,
             new,
             actor=view.caller.name,
@@ -407,7 +417,7 @@ async def _place(view: View, form: OrderForm, new: NewOrder, warnings: Warnings)
         )
         _require_enough_cash(form, order)
         if has_open_day and not (order.delivery and order.delivery.scheduled_for):
-            await view.delivery_confirmations.decline(view.tenant_id, [order.id])
+            await view.services.delivery_confirmations.decline(view.tenant_id, [order.id])
     return order
 
 
@@ -443,7 +453,7 @@ def _next_sale_url(form: OrderForm, sold: Order) -> str:
 
 
 async def _find_order(view: View, order_id: OrderId | None) -> Order | None:
-    return await view.order_queries.get(view.tenant_id, order_id) if order_id else None
+    return await view.services.order_queries.get(view.tenant_id, order_id) if order_id else None
 
 
 def _add_one(
@@ -464,7 +474,7 @@ async def _ask_for_payment(view: View, form: OrderForm, order: Order) -> str:
         return _("The order is corrected.")
     if form.conversation is None or not form.send_link or form.at_counter or order.status.is_paid:
         return _("The order is placed.")
-    overview = await view.order_overviews.get(view.tenant_id, order.id)
+    overview = await view.services.order_overviews.get(view.tenant_id, order.id)
     try:
         if not overview.payments:  # a repeated request sends nothing
             await send_payment_link(view, form.conversation, order.id)
@@ -479,8 +489,8 @@ async def _ask_for_payment(view: View, form: OrderForm, order: Order) -> str:
 async def _summary(view: View, form: OrderForm, items: Sequence[OrderItem]) -> dict[str, Any]:
     """Return the lines with their stock, and the priced order or why it cannot be priced."""
     product_ids = list({each.product_id for each in items})
-    rows = await view.product_queries.get_many(view.tenant_id, product_ids)
-    products = await view.price_lists.priced_for(view.tenant_id, form.customer, rows)
+    rows = await view.services.product_queries.get_many(view.tenant_id, product_ids)
+    products = await view.services.price_lists.priced_for(view.tenant_id, form.customer, rows)
     variants = {variant.id: (each, variant) for each in products for variant in each.variants}
     items = [each for each in items if each.is_custom or each.variant_id in variants]
     quote = None
@@ -495,7 +505,9 @@ async def _summary(view: View, form: OrderForm, items: Sequence[OrderItem]) -> d
         try:
             new, offer = await addressed.new_order(view, items)
             with time_errors():
-                quote = await view.staff_orders.quote(view.tenant_id, new, warnings=warnings)
+                quote = await view.services.staff_orders.quote(
+                    view.tenant_id, new, warnings=warnings
+                )
             tender = form.tender(quote.total)
         except FieldError as error:
             problem = error.message
@@ -510,7 +522,9 @@ async def _summary(view: View, form: OrderForm, items: Sequence[OrderItem]) -> d
         "tender": tender,
         "likely_tenders": likely_tenders(form.to_pay(quote.total)) if quote else [],
         "to_pay": form.to_pay(quote.total) if quote else None,
-        "shortages": await view.staff_orders.shortages(view.tenant_id, quote) if quote else [],
+        "shortages": await view.services.staff_orders.shortages(view.tenant_id, quote)
+        if quote
+        else [],
         "problem": problem,
         "warnings": warning_texts(warnings),
     }

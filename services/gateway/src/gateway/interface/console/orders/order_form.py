@@ -110,7 +110,7 @@ class ItemsForm(OptionFields, ShortageFields):
     async def load_units(self, view: View, added: ProductId | None = None) -> dict[VariantId, Unit]:
         """Load the units of the rows' products, and of one that is being added."""
         product_ids = {*self.product, added} if added else set(self.product)
-        products = await view.product_queries.get_many(view.tenant_id, list(product_ids))
+        products = await view.services.product_queries.get_many(view.tenant_id, list(product_ids))
         return units_by_variant(products)
 
     def remove_row(self, row: int) -> None:

@@ -58,7 +58,7 @@ def continue_basket(form: OrderForm, basket: Order) -> list[OrderItem]:
 async def repeat_lines(view: View, order: Order) -> tuple[list[OrderItem], list[OrderLine]]:
     """Return the items of an earlier order that can be sold again, and the lines that cannot."""
     product_ids = list({line.product_id for line in order.catalogue_lines})
-    rows = await view.product_queries.get_many(view.tenant_id, product_ids)
+    rows = await view.services.product_queries.get_many(view.tenant_id, product_ids)
     products = {product.id: product for product in for_sale(rows)}
     items = []
     unavailable = []
@@ -84,8 +84,8 @@ async def _known_address(view: View, customer_id: CustomerId) -> Delivery | None
     """Return the address in the customer's profile, or else that of their last parcel."""
     if customer_id == WALK_IN:
         return None
-    customer = await view.customer_queries.get(view.tenant_id, customer_id)
-    recent = await view.order_queries.list(
+    customer = await view.services.customer_queries.get(view.tenant_id, customer_id)
+    recent = await view.services.order_queries.list(
         view.tenant_id, customer_id=customer_id, limit=_RECENT_ORDERS
     )
     for order in recent.data:

@@ -14,7 +14,6 @@ from commerce_agent.application.queries.debts import DebtSums
 from commerce_agent.application.queries.order_queries import (
     OrderFilter,
     OrderOverview,
-    OrderOverviews,
     OrderTab,
 )
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
@@ -28,7 +27,6 @@ from commerce_agent.domain.services.payments.deposits import is_rest_overdue
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.tenants.role import Right
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.console.audit_log.changes import order_change_lines
@@ -111,18 +109,18 @@ async def owed_in_total(view: View) -> DebtSums | None:
     """Return the sums of what customers owe, if the member may see them."""
     if not view.caller.has_right(Right.MANAGE_ORDERS):
         return None
-    return await view.debt_queries.sums(view.tenant_id, net=True)
+    return await view.services.debt_queries.sums(view.tenant_id, net=True)
 
 
 @router.get("")
 async def order_list(view: CurrentView, which: Filter, cursor: str | None = None) -> Response:
     """List the orders. Without a further filter, the Unpaid tab shows the debts by customer."""
-    overviews = view.order_overviews
+    overviews = view.services.order_overviews
     owed = await owed_in_total(view) if which.tab is OrderTab.UNPAID else None
     is_by_customer = owed is not None and which == _UNPAID_TAB
     debtors = None
     if is_by_customer and cursor is None:
-        debtors = await view.debt_queries.list(view.tenant_id, net=True, limit=_PAGE_SIZE)
+        debtors = await view.services.debt_queries.list(view.tenant_id, net=True, limit=_PAGE_SIZE)
     listed = replace(which, include_debts=not is_by_customer)
     orders = await overviews.list(view.tenant_id, listed, limit=_PAGE_SIZE, cursor=cursor)
     return await view.page(
@@ -134,7 +132,7 @@ async def order_list(view: CurrentView, which: Filter, cursor: str | None = None
         orders=orders,
         photos=await line_photos(view, *(each.order for each in orders.data)),
         counts=await overviews.count_tabs(view.tenant_id, which, OrderTab.UNPAID),
-        to_pack=await count_packing_tabs(view.packing_queries, view.shop),
+        to_pack=await count_packing_tabs(view.services.packing_queries, view.shop),
         may_export=view.caller.has_right(Right.EXPORT),
     )
 
@@ -145,25 +143,23 @@ async def export(
 ) -> Response:
     view.caller.require_right(Right.EXPORT)
     await audit_export(view.request, view.caller, view.tenant_id, ExportKind.ORDERS)
-    orders = replace(view.order_export, files=TranslatedFiles())
+    orders = replace(view.services.order_export, files=TranslatedFiles())
     content = orders.export_file(view.tenant_id, which, format)
     return sheet_download(content, f"orders-{utc_now().astimezone(view.zone):%Y-%m-%d}", format)
 
 
 @router.get("/test")
-async def latest_test_order(
-    view: CurrentView, order_overviews: Service[OrderOverviews]
-) -> Response:
+async def latest_test_order(view: CurrentView) -> Response:
     """Lead to the latest test order, or to their empty list."""
     tests = OrderFilter(only_tests=True)
-    found = (await order_overviews.list(view.tenant_id, tests, limit=1)).data
+    found = (await view.services.order_overviews.list(view.tenant_id, tests, limit=1)).data
     suffix = f"/{found[0].order.id}?from=setup" if found else "?tests=true"
     return Response(status_code=303, headers={"location": f"/console/orders{suffix}"})
 
 
 @router.get("/{order_id:uuid}")
 async def order_page(view: CurrentView, order_id: OrderId) -> Response:
-    overviews = view.order_overviews
+    overviews = view.services.order_overviews
     overview = await without_hidden_chat(view, await overviews.get(view.tenant_id, order_id))
     order = overview.order
     payments = await receipts_of(view, order_id)
@@ -176,7 +172,9 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
     others = await overviews.get_many(view.tenant_id, list(linked - {order_id}))
     filters = OrderFilter(statuses=[OrderStatus.CONFIRMED], customer_id=order.customer_id)
     unpaid = (await overviews.list(view.tenant_id, filters, limit=2)).data if is_payable else ()
-    returns = await view.return_queries.list(view.tenant_id, order_id=order_id, limit=MAX_PAGE_SIZE)
+    returns = await view.services.return_queries.list(
+        view.tenant_id, order_id=order_id, limit=MAX_PAGE_SIZE
+    )
     own_returns = [e.order_return for e in returns.data if e.order_return.order_id == order_id]
     facts = OrderFacts(
         now=utc_now(),
@@ -194,7 +192,7 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
         photos=await line_photos(view, order),
         numbers={str(each.order.id): each.order.number for each in (overview, *others.values())},
         is_payable=is_payable,
-        offers_link=await view.payments.offers_link(order),
+        offers_link=await view.services.payments.offers_link(order),
         is_overdue=is_rest_overdue(order, view.shop.timezone, utc_now())
         and not overview.is_met_by_held,
         is_past_deadline=order.is_overdue(facts.now),
@@ -211,14 +209,14 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
         can_reverse=can_reverse,
         **await booking_panel(view, order),
         returns=returns.data,
-        proofs=await view.payment_checks.of_order(view.tenant_id, order_id),
-        unmatched_proofs=await view.payment_checks.may_pay(order),
+        proofs=await view.services.payment_checks.of_order(view.tenant_id, order_id),
+        unmatched_proofs=await view.services.payment_checks.may_pay(order),
     )
 
 
 @router.get("/{order_id:uuid}/receipt")
 async def receipt(view: CurrentView, order_id: OrderId, tendered: Tendered = None) -> Response:
-    overview = await view.order_overviews.get(view.tenant_id, order_id)
+    overview = await view.services.order_overviews.get(view.tenant_id, order_id)
     payments = await receipts_of(view, order_id)
     tender = await tender_of(view, overview.order, tendered)
     return view.fragment(
@@ -228,13 +226,13 @@ async def receipt(view: CurrentView, order_id: OrderId, tendered: Tendered = Non
 
 @router.get("/{order_id:uuid}/packing-slip")
 async def packing_slip(view: CurrentView, order_id: OrderId) -> Response:
-    overview = await view.order_overviews.get(view.tenant_id, order_id)
+    overview = await view.services.order_overviews.get(view.tenant_id, order_id)
     return view.fragment("console/orders/packing_slip.html", overview=overview)
 
 
 async def receipts_of(view: View, order_id: OrderId) -> Sequence[Payment]:
     """Return an order's payments, newest first, with those of other orders that paid it."""
-    payments = view.payment_queries
+    payments = view.services.payment_queries
     return (await payments.list(view.tenant_id, order_id=order_id, limit=_MAX_PAYMENTS)).data
 
 
@@ -251,7 +249,7 @@ async def _unapplied_money(view: View, order: Order) -> list[Payment]:
     """Return the customer's payments whose money could pay this order."""
     if order.is_walk_in:  # the other sales are other people's
         return []
-    found = await view.payment_queries.list(
+    found = await view.services.payment_queries.list(
         view.tenant_id, customer_id=order.customer_id, unapplied=True
     )
     return [

@@ -78,8 +78,8 @@ async def payments_page(
 ) -> Response:
     tenant_id = view.tenant_id
     linked = [kind for kind in work_of(view.caller) if kind in (TRANSFERS, PAYMENT_QUESTIONS)]
-    work = await view.open_work.count(tenant_id, PROOFS, REFUNDS, *linked)
-    compared = partial(view.payment_queries.reconciliations, tenant_id)
+    work = await view.helpdesk.open_work.count(tenant_id, PROOFS, REFUNDS, *linked)
+    compared = partial(view.services.payment_queries.reconciliations, tenant_id)
     values: dict[str, Any]
     if tab == "reconciliation":
         values = {"days": await compared(limit=_PAGE_SIZE, cursor=cursor)}
@@ -87,7 +87,9 @@ async def payments_page(
         view.caller.require_right(Right.MANAGE_ORDERS)
         values = await _who_owes(view, cursor, overdue_only=overdue)
         may_pay = view.caller.may(Scope.PAYMENTS_RECORD)
-        values["supplier_debts"] = await view.supplier_debts.owed(tenant_id) if may_pay else ()
+        values["supplier_debts"] = (
+            await view.services.supplier_debts.owed(tenant_id) if may_pay else ()
+        )
     elif tab == "received":
         values = await cash_book_values(view, cursor)
         values["has_compared"] = bool((await compared(limit=1)).data)
@@ -107,12 +109,12 @@ async def payments_page(
 @router.get("/tickets/{ticket_id:uuid}/actions")
 async def ticket_actions(view: CurrentView, ticket_id: TicketId) -> Response:
     """Show a money ticket's order and what to do about it. Other tickets get an empty response."""
-    ticket = await view.ticket_queries.get(view.tenant_id, ticket_id)
+    ticket = await view.helpdesk.ticket_queries.get(view.tenant_id, ticket_id)
     if ticket.opened_by != OPENED_BY:
         return HTMLResponse("")
     overview = payment = None
     if ticket.links.order_id is not None:
-        overview = await view.order_overviews.get(view.tenant_id, ticket.links.order_id)
+        overview = await view.services.order_overviews.get(view.tenant_id, ticket.links.order_id)
         overview = await without_hidden_chat(view, overview)
         payment = next((p for p in overview.payments if p.id == ticket.links.payment_id), None)
     return view.fragment(
@@ -128,7 +130,7 @@ async def ticket_actions(view: CurrentView, ticket_id: TicketId) -> Response:
 @router.get("/{payment_id:uuid}")
 async def payment_page(view: CurrentView, payment_id: PaymentId) -> Response:
     """Lead to the payment's order, whose page shows it."""
-    payment = await view.payment_queries.get(view.tenant_id, payment_id)
+    payment = await view.services.payment_queries.get(view.tenant_id, payment_id)
     return Response(status_code=303, headers={"location": f"/console/orders/{payment.order_id}"})
 
 
@@ -137,14 +139,14 @@ async def refund_dialog(
     view: CurrentView, payment_id: PaymentId, by_hand: bool = False, order: OrderId | None = None
 ) -> Response:
     _require_refund(view)
-    payment = await view.payment_queries.get(view.tenant_id, payment_id)
+    payment = await view.services.payment_queries.get(view.tenant_id, payment_id)
     balance = payment.balance
     order_id = order or next(iter(payment.applied), payment.order_id)
     left = balance.unapplied + payment.gross_applied.get(order_id, 0)
     return view.fragment(
         "console/payments/refund.html",
         payment=payment,
-        order=await view.order_queries.get(view.tenant_id, order_id),
+        order=await view.services.order_queries.get(view.tenant_id, order_id),
         amount=payment.refund_due or Money(balance.unapplied or left, balance.currency),
         left=left,
         by_hand=by_hand,
@@ -157,10 +159,10 @@ async def refund(
     view: CurrentView, payment_id: PaymentId, form: Annotated[RefundForm, Form()]
 ) -> Response:
     _require_refund(view)
-    balance = (await view.payment_queries.get(view.tenant_id, payment_id)).balance
+    balance = (await view.services.payment_queries.get(view.tenant_id, payment_id)).balance
     amount = parse_money("amount", form.amount, balance.currency)
     try:
-        payment = await view.payments.refund(
+        payment = await view.services.payments.refund(
             view.tenant_id,
             payment_id,
             amount=amount.amount,
@@ -188,7 +190,7 @@ async def refund(
 @router.post("/{payment_id:uuid}/check")
 async def check(view: CurrentView, payment_id: PaymentId) -> Response:
     view.require(Scope.ORDERS_WRITE)
-    await view.payments.check(view.tenant_id, payment_id)
+    await view.services.payments.check(view.tenant_id, payment_id)
     return done(_("Checked with the payment provider."))
 
 
@@ -199,15 +201,15 @@ def _require_refund(view: View) -> None:
 
 async def _proofs(view: View, cursor: str | None) -> dict[str, Any]:
     tenant_id = view.tenant_id
-    proofs = await view.payment_checks.queue(
+    proofs = await view.services.payment_checks.queue(
         tenant_id, limit=_PAGE_SIZE, cursor=cursor, include_tests=False
     )
     order_ids = [each.proof.order_id for each in proofs.data]
     # The oldest come first, and the next ones appear as these are dealt with.
-    unmatched = await view.payment_checks.unmatched(tenant_id, limit=_PAGE_SIZE)
+    unmatched = await view.services.payment_checks.unmatched(tenant_id, limit=_PAGE_SIZE)
     return {
         "proofs": proofs,
-        "proof_orders": await view.order_overviews.get_many(tenant_id, order_ids),
+        "proof_orders": await view.services.order_overviews.get_many(tenant_id, order_ids),
         "proofs_url": partial(view.url_with, tab="check"),
         "unmatched": () if cursor else unmatched.data,
     }
@@ -215,9 +217,9 @@ async def _proofs(view: View, cursor: str | None) -> dict[str, Any]:
 
 async def _unsettled_money(view: View, cursor: str | None) -> dict[str, Any]:
     tenant_id = view.tenant_id
-    unsettled = view.order_overviews.unsettled_payments
+    unsettled = view.services.order_overviews.unsettled_payments
     page = await unsettled(tenant_id, limit=_PAGE_SIZE, cursor=cursor)
-    tickets = await view.ticket_queries.list(
+    tickets = await view.helpdesk.ticket_queries.list(
         tenant_id,
         TicketFilter(
             unsolved=True,
@@ -230,18 +232,20 @@ async def _unsettled_money(view: View, cursor: str | None) -> dict[str, Any]:
     values = await _with_orders(view, page) | {"tickets": tickets}
     values["owed"] = await owed_in_total(view)
     cod = OrderFilter(awaits_cash=True, payment_method=PaymentMethod.COD, include_tests=False)
-    values["has_cod"] = bool((await view.order_overviews.list(tenant_id, cod, limit=1)).data)
+    values["has_cod"] = bool(
+        (await view.services.order_overviews.list(tenant_id, cod, limit=1)).data
+    )
     return values
 
 
 async def _who_owes(view: View, cursor: str | None, *, overdue_only: bool) -> dict[str, Any]:
-    debtors = await view.debt_queries.list(
+    debtors = await view.services.debt_queries.list(
         view.tenant_id, overdue_only=overdue_only, net=True, limit=_PAGE_SIZE, cursor=cursor
     )
     return {
         "owed": await owed_in_total(view),
         "debtors": debtors,
-        "receivables": await view.receivables.list(
+        "receivables": await view.services.receivables.list(
             view.tenant_id, lists_held=True, limit=_PAGE_SIZE
         ),
         "overdue_only": overdue_only,
@@ -250,6 +254,6 @@ async def _who_owes(view: View, cursor: str | None, *, overdue_only: bool) -> di
 
 async def _with_orders(view: View, payments: Page[Payment]) -> dict[str, Any]:
     order_ids = [each.order_id for each in payments.data]
-    orders = await view.order_overviews.get_many(view.tenant_id, order_ids)
+    orders = await view.services.order_overviews.get_many(view.tenant_id, order_ids)
     shown = {key: await without_hidden_chat(view, each) for key, each in orders.items()}
     return {"payments": payments, "orders": shown}

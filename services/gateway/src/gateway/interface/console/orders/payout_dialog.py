@@ -39,11 +39,11 @@ class PayoutPrefill:
         """Fill the form in for one parcel. Without a tracking number, a driver brings cash."""
         tenant_id = self.view.tenant_id
         amount = order.courier_holds or order.outstanding.amount
-        for courier in await self.view.receivables.couriers(tenant_id):
+        for courier in await self.view.services.receivables.couriers(tenant_id):
             if courier.account_id == order.courier_account_id and courier.paid_ahead.amount:
                 amount = 0  # only staff know how much of it is new
 
-        accounts = await self.view.money_accounts.accounts(tenant_id)
+        accounts = await self.view.services.money_accounts.accounts(tenant_id)
         drawers = (account.id for account in accounts if account.kind is AccountKind.CASH)
         account_id = None if order.tracking else next(drawers, None)
         filled = replace(self, amount=amount, account=account_id, order=(order.id,))
@@ -52,8 +52,8 @@ class PayoutPrefill:
     async def render(self, opened_from: Order | None = None) -> Response:
         tenant_id = self.view.tenant_id
         currency = self.view.shop.currency
-        accounts = await self.view.money_accounts.accounts(tenant_id)
-        parcels = await self.view.courier_payout_queries.parcels(tenant_id)
+        accounts = await self.view.services.money_accounts.accounts(tenant_id)
+        parcels = await self.view.services.courier_payout_queries.parcels(tenant_id)
         if self.courier is not None:
             parcels = [p for p in parcels if p.courier_account_id in (self.courier, None)]
         line = await self._bank_line()
@@ -67,7 +67,7 @@ class PayoutPrefill:
             earlier=earlier,
             earlier_may_be_recorded=await self._may_be_recorded(earlier),
             opened_from=opened_from,
-            couriers=await self.view.receivables.couriers(tenant_id),
+            couriers=await self.view.services.receivables.couriers(tenant_id),
             accounts=[each for each in accounts if each.takes_payouts],
             has_bookings=any(account.is_prepaid for account in accounts),
             parcels=parcels,
@@ -79,7 +79,7 @@ class PayoutPrefill:
         if self.line is None:
             return None
         self.view.require(Scope.BANK_READ)
-        line = await self.view.bank_lines.get(self.view.tenant_id, self.line)
+        line = await self.view.services.bank_lines.get(self.view.tenant_id, self.line)
         line.require_unexplained()
         return line
 
@@ -96,7 +96,7 @@ class PayoutPrefill:
             is_private=False,
             first_day=min(collected).date(),
         )
-        found = await self.view.bank_line_queries.list(
+        found = await self.view.services.bank_line_queries.list(
             self.view.tenant_id, which, limit=_MAX_OPEN_PAYOUTS
         )
         oldest = min([line, *found.data], key=lambda each: (each.paid_at, each.id))
@@ -105,7 +105,7 @@ class PayoutPrefill:
     async def _may_be_recorded(self, line: BankLine | None) -> bool:
         if line is None:
             return False
-        found = await self.view.bank_lines.candidates(self.view.tenant_id, [line])
+        found = await self.view.services.bank_lines.candidates(self.view.tenant_id, [line])
         return any(candidate.entries and candidate.is_likely for candidate in found[line.id])
 
 

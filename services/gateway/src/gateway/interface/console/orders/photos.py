@@ -8,7 +8,7 @@ from gateway.interface.console.view import View
 async def line_photos(view: View, *orders: Order) -> dict[VariantId, str | None]:
     """Return the path of each variant's own photo, or else of its product's first."""
     ids = list({line.product_id for order in orders for line in order.lines})
-    products = await view.product_queries.get_many(view.tenant_id, ids) if ids else ()
+    products = await view.services.product_queries.get_many(view.tenant_id, ids) if ids else ()
     return {
         variant.id: product.photo_of(variant)
         for product in products

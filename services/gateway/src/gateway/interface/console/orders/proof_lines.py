@@ -40,12 +40,12 @@ async def find_proof_lines(
         return ProofLines()
     tenant_id = view.tenant_id
     if shared_with:
-        sums = await view.bank_lines.lines_for_orders(tenant_id, [order.id, *shared_with])
+        sums = await view.services.bank_lines.lines_for_orders(tenant_id, [order.id, *shared_with])
         if sums:
             return ProofLines(lines=sums[:_MAX_LINES])
 
     claimed = read_amount or (order.due_now if order.due_now.amount else order.total)
-    likely = await view.bank_lines.lines_for_orders(tenant_id, [order.id])
+    likely = await view.services.bank_lines.lines_for_orders(tenant_id, [order.id])
     found = {line.id: line for line in (*likely, *await _of_amount(view, order, claimed))}
     if not found:
         return ProofLines(newest=await _newest(view, order))
@@ -55,13 +55,15 @@ async def find_proof_lines(
     newer = [line for line in lines if line not in older]
     fitting = [line for line in newer if line.money == claimed]
     if not fitting and read_amount is None and not shared_with:
-        certain = await view.bank_lines.lines_for_orders(tenant_id, [order.id], if_certain=True)
+        certain = await view.services.bank_lines.lines_for_orders(
+            tenant_id, [order.id], if_certain=True
+        )
         fitting = [line for line in newer if line.id in {each.id for each in certain}]
     if len(fitting) != 1:
         return ProofLines(lines=lines, older=older)
 
     chosen = fitting[0]
-    accounts = await view.money_accounts.accounts(tenant_id)
+    accounts = await view.services.money_accounts.accounts(tenant_id)
     name = next(account.name for account in accounts if account.id == chosen.account_id)
     return ProofLines(lines=lines, older=older, chosen=chosen, account_name=name)
 
@@ -72,15 +74,17 @@ async def _of_amount(view: View, order: Order, amount: Money) -> list[BankLine]:
         return []
     first_day = order.confirmed_at.date() - timedelta(days=1)
     which = BankLineFilter(amount=amount.amount, is_explained=False, first_day=first_day)
-    page = await view.bank_line_queries.list(view.tenant_id, which, limit=_MAX_LINES)
+    page = await view.services.bank_line_queries.list(view.tenant_id, which, limit=_MAX_LINES)
     transfers = [line for line in page.data if line.origin is None]
-    return await view.bank_lines.without_other_names(view.tenant_id, transfers, order.customer_id)
+    return await view.services.bank_lines.without_other_names(
+        view.tenant_id, transfers, order.customer_id
+    )
 
 
 async def _newest(view: View, order: Order) -> BankLine | None:
     if order.payment_method is PaymentMethod.QRIS:  # it reaches the bank in a day's sum
         return None
-    page = await view.bank_line_queries.list(view.tenant_id, BankLineFilter(), limit=1)
+    page = await view.services.bank_line_queries.list(view.tenant_id, BankLineFilter(), limit=1)
     return next(iter(page.data), None)
 
 

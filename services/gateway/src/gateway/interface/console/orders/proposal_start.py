@@ -36,10 +36,10 @@ class EditedProposal:
 
 async def get_proposed_order(view: View, proposal_id: ProposalId) -> EditedProposal:
     """Raises `ProposalNotFound`, also for a payment or a reply."""
-    proposal = await view.proposals.get(view.tenant_id, proposal_id)
+    proposal = await view.helpdesk.proposals.get(view.tenant_id, proposal_id)
     if not isinstance(proposal.content, ProposedOrder):
         raise ProposalNotFound
-    chat = await view.conversation_queries.get(view.tenant_id, proposal.conversation_id)
+    chat = await view.helpdesk.conversation_queries.get(view.tenant_id, proposal.conversation_id)
     return EditedProposal(proposal, proposal.content, chat.customer_id)
 
 
@@ -51,7 +51,7 @@ async def proposal_form(view: View, edited: EditedProposal) -> tuple[OrderForm, 
     form.order_id = OrderId(edited.proposal.id)
     form.proposal = edited.proposal.id
     if earlier_id := proposed.basket_id or proposed.replaces:
-        earlier = await view.order_queries.get(view.tenant_id, earlier_id)
+        earlier = await view.services.order_queries.get(view.tenant_id, earlier_id)
         continue_basket(form, earlier)
         form.payment_method = earlier.payment_method
     _fill_terms(view, form, proposed)
@@ -74,7 +74,9 @@ async def proposal_form(view: View, edited: EditedProposal) -> tuple[OrderForm, 
 
 async def _as_offered(view: View, edited: EditedProposal) -> ProposedOrder:
     """Return the order as its card offers it first: at the total that staff named, if any."""
-    reviews = await view.proposals.reviews.of_chat(view.tenant_id, edited.proposal.conversation_id)
+    reviews = await view.helpdesk.proposals.reviews.of_chat(
+        view.tenant_id, edited.proposal.conversation_id
+    )
     own = next((each for each in reviews if each.proposal.id == edited.proposal.id), None)
     stated = own.on_terms.get(OtherTerms.STATED) if own else None
     content = stated.proposal.content if stated else None
@@ -109,14 +111,14 @@ def _fill_terms(view: View, form: OrderForm, proposed: ProposedOrder) -> None:
 
 async def _try_quote(view: View, new: NewOrder) -> Order | None:
     try:
-        return await view.staff_orders.quote(view.tenant_id, new, warnings=[])
+        return await view.services.staff_orders.quote(view.tenant_id, new, warnings=[])
     except DomainError:
         return None  # the form's summary says why
 
 
 async def _showable_lines(view: View, proposed: ProposedOrder) -> tuple[ProposedLine, ...]:
     product_ids = list({line.product_id for line in proposed.lines if line.product_id})
-    rows = await view.product_queries.get_many(view.tenant_id, product_ids)
+    rows = await view.services.product_queries.get_many(view.tenant_id, product_ids)
     products = {variant.id: product for product in rows for variant in product.variants}
     return tuple(
         _showable(line, products.get(line.variant_id) if line.variant_id else None)

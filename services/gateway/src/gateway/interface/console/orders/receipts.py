@@ -9,13 +9,10 @@ from starlette.responses import Response
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.queries.order_queries import (
     OrderFilter,
-    OrderOverviews,
-    OrderQueries,
 )
 from commerce_agent.application.services.payments.corrections import (
     NotNear,
 )
-from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.receipts import BadReceipt
 from commerce_agent.domain.entities.payment import BadApplication
 from commerce_agent.domain.entities.voucher import VoucherRefused
@@ -24,8 +21,6 @@ from commerce_agent.domain.services.payments.receipt_shares import AmountTooHigh
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.text import BadText
-from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
 from gateway.interface.console.orders.actions import order_dialog
@@ -66,27 +61,19 @@ async def waive_dialog(view: CurrentView, order_id: OrderId) -> Response:
 
 @router.post("/orders/{order_id:uuid}/waive")
 async def waive(
-    view: CurrentView,
-    order_id: OrderId,
-    form: Annotated[WaiveForm, Form()],
-    manual_payments: Service[ManualPaymentService],
+    view: CurrentView, order_id: OrderId, form: Annotated[WaiveForm, Form()]
 ) -> Response:
     with errors_on("reason", BadText):
-        await manual_payments.waive(
+        await view.services.manual_payments.waive(
             view.tenant_id, order_id, reason=form.reason, actor=view.caller.name
         )
     return done(_("The rest is waived."))
 
 
 @router.get("/payments/{payment_id:uuid}/correct")
-async def correct_dialog(
-    view: CurrentView,
-    payment_id: PaymentId,
-    payment_queries: Service[SqlPaymentQueries],
-    overviews: Service[OrderOverviews],
-) -> Response:
-    payment = await payment_queries.get(view.tenant_id, payment_id)
-    paid = await overviews.get_many(view.tenant_id, list(payment.order_ids))
+async def correct_dialog(view: CurrentView, payment_id: PaymentId) -> Response:
+    payment = await view.services.payment_queries.get(view.tenant_id, payment_id)
+    paid = await view.services.order_overviews.get_many(view.tenant_id, list(payment.order_ids))
     orders = {order_id: overview.order for order_id, overview in paid.items()}
     return view.fragment(
         "console/orders/dialogs/correct_payment.html",
@@ -99,16 +86,12 @@ async def correct_dialog(
 
 @router.post("/payments/{payment_id:uuid}/correct")
 async def correct(
-    view: CurrentView,
-    payment_id: PaymentId,
-    form: Annotated[CorrectForm, Form()],
-    payment_queries: Service[SqlPaymentQueries],
-    manual_payments: Service[ManualPaymentService],
+    view: CurrentView, payment_id: PaymentId, form: Annotated[CorrectForm, Form()]
 ) -> Response:
-    wrong = await payment_queries.get(view.tenant_id, payment_id)
+    wrong = await view.services.payment_queries.get(view.tenant_id, payment_id)
     amount = parse_money("amount", form.amount, wrong.balance.currency) if form.amount else None
     try:
-        await manual_payments.correct(
+        await view.services.manual_payments.correct(
             view.tenant_id,
             payment_id,
             actor=view.caller.name,
@@ -127,18 +110,13 @@ async def correct(
 
 @router.get("/payments/{payment_id:uuid}/apply")
 async def apply_dialog(
-    view: CurrentView,
-    payment_id: PaymentId,
-    order_overviews: Service[OrderOverviews],
-    payment_queries: Service[SqlPaymentQueries],
-    order_queries: Service[OrderQueries],
-    order: OrderId | None = None,
+    view: CurrentView, payment_id: PaymentId, order: OrderId | None = None
 ) -> Response:
     """Offer the named order, or else the customer's orders that wait for money."""
-    overviews = order_overviews
+    overviews = view.services.order_overviews
     tenant_id = view.tenant_id
-    payment = await payment_queries.get(tenant_id, payment_id)
-    source = await order_queries.get(tenant_id, payment.order_id)
+    payment = await view.services.payment_queries.get(tenant_id, payment_id)
+    source = await view.services.order_queries.get(tenant_id, payment.order_id)
     if order is not None:
         rows = [await overviews.get(tenant_id, order)]
     else:
@@ -160,19 +138,15 @@ async def apply_dialog(
 
 @router.post("/payments/{payment_id:uuid}/apply")
 async def apply(
-    view: CurrentView,
-    payment_id: PaymentId,
-    form: Annotated[ApplyForm, Form()],
-    order_queries: Service[OrderQueries],
-    manual_payments: Service[ManualPaymentService],
+    view: CurrentView, payment_id: PaymentId, form: Annotated[ApplyForm, Form()]
 ) -> Response:
-    order = await order_queries.get(view.tenant_id, form.order)
+    order = await view.services.order_queries.get(view.tenant_id, form.order)
     try:
         with (
             errors_on("amount", AmountTooLow, AmountTooHigh, BadApplication),
             errors_on("honour_voucher", VoucherRefused),
         ):
-            await manual_payments.apply(
+            await view.services.manual_payments.apply(
                 view.tenant_id,
                 payment_id,
                 order.id,

@@ -35,7 +35,6 @@ from commerce_agent.domain.value_objects.bank_readings import UNKNOWN_TIME
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import ManualMethod
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, parse_money
 from gateway.interface.console.orders.pages import receipts_of
@@ -157,7 +156,7 @@ async def record_dialog(
     view: CurrentView, order_id: OrderId, from_customer: bool = False
 ) -> Response:
     view.caller.require_may_collect(Right.TAKE_CASH)
-    order = await view.order_queries.get(view.tenant_id, order_id)
+    order = await view.services.order_queries.get(view.tenant_id, order_id)
     if order.awaits_payout and view.caller.may(Scope.PAYMENTS_RECORD) and not from_customer:
         return await PayoutPrefill(view).render_for(order)
     return await render_record_dialog(view, order)
@@ -167,8 +166,8 @@ async def render_record_dialog(
     view: View, order: Order, proposal: Proposal | None = None
 ) -> Response:
     """Render the form for an order's payment, filled in from a proposed one if that is given."""
-    replacement = await view.order_overviews.find_replacement(order)
-    overview = await view.order_overviews.get(view.tenant_id, order.id)
+    replacement = await view.services.order_overviews.find_replacement(order)
+    overview = await view.services.order_overviews.get(view.tenant_id, order.id)
     return view.fragment(
         "console/orders/dialogs/record_payment.html",
         order=overview.to_pay,
@@ -186,23 +185,20 @@ async def record_payment(
     view: CurrentView, order_id: OrderId, form: Annotated[RecordForm, Form()]
 ) -> Response:
     view.caller.require_may_collect(Right.TAKE_CASH)
-    order = await view.order_queries.get(view.tenant_id, order_id)
+    order = await view.services.order_queries.get(view.tenant_id, order_id)
     return await record_receipt(view, form, [order])
 
 
 @router.get("/shared-payment")
 async def shared_dialog(
-    view: CurrentView,
-    order_overviews: Service[OrderOverviews],
-    payout_dialog: PayoutDialog,
-    customer: CustomerId | None = None,
+    view: CurrentView, payout_dialog: PayoutDialog, customer: CustomerId | None = None
 ) -> Response:
     """Offer a customer's unpaid orders, or else the form for a courier's payout."""
     view.require(Scope.PAYMENTS_RECORD)
     if customer is None:
         return await payout_dialog.render()
     unpaid = OrderFilter(statuses=[OrderStatus.CONFIRMED], customer_id=customer)
-    page = await order_overviews.list(view.tenant_id, unpaid, limit=_MAX_ORDERS)
+    page = await view.services.order_overviews.list(view.tenant_id, unpaid, limit=_MAX_ORDERS)
     return view.fragment(
         "console/orders/dialogs/shared_payment.html",
         rows=[row for row in reversed(page.data) if row.order.is_payable],
@@ -212,11 +208,11 @@ async def shared_dialog(
 
 
 @router.post("/shared-payment")
-async def record_shared(
-    view: CurrentView, form: Annotated[SharedForm, Form()], order_overviews: Service[OrderOverviews]
-) -> Response:
+async def record_shared(view: CurrentView, form: Annotated[SharedForm, Form()]) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
-    return await record_receipt(view, form, await ticked_orders(view, order_overviews, form.order))
+    return await record_receipt(
+        view, form, await ticked_orders(view, view.services.order_overviews, form.order)
+    )
 
 
 async def ticked_orders(
@@ -232,7 +228,7 @@ async def ticked_orders(
 
 
 async def account_names(view: View) -> list[str]:
-    settings = await view.payment_settings.get(view.tenant_id)
+    settings = await view.services.payment_settings.get(view.tenant_id)
     return [each.name for each in settings.bank_accounts]
 
 
@@ -256,7 +252,7 @@ async def record_receipt(
         view.require(Scope.PAYMENTS_RECORD)
     if record is None:
         await require_account(view, form)
-        record = partial(view.manual_payments.record_many, view.tenant_id)
+        record = partial(view.services.manual_payments.record_many, view.tenant_id)
 
     options = _receipt_options(view, form, entry, paid_at)
     options["is_for_debts"] = pays_in_turn
@@ -293,8 +289,8 @@ async def other_debts(view: View, orders: Sequence[Order]) -> list[Order]:
     """
     if not view.caller.has_right(Right.MANAGE_ORDERS):
         return []
-    debts = await view.debts.beside(orders)
-    proofs = await view.payment_checks.of_order(view.tenant_id, orders[0].id)
+    debts = await view.services.debts.beside(orders)
+    proofs = await view.services.payment_checks.of_order(view.tenant_id, orders[0].id)
     waiting = [row for row in proofs if row.proof.status is ProofStatus.WAITING]
     same_transfer = {order_id for row in waiting for order_id in row.also_sent_for}
     return [debt for debt in debts if debt.proof_at is None or debt.id in same_transfer]
@@ -311,7 +307,7 @@ async def _read_entry(
     amount = parse_positive("amount", form.amount, first.currency)
     fee = parse_money("fee", form.fee or "0", first.currency)
     came = Money(amount + fee.amount, first.currency)
-    held = await view.manual_payments.held_for(orders)
+    held = await view.services.manual_payments.held_for(orders)
     plan_with = partial(
         plan_receipt,
         orders,

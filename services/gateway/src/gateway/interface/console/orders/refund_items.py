@@ -75,7 +75,7 @@ async def preview(
     payment, order = await _load(view, payment_id, form.order)
     shares = quote_refund(order, form.items(order.lines), left=order.gross_paid)
     amount = sum(each.amount for each in shares)
-    receipts = await view.payment_queries.list(view.tenant_id, order_id=order.id)
+    receipts = await view.services.payment_queries.list(view.tenant_id, order_id=order.id)
     paying = [each for each in receipts.data if order.id in each.gross_applied]
     units_left = sum(each.quantity for each in order.refunds.remaining(order.lines))
     ends = sum(each.units for each in shares) == units_left
@@ -96,7 +96,7 @@ async def refund_items(
 ) -> Response:
     _payment, order = await _load(view, payment_id, form.order)
     try:
-        payment = await view.payments.refund(
+        payment = await view.services.payments.refund(
             view.tenant_id,
             payment_id,
             items=form.items(order.lines),
@@ -122,6 +122,6 @@ async def _load(
 ) -> tuple[Payment, Order]:
     """Load the receipt with one of the orders that it pays: the given one, or else its first."""
     view.caller.require_right(Right.REFUND)
-    payment = await view.payment_queries.get(view.tenant_id, payment_id)
+    payment = await view.services.payment_queries.get(view.tenant_id, payment_id)
     order_id = order_id or next(iter(payment.applied), payment.order_id)
-    return payment, await view.order_queries.get(view.tenant_id, order_id)
+    return payment, await view.services.order_queries.get(view.tenant_id, order_id)

@@ -20,7 +20,7 @@ async def retype_sale(view: View, form: OrderForm, sale: Order) -> list[OrderIte
     """Fill in a voided sale as it was entered, and return its items."""
     items = continue_basket(form, sale)
     _fill_adjustments(form, sale)
-    events = await view.order_overviews.timeline(view.tenant_id, sale.id)
+    events = await view.services.order_overviews.timeline(view.tenant_id, sale.id)
     placed = next((event.body for event in events if event.name == OrderConfirmed.name), {})
     if placed.get("at_counter"):
         form.paid_now = await _counter_payment(view, sale)

@@ -24,7 +24,7 @@ class Tiles:
 
 async def load_tiles(view: View, customer_id: CustomerId, *, search: str, group: str) -> Tiles:
     """Load the matching products, or else a group's, at the customer's prices."""
-    catalogue = view.catalogue_search
+    catalogue = view.services.catalogue_search
     tenant_id = view.tenant_id
     categories = {f"category:{name}": name for name in await catalogue.categories(tenant_id)}
     if search.strip():
@@ -34,7 +34,7 @@ async def load_tiles(view: View, customer_id: CustomerId, *, search: str, group:
     else:
         category = categories.get(group)
         found = await catalogue.oldest_first(tenant_id, category=category, limit=_MAX_PRODUCTS)
-    products = await view.price_lists.priced_for(tenant_id, customer_id, found.products)
+    products = await view.services.price_lists.priced_for(tenant_id, customer_id, found.products)
     has_more = found.total > len(products)
 
     groups = {"": _("All")}

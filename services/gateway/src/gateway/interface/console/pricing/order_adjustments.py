@@ -26,7 +26,7 @@ Part = Literal["voucher", "discount", "shipping-fee"]
 
 @router.get("/{part}")
 async def adjustment_dialog(view: CurrentView, order_id: OrderId, part: Part) -> Response:
-    order = await view.order_queries.get(view.tenant_id, order_id)
+    order = await view.services.order_queries.get(view.tenant_id, order_id)
     return view.fragment("console/pricing/adjust.html", order=order, part=part)
 
 
@@ -34,7 +34,7 @@ async def adjustment_dialog(view: CurrentView, order_id: OrderId, part: Part) ->
 async def adjust(
     view: CurrentView, order_id: OrderId, part: Part, form: Annotated[AdjustmentForm, Form()]
 ) -> Response:
-    service = view.order_adjustments
+    service = view.services.order_adjustments
     if part == "voucher":
         with errors_on("voucher", VoucherNotFound, VoucherRefused):
             await service.apply_voucher(view.tenant_id, order_id, form.voucher)
@@ -50,7 +50,7 @@ async def adjust(
 
 @router.post("/{part}/remove")
 async def remove(view: CurrentView, order_id: OrderId, part: Part) -> Response:
-    service = view.order_adjustments
+    service = view.services.order_adjustments
     if part == "voucher":
         await service.remove_voucher(view.tenant_id, order_id)
     else:

@@ -5,10 +5,8 @@ from typing import Annotated, Final
 
 from fastapi import Form, Response
 
-from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.services.imports.cells import bare_number, possible_values
 from commerce_agent.domain.value_objects.reports.cost_rates import BadRate, CostRates
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
@@ -37,11 +35,9 @@ async def rates_page(view: CurrentView) -> Response:
 
 
 @router.post("")
-async def save_rates(
-    view: CurrentView, form: Annotated[RatesForm, Form()], tenants: Service[TenantService]
-) -> Response:
+async def save_rates(view: CurrentView, form: Annotated[RatesForm, Form()]) -> Response:
     entered = {name: _parse_rate(name, text, view.shop.rates) for name, text in form if text}
-    await tenants.set_cost_rates(view.tenant_id, entered)
+    await view.services.tenants.set_cost_rates(view.tenant_id, entered)
     return done(_("Saved"), reload=True)
 
 

@@ -28,7 +28,7 @@ class TaxForm(FormModel):
 
 @router.get("")
 async def tax_page(view: CurrentView) -> Response:
-    rule = (await view.tenants.get(view.tenant_id)).tax
+    rule = (await view.services.tenants.get(view.tenant_id)).tax
     price = 10_000 if minor_digits(view.shop.currency) else 100_000
     service, tax = rule.service_and_tax(price)
     return await view.page(
@@ -45,5 +45,5 @@ async def save_tax(view: CurrentView, form: Annotated[TaxForm, Form()]) -> Respo
             service_rate=parse_percent("service_percent", form.service_percent),
             included=form.included,
         )
-    await view.tenants.set_tax(view.tenant_id, rule)
+    await view.services.tenants.set_tax(view.tenant_id, rule)
     return done(_("Saved"))

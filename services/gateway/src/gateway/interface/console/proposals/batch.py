@@ -26,7 +26,6 @@ from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.tenants.role import Right
 from commerce_agent.infrastructure.persistence.orders.undelivered import SqlUndeliveredQueries
 from gateway.application.services.conversations.proposal_rights import require_may_accept
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import done
 from gateway.interface.console.proposals.buttons import AcceptButton
@@ -71,19 +70,13 @@ class BatchForm(UndeliveredForm):
 
 
 @router.post("")
-async def record_batch(
-    view: CurrentView,
-    form: Annotated[BatchForm, Form()],
-    queries: Service[SqlUndeliveredQueries],
-    delivery_confirmations: Service[DeliveryConfirmations],
-    proposals: Service[ProposalService],
-) -> Response:
+async def record_batch(view: CurrentView, form: Annotated[BatchForm, Form()]) -> Response:
     """Record each line as an activity of its own. One that has changed stays on the page."""
-    ticks = await read_ticks(view, queries, form)
+    ticks = await read_ticks(view, view.services.undelivered_queries, form)
     if form.due or form.handed_over:
         view.require(Scope.ORDERS_FULFIL)
         view.require(Scope.PAYMENTS_RECORD)
-    recorder = _Recorder(view, form, proposals, delivery_confirmations)
+    recorder = _Recorder(view, form, view.helpdesk.proposals, view.services.delivery_confirmations)
     results = []
     for key in dict.fromkeys(form.line):
         with as_part_of_batch():
@@ -94,7 +87,7 @@ async def record_batch(
         sentences.append(_("Recorded: %(count)s.", count=recorded))
     if left := results.count(False):
         sentences.append(_("Not recorded: %(count)s. Check what is left.", count=left))
-    sentences += await confirm_deliveries(view, delivery_confirmations, ticks)
+    sentences += await confirm_deliveries(view, view.services.delivery_confirmations, ticks)
     return done(" ".join(sentences) or _("Nothing was changed."))
 
 

@@ -113,12 +113,14 @@ class ProposalCard:
 
 async def load_cards(view: View, conversation_id: ConversationId) -> list[ProposalCard]:
     """Load the cards of a chat's open proposals."""
-    listed = await view.proposal_queries.list(view.tenant_id, conversation_id=conversation_id)
+    listed = await view.helpdesk.proposal_queries.list(
+        view.tenant_id, conversation_id=conversation_id
+    )
     if not listed.data:
         return []
-    reviews = await view.proposals.reviews.of_chat(view.tenant_id, conversation_id)
-    quotes = await view.proposal_queries.quotes(view.tenant_id, listed.data)
-    unread_files = await view.proposal_queries.unread_files(
+    reviews = await view.helpdesk.proposals.reviews.of_chat(view.tenant_id, conversation_id)
+    quotes = await view.helpdesk.proposal_queries.quotes(view.tenant_id, listed.data)
+    unread_files = await view.helpdesk.proposal_queries.unread_files(
         view.tenant_id, cards_of=[conversation_id]
     )
     sees_bank = view.caller.may(Scope.BANK_READ)
@@ -131,7 +133,7 @@ async def load_cards(view: View, conversation_id: ConversationId) -> list[Propos
         credit = review.held.credit if may_use_held else 0
         own_held = Money(credit, review.currency) if credit else None
         held = held or own_held
-        lines = await view.proposals.reviews.fitting_lines(review) if sees_bank else []
+        lines = await view.helpdesk.proposals.reviews.fitting_lines(review) if sees_bank else []
         buttons = accept_buttons(view.caller, review, reviews)
         if held and review.proposal.content.kind is ProposalKind.PAYMENT:
             # The order's card asks about that money, so this one does not record the order.

@@ -11,7 +11,6 @@ from pydantic import Field
 
 from commerce_agent.application.services.proposals.acceptance import Acceptance
 from commerce_agent.application.services.proposals.review import ProposalReview
-from commerce_agent.application.services.proposals.service import ProposalService
 from commerce_agent.domain.entities.expense import ExpenseCategory
 from commerce_agent.domain.entities.proposals.content import (
     AnyFurther,
@@ -27,7 +26,6 @@ from gateway.application.services.conversations.proposal_rights import (
     require_may_accept,
     require_may_decide,
 )
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, parse_money
 from gateway.interface.console.orders.recording import account_names
@@ -63,10 +61,8 @@ class FurtherForm(FormModel):
 
 
 @router.get("")
-async def edit_dialog(
-    view: CurrentView, proposal_id: ProposalId, proposals: Service[ProposalService]
-) -> Response:
-    review = await proposals.review(view.tenant_id, proposal_id)
+async def edit_dialog(view: CurrentView, proposal_id: ProposalId) -> Response:
+    review = await view.helpdesk.proposals.review(view.tenant_id, proposal_id)
     require_may_decide(view.caller, review.proposal)
     if not review.proposal.is_further:
         raise ProposalNotFound
@@ -89,11 +85,9 @@ async def _dialog(view: View, review: ProposalReview, *, way: str | None) -> Res
 
 @router.post("")
 async def record_edited(
-    view: CurrentView,
-    proposal_id: ProposalId,
-    form: Annotated[FurtherForm, Form()],
-    proposals: Service[ProposalService],
+    view: CurrentView, proposal_id: ProposalId, form: Annotated[FurtherForm, Form()]
 ) -> Response:
+    proposals = view.helpdesk.proposals
     review = await proposals.review(view.tenant_id, proposal_id)
     require_may_decide(view.caller, review.proposal)
     if isinstance(review.problem, ProposalWaits):

@@ -7,8 +7,7 @@ from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.domain.entities.conversation import ConversationNotFound
-from gateway.application.services.conversations.personal_chats import ChatNotPaused, PersonalChats
-from gateway.crm.dependencies import Service
+from gateway.application.services.conversations.personal_chats import ChatNotPaused
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done
 from gateway.interface.console.routing import console_router
@@ -31,23 +30,19 @@ class ListedChatsForm(FormModel):
 
 
 @router.post("/read")
-async def allow_reading(
-    view: CurrentView, form: Annotated[ListedChatsForm, Form()], personal: Service[PersonalChats]
-) -> Response:
+async def allow_reading(view: CurrentView, form: Annotated[ListedChatsForm, Form()]) -> Response:
     for conversation_id in form.chats:
         with suppress(ConversationNotFound, ChatNotPaused):  # decided meanwhile
-            await personal.allow_reading(view.tenant_id, conversation_id)
+            await view.helpdesk.personal_chats.allow_reading(view.tenant_id, conversation_id)
     return done(_("The AI is reading."))
 
 
 @router.post("/private")
-async def make_private(
-    view: CurrentView, form: Annotated[ListedChatsForm, Form()], personal: Service[PersonalChats]
-) -> Response:
+async def make_private(view: CurrentView, form: Annotated[ListedChatsForm, Form()]) -> Response:
     message = _("Private contacts saved")
     for conversation_id in form.chats:
         try:
-            await personal.make_private(
+            await view.helpdesk.personal_chats.make_private(
                 view.tenant_id,
                 conversation_id,
                 view.caller,

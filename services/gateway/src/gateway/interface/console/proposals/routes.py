@@ -8,13 +8,8 @@ from uuid import UUID
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.queries.activity_queries import ActivityQueries
-from commerce_agent.application.queries.customer_queries import CustomerQueries
 from commerce_agent.application.services.proposals.acceptance import Acceptance
-from commerce_agent.application.services.proposals.requests import ReadingRequests
 from commerce_agent.application.services.proposals.review import OtherTerms, ProposalReview
-from commerce_agent.application.services.proposals.service import ProposalService
-from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.proposals.content import ProposalKind, ProposedPayment
 from commerce_agent.domain.entities.proposals.proposal import (
@@ -27,16 +22,10 @@ from commerce_agent.domain.services.proposals.plan_answers import CardAnswer
 from commerce_agent.domain.value_objects.ids import ProposalId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.tenants.role import Right
-from commerce_agent.infrastructure.persistence.orders.undelivered import SqlUndeliveredQueries
-from commerce_agent.infrastructure.persistence.proposals.personal_chats import (
-    SqlPersonalChatQueries,
-)
-from commerce_agent.infrastructure.persistence.proposals.queries import SqlProposalQueries
 from gateway.application.services.conversations.proposal_rights import (
     require_may_accept,
     require_may_decide,
 )
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.activity.routes import list_values
 from gateway.interface.console.forms import done
@@ -64,7 +53,6 @@ from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
 from gateway.interface.schemas.common import Cursor
-from gateway.wiring.container import SetupServices
 from shared.kernel import limits
 from shared.kernel.clock import utc_now
 from shared.kernel.errors import Conflict, Invalid
@@ -94,77 +82,68 @@ class EditedPaymentForm(RecordForm):
 
 
 @router.get("")
-async def proposals_page(
-    view: CurrentView,
-    *,
-    queries: Service[SqlProposalQueries],
-    customers: Service[CustomerQueries],
-    undelivered: Service[SqlUndeliveredQueries],
-    personal_chats: Service[SqlPersonalChatQueries],
-    readings: Service[ReadingRequests],
-    setup: Service[SetupServices],
-    activity: Service[ActivityQueries],
-    cursor: Cursor = None,
-) -> Response:
+async def proposals_page(view: CurrentView, *, cursor: Cursor = None) -> Response:
+    queries = view.helpdesk.proposal_queries
     if view.region is None:  # a tab that is left open starts no readings
-        await readings.read_when_quiet(view.tenant_id, drafts_reply=False)
-    personal = await personal_chats.list(view.tenant_id, limit=MAX_PERSONAL_CHATS)
+        await view.helpdesk.readings.read_when_quiet(view.tenant_id, drafts_reply=False)
+    personal = await view.helpdesk.personal_chat_queries.list(
+        view.tenant_id, limit=MAX_PERSONAL_CHATS
+    )
     page = await queries.chats_with_work(view.tenant_id, limit=_CHATS_PER_PAGE, cursor=cursor)
     chats = []
     lines: list[tuple[str, CardLine]] = []
     for conversation_id in () if view.region in ("reading", "personal") else page.data:
         if cards := await load_cards(view, conversation_id):
-            customer = await customers.get(view.tenant_id, cards[0].review.customer_id)
+            customer = await view.services.customer_queries.get(
+                view.tenant_id, cards[0].review.customer_id
+            )
             name = str(customer.name or customer.phone or _("Customer without a name"))
             plain, others = sort_cards(cards)
             lines += ((name, line) for line in plain)
             if others:
                 chats.append((conversation_id, name, others))
-    recorded = await last_batch(view, activity) if view.caller.may(Scope.ORDERS_READ) else []
+    recorded = (
+        await last_batch(view, view.services.activity_queries)
+        if view.caller.may(Scope.ORDERS_READ)
+        else []
+    )
     return await view.page(
         "console/proposals/page.html",
         page=page,
         chats=chats,
         lines=lines,
-        due_ids=await due_for_delivery(view, undelivered, [line for _name, line in lines]),
+        due_ids=await due_for_delivery(
+            view, view.services.undelivered_queries, [line for _name, line in lines]
+        ),
         recorded=recorded,
         **list_values(view, recorded),
         personal_chats=personal.data,
-        undelivered=await load_undelivered(view, undelivered, queries),
+        undelivered=await load_undelivered(view, view.services.undelivered_queries, queries),
         unread_files=await queries.unread_files(view.tenant_id),
         overdue_chats=await queries.overdue_chats(view.tenant_id),
         reading=await queries.reading_state(view.tenant_id),
-        has_demo_model=(await setup.queries.demo_parts(view.tenant_id)).demo_model,
+        has_demo_model=(await view.services.setup.queries.demo_parts(view.tenant_id)).demo_model,
     )
 
 
 @router.post("/read")
-async def read_now(
-    view: CurrentView,
-    readings: Service[ReadingRequests],
-    conversation: ConversationId | None = None,
-) -> Response:
-    await readings.read_now(view.tenant_id, conversation)
+async def read_now(view: CurrentView, conversation: ConversationId | None = None) -> Response:
+    await view.helpdesk.readings.read_now(view.tenant_id, conversation)
     return done(_("The AI is reading."))
 
 
 @router.post("/switch")
-async def switch_proposals(
-    view: CurrentView, tenants: Service[TenantService], is_on: Annotated[bool, Form()] = False
-) -> Response:
+async def switch_proposals(view: CurrentView, is_on: Annotated[bool, Form()] = False) -> Response:
     view.require(Scope.TENANT_WRITE)
-    await tenants.switch_proposals(view.tenant_id, is_on=is_on)
+    await view.services.tenants.switch_proposals(view.tenant_id, is_on=is_on)
     return done(_("Proposals are switched on") if is_on else _("Proposals are switched off"))
 
 
 @router.post("/{proposal_id:uuid}/accept")
 async def accept_proposal(
-    view: CurrentView,
-    proposal_id: ProposalId,
-    form: Annotated[AcceptForm, Form()],
-    proposals: Service[ProposalService],
-    customers: Service[CustomerQueries],
+    view: CurrentView, proposal_id: ProposalId, form: Annotated[AcceptForm, Form()]
 ) -> Response:
+    proposals = view.helpdesk.proposals
     if form.uses_held:
         view.require(Scope.PAYMENTS_RECORD)
     corrects_stock = False
@@ -181,7 +160,7 @@ async def accept_proposal(
         books = card.review.books
         is_unseen = any(each.id not in form.distinct_from for each in books.similar)
         if is_unseen or card.difference or (books.candidates and not target.old_debt):
-            return await card_dialog(view, proposal_id, form, customers, proposals)
+            return await card_dialog(view, proposal_id, form)
     acceptance = Acceptance(
         actor=view.caller.name,
         authorize=partial(require_may_accept, view.caller),
@@ -225,12 +204,11 @@ async def accept_proposal(
 async def dismiss_proposal(
     view: CurrentView,
     proposal_id: ProposalId,
-    proposals: Service[ProposalService],
     form: Annotated[TargetFields, Form()],
     same_as: UUID | None = None,
 ) -> Response:
-    require_may_decide(view.caller, await proposals.get(view.tenant_id, proposal_id))
-    await proposals.dismiss(
+    require_may_decide(view.caller, await view.helpdesk.proposals.get(view.tenant_id, proposal_id))
+    await view.helpdesk.proposals.dismiss(
         view.tenant_id,
         proposal_id,
         actor=view.caller.name,
@@ -243,11 +221,9 @@ async def dismiss_proposal(
 
 
 @router.get("/{proposal_id:uuid}/payment")
-async def edit_payment_dialog(
-    view: CurrentView, proposal_id: ProposalId, proposals: Service[ProposalService]
-) -> Response:
+async def edit_payment_dialog(view: CurrentView, proposal_id: ProposalId) -> Response:
     view.caller.require_may_collect(Right.TAKE_CASH)
-    review = await proposals.review(view.tenant_id, proposal_id)
+    review = await view.helpdesk.proposals.review(view.tenant_id, proposal_id)
     if review.books.order is not None:
         return await render_record_dialog(view, review.books.order, review.proposal)
     return view.fragment(
@@ -260,18 +236,17 @@ async def edit_payment_dialog(
 
 @router.post("/{proposal_id:uuid}/payment")
 async def record_edited_payment(
-    view: CurrentView,
-    proposal_id: ProposalId,
-    form: Annotated[EditedPaymentForm, Form()],
-    proposals: Service[ProposalService],
+    view: CurrentView, proposal_id: ProposalId, form: Annotated[EditedPaymentForm, Form()]
 ) -> Response:
     view.caller.require_may_collect(Right.TAKE_CASH)
-    review = await proposals.review(view.tenant_id, proposal_id)
+    review = await view.helpdesk.proposals.review(view.tenant_id, proposal_id)
     order = _order_to_pay(review)
     proposed = review.proposal.content
     assert isinstance(proposed, ProposedPayment)
     await require_account(view, form)
-    record = partial(proposals.record_edited, view.tenant_id, proposal_id, notify=form.notify)
+    record = partial(
+        view.helpdesk.proposals.record_edited, view.tenant_id, proposal_id, notify=form.notify
+    )
     paid_at = min(proposed.paid_at, utc_now())
     return await record_receipt(view, form, [order], record=record, paid_at=paid_at)
 

@@ -7,15 +7,12 @@ from urllib.parse import urlencode
 from fastapi import Query, Response
 from pydantic import Field
 
-from commerce_agent.application.queries.customer_queries import CustomerQueries
-from commerce_agent.application.queries.order_queries import OrderFilter, OrderOverviews
-from commerce_agent.application.services.proposals.service import ProposalService
+from commerce_agent.application.queries.order_queries import OrderFilter
 from commerce_agent.application.services.proposals.targets import PaymentTarget
 from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId, OrderId, ProposalId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.tenants.role import Right
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, Search
 from gateway.interface.console.pricing.fields import parse_positive
@@ -64,25 +61,22 @@ class TargetFields(FormModel):
 async def payers_dialog(
     view: CurrentView,
     proposal_id: ProposalId,
-    overviews: Service[OrderOverviews],
-    customers: Service[CustomerQueries],
-    proposals: Service[ProposalService],
     search: Search | None = None,
     amount: Annotated[str, Query(max_length=limits.AMOUNT)] = "",
 ) -> Response:
     """Offer the unpaid orders, or else the customers and all the orders that a search finds."""
     _require_may_choose(view)
-    (await proposals.get(view.tenant_id, proposal_id)).require_open()
+    (await view.helpdesk.proposals.get(view.tenant_id, proposal_id)).require_open()
     which = OrderFilter(search=search or "", include_tests=False)
     found = []
     if search:
-        page = await customers.list(
+        page = await view.services.customer_queries.list(
             view.tenant_id, search=search, include_tests=False, limit=_MAX_CHOICES
         )
         found = list(page.data)
     else:
         which = replace(which, statuses=[OrderStatus.CONFIRMED])
-    orders = await overviews.list(view.tenant_id, which, limit=_MAX_CHOICES)
+    orders = await view.services.order_overviews.list(view.tenant_id, which, limit=_MAX_CHOICES)
 
     template = "payers.html" if search is None else "_payer_choices.html"
     return view.fragment(
@@ -96,20 +90,25 @@ async def payers_dialog(
 
 @router.get("/card")
 async def card_dialog(
-    view: CurrentView,
-    proposal_id: ProposalId,
-    fields: Annotated[TargetFields, Query()],
-    customers: Service[CustomerQueries],
-    proposals: Service[ProposalService],
+    view: CurrentView, proposal_id: ProposalId, fields: Annotated[TargetFields, Query()]
 ) -> Response:
     """Show a payment's card as it is with staff's choice, which only its buttons store."""
     _require_may_choose(view)
     currency = view.shop.currency
     card = await load_chosen_card(
-        view, proposals, proposal_id, fields.target(currency), fields.money(currency), fields.method
+        view,
+        view.helpdesk.proposals,
+        proposal_id,
+        fields.target(currency),
+        fields.money(currency),
+        fields.method,
     )
     payer_id = card.review.payer_id
-    payer = None if payer_id == WALK_IN else await customers.get(view.tenant_id, payer_id)
+    payer = (
+        None
+        if payer_id == WALK_IN
+        else await view.services.customer_queries.get(view.tenant_id, payer_id)
+    )
     return view.fragment(
         "console/proposals/chosen.html",
         card=card,

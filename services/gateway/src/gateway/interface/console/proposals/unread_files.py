@@ -4,8 +4,6 @@ from typing import Annotated
 
 from fastapi import Form, Response
 
-from commerce_agent.application.services.proposals.service import ProposalService
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import done
 from gateway.interface.console.routing import console_router
@@ -18,10 +16,7 @@ router = console_router("/console/proposals/unread", Scope.CONVERSATIONS_WRITE)
 
 @router.post("/{conversation_id}")
 async def mark_files_checked(
-    view: CurrentView,
-    conversation_id: ConversationId,
-    proposals: Service[ProposalService],
-    until: Annotated[Moment, Form()],
+    view: CurrentView, conversation_id: ConversationId, until: Annotated[Moment, Form()]
 ) -> Response:
-    await proposals.mark_files_checked(view.tenant_id, conversation_id, until=until)
+    await view.helpdesk.proposals.mark_files_checked(view.tenant_id, conversation_id, until=until)
     return done()

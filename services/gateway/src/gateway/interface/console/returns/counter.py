@@ -6,18 +6,14 @@ from typing import Annotated
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.services.returns.counter_returns import (
     CounterReturn,
-    CounterReturnService,
 )
 from commerce_agent.application.services.returns.lines import ReturnItem
-from commerce_agent.application.services.returns.return_service import ReturnService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import NotReturnable, ReturnReason
 from commerce_agent.domain.entities.orders.basket import MAX_LINES
 from commerce_agent.domain.value_objects.ids import LineId, OrderId, ReturnId
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.forms import FieldError, done
 from gateway.interface.console.orders.pages import receipts_of
@@ -70,14 +66,9 @@ class CounterReturnForm(LinesForm, RefundWayForm):
 
 
 @router.get("")
-async def sheet(
-    view: CurrentView,
-    order: OrderId,
-    order_queries: Service[OrderQueries],
-    returns: Service[ReturnService],
-) -> Response:
-    sale = await order_queries.get(view.tenant_id, order)
-    left = await returns.returnable(view.tenant_id, order)
+async def sheet(view: CurrentView, order: OrderId) -> Response:
+    sale = await view.services.order_queries.get(view.tenant_id, order)
+    left = await view.services.returns.returnable(view.tenant_id, order)
     if not left:
         raise NotReturnable(left=0)
     receipts = await receipts_of(view, order)
@@ -96,33 +87,25 @@ async def sheet(
 
 
 @router.post("/quote")
-async def quote(
-    view: CurrentView,
-    form: Annotated[CounterReturnForm, Form()],
-    order_queries: Service[OrderQueries],
-    returns: Service[CounterReturnService],
-) -> Response:
-    order = await order_queries.get(view.tenant_id, form.order)
+async def quote(view: CurrentView, form: Annotated[CounterReturnForm, Form()]) -> Response:
+    order = await view.services.order_queries.get(view.tenant_id, form.order)
     items = form.counter_return(order).items
     return view.fragment(
         "console/returns/_counter_amounts.html",
         order=order,
-        amounts=await returns.quote(view.tenant_id, order.id, items) if items else None,
+        amounts=await view.services.counter_returns.quote(view.tenant_id, order.id, items)
+        if items
+        else None,
         is_exchange=any(item.wanted_variant_id for item in items),
     )
 
 
 @router.post("")
-async def complete(
-    view: CurrentView,
-    form: Annotated[CounterReturnForm, Form()],
-    order_queries: Service[OrderQueries],
-    returns: Service[CounterReturnService],
-) -> Response:
-    new = form.counter_return(await order_queries.get(view.tenant_id, form.order))
+async def complete(view: CurrentView, form: Annotated[CounterReturnForm, Form()]) -> Response:
+    new = form.counter_return(await view.services.order_queries.get(view.tenant_id, form.order))
     if not new.items:
         raise FieldError("", _("Tick the items that come back."))
-    made = await returns.complete(
+    made = await view.services.counter_returns.complete(
         view.tenant_id,
         new,
         actor=view.caller.name,

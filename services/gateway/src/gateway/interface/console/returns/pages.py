@@ -5,15 +5,10 @@ from typing import Final, Literal
 
 from fastapi import Response
 
-from commerce_agent.application.queries.order_queries import OrderOverviews, OrderQueries
-from commerce_agent.application.queries.return_queries import ReturnQueries
-from commerce_agent.application.services.returns.return_service import ReturnService
 from commerce_agent.domain.entities.order_return import IllegalReturnTransition, ReturnStatus
 from commerce_agent.domain.services.orders.return_progress import return_progress
 from commerce_agent.domain.value_objects.ids import MessageId, ReturnId
 from commerce_agent.infrastructure.persistence.work.kinds import RETURNS
-from commerce_agent.infrastructure.persistence.work.queries import SqlOpenWork
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.orders.pages import without_hidden_chat
 from gateway.interface.console.routing import console_router
@@ -33,36 +28,28 @@ _TABS: Final = {
 @router.get("")
 async def return_list(
     view: CurrentView,
-    return_queries: Service[ReturnQueries],
-    open_work: Service[SqlOpenWork],
     tab: Literal["waiting", "expected", "ended"] = "waiting",
     cursor: str | None = None,
 ) -> Response:
-    counts = await return_queries.counts(view.tenant_id, only_open=True)
-    page = await return_queries.list(
+    counts = await view.services.return_queries.counts(view.tenant_id, only_open=True)
+    page = await view.services.return_queries.list(
         view.tenant_id, statuses=_TABS[tab], limit=_PAGE_SIZE, cursor=cursor
     )
     return await view.page(
         "console/returns/list.html",
         tab=tab,
-        waiting=(await open_work.count(view.tenant_id, RETURNS))[RETURNS],
+        waiting=(await view.helpdesk.open_work.count(view.tenant_id, RETURNS))[RETURNS],
         expected=counts[ReturnStatus.APPROVED],
         returns=page,
     )
 
 
 @router.get("/{return_id:uuid}")
-async def return_page(
-    view: CurrentView,
-    return_id: ReturnId,
-    return_queries: Service[ReturnQueries],
-    order_overviews: Service[OrderOverviews],
-    returns: Service[ReturnService],
-    order_queries: Service[OrderQueries],
-) -> Response:
+async def return_page(view: CurrentView, return_id: ReturnId) -> Response:
+    returns = view.services.returns
     tenant = view.tenant_id
-    found = await return_queries.get(tenant, return_id)
-    original = await order_overviews.get(tenant, found.order_id)
+    found = await view.services.return_queries.get(tenant, return_id)
+    original = await view.services.order_overviews.get(tenant, found.order_id)
     replacement = found.replacement_id
     payout = 0
     charge = 0
@@ -74,9 +61,11 @@ async def return_page(
         "console/returns/return.html",
         order_return=found,
         overview=await without_hidden_chat(view, original),
-        replacement=replacement and await order_queries.get(tenant, replacement),
+        replacement=replacement and await view.services.order_queries.get(tenant, replacement),
         amounts=await returns.quote(tenant, return_id),
-        photos=await return_queries.photo_paths(tenant, return_id, view.caller.viewer),
+        photos=await view.services.return_queries.photo_paths(
+            tenant, return_id, view.caller.viewer
+        ),
         policy=await returns.policy(tenant),
         progress=return_progress(found, original.order, view.caller.order_rights, payout),
         payout=payout,

@@ -4,10 +4,8 @@ from typing import Annotated
 
 from fastapi import Form, Response
 
-from commerce_agent.application.services.returns.return_service import ReturnService
 from commerce_agent.domain.value_objects.return_policy import BadReturnPolicy, ReturnPolicy
 from commerce_agent.domain.value_objects.text import BadText
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
@@ -23,16 +21,14 @@ class PolicyForm(FormModel):
 
 
 @router.get("")
-async def policy_page(view: CurrentView, returns: Service[ReturnService]) -> Response:
-    policy = await returns.policy(view.tenant_id)
+async def policy_page(view: CurrentView) -> Response:
+    policy = await view.services.returns.policy(view.tenant_id)
     return await view.page("console/returns/policy.html", policy=policy)
 
 
 @router.post("")
-async def save_policy(
-    view: CurrentView, form: Annotated[PolicyForm, Form()], returns: Service[ReturnService]
-) -> Response:
+async def save_policy(view: CurrentView, form: Annotated[PolicyForm, Form()]) -> Response:
     with errors_on("text", BadText), errors_on("days", BadReturnPolicy):
         policy = ReturnPolicy(text=form.text, days=form.days)
-    await returns.save_policy(view.tenant_id, policy)
+    await view.services.returns.save_policy(view.tenant_id, policy)
     return done(_("Saved"))

@@ -7,17 +7,14 @@ from typing import Annotated, Any, Literal
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.product_queries import ProductRow, for_sale
 from commerce_agent.application.services.payments.refunds import split_refund
 from commerce_agent.application.services.returns.lines import ReturnItem
-from commerce_agent.application.services.returns.return_service import ReturnService
 from commerce_agent.domain.entities.order_return import ReturnReason
 from commerce_agent.domain.entities.orders.basket import MAX_LINES
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.ids import LineId, OrderId, ProductId, ReturnId, VariantId
 from commerce_agent.domain.value_objects.text import BadText
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.forms import (
     FieldError,
@@ -104,48 +101,36 @@ Decision = Annotated[DecisionForm, Form()]
 
 
 @router.get("/new")
-async def request_dialog(
-    view: CurrentView,
-    order: OrderId,
-    order_queries: Service[OrderQueries],
-    returns: Service[ReturnService],
-) -> Response:
-    placed = await order_queries.get(view.tenant_id, order)
+async def request_dialog(view: CurrentView, order: OrderId) -> Response:
+    placed = await view.services.order_queries.get(view.tenant_id, order)
     return view.fragment(
         "console/returns/new.html",
         key=new_id(),
         reasons=list(ReturnReason),
         order=placed,
-        left=await returns.returnable(view.tenant_id, order),
+        left=await view.services.returns.returnable(view.tenant_id, order),
         products=await products_on_sale(view, (each.product_id for each in placed.lines)),
     )
 
 
 @router.post("/new")
-async def request(
-    view: CurrentView,
-    form: Annotated[RequestForm, Form()],
-    returns: Service[ReturnService],
-    order_queries: Service[OrderQueries],
-) -> Response:
-    order = await order_queries.get(view.tenant_id, form.order)
+async def request(view: CurrentView, form: Annotated[RequestForm, Form()]) -> Response:
+    order = await view.services.order_queries.get(view.tenant_id, form.order)
     items = form.items({line.id: line.unit for line in order.lines})
     with errors_on("note", BadText):
-        made = await returns.request(
+        made = await view.services.returns.request(
             view.tenant_id, form.order, items, actor=view.caller.name, return_id=form.key
         )
     return done(_("The request is recorded."), go_to=f"{router.prefix}/{made.id}")
 
 
 @router.get("/{return_id:uuid}/approve")
-async def approve_dialog(
-    view: CurrentView, return_id: ReturnId, returns: Service[ReturnService]
-) -> Response:
+async def approve_dialog(view: CurrentView, return_id: ReturnId) -> Response:
     values = await _load(view, return_id)
     lines = values["order_return"].lines
     return view.fragment(
         "console/returns/approve.html",
-        amounts=await returns.quote(view.tenant_id, return_id),
+        amounts=await view.services.returns.quote(view.tenant_id, return_id),
         products=await products_on_sale(
             view, (each.product_id for line in lines for each in (line, line.wanted) if each)
         ),
@@ -154,22 +139,18 @@ async def approve_dialog(
 
 
 @router.post("/{return_id:uuid}/quote")
-async def quote(
-    view: CurrentView, return_id: ReturnId, form: Decision, returns: Service[ReturnService]
-) -> Response:
+async def quote(view: CurrentView, return_id: ReturnId, form: Decision) -> Response:
     terms = form.terms(view, await _units_of(view, return_id))
-    amounts = await returns.quote(view.tenant_id, return_id, **terms)
+    amounts = await view.services.returns.quote(view.tenant_id, return_id, **terms)
     values = await _load(view, return_id)
     return view.fragment("console/returns/_amounts.html", amounts=amounts, **values)
 
 
 @router.post("/{return_id:uuid}/approve")
-async def approve(
-    view: CurrentView, return_id: ReturnId, form: Decision, returns: Service[ReturnService]
-) -> Response:
+async def approve(view: CurrentView, return_id: ReturnId, form: Decision) -> Response:
     terms = form.terms(view, await _units_of(view, return_id))
     with errors_on("answer", BadText):
-        await returns.approve(
+        await view.services.returns.approve(
             view.tenant_id,
             return_id,
             actor=view.caller.name,
@@ -181,64 +162,56 @@ async def approve(
 
 
 @router.post("/{return_id:uuid}/refuse")
-async def refuse(
-    view: CurrentView, return_id: ReturnId, form: Decision, returns: Service[ReturnService]
-) -> Response:
+async def refuse(view: CurrentView, return_id: ReturnId, form: Decision) -> Response:
     with errors_on("answer", BadText):
-        await returns.refuse(view.tenant_id, return_id, actor=view.caller.name, answer=form.answer)
+        await view.services.returns.refuse(
+            view.tenant_id, return_id, actor=view.caller.name, answer=form.answer
+        )
     return done(_("The return is refused."))
 
 
 @router.post("/{return_id:uuid}/cancel")
-async def cancel(
-    view: CurrentView, return_id: ReturnId, form: Decision, returns: Service[ReturnService]
-) -> Response:
+async def cancel(view: CurrentView, return_id: ReturnId, form: Decision) -> Response:
     with errors_on("answer", BadText):
-        await returns.cancel(view.tenant_id, return_id, actor=view.caller.name, answer=form.answer)
+        await view.services.returns.cancel(
+            view.tenant_id, return_id, actor=view.caller.name, answer=form.answer
+        )
     return done(_("The return is cancelled."))
 
 
 @router.post("/{return_id:uuid}/close")
 async def close(
-    view: CurrentView,
-    return_id: ReturnId,
-    returns: Service[ReturnService],
-    reason: Annotated[str, Form()] = "",
+    view: CurrentView, return_id: ReturnId, reason: Annotated[str, Form()] = ""
 ) -> Response:
     with errors_on("reason", BadText):
-        await returns.close(view.tenant_id, return_id, actor=view.caller.name, reason=reason)
+        await view.services.returns.close(
+            view.tenant_id, return_id, actor=view.caller.name, reason=reason
+        )
     return done(_("The return is closed."))
 
 
 @router.post("/{return_id:uuid}/receive")
 async def receive(
-    view: CurrentView,
-    return_id: ReturnId,
-    form: Annotated[LinesForm, Form()],
-    returns: Service[ReturnService],
+    view: CurrentView, return_id: ReturnId, form: Annotated[LinesForm, Form()]
 ) -> Response:
     written_off = steps_by_line(form.line, form.units, await _units_of(view, return_id))
-    await returns.receive(
+    await view.services.returns.receive(
         view.tenant_id, return_id, actor=view.caller.name, written_off=written_off
     )
     return done(_("The parcel is received."))
 
 
 @router.post("/{return_id:uuid}/replace")
-async def replace(
-    view: CurrentView, return_id: ReturnId, returns: Service[ReturnService]
-) -> Response:
-    await returns.replace(view.tenant_id, return_id, actor=view.caller.name)
+async def replace(view: CurrentView, return_id: ReturnId) -> Response:
+    await view.services.returns.replace(view.tenant_id, return_id, actor=view.caller.name)
     return done(_("The replacement order is placed."))
 
 
 @router.get("/{return_id:uuid}/refund")
-async def refund_dialog(
-    view: CurrentView, return_id: ReturnId, returns: Service[ReturnService]
-) -> Response:
+async def refund_dialog(view: CurrentView, return_id: ReturnId) -> Response:
     values = await _load(view, return_id)
     order = values["order"]
-    shares = await returns.refund_shares(view.tenant_id, return_id)
+    shares = await view.services.returns.refund_shares(view.tenant_id, return_id)
     if payout := sum(each.amount for each in shares):
         view.caller.require_right(Right.REFUND)
     paying = [each for each in await receipts_of(view, order.id) if order.id in each.gross_applied]
@@ -249,12 +222,9 @@ async def refund_dialog(
 
 @router.post("/{return_id:uuid}/refund")
 async def refund(
-    view: CurrentView,
-    return_id: ReturnId,
-    returns: Service[ReturnService],
-    form: Annotated[RefundWayForm, Form()],
+    view: CurrentView, return_id: ReturnId, form: Annotated[RefundWayForm, Form()]
 ) -> Response:
-    await returns.refund(
+    await view.services.returns.refund(
         view.tenant_id,
         return_id,
         actor=view.caller.name,
@@ -268,19 +238,16 @@ async def refund(
 
 @router.get("/{return_id:uuid}/{step}")
 async def step_dialog(
-    view: CurrentView,
-    return_id: ReturnId,
-    step: Literal["refuse", "cancel", "close", "receive"],
-    returns: Service[ReturnService],
+    view: CurrentView, return_id: ReturnId, step: Literal["refuse", "cancel", "close", "receive"]
 ) -> Response:
     values = await _load(view, return_id)
-    charge = await returns.closing_charge(view.tenant_id, return_id)
+    charge = await view.services.returns.closing_charge(view.tenant_id, return_id)
     return view.fragment(f"console/returns/{step}.html", charge=charge, **values)
 
 
 async def _load(view: View, return_id: ReturnId) -> dict[str, Any]:
-    found = await view.return_queries.get(view.tenant_id, return_id)
-    order = await view.order_queries.get(view.tenant_id, found.order_id)
+    found = await view.services.return_queries.get(view.tenant_id, return_id)
+    order = await view.services.order_queries.get(view.tenant_id, found.order_id)
     return {"order_return": found, "order": order}
 
 
@@ -292,5 +259,5 @@ async def _units_of(view: View, return_id: ReturnId) -> dict[LineId, Unit]:
 async def products_on_sale(
     view: View, product_ids: Iterable[ProductId]
 ) -> dict[ProductId, ProductRow]:
-    products = await view.product_queries.get_many(view.tenant_id, list(set(product_ids)))
+    products = await view.services.product_queries.get_many(view.tenant_id, list(set(product_ids)))
     return {each.id: each for each in for_sale(products)}

@@ -50,7 +50,7 @@ class DeviceForm(FormModel):
 
 @router.get("")
 async def alerts_page(view: CurrentView) -> Response:
-    alerts = view.alert_settings
+    alerts = view.services.alert_settings
     member = view.session.session.user_id
     preferences = await alerts.preferences(view.tenant_id, member)
     return await view.page(
@@ -64,7 +64,7 @@ async def alerts_page(view: CurrentView) -> Response:
 
 @router.post("")
 async def save_preferences(view: CurrentView, form: Annotated[PreferencesForm, Form()]) -> Response:
-    alerts = view.alert_settings
+    alerts = view.services.alert_settings
     member = view.session.session.user_id
     with errors_on("phone", BadPhone):
         saved = await alerts.set_preferences(
@@ -86,7 +86,7 @@ async def save_preferences(view: CurrentView, form: Annotated[PreferencesForm, F
 async def add_device(
     request: Request, view: CurrentView, form: Annotated[DeviceForm, Form()]
 ) -> Response:
-    await view.alert_settings.subscribe(
+    await view.services.alert_settings.subscribe(
         view.tenant_id,
         view.session.session.user_id,
         PushSubscription(endpoint=form.endpoint, p256dh=form.p256dh, auth=form.auth),
@@ -100,11 +100,11 @@ async def add_device(
 @router.post("/devices/{device_id}/delete")
 async def remove_device(view: CurrentView, device_id: UUID) -> Response:
     member = view.session.session.user_id
-    await view.alert_settings.unsubscribe(view.tenant_id, member, device_id)
+    await view.services.alert_settings.unsubscribe(view.tenant_id, member, device_id)
     return done(_("That device gets no more alerts."))
 
 
 @router.post("/test")
 async def send_test(view: CurrentView) -> Response:
-    await view.alert_settings.send_test(view.tenant_id, view.session.session.user_id)
+    await view.services.alert_settings.send_test(view.tenant_id, view.session.session.user_id)
     return done(_("The test is on its way."))

@@ -30,8 +30,8 @@ class KeyForm(FormModel):
 
 @router.get("")
 async def api_keys_page(view: CurrentView) -> Response:
-    keys = await view.authentication.api_keys.list(view.tenant_id)
-    members = await view.staff.list(view.tenant_id)
+    keys = await view.services.authentication.api_keys.list(view.tenant_id)
+    members = await view.services.staff.list(view.tenant_id)
     names = {key.id: key.name for key in keys} | {each.id: each.name for each in members}
     return await view.page("console/settings/api_keys.html", keys=keys[::-1], names=names)
 
@@ -48,7 +48,7 @@ async def create_key(view: CurrentView, form: Annotated[KeyForm, Form()]) -> Res
     if not scopes:
         raise FieldError("scopes", _("Choose at least one."))
     expires_at = utc_now() + timedelta(days=form.days) if form.days else None
-    key, _row = await view.authentication.api_keys.issue(
+    key, _row = await view.services.authentication.api_keys.issue(
         view.tenant_id, form.name, scopes, expires_at=expires_at, by=view.caller
     )
     return view.secret(
@@ -61,6 +61,6 @@ async def create_key(view: CurrentView, form: Annotated[KeyForm, Form()]) -> Res
 
 @router.post("/{key_id}/revoke")
 async def revoke_key(view: CurrentView, key_id: UUID) -> Response:
-    await view.authentication.api_keys.revoke(view.tenant_id, str(key_id))
-    view.authentication.clear_cache()
+    await view.services.authentication.api_keys.revoke(view.tenant_id, str(key_id))
+    view.services.authentication.clear_cache()
     return done(_("The key no longer works."))

@@ -40,7 +40,7 @@ class LabelUpdateForm(LabelForm):
 
 @router.get("")
 async def labels_page(view: CurrentView) -> Response:
-    labels = await view.desk_queries.labels(view.tenant_id)
+    labels = await view.helpdesk.desk_queries.labels(view.tenant_id)
     return await view.page("console/settings/labels.html", labels=labels)
 
 
@@ -52,13 +52,13 @@ async def new_label_dialog(view: CurrentView) -> Response:
 @router.post("")
 async def create_label(view: CurrentView, form: Annotated[LabelForm, Form()]) -> Response:
     with errors_on("name", LabelNameTaken), errors_on("color", BadColor):
-        await view.labels.create(view.tenant_id, **dict(form))
+        await view.helpdesk.labels.create(view.tenant_id, **dict(form))
     return done(_("Saved"))
 
 
 @router.get("/{label_id}")
 async def label_dialog(view: CurrentView, label_id: LabelId) -> Response:
-    label = await view.desk_queries.label(view.tenant_id, label_id)
+    label = await view.helpdesk.desk_queries.label(view.tenant_id, label_id)
     colors = COLORS | {label.color: COLORS.get(label.color, N_("Current colour"))}
     return view.fragment("console/settings/label.html", label=label, colors=colors)
 
@@ -68,5 +68,5 @@ async def update_label(
     view: CurrentView, label_id: LabelId, form: Annotated[LabelUpdateForm, Form()]
 ) -> Response:
     with errors_on("name", LabelNameTaken), errors_on("color", BadColor):
-        await view.labels.change(view.tenant_id, label_id, **dict(form))
+        await view.helpdesk.labels.change(view.tenant_id, label_id, **dict(form))
     return done(_("Saved"))

@@ -103,8 +103,13 @@ async def notifications_page(view: CurrentView, language: Language | None = None
     language = language or Language(view.shop.language)
     values = await examples(view)
     templates = [
-        (each, view.notices.preview(each.text, language, values | ordinary_order(each.occasion)))
-        for each in await view.notices.list(view.tenant_id)
+        (
+            each,
+            view.services.notices.preview(
+                each.text, language, values | ordinary_order(each.occasion)
+            ),
+        )
+        for each in await view.services.notices.list(view.tenant_id)
         if each.language == language
     ]
     return await view.page(
@@ -121,7 +126,7 @@ async def notification_dialog(
 ) -> Response:
     template = next(
         each
-        for each in await view.notices.list(view.tenant_id)
+        for each in await view.services.notices.list(view.tenant_id)
         if (each.occasion, each.language) == (occasion, language)
     )
     return view.fragment(
@@ -159,7 +164,7 @@ async def save_notification(
     language: Language,
     form: Annotated[NotificationForm, Form()],
 ) -> Response:
-    notices = view.notices
+    notices = view.services.notices
     usual = editable(DEFAULT_TEMPLATES[occasion][language], LABELS)
     if form.is_sent and form.text.replace("\r\n", "\n") == usual:
         await notices.reset(view.tenant_id, occasion, language)
@@ -174,7 +179,7 @@ async def save_notification(
 async def reset_notification(
     view: CurrentView, occasion: NotificationKind, language: Language
 ) -> Response:
-    await view.notices.reset(view.tenant_id, occasion, language)
+    await view.services.notices.reset(view.tenant_id, occasion, language)
     return done(_("The standard text is back."))
 
 
@@ -185,11 +190,13 @@ def editable(text: str, labels: dict[str, str]) -> str:
 
 async def examples(view: View) -> dict[str, str]:
     """Return the values for a preview, with the shop's order numbers and one of its products."""
-    shop = await view.tenants.get(view.tenant_id)
-    products = await view.product_queries.list(view.tenant_id, limit=1, active=True)
+    shop = await view.services.tenants.get(view.tenant_id)
+    products = await view.services.product_queries.list(view.tenant_id, limit=1, active=True)
     series = shop.order_number(42, at=utc_now()).rpartition("-")[0]
     return examples_for(shop.name, series, *(each.name for each in products.data))
 
 
 async def _preview(view: View, occasion: NotificationKind, text: str, language: Language) -> str:
-    return view.notices.preview(text, language, await examples(view) | ordinary_order(occasion))
+    return view.services.notices.preview(
+        text, language, await examples(view) | ordinary_order(occasion)
+    )

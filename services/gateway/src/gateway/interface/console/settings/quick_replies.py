@@ -38,7 +38,7 @@ class QuickReplyUpdateForm(QuickReplyForm):
 async def quick_replies_page(
     view: CurrentView, q: Search = "", cursor: str | None = None
 ) -> Response:
-    queries = view.desk_queries
+    queries = view.helpdesk.desk_queries
     search = q.replace("\0", "").strip()
     replies = await queries.quick_replies(view.tenant_id, cursor=cursor, search=search or None)
     return await view.page("console/settings/quick_replies.html", replies=replies, search=search)
@@ -54,13 +54,13 @@ async def create_quick_reply(
     view: CurrentView, form: Annotated[QuickReplyForm, Form()]
 ) -> Response:
     with errors_on("content", Invalid), errors_on("shortcut", BadShortcut, ShortcutTaken):
-        await view.quick_replies.create(view.tenant_id, ReplyDraft(**form.stored()))
+        await view.helpdesk.quick_replies.create(view.tenant_id, ReplyDraft(**form.stored()))
     return done(_("Saved"))
 
 
 @router.get("/{reply_id}")
 async def quick_reply_dialog(view: CurrentView, reply_id: QuickReplyId) -> Response:
-    reply = await view.desk_queries.quick_reply(view.tenant_id, reply_id)
+    reply = await view.helpdesk.desk_queries.quick_reply(view.tenant_id, reply_id)
     return view.fragment(
         "console/settings/quick_reply.html", reply=reply, placeholders=PLACEHOLDERS
     )
@@ -71,11 +71,11 @@ async def update_quick_reply(
     view: CurrentView, reply_id: QuickReplyId, form: Annotated[QuickReplyUpdateForm, Form()]
 ) -> Response:
     with errors_on("content", Invalid), errors_on("shortcut", BadShortcut, ShortcutTaken):
-        await view.quick_replies.change(view.tenant_id, reply_id, **form.stored())
+        await view.helpdesk.quick_replies.change(view.tenant_id, reply_id, **form.stored())
     return done(_("Saved"))
 
 
 @router.post("/{reply_id}/delete")
 async def delete_quick_reply(view: CurrentView, reply_id: QuickReplyId) -> Response:
-    await view.quick_replies.remove(view.tenant_id, reply_id)
+    await view.helpdesk.quick_replies.remove(view.tenant_id, reply_id)
     return done(_("Quick reply deleted."))

@@ -10,9 +10,6 @@ from commerce_agent.domain.entities.member import AlreadyMember, BadEmail, Membe
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.tenants.role import MemberPreset, Right, Role, Visibility
 from gateway.application.services.auth.password_links import IssuedLink
-from gateway.application.services.auth.staff import StaffService
-from gateway.application.services.auth.two_factor import TwoFactor
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
@@ -93,11 +90,11 @@ class RightsForm(FormModel):
 async def team_page(view: CurrentView) -> Response:
     return await view.page(
         "console/settings/team.html",
-        members=await view.staff.list(view.tenant_id),
-        rights=await view.staff.agent_rights(view.tenant_id),
-        expiries=await view.password_links.expiries(view.tenant_id),
-        enrolled=await view.two_factor.enrolled(view.tenant_id),
-        two_factor_required=await view.two_factor.is_required(view.tenant_id),
+        members=await view.services.staff.list(view.tenant_id),
+        rights=await view.services.staff.agent_rights(view.tenant_id),
+        expiries=await view.services.password_links.expiries(view.tenant_id),
+        enrolled=await view.services.two_factor.enrolled(view.tenant_id),
+        two_factor_required=await view.services.two_factor.is_required(view.tenant_id),
         roles=ROLES,
         visibilities=VISIBILITIES,
     )
@@ -106,16 +103,16 @@ async def team_page(view: CurrentView) -> Response:
 @router.post("/rights")
 async def set_agent_rights(view: CurrentView, form: Annotated[RightsForm, Form()]) -> Response:
     changes = {Right(name): granted for name, granted in form}
-    await view.staff.change_agent_rights(view.tenant_id, changes, by=view.caller)
+    await view.services.staff.change_agent_rights(view.tenant_id, changes, by=view.caller)
     return done(_("Saved"))
 
 
 @router.post("/two-factor")
 async def require_two_factor(
-    view: CurrentView, two_factor: Service[TwoFactor], required: Annotated[bool, Form()] = False
+    view: CurrentView, required: Annotated[bool, Form()] = False
 ) -> Response:
     view.require(Scope.ALL)
-    await two_factor.set_required(view.tenant_id, required=required, by=view.caller)
+    await view.services.two_factor.set_required(view.tenant_id, required=required, by=view.caller)
     return done(_("Saved"))
 
 
@@ -127,20 +124,22 @@ async def invitation_dialog(view: CurrentView) -> Response:
 @router.post("")
 async def invite(view: CurrentView, form: Annotated[InvitationForm, Form()]) -> Response:
     with errors_on("email", BadEmail, AlreadyMember):
-        link = await view.password_links.invite(view.tenant_id, **form.arguments(), by=view.caller)
+        link = await view.services.password_links.invite(
+            view.tenant_id, **form.arguments(), by=view.caller
+        )
     return _link_dialog(view, link)
 
 
 @router.get("/{member_id}")
 async def member_dialog(view: CurrentView, member_id: UserId) -> Response:
-    return await _member_dialog(view, await view.staff.get(view.tenant_id, member_id))
+    return await _member_dialog(view, await view.services.staff.get(view.tenant_id, member_id))
 
 
 @router.post("/{member_id}")
 async def update_member(
     view: CurrentView, member_id: UserId, form: Annotated[MemberForm, Form()]
 ) -> Response:
-    member = await view.staff.change(
+    member = await view.services.staff.change(
         view.tenant_id, member_id, **form.arguments(), sets_preset=True, by=view.caller
     )
     is_self = member_id == view.caller.member_id
@@ -151,43 +150,42 @@ async def update_member(
 
 @router.post("/{member_id}/link")
 async def issue_link(view: CurrentView, member_id: UserId) -> Response:
-    links = view.password_links
+    links = view.services.password_links
     return _link_dialog(view, await links.issue(view.tenant_id, member_id, by=view.caller))
 
 
 @router.post("/{member_id}/reset-two-factor")
-async def reset_two_factor(
-    view: CurrentView,
-    member_id: UserId,
-    staff: Service[StaffService],
-    two_factor: Service[TwoFactor],
-) -> Response:
+async def reset_two_factor(view: CurrentView, member_id: UserId) -> Response:
     view.require(Scope.ALL)
-    member = await staff.get(view.tenant_id, member_id)
-    await two_factor.reset(view.tenant_id, member.id, by=view.caller)
+    member = await view.services.staff.get(view.tenant_id, member_id)
+    await view.services.two_factor.reset(view.tenant_id, member.id, by=view.caller)
     return done(_("Two-step sign-in is off."))
 
 
 @router.post("/{member_id}/deactivate")
 async def deactivate(view: CurrentView, member_id: UserId) -> Response:
-    member = await view.staff.change(view.tenant_id, member_id, active=False, by=view.caller)
+    member = await view.services.staff.change(
+        view.tenant_id, member_id, active=False, by=view.caller
+    )
     return done(_("%(name)s no longer has access.", name=member.name))
 
 
 @router.post("/{member_id}/reactivate")
 async def reactivate(view: CurrentView, member_id: UserId) -> Response:
-    member = await view.staff.change(view.tenant_id, member_id, active=True, by=view.caller)
+    member = await view.services.staff.change(
+        view.tenant_id, member_id, active=True, by=view.caller
+    )
     return done(_("%(name)s has access again.", name=member.name))
 
 
 async def _member_dialog(view: CurrentView, person: Member | None) -> Response:
-    members = await view.staff.list(view.tenant_id)
+    members = await view.services.staff.list(view.tenant_id)
     is_owner = view.caller.may(Scope.ALL)
-    keys = await view.authentication.api_keys.list(view.tenant_id)
+    keys = await view.services.authentication.api_keys.list(view.tenant_id)
     return view.fragment(
         "console/settings/member.html",
         person=person,
-        enrolled=await view.two_factor.enrolled(view.tenant_id),
+        enrolled=await view.services.two_factor.enrolled(view.tenant_id),
         keys=[key.name for key in keys if person and key.active and key.created_by == person.id],
         roles=[
             (role, _(label), _(hint))
@@ -211,7 +209,7 @@ def _link_dialog(view: CurrentView, link: IssuedLink) -> Response:
         url=url,
     )
     share = f"https://wa.me/?text={quote(message, safe='')}"
-    sends_email = view.password_links.sends_email
+    sends_email = view.services.password_links.sends_email
     return view.secret(
         "console/settings/link.html", link=link, url=url, share=share, sends_email=sends_email
     )

@@ -10,10 +10,8 @@ from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.ports.custom_tools import ToolFailure
-from commerce_agent.application.services.custom_tools import CustomToolCaller, CustomToolService
 from commerce_agent.domain.services.custom_tools import BadToolArguments, BadToolSchema
 from commerce_agent.domain.value_objects import custom_tool
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
@@ -69,8 +67,10 @@ class TrialForm(FormModel):
 
 
 @router.get("")
-async def tools_page(view: CurrentView, tools: Service[CustomToolService]) -> Response:
-    return await view.page("console/tools/list.html", tools=await tools.list(view.tenant_id))
+async def tools_page(view: CurrentView) -> Response:
+    return await view.page(
+        "console/tools/list.html", tools=await view.services.custom_tools.list(view.tenant_id)
+    )
 
 
 @router.get("/new")
@@ -79,11 +79,9 @@ async def new_tool_dialog(view: CurrentView) -> Response:
 
 
 @router.post("")
-async def create_tool(
-    view: CurrentView, tools: Service[CustomToolService], form: Annotated[ToolForm, Form()]
-) -> Response:
+async def create_tool(view: CurrentView, form: Annotated[ToolForm, Form()]) -> Response:
     with _errors_on_fields():
-        secret, _tool = await tools.create(
+        secret, _tool = await view.services.custom_tools.create(
             view.tenant_id, form.body().definition(), auth_value=form.auth_value
         )
     hint = _("The receiving program uses it to check that a call comes from your shop.")
@@ -91,62 +89,52 @@ async def create_tool(
 
 
 @router.get("/{tool_id}")
-async def tool_page(
-    view: CurrentView, tool_id: UUID, tools: Service[CustomToolService]
-) -> Response:
-    tool = await tools.get(view.tenant_id, tool_id)
+async def tool_page(view: CurrentView, tool_id: UUID) -> Response:
+    tool = await view.services.custom_tools.get(view.tenant_id, tool_id)
     properties = decode_json(tool.definition.parameters)["properties"]
     example = {name: _EMPTY_VALUES.get(str(p.get("type")), "") for name, p in properties.items()}
     return await view.page("console/tools/tool.html", tool=tool, example=example)
 
 
 @router.get("/{tool_id}/edit")
-async def tool_dialog(
-    view: CurrentView, tool_id: UUID, tools: Service[CustomToolService]
-) -> Response:
-    tool = await tools.get(view.tenant_id, tool_id)
+async def tool_dialog(view: CurrentView, tool_id: UUID) -> Response:
+    tool = await view.services.custom_tools.get(view.tenant_id, tool_id)
     return view.fragment("console/tools/form.html", tool=tool, schema=tool.definition.parameters)
 
 
 @router.post("/{tool_id}")
 async def update_tool(
-    view: CurrentView,
-    tool_id: UUID,
-    tools: Service[CustomToolService],
-    form: Annotated[ToolForm, Form()],
+    view: CurrentView, tool_id: UUID, form: Annotated[ToolForm, Form()]
 ) -> Response:
     with _errors_on_fields():
         definition = form.body().definition()
-        await tools.update(view.tenant_id, tool_id, definition, auth_value=form.auth_value)
+        await view.services.custom_tools.update(
+            view.tenant_id, tool_id, definition, auth_value=form.auth_value
+        )
     return done(_("Saved"), reload=True)
 
 
 @router.post("/{tool_id}/try")
 async def try_tool(
-    view: CurrentView,
-    tool_id: UUID,
-    caller: Service[CustomToolCaller],
-    form: Annotated[TrialForm, Form()],
+    view: CurrentView, tool_id: UUID, form: Annotated[TrialForm, Form()]
 ) -> Response:
     arguments = _json_object("arguments", form.arguments)
     with errors_on("arguments", BadToolArguments):
-        trial = ToolTrialResponse.of(await caller.try_out(view.tenant_id, tool_id, arguments))
+        trial = ToolTrialResponse.of(
+            await view.services.tool_caller.try_out(view.tenant_id, tool_id, arguments)
+        )
     return view.fragment("console/tools/trial.html", trial=trial, failures=_FAILURES)
 
 
 @router.post("/{tool_id}/secret")
-async def rotate_tool_secret(
-    view: CurrentView, tool_id: UUID, tools: Service[CustomToolService]
-) -> Response:
-    secret, _tool = await tools.rotate_secret(view.tenant_id, tool_id)
+async def rotate_tool_secret(view: CurrentView, tool_id: UUID) -> Response:
+    secret, _tool = await view.services.custom_tools.rotate_secret(view.tenant_id, tool_id)
     return _secret_dialog(view, secret, _("The old secret stays valid for one more day."))
 
 
 @router.post("/{tool_id}/delete")
-async def delete_tool(
-    view: CurrentView, tool_id: UUID, tools: Service[CustomToolService]
-) -> Response:
-    await tools.delete(view.tenant_id, tool_id)
+async def delete_tool(view: CurrentView, tool_id: UUID) -> Response:
+    await view.services.custom_tools.delete(view.tenant_id, tool_id)
     return done(_("Tool deleted."), go_to=URL)
 
 

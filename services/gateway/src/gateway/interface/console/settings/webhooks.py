@@ -39,7 +39,7 @@ class EndpointForm(FormModel):
 
 @router.get("")
 async def webhooks_page(view: CurrentView) -> Response:
-    endpoints = await view.webhook_endpoints.list(view.tenant_id)
+    endpoints = await view.services.webhook_endpoints.list(view.tenant_id)
     return await view.page("console/settings/webhooks.html", endpoints=endpoints)
 
 
@@ -51,7 +51,7 @@ async def new_endpoint_dialog(view: CurrentView) -> Response:
 @router.post("")
 async def create_endpoint(view: CurrentView, form: Annotated[EndpointForm, Form()]) -> Response:
     with errors_on("url", BadWebhookUrl), errors_on("events", UnknownEvent):
-        secret, _endpoint = await view.webhook_endpoints.create(
+        secret, _endpoint = await view.services.webhook_endpoints.create(
             view.tenant_id, url=form.url, events=form.chosen_events(), description=form.description
         )
     hint = _("The receiving program uses it to check that a webhook comes from your shop.")
@@ -60,7 +60,7 @@ async def create_endpoint(view: CurrentView, form: Annotated[EndpointForm, Form(
 
 @router.post("/deliveries/{delivery_id}/retry")
 async def retry_delivery(view: CurrentView, delivery_id: UUID) -> Response:
-    await view.webhook_deliveries.replay(view.tenant_id, delivery_id)
+    await view.services.webhook_deliveries.replay(view.tenant_id, delivery_id)
     return done(_("Sending again."))
 
 
@@ -68,8 +68,8 @@ async def retry_delivery(view: CurrentView, delivery_id: UUID) -> Response:
 async def endpoint_page(
     view: CurrentView, endpoint_id: UUID, failed: bool = False, cursor: str | None = None
 ) -> Response:
-    endpoint = await view.webhook_endpoints.get(view.tenant_id, endpoint_id)
-    deliveries = await view.webhook_deliveries.list(
+    endpoint = await view.services.webhook_endpoints.get(view.tenant_id, endpoint_id)
+    deliveries = await view.services.webhook_deliveries.list(
         view.tenant_id,
         endpoint_id=endpoint_id,
         state="failed" if failed else None,
@@ -83,7 +83,7 @@ async def endpoint_page(
 
 @router.get("/{endpoint_id}/edit")
 async def endpoint_dialog(view: CurrentView, endpoint_id: UUID) -> Response:
-    endpoint = await view.webhook_endpoints.get(view.tenant_id, endpoint_id)
+    endpoint = await view.services.webhook_endpoints.get(view.tenant_id, endpoint_id)
     return _endpoint_dialog(view, endpoint)
 
 
@@ -95,32 +95,34 @@ async def update_endpoint(
         url=form.url, description=form.description, events=form.chosen_events()
     )
     with errors_on("url", BadWebhookUrl), errors_on("events", UnknownEvent):
-        await view.webhook_endpoints.change(view.tenant_id, endpoint_id, changes)
+        await view.services.webhook_endpoints.change(view.tenant_id, endpoint_id, changes)
     return done(_("Saved"))
 
 
 @router.post("/{endpoint_id}/switch")
 async def switch_endpoint(view: CurrentView, endpoint_id: UUID, active: bool) -> Response:
     changes = EndpointChanges(active=active)
-    await view.webhook_endpoints.change(view.tenant_id, endpoint_id, changes)
+    await view.services.webhook_endpoints.change(view.tenant_id, endpoint_id, changes)
     return done(_("Saved"))
 
 
 @router.post("/{endpoint_id}/secret")
 async def rotate_secret(view: CurrentView, endpoint_id: UUID) -> Response:
-    secret, _endpoint = await view.webhook_endpoints.rotate_secret(view.tenant_id, endpoint_id)
+    secret, _endpoint = await view.services.webhook_endpoints.rotate_secret(
+        view.tenant_id, endpoint_id
+    )
     return _secret_dialog(view, secret, _("The old secret stays valid for one more day."))
 
 
 @router.post("/{endpoint_id}/ping")
 async def ping_endpoint(view: CurrentView, endpoint_id: UUID) -> Response:
-    await view.webhook_endpoints.ping(view.tenant_id, endpoint_id)
+    await view.services.webhook_endpoints.ping(view.tenant_id, endpoint_id)
     return done(_("The test is on its way."))
 
 
 @router.post("/{endpoint_id}/retry")
 async def retry_failed(view: CurrentView, endpoint_id: UUID) -> Response:
-    count = await view.webhook_endpoints.replay_failed(
+    count = await view.services.webhook_endpoints.replay_failed(
         view.tenant_id, endpoint_id, since=utc_now() - _REPLAY_WINDOW
     )
     return done(_("Deliveries being sent again: %(count)s", count=count))
@@ -128,7 +130,7 @@ async def retry_failed(view: CurrentView, endpoint_id: UUID) -> Response:
 
 @router.post("/{endpoint_id}/delete")
 async def delete_endpoint(view: CurrentView, endpoint_id: UUID) -> Response:
-    await view.webhook_endpoints.remove(view.tenant_id, endpoint_id)
+    await view.services.webhook_endpoints.remove(view.tenant_id, endpoint_id)
     return done(_("Webhook deleted."), go_to=URL)
 
 

@@ -8,14 +8,12 @@ from typing import Annotated, Any, Final
 from fastapi import Form, Query, Response
 from pydantic import Field
 
-from commerce_agent.application.services.tenants import AiBehaviour, TenantService
+from commerce_agent.application.services.tenants import AiBehaviour
 from commerce_agent.domain.entities.ai_test import AiTestRun
 from commerce_agent.domain.entities.tenant import Tenant, Tone
 from commerce_agent.domain.value_objects.reports.cost_rates import CostRates
-from gateway.application.ports.llm_work import LLMUnitOfWorkFactory
 from gateway.application.services.llm.configs import (
     BadCheckingModel,
-    LLMConfigs,
     checking_model_in_effect,
     choose_checking_model,
 )
@@ -27,7 +25,6 @@ from gateway.application.services.setup.model_choice import (
     has_key_for,
     provider_of,
 )
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
 from gateway.interface.console.routing import console_router
@@ -43,7 +40,6 @@ from gateway.interface.i18n.errors import message_for_code
 from gateway.interface.i18n.translations import N_, _
 from gateway.interface.schemas.setup import TEST_CHAT
 from gateway.interface.simulator.delivery import Delivery
-from gateway.wiring.container import SetupServices
 from llm_worker.application.probe import ProbeOutcome
 from llm_worker.domain.entities.llm_budget import InvalidLLMBudget, LLMBudget
 from llm_worker.domain.entities.llm_config import InvalidLLMConfig
@@ -136,15 +132,15 @@ class MessageForm(FormModel):
 
 @router.get("")
 async def ai_page(view: CurrentView) -> Response:
-    tenant = await view.tenants.get(view.tenant_id)
+    tenant = await view.services.tenants.get(view.tenant_id)
     behaviour = AiBehaviour.of(tenant)
-    model = await view.setup.models.current(view.tenant_id)
-    async with view.open_models(view.tenant_id) as work:
+    model = await view.services.setup.models.current(view.tenant_id)
+    async with view.services.open_models(view.tenant_id) as work:
         budget = await work.budget.get()
         usage = await work.budget.today()
         cap = await work.budget.cap()
         configured = await work.models.list(inactive=False)
-    judge = await checking_model_in_effect(view.llm_configs, tenant)
+    judge = await checking_model_in_effect(view.services.llm_configs, tenant)
     real = model if model and model.provider.is_remote else None
     shown = real or config_of(OFFERED[0])
     offers = [
@@ -183,26 +179,21 @@ async def ai_page(view: CurrentView) -> Response:
         spent_of_cap=rates.from_nanos(cap.spent_nanos),
         forgets_quiet_chats=tenant.forgets_quiet_chats,
         proposals_off=tenant.proposals_off,
-        proposal_record=await view.proposal_queries.record(view.tenant_id),
+        proposal_record=await view.helpdesk.proposal_queries.record(view.tenant_id),
         **await _playground(view, None),
     )
 
 
 @router.post("")
-async def save_settings(
-    view: CurrentView,
-    form: Annotated[SettingsForm, Form()],
-    open_models: Service[LLMUnitOfWorkFactory],
-    tenants: Service[TenantService],
-) -> Response:
+async def save_settings(view: CurrentView, form: Annotated[SettingsForm, Form()]) -> Response:
     """Save the behaviour, and the checking model and the budget if they were changed."""
-    async with open_models(view.tenant_id) as work:
+    async with view.services.open_models(view.tenant_id) as work:
         before = await work.budget.get()
     budget = _read_budget(form, before, CostRates("USD") if form.in_dollars else view.shop.rates)
     if budget != before:
         view.require(Scope.MODELS_WRITE)
     async with all_or_nothing():
-        if form.checker != _checker_of(await tenants.get(view.tenant_id)):
+        if form.checker != _checker_of(await view.services.tenants.get(view.tenant_id)):
             await save_checking_model(view, form)
         if budget != before:
             await _set_limits(view, budget.cost_nanos_per_day, budget.tokens_per_day)
@@ -212,7 +203,7 @@ async def save_settings(
 @router.post("/behaviour")
 async def save_behaviour(view: CurrentView, form: Annotated[BehaviourForm, Form()]) -> Response:
     with errors_by_field():
-        await view.tenants.set_behaviour(view.tenant_id, _read_behaviour(form))
+        await view.services.tenants.set_behaviour(view.tenant_id, _read_behaviour(form))
     return done(_("Saved. The AI follows this from its next reply."))
 
 
@@ -234,7 +225,7 @@ async def provider_fields(view: CurrentView, provider: str = "openai") -> Respon
         providers=PROVIDERS,
         provider_of=provider_of,
         chosen=provider if provider in PROVIDERS else "openai",
-        model=await view.setup.models.current(view.tenant_id),
+        model=await view.services.setup.models.current(view.tenant_id),
     )
 
 
@@ -246,19 +237,17 @@ async def connect_model(view: CurrentView, form: Annotated[ModelForm, Form()]) -
     fields = form.model_dump(exclude={"provider"})
     fields["on_trial"] = await _needs_trial(view)
     with errors_by_field(), errors_on("base_url", InvalidLLMConfig):
-        outcome = await view.setup.models.connect(
+        outcome = await view.services.setup.models.connect(
             view.tenant_id, PROVIDERS[form.provider], **fields
         )
     return await _respond(view, outcome)
 
 
 @router.get("/model/try")
-async def key_dialog(
-    view: CurrentView, setup: Service[SetupServices], model: str = OFFERED[0].name
-) -> Response:
+async def key_dialog(view: CurrentView, model: str = OFFERED[0].name) -> Response:
     """Ask for the key of an offered model."""
     offered = _require_offered(model)
-    current = await setup.models.current(view.tenant_id)
+    current = await view.services.setup.models.current(view.tenant_id)
     return view.fragment(
         "console/setup/model_key.html",
         offered=offered,
@@ -268,30 +257,34 @@ async def key_dialog(
 
 
 @router.post("/model/try")
-async def try_model(
-    view: CurrentView, form: Annotated[OfferedModelForm, Form()], setup: Service[SetupServices]
-) -> Response:
+async def try_model(view: CurrentView, form: Annotated[OfferedModelForm, Form()]) -> Response:
     """Start the shop's tests on an offered model. Customers keep the saved one."""
     view.require(Scope.MODELS_WRITE)
     offered = _require_offered(form.model)
     with errors_by_field():
-        outcome = await setup.models.try_offered(view.tenant_id, offered, api_key=form.api_key)
+        outcome = await view.services.setup.models.try_offered(
+            view.tenant_id, offered, api_key=form.api_key
+        )
     return await _respond(view, outcome, start=True)
 
 
 @router.post("/model/existing")
 async def choose_model(view: CurrentView, form: Annotated[ExistingModelForm, Form()]) -> Response:
     view.require(Scope.MODELS_WRITE)
-    check = view.llm_configs.test if await _needs_trial(view) else view.setup.models.choose
+    check = (
+        view.services.llm_configs.test
+        if await _needs_trial(view)
+        else view.services.setup.models.choose
+    )
     return await _respond(view, await check(view.tenant_id, form.name))
 
 
 @router.post("/model/images")
 async def switch_images(
-    view: CurrentView, setup: Service[SetupServices], sees_images: Annotated[bool, Form()] = False
+    view: CurrentView, sees_images: Annotated[bool, Form()] = False
 ) -> Response:
     view.require(Scope.MODELS_WRITE)
-    await setup.models.set_sees_images(view.tenant_id, sees_images)
+    await view.services.setup.models.set_sees_images(view.tenant_id, sees_images)
     return done(_("Saved. The AI follows this from its next reply."), reload=True)
 
 
@@ -299,8 +292,8 @@ async def switch_images(
 async def save_checking_model(
     view: CurrentView, form: Annotated[CheckingModelForm, Form()]
 ) -> Response:
-    tenants = view.tenants
-    models = view.llm_configs
+    tenants = view.services.tenants
+    models = view.services.llm_configs
     with errors_on("checker", BadCheckingModel):
         if form.checker == _CHAT_MODEL:
             await tenants.set_checking_model(view.tenant_id, None, default=True)
@@ -311,10 +304,10 @@ async def save_checking_model(
 
 @router.post("/check/test")
 async def try_checking_model(
-    view: CurrentView, form: Annotated[ExistingModelForm, Form()], models: Service[LLMConfigs]
+    view: CurrentView, form: Annotated[ExistingModelForm, Form()]
 ) -> Response:
     view.require(Scope.MODELS_WRITE)
-    outcome = await models.test(view.tenant_id, form.name)
+    outcome = await view.services.llm_configs.test(view.tenant_id, form.name)
     require_working(outcome)
     if outcome.judges_doubts is None:
         return done(_("The model did not finish the test. Try again later."))
@@ -342,7 +335,7 @@ async def write_in_playground(
     view: CurrentView, form: Annotated[MessageForm, Form()], deliver: Delivery
 ) -> Response:
     view.require(Scope.SIMULATOR)
-    chat = await view.setup.playground.send(
+    chat = await view.services.setup.playground.send(
         view.tenant_id, form.chat, form.text, name=view.caller.name, deliver=deliver
     )
     return view.fragment("console/setup/playground.html", **await _playground(view, chat))
@@ -381,17 +374,17 @@ def _require_offered(model: str) -> ModelFacts:
 
 async def _needs_trial(view: View) -> bool:
     """Check whether another model should be tested first: it would replace a real one."""
-    current = await view.setup.models.current(view.tenant_id)
+    current = await view.services.setup.models.current(view.tenant_id)
     is_change = current and current.provider.is_remote and not is_from_setup(view)
-    return bool(is_change and await view.ai_tests.sync_and_list(view.tenant_id))
+    return bool(is_change and await view.helpdesk.ai_tests.sync_and_list(view.tenant_id))
 
 
 async def _offer_run(view: View, run: AiTestRun, *, start: bool = False) -> Response:
     """Open the tests page with unsaved settings, in place of those that were tried last."""
-    last = await view.ai_tests.latest_run(view.tenant_id, trial=True)
-    await view.ai_tests.save_run(view.tenant_id, run, start=start)
+    last = await view.helpdesk.ai_tests.latest_run(view.tenant_id, trial=True)
+    await view.helpdesk.ai_tests.save_run(view.tenant_id, run, start=start)
     if last and last.model and last.model != run.model:
-        await view.setup.models.discard_unused(view.tenant_id, last.model)
+        await view.services.setup.models.discard_unused(view.tenant_id, last.model)
     return done(go_to=TESTS_PAGE)
 
 
@@ -413,20 +406,20 @@ def _read_budget(form: SettingsForm, before: LLMBudget, rates: CostRates) -> LLM
 
 
 async def _set_limits(view: View, nanos: int | None, tokens: int | None) -> None:
-    async with view.open_models(view.tenant_id) as work:
+    async with view.services.open_models(view.tenant_id) as work:
         budget = await work.budget.get()
         await work.budget.save(replace(budget, cost_nanos_per_day=nanos, tokens_per_day=tokens))
         await work.commit()
 
 
 async def _playground(view: View, address: str | None) -> dict[str, Any]:
-    chat = await view.setup.playground.read(view.tenant_id, address) if address else None
+    chat = await view.services.setup.playground.read(view.tenant_id, address) if address else None
     return {"address": address, "chat": chat}
 
 
 async def _respond(view: View, outcome: ProbeOutcome, *, start: bool = False) -> Response:
     require_working(outcome)
-    if outcome.config != (await view.tenants.get(view.tenant_id)).llm_config_name:
+    if outcome.config != (await view.services.tenants.get(view.tenant_id)).llm_config_name:
         return await _offer_run(view, AiTestRun(model=outcome.config, replaces={}), start=start)
     lines = [_("The test passed. This model now answers your customers.")]
     if outcome.sees_images is not None:

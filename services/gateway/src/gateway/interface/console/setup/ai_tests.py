@@ -9,9 +9,7 @@ from pydantic import Field
 
 from commerce_agent.application.services.ai_tests.ai_test_service import AiTestService
 from commerce_agent.domain.entities.ai_test import AiTestNotFound, AiTestRun, Ending
-from gateway.application.ports.llm_work import LLMUnitOfWorkFactory
 from gateway.application.services.setup.chat_cost import cost_of_messages
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, parse_money
 from gateway.interface.console.routing import console_router
@@ -23,14 +21,10 @@ from gateway.interface.console.setup.model_costs import (
 )
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.translations import _
-from gateway.wiring.container import SetupServices
 from shared.kernel import limits
 from shared.kernel.ids import ConversationId
 
 router = console_router(TESTS_PAGE, Scope.TENANT_WRITE)
-
-Tests = Service[AiTestService]
-Setup = Service[SetupServices]
 
 
 class ExpectationForm(FormModel):
@@ -41,14 +35,13 @@ class ExpectationForm(FormModel):
 
 
 @router.get("")
-async def tests_page(
-    view: CurrentView, tests: Tests, open_models: Service[LLMUnitOfWorkFactory]
-) -> Response:
+async def tests_page(view: CurrentView) -> Response:
+    tests = view.helpdesk.ai_tests
     every = await tests.sync_and_list(view.tenant_id)
     trial = await _trial(view, tests)
     run = trial or await tests.latest_run(view.tenant_id)
     settings = AiTestRun().settings(view.shop.profile, view.shop.llm_config_name)
-    async with open_models(view.tenant_id) as work:
+    async with view.services.open_models(view.tenant_id) as work:
         models = {each.name: each for each in await work.models.list()}
     saved = models.get(view.shop.llm_config_name)
     tried = models.get(trial.model) if trial and trial.model else saved
@@ -75,73 +68,75 @@ async def tests_page(
 
 
 @router.post("/runs")
-async def start_run(view: CurrentView, tests: Tests, trial: UUID | None = None) -> Response:
+async def start_run(view: CurrentView, trial: UUID | None = None) -> Response:
     run = AiTestRun()
     if trial:
-        tried = await _require_trial(view, tests, trial)
+        tried = await _require_trial(view, view.helpdesk.ai_tests, trial)
         run = AiTestRun(model=tried.model, profile=tried.profile, replaces=tried.replaces)
-    await tests.save_run(view.tenant_id, run, start=True)
+    await view.helpdesk.ai_tests.save_run(view.tenant_id, run, start=True)
     return done()
 
 
 @router.post("/runs/{run_id}/save")
-async def save_trial(view: CurrentView, run_id: UUID, tests: Tests, setup: Setup) -> Response:
-    run = await _require_trial(view, tests, run_id)
+async def save_trial(view: CurrentView, run_id: UUID) -> Response:
+    run = await _require_trial(view, view.helpdesk.ai_tests, run_id)
     if run.model:
         view.require(Scope.MODELS_WRITE)
-        require_working(await setup.models.choose(view.tenant_id, run.model))
-    await tests.apply_run(view.tenant_id, run)
+        require_working(await view.services.setup.models.choose(view.tenant_id, run.model))
+    await view.helpdesk.ai_tests.apply_run(view.tenant_id, run)
     return done(_("Saved. The AI follows this from its next reply."))
 
 
 @router.post("/runs/{run_id}/discard")
-async def discard_trial(view: CurrentView, run_id: UUID, tests: Tests, setup: Setup) -> Response:
-    run = await _require_trial(view, tests, run_id)
-    await tests.discard_trial(view.tenant_id)
-    await setup.models.discard_unused(view.tenant_id, run.model or "")
+async def discard_trial(view: CurrentView, run_id: UUID) -> Response:
+    run = await _require_trial(view, view.helpdesk.ai_tests, run_id)
+    await view.helpdesk.ai_tests.discard_trial(view.tenant_id)
+    await view.services.setup.models.discard_unused(view.tenant_id, run.model or "")
     return done()
 
 
 @router.post("/of-chat/{conversation_id}")
-async def add_test(view: CurrentView, conversation_id: ConversationId, tests: Tests) -> Response:
-    test = await tests.add_from_chat(view.tenant_id, conversation_id)
+async def add_test(view: CurrentView, conversation_id: ConversationId) -> Response:
+    test = await view.helpdesk.ai_tests.add_from_chat(view.tenant_id, conversation_id)
     return view.fragment("console/ai_tests/edit.html", test=test, is_new=True)
 
 
 @router.get("/{test_id}")
-async def edit_dialog(view: CurrentView, test_id: UUID, tests: Tests) -> Response:
-    test = await tests.get(view.tenant_id, test_id)
+async def edit_dialog(view: CurrentView, test_id: UUID) -> Response:
+    test = await view.helpdesk.ai_tests.get(view.tenant_id, test_id)
     return view.fragment("console/ai_tests/edit.html", test=test, is_new=False)
 
 
 @router.post("/{test_id}")
 async def edit_test(
-    view: CurrentView, test_id: UUID, form: Annotated[ExpectationForm, Form()], tests: Tests
+    view: CurrentView, test_id: UUID, form: Annotated[ExpectationForm, Form()]
 ) -> Response:
-    test = await tests.get(view.tenant_id, test_id)
+    test = await view.helpdesk.ai_tests.get(view.tenant_id, test_id)
     expected = Ending(**form.model_dump(exclude={"total"}))
     if form.order_placed:
         total = parse_money("total", form.total, view.shop.currency).amount if form.total else None
         expected = replace(expected, lines=test.expected.lines, total=total)
     if expected != test.expected:
-        await tests.save(view.tenant_id, replace(test, expected=expected, baseline=None))
+        await view.helpdesk.ai_tests.save(
+            view.tenant_id, replace(test, expected=expected, baseline=None)
+        )
     return done(_("Test saved."))
 
 
 @router.post("/{test_id}/delete")
-async def delete_test(view: CurrentView, test_id: UUID, tests: Tests) -> Response:
-    await tests.remove(view.tenant_id, test_id)
+async def delete_test(view: CurrentView, test_id: UUID) -> Response:
+    await view.helpdesk.ai_tests.remove(view.tenant_id, test_id)
     return done()
 
 
-async def _trial(view: View, tests: Tests) -> AiTestRun | None:
+async def _trial(view: View, tests: AiTestService) -> AiTestRun | None:
     """Return the unsaved settings, unless they would overwrite what was saved since."""
     trial = await tests.latest_run(view.tenant_id, trial=True)
     saved = view.shop.profile
     return trial if trial and replace(saved, **trial.replaces or {}) == saved else None
 
 
-async def _require_trial(view: View, tests: Tests, run_id: UUID) -> AiTestRun:
+async def _require_trial(view: View, tests: AiTestService, run_id: UUID) -> AiTestRun:
     if (trial := await _trial(view, tests)) is None or trial.id != run_id:
         raise AiTestNotFound
     return trial

@@ -5,9 +5,6 @@ from typing import Annotated
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.queries.channel_queries import ChannelQueries
-from commerce_agent.application.services.channels.channel_service import ChannelService
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done
 from gateway.interface.console.routing import console_router
@@ -26,12 +23,14 @@ class AutoRepliesForm(FormModel):
 
 
 @router.get("/{channel_id}/auto-replies")
-async def auto_replies_page(
-    view: CurrentView, channel_id: ChannelId, channels: Service[ChannelQueries]
-) -> Response:
-    channel = await channels.get(view.tenant_id, channel_id)
+async def auto_replies_page(view: CurrentView, channel_id: ChannelId) -> Response:
+    channel = await view.services.channel_queries.get(view.tenant_id, channel_id)
     is_confirmed = channel.greeting_text is not None
-    likely = () if is_confirmed else await channels.likely_auto_replies(view.tenant_id, channel_id)
+    likely = (
+        ()
+        if is_confirmed
+        else await view.services.channel_queries.likely_auto_replies(view.tenant_id, channel_id)
+    )
     return await view.page(
         "console/setup/auto_replies.html", channel=channel, is_confirmed=is_confirmed, likely=likely
     )
@@ -39,13 +38,10 @@ async def auto_replies_page(
 
 @router.post("/{channel_id}/auto-replies")
 async def confirm_auto_replies(
-    view: CurrentView,
-    channel_id: ChannelId,
-    form: Annotated[AutoRepliesForm, Form()],
-    channels: Service[ChannelService],
+    view: CurrentView, channel_id: ChannelId, form: Annotated[AutoRepliesForm, Form()]
 ) -> Response:
     with errors_by_field():
-        await channels.confirm_auto_replies(
+        await view.services.channels.confirm_auto_replies(
             view.tenant_id, channel_id, greeting_text=form.greeting_text, away_text=form.away_text
         )
     return done(_("Saved"), go_to="/console/home")

@@ -5,9 +5,6 @@ from typing import Annotated
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.services.bank_feeds.connection import BankFeedService
-from commerce_agent.application.services.payments.methods import PaymentSettingsService
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done
 from gateway.interface.console.routing import console_router
@@ -27,11 +24,10 @@ class FeedForm(FormModel):
 
 
 @router.get("")
-async def feed_page(
-    view: CurrentView, feeds: Service[BankFeedService], methods: Service[PaymentSettingsService]
-) -> Response:
+async def feed_page(view: CurrentView) -> Response:
+    feeds = view.services.bank_feeds
     feed = await feeds.find(view.tenant_id)
-    settings = await methods.get(view.tenant_id)
+    settings = await view.services.payment_settings.get(view.tenant_id)
     return await view.page(
         "console/setup/bank_feed.html",
         feed=feed,
@@ -43,16 +39,12 @@ async def feed_page(
 
 
 @router.post("")
-async def connect_feed(
-    view: CurrentView,
-    form: Annotated[FeedForm, Form()],
-    feeds: Service[BankFeedService],
-) -> Response:
+async def connect_feed(view: CurrentView, form: Annotated[FeedForm, Form()]) -> Response:
     view.require(Scope.BANK_READ)
     view.require(Scope.PAYMENTS_RECORD)
     view.caller.require_confirmation()
     with errors_by_field():
-        await feeds.connect(
+        await view.services.bank_feeds.connect(
             view.tenant_id,
             token=form.token or None,
             webhook_secret=form.webhook_secret or None,
@@ -62,12 +54,12 @@ async def connect_feed(
 
 
 @router.post("/poll")
-async def poll_feed(view: CurrentView, feeds: Service[BankFeedService]) -> Response:
-    await feeds.poll_now(view.tenant_id)
+async def poll_feed(view: CurrentView) -> Response:
+    await view.services.bank_feeds.poll_now(view.tenant_id)
     return done(_("Fetching new lines from Moota."))
 
 
 @router.post("/disconnect")
-async def disconnect_feed(view: CurrentView, feeds: Service[BankFeedService]) -> Response:
-    await feeds.disconnect(view.tenant_id)
+async def disconnect_feed(view: CurrentView) -> Response:
+    await view.services.bank_feeds.disconnect(view.tenant_id)
     return done(_("Moota is disconnected."), reload=True)

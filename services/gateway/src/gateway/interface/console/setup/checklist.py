@@ -11,14 +11,14 @@ from commerce_agent.domain.entities.member import BadEmail
 from commerce_agent.domain.entities.tenant import UnknownTimezone
 from gateway.application.services.setup.opening import SETUP_PATH, NewShop, SetupLinkInvalid
 from gateway.application.services.setup.sequence import STEPS, next_page
-from gateway.crm.dependencies import Service
+from gateway.crm.dependencies import get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.staff import BadPassword, TlsRequired, TooManyLogins
 from gateway.interface.console.forms import done, errors_on
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.setup.steps import LANGUAGES, errors_by_field, time_zones
 from gateway.interface.console.sign_in.login import check_origin
-from gateway.interface.console.view import CurrentView, Services, get_view
+from gateway.interface.console.view import CurrentView, get_view
 from gateway.interface.http.audit_actor import attribute_to_visitor
 from gateway.interface.http.console_session import (
     LOGIN,
@@ -31,7 +31,6 @@ from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.i18n.translations import _
 from gateway.interface.pages import page
 from gateway.interface.simulator.access import console_session, has_simulator
-from gateway.wiring.container import SetupServices
 from shared.kernel import limits
 from shared.kernel.audit_actor import ActorKind
 from shared.kernel.clock import utc_now
@@ -63,13 +62,13 @@ async def setup_page(request: Request, token: str | None = None) -> Response:
         return await _link_page(request, token)
     view = await get_view(request, await require_console_session(request))
     view.require(Scope.TENANT_WRITE)
-    progress = await view.setup.queries.progress(view.tenant_id)
+    progress = await view.services.setup.queries.progress(view.tenant_id)
     return await view.page(
         "console/setup/checklist.html",
         progress=progress,
         steps=STEPS,
         has_simulator=await has_simulator(request, view.tenant_id),
-        address=view.setup.address,
+        address=view.services.setup.address,
     )
 
 
@@ -80,7 +79,7 @@ async def create_shop(request: Request, form: Annotated[NewShopForm, Form()]) ->
         raise TlsRequired
     check_origin(request)
     attribute_to_visitor(request, ActorKind.OPERATOR)  # only the operator has the set-up link
-    services = Services(request)
+    services = get_container(request)
     with (
         errors_by_field(),
         errors_on("email", BadEmail),
@@ -102,18 +101,16 @@ async def create_shop(request: Request, form: Annotated[NewShopForm, Form()]) ->
 
 
 @router.get("/next")
-async def open_next_step(
-    view: CurrentView, setup: Service[SetupServices], after: str = ""
-) -> Response:
+async def open_next_step(view: CurrentView, after: str = "") -> Response:
     """Redirect to the next step that is not done."""
-    progress = await setup.queries.progress(view.tenant_id)
+    progress = await view.services.setup.queries.progress(view.tenant_id)
     return RedirectResponse(next_page(progress, after), status_code=303)
 
 
 @router.post("/own-shop")
 async def leave_demo(view: CurrentView) -> Response:
     """Lead the demo's owner to the form for the installation's first real shop."""
-    links = view.setup.links
+    links = view.services.setup.links
     link = await links.issue_first(demo_slug=DEMO_SLUGS) if view.is_demo else None
     if link is None:
         return done(_("There is a shop already. Sign out, then sign in to it."))
@@ -123,13 +120,13 @@ async def leave_demo(view: CurrentView) -> Response:
 @router.get("/address")
 async def check_address(view: CurrentView) -> Response:
     """Check the public address and render the result."""
-    address = view.setup.address
+    address = view.services.setup.address
     return view.fragment("console/setup/address.html", address=address, state=await address.check())
 
 
 async def _link_page(request: Request, token: str) -> Response:
     try:
-        await Services(request).setup.opening.check(token)
+        await get_container(request).setup.opening.check(token)
     except SetupLinkInvalid:
         response = page(
             "console/setup/link_invalid.html", signed_in=await console_session(request) is not None

@@ -69,7 +69,7 @@ class PinForm(FormModel):
 
 @router.get("")
 async def new_cloud_number_page(view: CurrentView) -> Response:
-    is_https = view.setup.address.is_https
+    is_https = view.services.setup.address.is_https
     return await view.page(
         "console/setup/cloud_new.html", is_https=is_https, mode_facts=await mode_facts(view)
     )
@@ -79,7 +79,7 @@ async def new_cloud_number_page(view: CurrentView) -> Response:
 async def add_cloud_number(view: CurrentView, form: Annotated[NewCloudForm, Form()]) -> Response:
     async with all_or_nothing():
         with errors_on("name", ChannelNameTaken), errors_on("base_url", BadChannel):
-            channel, _secret = await view.channels.create(
+            channel, _secret = await view.services.channels.create(
                 view.tenant_id,
                 kind=ChannelKind.WHATSAPP_CLOUD,
                 name=form.name or await free_name(view),
@@ -94,18 +94,18 @@ async def add_cloud_number(view: CurrentView, form: Annotated[NewCloudForm, Form
 async def cloud_number_page(view: CurrentView, channel_id: ChannelId) -> Response:
     """Render the remaining steps from what is stored. Only the test button calls Meta."""
     tenant_id = view.tenant_id
-    channel = await view.channel_queries.get(tenant_id, channel_id)
+    channel = await view.services.channel_queries.get(tenant_id, channel_id)
     if channel.deleted_at is not None:
         raise ChannelNotFound
-    addresses = PublicAddresses(view.settings.http.base_url)
+    addresses = PublicAddresses(view.services.settings.http.base_url)
     return await view.page(
         "console/setup/cloud_number.html",
         channel=channel,
         mode_facts=await mode_facts(view),
-        verify_token=await view.cloud_setup.verify_token(tenant_id, channel_id),
+        verify_token=await view.services.cloud_setup.verify_token(tenant_id, channel_id),
         webhook_url=addresses.webhook(tenant_id, channel_id, channel.kind),
-        traffic=await view.channel_queries.traffic(tenant_id, channel_id),
-        is_https=view.setup.address.is_https,
+        traffic=await view.services.channel_queries.traffic(tenant_id, channel_id),
+        is_https=view.services.setup.address.is_https,
     )
 
 
@@ -114,16 +114,16 @@ async def change_cloud_number(
     view: CurrentView, channel_id: ChannelId, form: Annotated[CloudForm, Form()]
 ) -> Response:
     with errors_on("name", ChannelNameTaken), errors_on("base_url", BadChannel):
-        await view.channels.update(
+        await view.services.channels.update(
             view.tenant_id, channel_id, name=form.name or None, **form.settings(needs_secrets=False)
         )
-    await view.cloud_setup.check(view.tenant_id, channel_id)
+    await view.services.cloud_setup.check(view.tenant_id, channel_id)
     return done(_("Number saved"), reload=True)
 
 
 @router.post("/{channel_id}/check")
 async def check_cloud_connection(view: CurrentView, channel_id: ChannelId) -> Response:
-    result = await view.cloud_setup.check(view.tenant_id, channel_id)
+    result = await view.services.cloud_setup.check(view.tenant_id, channel_id)
     return done() if result.problem else done(_("Meta accepts these details"))
 
 
@@ -133,7 +133,7 @@ async def register_with_pin(
 ) -> Response:
     try:
         with errors_on("pin", BadPin):
-            await view.cloud_setup.register(view.tenant_id, channel_id, form.pin)
+            await view.services.cloud_setup.register(view.tenant_id, channel_id, form.pin)
     except MetaRefused as problem:
         raise FieldError("pin", problem.detail) from problem
     return done()
@@ -141,5 +141,5 @@ async def register_with_pin(
 
 @router.post("/{channel_id}/switch-on")
 async def switch_cloud_number_on(view: CurrentView, channel_id: ChannelId) -> Response:
-    await view.channels.update(view.tenant_id, channel_id, active=True)
+    await view.services.channels.update(view.tenant_id, channel_id, active=True)
     return done()

@@ -43,7 +43,7 @@ class PeriodForm(FormModel):
 
 async def hours_context(view: CurrentView) -> dict[str, Any]:
     """Load what ``console/setup/hours.html`` shows."""
-    tenant = await view.tenants.get(view.tenant_id)
+    tenant = await view.services.tenants.get(view.tenant_id)
     today = utc_now().astimezone(view.zone).date()
     return {
         "tenant": tenant,
@@ -72,7 +72,7 @@ def read_week(form: FormData) -> tuple[tuple[Shift, ...], ...]:
 async def save_hours(view: CurrentView) -> Response:
     form = await view.request.form()
     week = read_week(form)
-    tenants = view.tenants
+    tenants = view.services.tenants
     holidays = (await tenants.service(view.tenant_id)).holidays
     with errors_by_field():
         await tenants.set_hours(
@@ -92,7 +92,7 @@ async def add_holiday(view: CurrentView, form: Annotated[PeriodForm, Form()]) ->
 
 @router.post("/holidays/remove")
 async def remove_holiday(view: CurrentView, first: date, last: date) -> Response:
-    holidays = (await view.tenants.service(view.tenant_id)).holidays
+    holidays = (await view.services.tenants.service(view.tenant_id)).holidays
     await _change_holidays(
         view, add=set(), remove={day for day in holidays if first <= day <= last}
     )
@@ -100,11 +100,11 @@ async def remove_holiday(view: CurrentView, first: date, last: date) -> Response
 
 
 async def _change_holidays(view: CurrentView, *, add: set[date], remove: set[date]) -> None:
-    rules = await view.tenants.service(view.tenant_id)
+    rules = await view.services.tenants.service(view.tenant_id)
     if not rules.week:
         raise FieldError("first", _("Save your opening hours first."))
     holidays = (rules.holidays | add) - remove
-    await view.tenants.set_hours(view.tenant_id, week=rules.week, holidays=holidays)
+    await view.services.tenants.set_hours(view.tenant_id, week=rules.week, holidays=holidays)
 
 
 def _openings(form: FormData, key: str) -> list[Opening]:

@@ -5,11 +5,9 @@ from typing import Annotated, Literal
 
 from fastapi import Form, Response
 
-from commerce_agent.application.services.channels.channel_service import ChannelService
 from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.services.delivery.schedule import opening_hours
 from commerce_agent.domain.value_objects.ai_mode import AiMode
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done
 from gateway.interface.console.routing import console_router
@@ -37,9 +35,9 @@ async def mode_facts(view: View) -> ModeFacts | None:
     """Load the facts for a whole page. The choice is in no region."""
     if view.region:
         return None
-    tenant = await view.tenants.get(view.tenant_id)
+    tenant = await view.services.tenants.get(view.tenant_id)
     hours = opening_hours(tenant.business_hours, tenant.profile.hours)
-    progress = await view.setup.queries.progress(view.tenant_id)
+    progress = await view.services.setup.queries.progress(view.tenant_id)
     return ModeFacts(has_demo_model=not progress.model, has_hours=not hours.is_always)
 
 
@@ -48,7 +46,7 @@ async def save_mode(view: View, channel: Channel, form: ModeForm) -> None:
     if form.ai_mode is None:
         return
     mode = AiMode(form.ai_mode)
-    await view.ai_modes.set_number_mode(
+    await view.services.ai_modes.set_number_mode(
         view.tenant_id,
         channel.id,
         mode,
@@ -60,18 +58,13 @@ async def save_mode(view: View, channel: Channel, form: ModeForm) -> None:
 
 @router.post("/{channel_id}/mode")
 async def change_number_mode(
-    view: CurrentView,
-    channel_id: ChannelId,
-    form: Annotated[ModeForm, Form()],
-    channels: Service[ChannelService],
+    view: CurrentView, channel_id: ChannelId, form: Annotated[ModeForm, Form()]
 ) -> Response:
-    await save_mode(view, await channels.get(view.tenant_id, channel_id), form)
+    await save_mode(view, await view.services.channels.get(view.tenant_id, channel_id), form)
     return done(_("Number saved"), reload=True)
 
 
 @router.post("/{channel_id}/mode/dismiss")
-async def dismiss_mode_offer(
-    view: CurrentView, channel_id: ChannelId, channels: Service[ChannelService]
-) -> Response:
-    await channels.dismiss_mode_offer(view.tenant_id, channel_id)
+async def dismiss_mode_offer(view: CurrentView, channel_id: ChannelId) -> Response:
+    await view.services.channels.dismiss_mode_offer(view.tenant_id, channel_id)
     return done(_("You can choose later on the number's page."))

@@ -12,12 +12,9 @@ from fastapi import Form, Response
 from fastapi.responses import JSONResponse, RedirectResponse
 from pydantic import Field, Json
 
-from commerce_agent.application.services.channels.channel_service import ChannelService
 from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.channels.errors import BadChannel, ChannelNameTaken
 from commerce_agent.domain.value_objects.customers.phone import BadPhone
-from gateway.application.services.whatsapp.sessions import WhatsAppSessions
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
@@ -67,7 +64,7 @@ class WahaState:
 
 
 async def waha_state(view: View) -> WahaState:
-    numbers = view.setup.numbers
+    numbers = view.services.setup.numbers
     if numbers.server is None:
         command = _INSTALL
     elif await numbers.is_running():
@@ -109,7 +106,7 @@ class NewCodeForm(FormModel):
 
 @router.get("")
 async def numbers_page(view: CurrentView) -> Response:
-    channels = await view.channel_queries.list(view.tenant_id, limit=200)
+    channels = await view.services.channel_queries.list(view.tenant_id, limit=200)
     numbers = [channel for channel in channels.data if not channel.capabilities.simulated]
     waha = None if view.region else await waha_state(view)
     return await view.page(
@@ -122,7 +119,7 @@ async def add_number(view: CurrentView, form: Annotated[NewNumberForm, Form()]) 
     """Add a number on the platform's WAHA server and open its page."""
     async with all_or_nothing():
         with errors_by_field(), errors_on("name", ChannelNameTaken):
-            channel = await view.setup.numbers.add(
+            channel = await view.services.setup.numbers.add(
                 view.tenant_id, view.shop.slug, form.name or await free_name(view)
             )
         await save_mode(view, channel, form)
@@ -137,7 +134,7 @@ async def add_own_number(view: CurrentView, form: Annotated[OwnServerForm, Form(
             errors_on("name", ChannelNameTaken),
             errors_on("base_url", BadChannel),
         ):
-            channel, _secret = await view.channels.create(
+            channel, _secret = await view.services.channels.create(
                 view.tenant_id,
                 kind=ChannelKind.WAHA,
                 name=form.name or await free_name(view),
@@ -152,20 +149,22 @@ async def add_own_number(view: CurrentView, form: Annotated[OwnServerForm, Form(
 @router.get("/{channel_id}")
 async def number_page(view: CurrentView, channel_id: ChannelId) -> Response:
     """Render a number's live state and the next step towards a linked phone."""
-    channel = await view.channels.get(view.tenant_id, channel_id)
+    channel = await view.services.channels.get(view.tenant_id, channel_id)
     if channel.kind is ChannelKind.WHATSAPP_CLOUD:
         return RedirectResponse(f"{_PATH}/cloud/{channel_id}", status_code=303)
     session = await _session(view, channel_id) if channel.active else _state("off")
     passkey_code = None
     if session.status == "passkey_confirmation_required":
         with suppress(WahaRefused, WahaUnavailable):  # the page then offers to reconnect
-            passkey_code = await view.sessions.passkey_code(view.tenant_id, channel_id)
+            passkey_code = await view.services.sessions.passkey_code(view.tenant_id, channel_id)
     is_too_old = False
     if channel.active and session.status != "unreachable":
         with suppress(DomainError, TimeoutError):
             async with asyncio.timeout(_STATUS_TIMEOUT_SECONDS):
-                is_too_old = (await view.sessions.version(view.tenant_id, channel_id)).is_too_old
-    is_on_own_server = channel.base_url == view.setup.numbers.server
+                is_too_old = (
+                    await view.services.sessions.version(view.tenant_id, channel_id)
+                ).is_too_old
+    is_on_own_server = channel.base_url == view.services.setup.numbers.server
     return await view.page(
         "console/setup/number.html",
         channel=channel,
@@ -182,7 +181,7 @@ async def number_page(view: CurrentView, channel_id: ChannelId) -> Response:
 
 @router.get("/{channel_id}/qr.png")
 async def qr_code(view: CurrentView, channel_id: ChannelId) -> Response:
-    image = await view.sessions.qr(view.tenant_id, channel_id)
+    image = await view.services.sessions.qr(view.tenant_id, channel_id)
     return Response(image, media_type="image/png", headers={"cache-control": "no-store"})
 
 
@@ -195,13 +194,10 @@ async def pairing_code(
 
 @router.post("/{channel_id}/new-code")
 async def new_code(
-    view: CurrentView,
-    channel_id: ChannelId,
-    form: Annotated[NewCodeForm, Form()],
-    sessions: Service[WhatsAppSessions],
+    view: CurrentView, channel_id: ChannelId, form: Annotated[NewCodeForm, Form()]
 ) -> Response:
     """Replace an expired code with one of the same kind."""
-    await sessions.renew_pairing(view.tenant_id, channel_id)
+    await view.services.sessions.renew_pairing(view.tenant_id, channel_id)
     if not form.code_phone:
         return done(reload=True)
     return await _show_code(view, channel_id, form.code_phone)
@@ -212,7 +208,7 @@ async def _show_code(view: View, channel_id: ChannelId, phone: str) -> Response:
         phone = f"0{phone}"
     try:
         with errors_on("phone", BadPhone):
-            code = await view.sessions.pairing_code(view.tenant_id, channel_id, phone)
+            code = await view.services.sessions.pairing_code(view.tenant_id, channel_id, phone)
     except (WahaRefused, WahaUnavailable) as error:
         message = _("WhatsApp gave no code. Check the number and try again, or scan the QR code.")
         raise FieldError("phone", message) from error
@@ -220,33 +216,26 @@ async def _show_code(view: View, channel_id: ChannelId, phone: str) -> Response:
 
 
 @router.get("/{channel_id}/passkey")
-async def passkey_challenge(
-    view: CurrentView, channel_id: ChannelId, sessions: Service[WhatsAppSessions]
-) -> Response:
+async def passkey_challenge(view: CurrentView, channel_id: ChannelId) -> Response:
     with _passkey_step():
-        challenge = await sessions.passkey_challenge(view.tenant_id, channel_id)
+        challenge = await view.services.sessions.passkey_challenge(view.tenant_id, channel_id)
     return JSONResponse(challenge, headers={"cache-control": "no-store"})
 
 
 @router.post("/{channel_id}/passkey")
 async def submit_passkey(
-    view: CurrentView,
-    channel_id: ChannelId,
-    form: Annotated[PasskeyForm, Form()],
-    sessions: Service[WhatsAppSessions],
+    view: CurrentView, channel_id: ChannelId, form: Annotated[PasskeyForm, Form()]
 ) -> Response:
     assertion = form.assertion.model_dump(by_alias=True)
     with _passkey_step():
-        await sessions.submit_passkey(view.tenant_id, channel_id, assertion)
+        await view.services.sessions.submit_passkey(view.tenant_id, channel_id, assertion)
     return done()
 
 
 @router.post("/{channel_id}/passkey/confirm")
-async def confirm_passkey(
-    view: CurrentView, channel_id: ChannelId, sessions: Service[WhatsAppSessions]
-) -> Response:
+async def confirm_passkey(view: CurrentView, channel_id: ChannelId) -> Response:
     with _passkey_step():
-        await sessions.confirm_passkey(view.tenant_id, channel_id)
+        await view.services.sessions.confirm_passkey(view.tenant_id, channel_id)
     return done()
 
 
@@ -262,32 +251,32 @@ def _passkey_step() -> Iterator[None]:
 @router.post("/{channel_id}/reconnect")
 async def reconnect(view: CurrentView, channel_id: ChannelId) -> Response:
     """Switch the number on and restart its session. The reload removes a former pairing code."""
-    await view.channels.update(view.tenant_id, channel_id, active=True)
-    await view.sessions.reconnect(view.tenant_id, channel_id)
+    await view.services.channels.update(view.tenant_id, channel_id, active=True)
+    await view.services.sessions.reconnect(view.tenant_id, channel_id)
     return done(reload=True)
 
 
 @router.post("/{channel_id}/unlink")
 async def unlink(view: CurrentView, channel_id: ChannelId) -> Response:
-    await view.sessions.logout(view.tenant_id, channel_id)
-    await view.sessions.start(view.tenant_id, channel_id)
+    await view.services.sessions.logout(view.tenant_id, channel_id)
+    await view.services.sessions.start(view.tenant_id, channel_id)
     return done(_("Phone unlinked"), reload=True)
 
 
 @router.post("/{channel_id}/switch-off")
 async def switch_off(view: CurrentView, channel_id: ChannelId) -> Response:
-    await view.channels.update(view.tenant_id, channel_id, active=False)
+    await view.services.channels.update(view.tenant_id, channel_id, active=False)
     return done(_("Number switched off"))
 
 
 @router.post("/{channel_id}/delete")
-async def delete_number(
-    view: CurrentView, channel_id: ChannelId, channels: Service[ChannelService]
-) -> Response:
-    channel = await channels.get(view.tenant_id, channel_id)
+async def delete_number(view: CurrentView, channel_id: ChannelId) -> Response:
+    channel = await view.services.channels.get(view.tenant_id, channel_id)
     if channel.active:  # the page was opened before it was switched on
         return done(_("This number is switched on, so it was not deleted"), reload=True)
-    await channels.delete(view.tenant_id, channel_id, expected_version=channel.version)
+    await view.services.channels.delete(
+        view.tenant_id, channel_id, expected_version=channel.version
+    )
     return done(_("Number deleted"), go_to=_PATH)
 
 
@@ -302,27 +291,27 @@ async def change_number(
 ) -> Response:
     changes = {name: value for name, value in form.model_dump().items() if value}
     with errors_by_field(), errors_on("name", ChannelNameTaken), errors_on("base_url", BadChannel):
-        await view.channels.update(view.tenant_id, channel_id, **changes)
+        await view.services.channels.update(view.tenant_id, channel_id, **changes)
     return done(_("Number saved"), reload=True)
 
 
 async def free_name(view: View) -> str:
     """Return a name that none of the shop's numbers has."""
-    taken = {channel.name for channel in await view.channels.list(view.tenant_id)}
+    taken = {channel.name for channel in await view.services.channels.list(view.tenant_id)}
     names = chain(["WhatsApp"], (f"WhatsApp {number}" for number in count(2)))
     return next(name for name in names if name not in taken)
 
 
 async def _start_and_open(view: View, channel_id: ChannelId) -> Response:
     with suppress(DomainError):  # the number's page says what is wrong
-        await view.sessions.start(view.tenant_id, channel_id)
+        await view.services.sessions.start(view.tenant_id, channel_id)
     return done(go_to=f"{_PATH}/{channel_id}" + ("?from=setup" if is_from_setup(view) else ""))
 
 
 async def _session(view: View, channel_id: ChannelId) -> SessionState:
     try:
         async with asyncio.timeout(_STATUS_TIMEOUT_SECONDS):
-            return await view.sessions.observe(view.tenant_id, channel_id)
+            return await view.services.sessions.observe(view.tenant_id, channel_id)
     except WahaUnauthorized:
         return _state("wrong_key")
     except WahaTooOld:

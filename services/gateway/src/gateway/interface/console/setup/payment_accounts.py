@@ -8,14 +8,10 @@ from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.ports.payments.gateway import AccountRefused, ProviderRefused
-from commerce_agent.application.services.payments.payment_account_service import (
-    PaymentAccountService,
-)
 from commerce_agent.domain.entities.payments.account import BadPaymentAccount
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payments import PaymentProvider
 from commerce_agent.domain.value_objects.pricing import MAX_AMOUNT
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, parse_money
 from gateway.interface.console.pricing.fields import parse_percent
@@ -58,7 +54,7 @@ async def connect_account(view: CurrentView, form: Annotated[AccountForm, Form()
         is_production = provider.moves_money(form.secret_key) is not False
     view.caller.require_confirmation()
     with _key_errors(form.secret_key):
-        problem = await view.setup.payments.connect(
+        problem = await view.services.setup.payments.connect(
             view.tenant_id,
             provider,
             is_production=is_production,
@@ -74,7 +70,7 @@ async def replace_keys(
 ) -> Response:
     view.caller.require_confirmation()
     with _key_errors(form.secret_key):
-        problem = await view.setup.payments.replace_keys(
+        problem = await view.services.setup.payments.replace_keys(
             view.tenant_id,
             account_id,
             secret_key=form.secret_key or None,
@@ -85,37 +81,34 @@ async def replace_keys(
 
 @router.get("/{account_id}/keys")
 async def keys_dialog(view: CurrentView, account_id: PaymentAccountId) -> Response:
-    account = await view.payment_accounts.get(view.tenant_id, account_id)
+    account = await view.services.payment_accounts.get(view.tenant_id, account_id)
     return view.fragment("console/setup/payment_keys.html", account=account)
 
 
 @router.get("/{account_id}/fee")
-async def fee_dialog(
-    view: CurrentView, account_id: PaymentAccountId, accounts: Service[PaymentAccountService]
-) -> Response:
-    account = await accounts.get(view.tenant_id, account_id)
+async def fee_dialog(view: CurrentView, account_id: PaymentAccountId) -> Response:
+    account = await view.services.payment_accounts.get(view.tenant_id, account_id)
     return view.fragment("console/setup/payment_fee.html", account=account)
 
 
 @router.post("/{account_id}/fee")
 async def set_fee(
-    view: CurrentView,
-    account_id: PaymentAccountId,
-    form: Annotated[FeeForm, Form()],
-    accounts: Service[PaymentAccountService],
+    view: CurrentView, account_id: PaymentAccountId, form: Annotated[FeeForm, Form()]
 ) -> Response:
     fee = parse_money("fee", form.fee or "0", view.shop.currency).amount
     if fee > MAX_AMOUNT:
         raise FieldError("fee", _("Enter an amount, such as 25.000."))
     percent = parse_percent("percent", form.percent).number
-    await accounts.update(view.tenant_id, account_id, fee=fee, fee_percent=percent)
+    await view.services.payment_accounts.update(
+        view.tenant_id, account_id, fee=fee, fee_percent=percent
+    )
     return done(_("The fee is booked with each new payment."))
 
 
 @router.post("/{account_id}/test")
 async def check_keys(view: CurrentView, account_id: PaymentAccountId) -> Response:
     with _key_errors(""):
-        if problem := await view.payment_probe.ask(view.tenant_id, account_id):
+        if problem := await view.services.payment_probe.ask(view.tenant_id, account_id):
             if isinstance(problem, ProviderRefused):
                 reason = problem.data.get("reason", "")
                 raise FieldError("secret_key", _("The provider refuses: %(reason)s", reason=reason))
@@ -125,13 +118,15 @@ async def check_keys(view: CurrentView, account_id: PaymentAccountId) -> Respons
 
 @router.post("/{account_id}/use")
 async def use_account(view: CurrentView, account_id: PaymentAccountId) -> Response:
-    await view.payment_accounts.update(view.tenant_id, account_id, active=True, is_default=True)
+    await view.services.payment_accounts.update(
+        view.tenant_id, account_id, active=True, is_default=True
+    )
     return done(_("New payments go to this account"))
 
 
 @router.post("/{account_id}/switch-off")
 async def switch_off_account(view: CurrentView, account_id: PaymentAccountId) -> Response:
-    await view.payment_accounts.update(view.tenant_id, account_id, active=False)
+    await view.services.payment_accounts.update(view.tenant_id, account_id, active=False)
     return done(_("Payment account switched off"))
 
 

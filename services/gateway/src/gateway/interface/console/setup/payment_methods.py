@@ -77,8 +77,8 @@ class MethodsForm(FormModel):
 
 @router.get("")
 async def methods_page(view: CurrentView) -> Response:
-    settings = await view.payment_settings.get(view.tenant_id)
-    accounts = await view.payment_accounts.list(view.tenant_id)
+    settings = await view.services.payment_settings.get(view.tenant_id)
+    accounts = await view.services.payment_accounts.list(view.tenant_id)
     provider = next((each for each in accounts if each.is_default), None)
     if provider and provider.provider is PaymentProvider.SANDBOX and not view.is_demo:
         provider = None
@@ -88,11 +88,13 @@ async def methods_page(view: CurrentView) -> Response:
         settings=settings,
         deposit=deposit_input(settings.deposits.rule, view.shop.currency),
         deposit_scope=await _deposit_scope(view, settings.deposits),
-        suggested_limit=await view.order_overviews.suggested_approval_limit(view.tenant_id),
+        suggested_limit=await view.services.order_overviews.suggested_approval_limit(
+            view.tenant_id
+        ),
         provider=provider,
         provider_accounts=[each for each in accounts if each.provider in _PROVIDERS],
-        webhook_of=view.addresses.payment_webhook,
-        is_https=view.setup.address.is_https,
+        webhook_of=view.services.addresses.payment_webhook,
+        is_https=view.services.setup.address.is_https,
         all_methods=list(PaymentMethod),
         virtual_accounts=VIRTUAL_ACCOUNTS,
         switched_on=() if settings.is_link_only and provider is None else settings.methods,
@@ -112,7 +114,7 @@ async def save_methods(view: CurrentView, form: Annotated[MethodsForm, Form()]) 
     if PaymentMethod.BANK_TRANSFER in form.methods and not accounts:
         raise FieldError("number", _("Enter the account that customers transfer to."))
     deposits = _deposit_terms(
-        form, await view.deposits.settings(view.tenant_id), view.shop.currency
+        form, await view.services.deposits.settings(view.tenant_id), view.shop.currency
     )
     image = await _qris_image(view, form)
     if PaymentMethod.QRIS in form.methods and not image:
@@ -120,7 +122,7 @@ async def save_methods(view: CurrentView, form: Annotated[MethodsForm, Form()]) 
     holds = list(zip(form.hold_method, form.hold_minutes, strict=False))
     if form.virtual_account_minutes:
         holds += [(method, form.virtual_account_minutes) for method in VIRTUAL_ACCOUNTS]
-    current = await view.payment_settings.get(view.tenant_id)
+    current = await view.services.payment_settings.get(view.tenant_id)
     settings = PaymentSettings(
         methods=tuple(sorted(form.methods, key=lambda each: each is not form.first)),
         holds={method: minutes * _MINUTE for method, minutes in holds},
@@ -134,8 +136,8 @@ async def save_methods(view: CurrentView, form: Annotated[MethodsForm, Form()]) 
     if accounts != current.bank_accounts:
         view.caller.require_confirmation()
     async with all_or_nothing():
-        await view.payment_settings.save(view.tenant_id, settings)
-        await view.deposits.save_settings(view.tenant_id, deposits)
+        await view.services.payment_settings.save(view.tenant_id, settings)
+        await view.services.deposits.save_settings(view.tenant_id, deposits)
     return step_done(view, _("Payment methods saved"))
 
 
@@ -164,16 +166,16 @@ async def _qris_image(view: View, form: MethodsForm) -> str:
     """Store a newly chosen image, or return the saved one."""
     upload = form.qris_image
     if upload is None or isinstance(upload, str) or not upload.filename:
-        return (await view.payment_settings.get(view.tenant_id)).qris_image
+        return (await view.services.payment_settings.get(view.tenant_id)).qris_image
     view.caller.require_confirmation()
     with errors_on("qris_image", BadImage):
-        return await view.pictures.save(view.tenant_id, await upload.read())
+        return await view.services.pictures.save(view.tenant_id, await upload.read())
 
 
 async def _deposit_scope(view: View, terms: DepositSettings) -> str:
     """Return the saved choice, or propose made-to-order products to a shop that has any."""
     if terms.rule is None:
-        is_limited = await view.product_queries.has_made_to_order(view.tenant_id)
+        is_limited = await view.services.product_queries.has_made_to_order(view.tenant_id)
     else:
         is_limited = terms.made_to_order_only
     return "made_to_order" if is_limited else "all"

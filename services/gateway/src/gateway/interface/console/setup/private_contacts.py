@@ -6,11 +6,7 @@ from typing import Annotated, Final
 from fastapi import Form, Query, Response
 from pydantic import BaseModel, Field, Json
 
-from commerce_agent.application.services.channels.channel_service import ChannelService
-from commerce_agent.application.services.conversations.contact_modes import ContactModeService
-from gateway.application.services.whatsapp.private_contacts import PrivateContactStep
 from gateway.application.services.whatsapp.sessions import NothingToPair, WhatsAppSessions
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done
 from gateway.interface.console.routing import console_router
@@ -51,19 +47,16 @@ async def private_contacts_page(
     view: CurrentView,
     channel_id: ChannelId,
     *,
-    channels: Service[ChannelService],
-    sessions: Service[WhatsAppSessions],
-    step: Service[PrivateContactStep],
     q: Annotated[str, Query(max_length=limits.SEARCH)] = "",
     shown: Annotated[int, Query(ge=1, le=_MAX_SHOWN)] = _PAGE_SIZE,
 ) -> Response:
-    channel = await channels.get(view.tenant_id, channel_id)
+    channel = await view.services.channels.get(view.tenant_id, channel_id)
     if not channel.capabilities.pairing:
         raise NothingToPair
-    chats, problem = await _read_chats(view, sessions, channel_id)
+    chats, problem = await _read_chats(view, view.services.sessions, channel_id)
     found = [chat for chat in chats if chat.matches(q.strip())]
     has_more = shown < min(len(found), _MAX_SHOWN)
-    private = await step.private_addresses(view.tenant_id)
+    private = await view.services.private_contact_step.private_addresses(view.tenant_id)
     unlisted = private.difference(*(chat.addresses for chat in chats))
     return await view.page(
         "console/setup/private_contacts.html",
@@ -81,29 +74,23 @@ async def private_contacts_page(
 
 @router.post("/{channel_id}/private")
 async def save_private_contacts(
-    view: CurrentView,
-    channel_id: ChannelId,
-    form: Annotated[PrivateContactsForm, Form()],
-    *,
-    channels: Service[ChannelService],
-    contacts: Service[ContactModeService],
-    step: Service[PrivateContactStep],
+    view: CurrentView, channel_id: ChannelId, form: Annotated[PrivateContactsForm, Form()]
 ) -> Response:
     """Make the ticked contacts private and end the step. Without any, it is skipped."""
     if form.erase and form.contacts:
         view.require(Scope.TENANT_WRITE)
-    await channels.get(view.tenant_id, channel_id)
+    await view.services.channels.get(view.tenant_id, channel_id)
     actor = view.caller.name
     async with all_or_nothing():
         for each in form.contacts:
             try:
-                await contacts.mark_private(
+                await view.helpdesk.contact_modes.mark_private(
                     view.tenant_id, each.addresses, each.name or None, erase=form.erase, actor=actor
                 )
             except Conflict as error:
                 who = each.name or phone_of(each.addresses[0]) or _("Hidden number")
                 raise FieldError("ticked", f"{who}: {error_message(error)}") from error
-    await step.finish(view.tenant_id, channel_id, actor=actor)
+    await view.services.private_contact_step.finish(view.tenant_id, channel_id, actor=actor)
     message = _("Private contacts saved") if form.contacts else ""
     return done(message, go_to=after_step(view, f"{_PATH}/{channel_id}"))
 

@@ -8,8 +8,6 @@ from typing import Annotated, Final
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.services.channels.channel_service import ChannelService
-from commerce_agent.application.services.conversations.contact_modes import ContactModeService
 from commerce_agent.domain.entities.channels.channel import Channel, ChannelState
 from commerce_agent.domain.services.inbound.alias_rules import addresses_of, phone_address
 from commerce_agent.domain.value_objects.customers.phone import (
@@ -19,7 +17,6 @@ from commerce_agent.domain.value_objects.customers.phone import (
     parse_phone,
 )
 from gateway.application.services.whatsapp.sessions import WhatsAppSessions
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, Question, done, errors_on
 from gateway.interface.console.routing import console_router
@@ -47,24 +44,19 @@ async def private_number_dialog(view: CurrentView, erase: bool = False) -> Respo
 
 @router.post("")
 async def save_private_number(
-    view: CurrentView,
-    form: Annotated[PrivateNumberForm, Form()],
-    *,
-    channels: Service[ChannelService],
-    contacts: Service[ContactModeService],
-    sessions: Service[WhatsAppSessions],
+    view: CurrentView, form: Annotated[PrivateNumberForm, Form()]
 ) -> Response:
     if form.erase:
         view.require(Scope.TENANT_WRITE)
-    numbers = await channels.list(view.tenant_id)
+    numbers = await view.services.channels.list(view.tenant_id)
     phone = _read_phone(form)
     if {number.phone for number in numbers if number.phone} == {phone}:
         raise FieldError("phone", _("This is the shop's own number. Type the other person's."))
 
     address = phone_address(phone)
-    addresses = addresses_of(address, await _find_lid(sessions, numbers, address))
+    addresses = addresses_of(address, await _find_lid(view.services.sessions, numbers, address))
     with errors_on("phone", Conflict):
-        await contacts.mark_private(
+        await view.helpdesk.contact_modes.mark_private(
             view.tenant_id, addresses, form.name or None, erase=form.erase, actor=view.caller.name
         )
     return done(_("%(phone)s is now private.", phone=phone))

@@ -5,9 +5,7 @@ from typing import Annotated
 
 from fastapi import Form, Response
 
-from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.value_objects.ai_mode import AiMode
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import done
 from gateway.interface.console.routing import console_router
@@ -22,15 +20,15 @@ async def offers_forgetting(view: View, modes: Sequence[str | None]) -> bool:
     assists = AiMode.ASSIST in modes or AiMode.AFTER_HOURS in modes
     if view.is_demo or not (assists and view.caller.may(Scope.TENANT_WRITE)):
         return False
-    tenant = await view.tenants.get(view.tenant_id)
+    tenant = await view.services.tenants.get(view.tenant_id)
     return tenant.forgets_quiet_chats is None
 
 
 @router.post("")
 async def switch_forgetting(
-    view: CurrentView, tenants: Service[TenantService], forgets: Annotated[bool, Form()] = False
+    view: CurrentView, forgets: Annotated[bool, Form()] = False
 ) -> Response:
-    await tenants.switch_forgetting(view.tenant_id, is_on=forgets)
+    await view.services.tenants.switch_forgetting(view.tenant_id, is_on=forgets)
     return done(
         _("Quiet chats will be forgotten") if forgets else _("All chats are kept"), reload=True
     )

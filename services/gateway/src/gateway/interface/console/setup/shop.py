@@ -67,7 +67,7 @@ async def save_shop(view: CurrentView, form: Annotated[ShopForm, Form()]) -> Res
     }
     async with all_or_nothing():
         with errors_by_field(), errors_on("links", BadLink), errors_on("timezone", UnknownTimezone):
-            await view.tenants.update(
+            await view.services.tenants.update(
                 view.tenant_id,
                 name=form.name,
                 language=form.language,

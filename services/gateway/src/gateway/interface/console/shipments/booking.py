@@ -11,9 +11,6 @@ from commerce_agent.application.ports.delivery import (
     CourierKeyRefused,
     CouriersUnavailable,
 )
-from commerce_agent.application.services.delivery.service import DeliveryService
-from commerce_agent.application.services.shipments.booking import ShipmentService
-from commerce_agent.application.services.shipments.packing import PackingService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.shipment import (
     AlreadyBooked,
@@ -25,7 +22,6 @@ from commerce_agent.domain.entities.shipment import (
 from commerce_agent.domain.services.delivery.couriers import CollectionMethod, NoShippingRate, Rate
 from commerce_agent.domain.services.shipments.packing import packing_blocker
 from commerce_agent.domain.value_objects.ids import OrderId, ShipmentId
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
@@ -50,16 +46,13 @@ class RetryForm(FormModel):
 
 @router.get("/book")
 async def booking_dialog(
-    view: CurrentView,
-    shipping: Service[DeliveryService],
-    packing: Service[PackingService],
-    order_ids: Annotated[list[OrderId] | None, Query()] = None,
+    view: CurrentView, order_ids: Annotated[list[OrderId] | None, Query()] = None
 ) -> Response:
     if not order_ids:
         return RedirectResponse("/console/packing", 303)
     tenant = view.tenant_id
-    account = (await shipping.settings.get(tenant)).account
-    rows = await packing.select(tenant, order_ids)
+    account = (await view.services.shipping.settings.get(tenant)).account
+    rows = await view.services.packing.select(tenant, order_ids)
     earlier = await latest_shipments(view, order_ids)
     booked = {key for key, each in earlier.items() if each.status.is_live}
     orders = [each.order for each in rows if each.order.id not in booked]
@@ -73,7 +66,7 @@ async def booking_dialog(
     if undecided and account and account.can_book:
         try:
             deliveries = [each.delivery for each in undecided if each.delivery]
-            services = await shipping.courier_services(tenant, deliveries)
+            services = await view.services.shipping.courier_services(tenant, deliveries)
         except (CourierKeyRefused, CouriersUnavailable, NoShippingRate) as error:
             problem = error_message(error)
     return view.fragment(
@@ -98,10 +91,8 @@ def _service_label(rate: Rate) -> str:
 
 
 @router.post("/book")
-async def book(
-    view: CurrentView, form: Annotated[BookingForm, Form()], shipments: Service[ShipmentService]
-) -> Response:
-    outcomes = await shipments.book(
+async def book(view: CurrentView, form: Annotated[BookingForm, Form()]) -> Response:
+    outcomes = await view.services.shipments.book(
         view.tenant_id,
         form.order_ids,
         actor=view.caller.name,
@@ -113,46 +104,39 @@ async def book(
 
 
 @router.post("/bookings/{shipment_id}/cancel")
-async def cancel(
-    view: CurrentView, shipment_id: ShipmentId, shipments: Service[ShipmentService]
-) -> Response:
-    shipment = await shipments.cancel(view.tenant_id, shipment_id)
+async def cancel(view: CurrentView, shipment_id: ShipmentId) -> Response:
+    shipment = await view.services.shipments.cancel(view.tenant_id, shipment_id)
     if shipment.status is ShipmentStatus.CANCELLED:
         return done(_("The booking is cancelled."))
     return done(_("The courier is being asked to cancel the booking."))
 
 
 @router.get("/bookings/{shipment_id}/settle")
-async def settle_dialog(
-    view: CurrentView, shipment_id: ShipmentId, shipments: Service[ShipmentService]
-) -> Response:
-    shipment = await shipments.get(view.tenant_id, shipment_id)
+async def settle_dialog(view: CurrentView, shipment_id: ShipmentId) -> Response:
+    shipment = await view.services.shipments.get(view.tenant_id, shipment_id)
     return view.fragment("console/shipments/settle.html", shipment=shipment)
 
 
 @router.post("/bookings/{shipment_id}/retry")
 async def retry(
-    view: CurrentView,
-    shipment_id: ShipmentId,
-    form: Annotated[RetryForm, Form()],
-    shipments: Service[ShipmentService],
+    view: CurrentView, shipment_id: ShipmentId, form: Annotated[RetryForm, Form()]
 ) -> Response:
     with errors_on("provider_id", BookingNotFound, AlreadyBooked):
-        await shipments.retry(view.tenant_id, shipment_id, provider_id=form.provider_id)
+        await view.services.shipments.retry(
+            view.tenant_id, shipment_id, provider_id=form.provider_id
+        )
     return done(_("Biteship is being asked again."))
 
 
 @router.post("/bookings/{shipment_id}/dismiss")
-async def dismiss(
-    view: CurrentView, shipment_id: ShipmentId, shipments: Service[ShipmentService]
-) -> Response:
-    await shipments.dismiss(view.tenant_id, shipment_id)
+async def dismiss(view: CurrentView, shipment_id: ShipmentId) -> Response:
+    await view.services.shipments.dismiss(view.tenant_id, shipment_id)
     return done(_("The booking is cancelled."))
 
 
 async def booking_panel(view: View, order: Order) -> dict[str, Any]:
     """Return what an order's page shows of its courier."""
     shipment = (await latest_shipments(view, [order.id])).get(order.id)
-    account = (await view.shipping.settings.get(view.tenant_id)).account
+    account = (await view.services.shipping.settings.get(view.tenant_id)).account
     is_wanted = may_leave(order) and needs_courier(order, shipment)
     return {"shipment": shipment, "can_book": bool(account and account.can_book) and is_wanted}

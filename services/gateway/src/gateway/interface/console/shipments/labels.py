@@ -6,9 +6,7 @@ from typing import Annotated, Final, Literal, NamedTuple
 import zxingcpp
 from fastapi import Query, Response
 
-from commerce_agent.application.services.shipments.labels import ShippingLabelService
 from commerce_agent.domain.value_objects.ids import OrderId
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
@@ -44,11 +42,10 @@ def code128(text: str) -> Bars:
 @router.get("")
 async def labels_page(
     view: CurrentView,
-    service: Service[ShippingLabelService],
     order_ids: Annotated[list[OrderId] | None, Query()] = None,
     paper: Literal["thermal", "a4"] = "thermal",
 ) -> Response:
-    labels, skipped = await service.labels(view.tenant_id, order_ids)
+    labels, skipped = await view.services.shipping_labels.labels(view.tenant_id, order_ids)
     return view.fragment(
         "console/shipments/labels.html",
         labels=[(each, code128(each.barcode)) for each in labels],

@@ -8,13 +8,11 @@ from typing import Annotated, Final
 from fastapi import Form, Query, Response
 from pydantic import Field
 
-from commerce_agent.application.queries.order_queries import OrderFilter, OrderOverviews, OrderTab
+from commerce_agent.application.queries.order_queries import OrderFilter, OrderTab
 from commerce_agent.application.queries.packing_queries import (
     PackingGroup,
-    PackingQueries,
 )
-from commerce_agent.application.services.delivery.service import DeliveryService
-from commerce_agent.application.services.shipments.packing import PackingService, StepOutcome
+from commerce_agent.application.services.shipments.packing import StepOutcome
 from commerce_agent.domain.entities.shipment import Shipment
 from commerce_agent.domain.services.orders.due_date import needs_label
 from commerce_agent.domain.services.shipments.packing import (
@@ -25,9 +23,6 @@ from commerce_agent.domain.services.shipments.packing import (
     pick_list,
 )
 from commerce_agent.domain.value_objects.ids import OrderId
-from commerce_agent.infrastructure.persistence.orders.undelivered import SqlUndeliveredQueries
-from commerce_agent.infrastructure.persistence.proposals.queries import SqlProposalQueries
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done
 from gateway.interface.console.routing import console_router
@@ -51,9 +46,6 @@ class SelectionForm(FormModel):
 @router.get("")
 async def packing_page(
     view: CurrentView,
-    packing_queries: Service[PackingQueries],
-    shipping: Service[DeliveryService],
-    order_overviews: Service[OrderOverviews],
     group: PackingGroup = PackingGroup.READY,
     due: date | None = None,
     cursor: str | None = None,
@@ -61,7 +53,9 @@ async def packing_page(
     tabs = packing_tabs(view.shop)
     group = group if group in tabs else PackingGroup.READY
     which = replace(tabs[group], due_day=due, with_unpaid_sales=True)
-    orders = await packing_queries.list(view.tenant_id, which, limit=_PAGE_SIZE, cursor=cursor)
+    orders = await view.services.packing_queries.list(
+        view.tenant_id, which, limit=_PAGE_SIZE, cursor=cursor
+    )
     shipments = await latest_shipments(view, [each.order.id for each in orders.data])
     parcel_ids = {
         each.order.id
@@ -74,36 +68,32 @@ async def packing_page(
         group=group,
         due=due,
         orders=orders,
-        account=(await shipping.settings.get(view.tenant_id)).account,
-        counts=await order_overviews.count_tabs(view.tenant_id, listed, OrderTab.UNPAID),
-        to_pack=await count_packing_tabs(packing_queries, view.shop),
+        account=(await view.services.shipping.settings.get(view.tenant_id)).account,
+        counts=await view.services.order_overviews.count_tabs(
+            view.tenant_id, listed, OrderTab.UNPAID
+        ),
+        to_pack=await count_packing_tabs(view.services.packing_queries, view.shop),
         shipments=shipments,
         parcel_ids=parcel_ids,
         blocker_of=packing_blocker,
         is_packable=is_packable,
-        uses_preparing=await order_overviews.uses_preparing(view.tenant_id),
+        uses_preparing=await view.services.order_overviews.uses_preparing(view.tenant_id),
     )
 
 
 @router.get("/items")
-async def items_page(
-    view: CurrentView,
-    packing: Service[PackingService],
-    undelivered: Service[SqlUndeliveredQueries],
-    proposals: Service[SqlProposalQueries],
-    due: date | None = None,
-) -> Response:
-    in_shop = await packing.in_shop(view.tenant_id, due)
+async def items_page(view: CurrentView, due: date | None = None) -> Response:
+    in_shop = await view.services.packing.in_shop(view.tenant_id, due)
     orders = [each.order for each in in_shop.data]
     recorded = [order.id for order in orders if order.awaits_delivery]
-    called_off = await undelivered.called_off(view.tenant_id, recorded)
+    called_off = await view.services.undelivered_queries.called_off(view.tenant_id, recorded)
     return await view.page(
         "console/shipments/packing_items.html",
         due=due,
         days=packing_days(orders, now=utc_now(), zone=view.zone, only=due, called_off=called_off),
         rows={each.order.id: each for each in in_shop.data},
         is_partial=in_shop.next_cursor is not None,
-        unrecorded=await proposals.count_unrecorded(view.tenant_id),
+        unrecorded=await view.helpdesk.proposal_queries.count_unrecorded(view.tenant_id),
         blocker_of=packing_blocker,
     )
 
@@ -111,11 +101,10 @@ async def items_page(
 @router.get("/pick-list")
 async def pick_list_page(
     view: CurrentView,
-    packing: Service[PackingService],
     order_ids: Annotated[list[OrderId] | None, Query()] = None,
     group: PackingGroup = PackingGroup.READY,
 ) -> Response:
-    chosen = await packing.select(view.tenant_id, order_ids)
+    chosen = await view.services.packing.select(view.tenant_id, order_ids)
     rows = [each for each in chosen if is_to_make(each.order)]
     picks = pick_list(each.order for each in rows)
     return view.fragment(
@@ -129,20 +118,16 @@ async def pick_list_page(
 
 
 @router.post("/prepare")
-async def prepare(
-    view: CurrentView, form: Annotated[SelectionForm, Form()], packing: Service[PackingService]
-) -> Response:
+async def prepare(view: CurrentView, form: Annotated[SelectionForm, Form()]) -> Response:
     view.require(Scope.ORDERS_FULFIL)
-    outcomes = await packing.prepare(view.tenant_id, form.order_ids)
+    outcomes = await view.services.packing.prepare(view.tenant_id, form.order_ids)
     return report(view, outcomes, _("Being prepared: %(count)s.", count=len(outcomes)))
 
 
 @router.post("/ship")
-async def ship(
-    view: CurrentView, form: Annotated[SelectionForm, Form()], packing: Service[PackingService]
-) -> Response:
+async def ship(view: CurrentView, form: Annotated[SelectionForm, Form()]) -> Response:
     view.require(Scope.ORDERS_FULFIL)
-    outcomes = await packing.ship(view.tenant_id, form.order_ids)
+    outcomes = await view.services.packing.ship(view.tenant_id, form.order_ids)
     return report(
         view, outcomes, _("Shipped or ready for pick-up: %(count)s.", count=len(outcomes))
     )
@@ -159,5 +144,5 @@ def report(view: View, outcomes: Sequence[StepOutcome], success: str) -> Respons
 
 
 async def latest_shipments(view: View, order_ids: Sequence[OrderId]) -> dict[OrderId, Shipment]:
-    async with view.unit_of_work(view.tenant_id) as uow:
+    async with view.services.unit_of_work(view.tenant_id) as uow:
         return await uow.shipments.latest_of(order_ids)

@@ -11,21 +11,16 @@ from fastapi.responses import JSONResponse
 from PIL import Image
 from pydantic import Field
 
-from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.services.imports.header import MissingColumn
 from commerce_agent.application.services.imports.options import ImportOptions, ListKind
-from commerce_agent.application.services.money_accounts.service import MoneyAccountService
-from commerce_agent.application.services.shipments.packing import PackingService
 from commerce_agent.application.services.shipments.tracking_numbers import (
     TrackingRow,
-    TrackingService,
     pasted_rows,
 )
 from commerce_agent.domain.entities.money_account import MoneyAccount
 from commerce_agent.domain.services.imports.cells import BadCell
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.text import BadText
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console import import_texts
 from gateway.interface.console.forms import FieldError, done, errors_on
@@ -52,10 +47,8 @@ class ListForm(PostageForm):
     lines: str = Field(max_length=limits.TRACKING_LIST)
 
 
-async def _postage_accounts(
-    view: CurrentView, accounts: Service[MoneyAccountService]
-) -> Sequence[MoneyAccount] | None:
-    return await postage_accounts(view, accounts)
+async def _postage_accounts(view: CurrentView) -> Sequence[MoneyAccount] | None:
+    return await postage_accounts(view, view.services.money_accounts)
 
 
 PostageAccounts = Annotated[Sequence[MoneyAccount] | None, Depends(_postage_accounts)]
@@ -63,42 +56,40 @@ PostageAccounts = Annotated[Sequence[MoneyAccount] | None, Depends(_postage_acco
 
 @router.get("/orders/{order_id:uuid}/tracking-number")
 async def tracking_number_dialog(
-    view: CurrentView,
-    order_id: OrderId,
-    order_queries: Service[OrderQueries],
-    numbers: Service[TrackingService],
-    accounts: PostageAccounts,
+    view: CurrentView, order_id: OrderId, accounts: PostageAccounts
 ) -> Response:
-    order = await order_queries.get(view.tenant_id, order_id)
-    postage = None if order.tracking else await numbers.offered_postage(view.tenant_id, order_id)
+    order = await view.services.order_queries.get(view.tenant_id, order_id)
+    postage = (
+        None
+        if order.tracking
+        else await view.services.tracking_numbers.offered_postage(view.tenant_id, order_id)
+    )
     template = "console/orders/dialogs/tracking_number.html"
     return view.fragment(template, order=order, postage=postage, accounts=accounts)
 
 
 @router.post("/orders/{order_id:uuid}/tracking-number")
 async def set_tracking_number(
-    view: CurrentView,
-    order_id: OrderId,
-    form: Annotated[TrackingForm, Form()],
-    numbers: Service[TrackingService],
+    view: CurrentView, order_id: OrderId, form: Annotated[TrackingForm, Form()]
 ) -> Response:
     with errors_on("tracking", BadText, BadCell):
-        await numbers.correct(view.tenant_id, order_id, form.tracking, form.entered_postage(view))
+        await view.services.tracking_numbers.correct(
+            view.tenant_id, order_id, form.tracking, form.entered_postage(view)
+        )
     return done(_("The tracking number is saved."))
 
 
 @router.get("/shipments/tracking")
 async def tracking_numbers_page(
     view: CurrentView,
-    packing: Service[PackingService],
     accounts: PostageAccounts,
     order_ids: Annotated[list[OrderId] | None, Query()] = None,
 ) -> Response:
     """Show a row for each ticked order, or else for each that is ready, unless it is booked."""
     if order_ids:
-        rows = await packing.select(view.tenant_id, order_ids)
+        rows = await view.services.packing.select(view.tenant_id, order_ids)
     else:
-        rows = list((await packing.ready(view.tenant_id)).data)
+        rows = list((await view.services.packing.ready(view.tenant_id)).data)
     shipments = await latest_shipments(view, [each.order.id for each in rows])
     booked = {order_id for order_id, each in shipments.items() if each.status.is_live}
     rows = [each for each in rows if each.order.delivery and not each.order.is_pick_up]
@@ -108,22 +99,20 @@ async def tracking_numbers_page(
 
 @router.post("/shipments/tracking/parcels")
 async def record_parcels(
-    view: CurrentView,
-    form: Annotated[ParcelsForm, Form()],
-    accounts: PostageAccounts,
-    packing: Service[PackingService],
-    numbers: Service[TrackingService],
+    view: CurrentView, form: Annotated[ParcelsForm, Form()], accounts: PostageAccounts
 ) -> Response:
     """Save the rows that are filled in. Those that are refused or empty stay in the form."""
     fields = await view.request.form()
     rows = []
-    parcels = await packing.select(view.tenant_id, form.order_ids)
+    parcels = await view.services.packing.select(view.tenant_id, form.order_ids)
     for row, number in enumerate((each.order.number or "" for each in parcels), 1):
         if typed := str(fields.get(f"tracking-{number}", "")).strip()[: limits.TRACKING_NUMBER]:
             rows.append(TrackingRow(row, number, typed))
     if not rows:
         raise FieldError("order_ids", _("Enter at least one tracking number."))
-    outcomes = await numbers.record(view.tenant_id, rows, form.entered_postage(view))
+    outcomes = await view.services.tracking_numbers.record(
+        view.tenant_id, rows, form.entered_postage(view)
+    )
     saved = {each.number for each in outcomes if each.result}
     left = [each for each in parcels if each.order.number not in saved]
     template = "console/shipments/_parcels.html"
@@ -133,7 +122,6 @@ async def record_parcels(
 @router.post("/shipments/tracking/barcode/upload")
 async def read_barcode(
     view: CurrentView,
-    numbers: Service[TrackingService],
     photo: UploadFile | None = None,
     codes: Annotated[str, Form(max_length=limits.TRACKING_LIST)] = "",
 ) -> Response:
@@ -141,7 +129,7 @@ async def read_barcode(
     barcodes = codes.splitlines()
     if photo and not barcodes:
         barcodes = await asyncio.to_thread(_barcodes_in, await photo.read())
-    found = await numbers.among(view.tenant_id, barcodes)
+    found = await view.services.tracking_numbers.among(view.tenant_id, barcodes)
     if len(found) != 1:
         raise FieldError("photo", _("Take a sharp, close photo of only the courier's barcode."))
     return JSONResponse({"tracking": found.pop()})
@@ -154,14 +142,13 @@ def _barcodes_in(photo: bytes) -> list[str]:
 
 @router.post("/shipments/tracking")
 async def record_tracking_numbers(
-    view: CurrentView,
-    form: Annotated[ListForm, Form()],
-    accounts: PostageAccounts,
-    numbers: Service[TrackingService],
+    view: CurrentView, form: Annotated[ListForm, Form()], accounts: PostageAccounts
 ) -> Response:
     if not (rows := pasted_rows(form.lines)):
         raise FieldError("lines", _("Fill in this field."))
-    outcomes = await numbers.record(view.tenant_id, rows, form.entered_postage(view))
+    outcomes = await view.services.tracking_numbers.record(
+        view.tenant_id, rows, form.entered_postage(view)
+    )
     return view.fragment(
         "console/shipments/_tracking_list.html",
         rows=[each for each in outcomes if each.error],
@@ -173,14 +160,11 @@ async def record_tracking_numbers(
 
 @router.post("/shipments/tracking/upload")
 async def read_tracking_file(
-    view: CurrentView,
-    file: UploadFile,
-    accounts: PostageAccounts,
-    numbers: Service[TrackingService],
+    view: CurrentView, file: UploadFile, accounts: PostageAccounts
 ) -> Response:
     """Put the file's rows into the list, for staff to check before customers are told."""
     try:
-        rows, report = await numbers.read(file.file, ImportOptions())
+        rows, report = await view.services.tracking_numbers.read(file.file, ImportOptions())
     except MissingColumn as error:
         columns = import_texts.unclear_columns(error.data)
         mapping = import_texts.chosen_mapping(columns, await view.request.form(), {})
@@ -190,7 +174,9 @@ async def read_tracking_file(
             response.headers["hx-retarget"] = "#tracking-columns"
             return response
         try:
-            rows, report = await numbers.read(file.file, ImportOptions(columns=mapping))
+            rows, report = await view.services.tracking_numbers.read(
+                file.file, ImportOptions(columns=mapping)
+            )
         except MissingColumn:
             raise FieldError("file", _(import_texts.NEEDED_COLUMNS[ListKind.TRACKING])) from error
     return view.fragment(

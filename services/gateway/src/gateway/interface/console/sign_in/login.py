@@ -6,14 +6,13 @@ from urllib.parse import parse_qs, quote
 from fastapi import APIRouter, Depends, Request
 from starlette.responses import RedirectResponse, Response
 
-from commerce_agent.application.ports.alerts import AlertSettings
 from commerce_agent.domain.value_objects.tenants.role import MemberPreset
 from gateway.application.ports.auth import Session
 from gateway.application.services.auth.login import SignedIn
-from gateway.crm.dependencies import Service
+from gateway.crm.dependencies import get_container
 from gateway.domain.entities.second_factor import CodeRequired, SignInExpired, WrongLoginCode
 from gateway.domain.entities.staff import NoShop, PasswordNotSet, TooManyLogins, WrongLogin
-from gateway.interface.console.view import Services
+from gateway.interface.console.view import CurrentView
 from gateway.interface.http import console_session
 from gateway.interface.http.audit_actor import attribute_to_visitor
 from gateway.interface.http.origin import origin_of
@@ -41,7 +40,7 @@ def start_page(session: Session | None, wanted: str | None = None) -> str:
 
 async def _find_session(request: Request) -> Session | None:
     token = request.cookies.get(console_session.cookie_name(request))
-    return await Services(request).login.session(token)
+    return await get_container(request).login.session(token)
 
 
 @router.get("/console", dependencies=PUBLIC)
@@ -110,13 +109,15 @@ async def sign_in(request: Request) -> Response:
 
 @router.post("/console/logout")
 async def sign_out(
-    request: Request, desk: console_session.CurrentSession, alerts: Service[AlertSettings]
+    request: Request, desk: console_session.CurrentSession, view: CurrentView
 ) -> Response:
     """Revoke the session, end this browser's alerts and delete its cookie."""
     token = request.cookies[console_session.cookie_name(request)]
     endpoint = (await read_form(request)).get("endpoint", "").replace("\0", "")
-    await alerts.sign_out(desk.session.tenant_id, desk.session.user_id, token, endpoint=endpoint)
-    await Services(request).login.sign_out(token)
+    await view.services.alert_settings.sign_out(
+        desk.session.tenant_id, desk.session.user_id, token, endpoint=endpoint
+    )
+    await get_container(request).login.sign_out(token)
     slug = quote(desk.session.tenant_slug)
     login_page = f"{console_session.LOGIN}?shop={slug}"
     response = Response(status_code=204, headers={"hx-redirect": login_page})
@@ -133,7 +134,7 @@ async def read_form(request: Request) -> dict[str, str]:
 
 async def _check_credentials(request: Request, form: dict[str, str]) -> SignedIn:
     attribute_to_visitor(request)
-    login = Services(request).login
+    login = get_container(request).login
     client = console_session.client_address_of(request)
     email = form.get("email", "")
     shop = form.get("shop", "")
@@ -160,7 +161,7 @@ async def _login_form(
     problem: str | None = None,
     password_changed: bool = False,
 ) -> Response:
-    services = Services(request)
+    services = get_container(request)
     settings = services.settings.http
     shops = services.setup.links.store
     has_demo = settings.demo_enabled and not settings.is_public
@@ -180,6 +181,6 @@ def check_origin(request: Request) -> None:
     """Check the origin, so that another site cannot sign a browser in to its own account."""
     host = request.headers.get("host", "")
     # behind a proxy that does not pass the Host header on, only PUBLIC_BASE_URL names the origin
-    public = origin_of(Services(request).settings.http.base_url)
+    public = origin_of(get_container(request).settings.http.base_url)
     if request.headers.get("origin") not in (None, public, f"http://{host}", f"https://{host}"):
         raise console_session.CsrfCheckFailed

@@ -3,11 +3,11 @@
 from fastapi import Request
 from starlette.responses import RedirectResponse, Response
 
+from gateway.crm.dependencies import get_container
 from gateway.domain.entities.staff import BadPassword, WrongPassword
 from gateway.interface.console.forms import FieldError, done, errors_on
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.sign_in.login import read_form
-from gateway.interface.console.view import Services
 from gateway.interface.http.console_session import (
     LOGIN,
     CurrentSession,
@@ -32,7 +32,7 @@ async def change_password(request: Request, member: CurrentSession) -> Response:
     new = form.get("new_password", "")
     if new != form.get("repeated_password"):
         raise FieldError("repeated_password", _("The two new passwords differ."))
-    login = Services(request).login
+    login = get_container(request).login
     with errors_on("current_password", WrongPassword), errors_on("new_password", BadPassword):
         await login.change_password(member.session, current, new, client=client_address_of(request))
     response = done(go_to=f"{LOGIN}?shop={member.session.tenant_slug}&password_changed=true")

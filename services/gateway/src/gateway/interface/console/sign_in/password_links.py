@@ -5,11 +5,11 @@ from urllib.parse import quote
 from fastapi import APIRouter, BackgroundTasks, Request
 from starlette.responses import RedirectResponse, Response
 
+from gateway.crm.dependencies import get_container
 from gateway.domain.entities.password_link import LinkExpired
 from gateway.domain.entities.second_factor import CodeRequired
 from gateway.domain.entities.staff import BadPassword, NoShop, TooManyLogins, WrongLogin
 from gateway.interface.console.sign_in.login import check_origin, read_form, start_page
-from gateway.interface.console.view import Services
 from gateway.interface.http.audit_actor import attribute_to_visitor
 from gateway.interface.http.console_session import (
     LOGIN,
@@ -39,7 +39,7 @@ async def request_link(request: Request, background: BackgroundTasks) -> Respons
     attribute_to_visitor(request)
     form = await read_form(request)
     background.add_task(
-        Services(request).password_links.request,
+        get_container(request).password_links.request,
         form.get("email", "").replace("\0", ""),
         tenant=form.get("shop") or None,
         language=current_language.get(),
@@ -60,7 +60,7 @@ async def join(request: Request, token: str) -> Response:
         return await _join_form(request, token)
     check_origin(request)
     attribute_to_visitor(request)
-    services = Services(request)
+    services = get_container(request)
     form = await read_form(request)
     password = form.get("password", "")
     if password != form.get("repeated_password"):
@@ -83,13 +83,13 @@ async def join(request: Request, token: str) -> Response:
 
 
 def _forgot_form(request: Request, *, shop: str, sent: bool) -> Response:
-    sends_email = Services(request).password_links.sends_email
+    sends_email = get_container(request).password_links.sends_email
     return page("console/forgot_password.html", shop=shop, sent=sent, sends_email=sends_email)
 
 
 async def _join_form(request: Request, token: str, *, problem: str | None = None) -> Response:
     try:
-        holder = await Services(request).password_links.holder(token)
+        holder = await get_container(request).password_links.holder(token)
     except LinkExpired:
         holder = None
     response = page("console/join.html", holder=holder, open=may_sign_in(request), problem=problem)

@@ -7,9 +7,6 @@ from typing import Annotated
 from fastapi import Form, Response
 from pydantic import BaseModel, Field
 
-from gateway.application.services.auth.login import StaffLogin
-from gateway.application.services.auth.two_factor import TwoFactor
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.second_factor import WrongCode
 from gateway.domain.entities.staff import WrongPassword
 from gateway.interface.console.forms import done, errors_on
@@ -36,7 +33,7 @@ Proof = Annotated[PasswordAndCodeForm, Form()]
 @router.get("")
 async def two_factor_page(view: CurrentView) -> Response:
     """Show a started set-up again: a phone may reload the page after a visit to the app."""
-    two_factor = await view.two_factor.status(view.session.session)
+    two_factor = await view.services.two_factor.status(view.session.session)
     response = await view.page("console/two_factor/page.html", two_factor=two_factor)
     response.headers["cache-control"] = "no-store"
     return response
@@ -44,7 +41,7 @@ async def two_factor_page(view: CurrentView) -> Response:
 
 @router.post("/start")
 async def start(view: CurrentView) -> Response:
-    await view.two_factor.start(view.session.session)
+    await view.services.two_factor.start(view.session.session)
     return done(reload=True)
 
 
@@ -53,7 +50,7 @@ async def enable(view: CurrentView, form: Proof) -> Response:
     token = view.request.cookies[cookie_name(view.request)]
     client = client_address_of(view.request)
     with proof_errors():
-        codes = await view.two_factor.enable(
+        codes = await view.services.two_factor.enable(
             view.session.session, token, **form.model_dump(), client=client
         )
     return _recovery_codes(view, codes)
@@ -62,7 +59,7 @@ async def enable(view: CurrentView, form: Proof) -> Response:
 @router.post("/recovery-codes")
 async def renew_recovery_codes(view: CurrentView, form: Proof) -> Response:
     with proof_errors():
-        codes = await view.two_factor.renew_recovery_codes(
+        codes = await view.services.two_factor.renew_recovery_codes(
             view.session.session, **form.model_dump(), client=client_address_of(view.request)
         )
     return _recovery_codes(view, codes)
@@ -71,24 +68,26 @@ async def renew_recovery_codes(view: CurrentView, form: Proof) -> Response:
 @router.post("/disable")
 async def disable(view: CurrentView, form: Proof) -> Response:
     with proof_errors():
-        await view.two_factor.disable(
+        await view.services.two_factor.disable(
             view.session.session, **form.model_dump(), client=client_address_of(view.request)
         )
     return done(_("Two-step sign-in is off."), reload=True)
 
 
 @confirmation.get("")
-async def confirmation_dialog(view: CurrentView, two_factor: Service[TwoFactor]) -> Response:
-    status = await two_factor.status(view.session.session)
+async def confirmation_dialog(view: CurrentView) -> Response:
+    status = await view.services.two_factor.status(view.session.session)
     return view.fragment("console/two_factor/confirmation.html", needs_code=status.enabled)
 
 
 @confirmation.post("", status_code=204)
-async def confirm(view: CurrentView, form: Proof, login: Service[StaffLogin]) -> None:
+async def confirm(view: CurrentView, form: Proof) -> None:
     token = view.request.cookies[cookie_name(view.request)]
     client = client_address_of(view.request)
     with proof_errors():
-        await login.confirm(view.session.session, token, **form.model_dump(), client=client)
+        await view.services.login.confirm(
+            view.session.session, token, **form.model_dump(), client=client
+        )
 
 
 @contextmanager

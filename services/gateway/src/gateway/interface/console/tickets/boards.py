@@ -6,13 +6,9 @@ from fastapi import Form, Query, Response
 from pydantic import Field
 
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE, Page
-from commerce_agent.application.services.tickets.boards import TicketBoardService
-from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.domain.entities.ticket import Ticket
 from commerce_agent.domain.entities.ticket_board import DEFAULT_COLUMNS, BoardNameTaken, Column
 from commerce_agent.domain.value_objects.ids import BoardId, TicketId
-from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
@@ -42,11 +38,11 @@ class MoveForm(FormModel):
 @router.get("")
 async def board_page(
     view: CurrentView,
-    tickets: Service[SqlTicketQueries],
     board: BoardId | None = None,
     cards: Annotated[int, Query(ge=1, le=MAX_PAGE_SIZE)] = _CARDS,
 ) -> Response:
     """Render a board, or the default one. A shop gets its first board with its first ticket."""
+    tickets = view.helpdesk.ticket_queries
     boards = await tickets.boards(view.tenant_id)
     shown = await tickets.board(view.tenant_id, board) if board else next(iter(boards), None)
     columns: list[tuple[Column, Page[Ticket]]] = [(each, Page(())) for each in DEFAULT_COLUMNS]
@@ -66,11 +62,9 @@ async def board_page(
 
 
 @router.post("/move")
-async def move_on_board(
-    view: CurrentView, tickets: Service[TicketService], form: Annotated[MoveForm, Form()]
-) -> Response:
+async def move_on_board(view: CurrentView, form: Annotated[MoveForm, Form()]) -> Response:
     view.require(Scope.TICKETS_WRITE)
-    ticket = await tickets.drop(
+    ticket = await view.helpdesk.tickets.drop(
         view.tenant_id, form.ticket, form.column, after=form.after, actor=view.caller.name
     )
     return done(
@@ -79,32 +73,26 @@ async def move_on_board(
 
 
 @router.post("")
-async def create_board(
-    view: CurrentView, boards: Service[TicketBoardService], form: Annotated[BoardForm, Form()]
-) -> Response:
+async def create_board(view: CurrentView, form: Annotated[BoardForm, Form()]) -> Response:
     view.require(Scope.DESK_WRITE)
     with errors_on("name", BoardNameTaken):
-        board = await boards.create(view.tenant_id, name=form.name)
+        board = await view.services.ticket_boards.create(view.tenant_id, name=form.name)
     return done(_("Board added."), go_to=f"{router.prefix}?board={board.id}")
 
 
 @router.post("/{board_id}")
 async def change_board(
-    view: CurrentView,
-    board_id: BoardId,
-    boards: Service[TicketBoardService],
-    tickets: Service[SqlTicketQueries],
-    form: Annotated[BoardForm, Form()],
+    view: CurrentView, board_id: BoardId, form: Annotated[BoardForm, Form()]
 ) -> Response:
     """Rename a board and its columns. A default name that is left alone stays translatable."""
     view.require(Scope.DESK_WRITE)
-    board = await tickets.board(view.tenant_id, board_id)
+    board = await view.helpdesk.ticket_queries.board(view.tenant_id, board_id)
     columns = [
         Column(_renamed(column.name, name), column.statuses)
         for column, name in zip(board.columns, form.columns, strict=False)
     ]
     with errors_on("name", BoardNameTaken):
-        await boards.change(
+        await view.services.ticket_boards.change(
             view.tenant_id,
             board_id,
             name=_renamed(board.name, form.name),
@@ -115,11 +103,9 @@ async def change_board(
 
 
 @router.post("/{board_id}/delete")
-async def delete_board(
-    view: CurrentView, board_id: BoardId, boards: Service[TicketBoardService]
-) -> Response:
+async def delete_board(view: CurrentView, board_id: BoardId) -> Response:
     view.require(Scope.DESK_WRITE)
-    await boards.remove(view.tenant_id, board_id)
+    await view.services.ticket_boards.remove(view.tenant_id, board_id)
     return done(_("Board deleted."), go_to=router.prefix)
 
 

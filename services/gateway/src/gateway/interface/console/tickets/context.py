@@ -24,12 +24,12 @@ async def ticket_context(
     view: View, tickets: Iterable[Ticket], hidden: Set[str] | None = None
 ) -> dict[str, Any]:
     """Load the names of the members and of these tickets' customers, and the hidden features."""
-    members = await view.staff.list(view.tenant_id)
+    members = await view.services.staff.list(view.tenant_id)
     customer_ids = {each.links.customer_id for each in tickets if each.links.customer_id}
     customer_ids.discard(WALK_IN)  # it stands for many people, and has no page
     return {
         "members": {member.id: member for member in members},
-        "customer_names": await view.customer_queries.names(view.tenant_id, customer_ids),
+        "customer_names": await view.services.customer_queries.names(view.tenant_id, customer_ids),
         "hidden": await view.hidden() if hidden is None else hidden,
         "board_label": board_label,
     }

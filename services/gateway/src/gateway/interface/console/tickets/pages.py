@@ -5,16 +5,11 @@ from typing import Annotated, Final
 
 from fastapi import Depends, Request, Response
 
-from commerce_agent.application.queries.channel_queries import ChannelQueries
-from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.queries.ticket_queries import TicketFilter
 from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.domain.entities.ticket import IllegalTicketTransition
 from commerce_agent.domain.value_objects.ids import TicketId
 from commerce_agent.domain.value_objects.ticket_status import TicketStatus
-from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
-from gateway.application.services.auth.staff import StaffService
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.value_objects.features import Feature
 from gateway.interface.console import forms
@@ -22,7 +17,7 @@ from gateway.interface.console.forms import Search
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.sign_in.login import read_form
 from gateway.interface.console.tickets.context import ticket_context
-from gateway.interface.console.view import View, get_view
+from gateway.interface.console.view import CurrentView, View, get_view
 from gateway.interface.http.console_session import ConsoleSession, CurrentSession
 from gateway.interface.schemas.common import Cursor
 
@@ -39,10 +34,6 @@ class TicketListView:
     def __init__(
         self,
         desk: CurrentSession,
-        tickets: Service[SqlTicketQueries],
-        channels: Service[ChannelQueries],
-        tenants: Service[TenantQueries],
-        staff: Service[StaffService],
         done: bool = False,
         view: View = _VIEW,
         text: Search = "",
@@ -52,7 +43,7 @@ class TicketListView:
         desk.require(Scope.TICKETS_READ)
         self.desk = desk
         self._view = view
-        self._tickets = tickets
+        self._tickets = view.helpdesk.ticket_queries
         self._cursor = cursor
         assignee = desk.session.user_id if mine else None
         self._filter = TicketFilter(
@@ -90,18 +81,15 @@ async def ticket_list_page(read: CurrentTicketListView) -> Response:
 
 @router.post(LIST + "/{ticket_id}/status")
 async def move_ticket_from_list(
-    request: Request,
-    ticket_id: TicketId,
-    read: CurrentTicketListView,
-    tickets: Service[TicketService],
+    request: Request, ticket_id: TicketId, read: CurrentTicketListView, view: CurrentView
 ) -> Response:
     """Change a ticket's status."""
-    await _move(request, ticket_id, read.desk, tickets)
+    await _move(request, ticket_id, read.desk, view.helpdesk.tickets)
     return forms.done()
 
 
 async def _move(
-    request: Request, ticket_id: TicketId, session: ConsoleSession, tickets: Service[TicketService]
+    request: Request, ticket_id: TicketId, session: ConsoleSession, tickets: TicketService
 ) -> None:
     session.require(Scope.TICKETS_WRITE)
     status = (await read_form(request)).get("status", "")

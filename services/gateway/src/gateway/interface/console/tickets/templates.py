@@ -5,12 +5,9 @@ from typing import Annotated
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.services.tickets.boards import TicketTemplateService
 from commerce_agent.domain.entities.ticket_template import TemplateDraft, TicketTemplateNameTaken
 from commerce_agent.domain.value_objects.ids import BoardId, TicketTemplateId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
-from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
@@ -41,40 +38,32 @@ class TemplateForm(FormModel):
 
 
 @router.get("")
-async def templates_page(view: CurrentView, tickets: Service[SqlTicketQueries]) -> Response:
-    templates = await tickets.templates(view.tenant_id)
+async def templates_page(view: CurrentView) -> Response:
+    templates = await view.helpdesk.ticket_queries.templates(view.tenant_id)
     return await view.page("console/tickets/templates.html", templates=templates)
 
 
 @router.get("/form")
-async def template_form(
-    view: CurrentView, tickets: Service[SqlTicketQueries], id: TicketTemplateId | None = None
-) -> Response:
-    boards = await tickets.boards(view.tenant_id)
+async def template_form(view: CurrentView, id: TicketTemplateId | None = None) -> Response:
+    boards = await view.helpdesk.ticket_queries.boards(view.tenant_id)
     return view.fragment(
         "console/tickets/_template_form.html",
-        edited=await tickets.template(view.tenant_id, id) if id else None,
+        edited=await view.helpdesk.ticket_queries.template(view.tenant_id, id) if id else None,
         boards=[(board.id, board_label(board.name)) for board in boards],
     )
 
 
 @router.post("")
-async def save_template(
-    view: CurrentView,
-    templates: Service[TicketTemplateService],
-    form: Annotated[TemplateForm, Form()],
-) -> Response:
+async def save_template(view: CurrentView, form: Annotated[TemplateForm, Form()]) -> Response:
     with errors_on("name", TicketTemplateNameTaken):
         if form.id is None:
-            await templates.create(view.tenant_id, form.draft())
+            await view.helpdesk.ticket_templates.create(view.tenant_id, form.draft())
         else:
-            await templates.change(view.tenant_id, form.id, form.draft())
+            await view.helpdesk.ticket_templates.change(view.tenant_id, form.id, form.draft())
     return done(_("Saved."))
 
 
 @router.post("/{template_id}/delete")
-async def delete_template(
-    view: CurrentView, template_id: TicketTemplateId, templates: Service[TicketTemplateService]
-) -> Response:
-    await templates.remove(view.tenant_id, template_id)
+async def delete_template(view: CurrentView, template_id: TicketTemplateId) -> Response:
+    await view.helpdesk.ticket_templates.remove(view.tenant_id, template_id)
     return done(_("Template deleted."))

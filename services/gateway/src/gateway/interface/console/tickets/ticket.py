@@ -7,8 +7,7 @@ from uuid import UUID
 from fastapi import Form, Response
 
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
-from commerce_agent.application.services.tickets.boards import TicketTemplateService
-from commerce_agent.application.services.tickets.ticket_service import TicketChanges, TicketService
+from commerce_agent.application.services.tickets.ticket_service import TicketChanges
 from commerce_agent.domain.entities.ticket import ChecklistItem, TicketDraft, TicketLinks
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.ids import (
@@ -19,8 +18,6 @@ from commerce_agent.domain.value_objects.ids import (
     UserId,
 )
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
-from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done
 from gateway.interface.console.routing import console_router
@@ -74,30 +71,27 @@ class CommentForm(FormModel):
 
 
 @router.get("/new")
-async def new_ticket_form(view: CurrentView, tickets: Service[SqlTicketQueries]) -> Response:
+async def new_ticket_form(view: CurrentView) -> Response:
     """Render the dialog. ``conversation``, ``customer`` and ``board_id`` in the query pass on."""
-    boards = await tickets.boards(view.tenant_id)
+    boards = await view.helpdesk.ticket_queries.boards(view.tenant_id)
     return view.fragment(
         "console/tickets/_new.html",
-        templates=await tickets.templates(view.tenant_id),
+        templates=await view.helpdesk.ticket_queries.templates(view.tenant_id),
         boards=[(board.id, board_label(board.name)) for board in boards],
         **await ticket_context(view, ()),
     )
 
 
 @router.post("/new")
-async def create_ticket(
-    view: CurrentView,
-    tickets: Service[TicketService],
-    templates: Service[TicketTemplateService],
-    form: Annotated[NewTicketForm, Form()],
-) -> Response:
+async def create_ticket(view: CurrentView, form: Annotated[NewTicketForm, Form()]) -> Response:
     view.require(Scope.TICKETS_WRITE)
     tenant_id = view.tenant_id
     actor = view.caller.name
     links = TicketLinks(conversation_id=form.conversation, customer_id=form.customer)
     if form.template:
-        ticket = (await templates.apply(tenant_id, form.template, links, actor=actor)).ticket
+        ticket = (
+            await view.helpdesk.ticket_templates.apply(tenant_id, form.template, links, actor=actor)
+        ).ticket
     elif not form.subject:
         raise FieldError("subject", _("Fill in this field."))
     else:
@@ -108,14 +102,13 @@ async def create_ticket(
             links=links,
             source_key=f"console {form.key}",
         )
-        ticket = await tickets.open(tenant_id, draft, actor=actor)
+        ticket = await view.helpdesk.tickets.open(tenant_id, draft, actor=actor)
     return done(_("Ticket opened."), go_to=f"{router.prefix}/{ticket.id}")
 
 
 @router.get("/{ticket_id}")
-async def ticket_page(
-    view: CurrentView, ticket_id: TicketId, tickets: Service[SqlTicketQueries]
-) -> Response:
+async def ticket_page(view: CurrentView, ticket_id: TicketId) -> Response:
+    tickets = view.helpdesk.ticket_queries
     tenant_id = view.tenant_id
     ticket = await tickets.get(tenant_id, ticket_id)
     comments = await tickets.comments(tenant_id, ticket_id, limit=MAX_PAGE_SIZE)
@@ -126,62 +119,51 @@ async def ticket_page(
         ticket=ticket,
         comments=comments.data,
         history=history.data,
-        returns=(await view.return_queries.list(tenant_id, ticket_id=ticket_id)).data,
+        returns=(await view.services.return_queries.list(tenant_id, ticket_id=ticket_id)).data,
         boards=[(each.id, board_label(each.name)) for each in await tickets.boards(tenant_id)],
-        order=await view.order_queries.get(tenant_id, order_id) if order_id else None,
+        order=await view.services.order_queries.get(tenant_id, order_id) if order_id else None,
         **await ticket_context(view, [ticket]),
     )
 
 
 @router.post("/{ticket_id}/text")
 async def edit_text(
-    view: CurrentView,
-    ticket_id: TicketId,
-    tickets: Service[TicketService],
-    form: Annotated[TextForm, Form()],
+    view: CurrentView, ticket_id: TicketId, form: Annotated[TextForm, Form()]
 ) -> Response:
     view.require(Scope.TICKETS_WRITE)
     changes = TicketChanges(subject=form.subject, description=form.description)
-    await tickets.change(view.tenant_id, ticket_id, changes, actor=view.caller.name)
+    await view.helpdesk.tickets.change(view.tenant_id, ticket_id, changes, actor=view.caller.name)
     return done(_("Saved."), reload=True)
 
 
 @router.post("/{ticket_id}/properties")
 async def set_property(
-    view: CurrentView,
-    ticket_id: TicketId,
-    tickets: Service[TicketService],
-    form: Annotated[PropertyForm, Form()],
+    view: CurrentView, ticket_id: TicketId, form: Annotated[PropertyForm, Form()]
 ) -> Response:
     view.require(Scope.TICKETS_WRITE)
     changes = TicketChanges(priority=form.priority, board_id=form.board_id)
-    await tickets.change(view.tenant_id, ticket_id, changes, actor=view.caller.name)
+    await view.helpdesk.tickets.change(view.tenant_id, ticket_id, changes, actor=view.caller.name)
     return done(_("Saved."))
 
 
 @router.post("/{ticket_id}/assignee")
 async def assign(
-    view: CurrentView,
-    ticket_id: TicketId,
-    tickets: Service[TicketService],
-    form: Annotated[AssigneeForm, Form()],
+    view: CurrentView, ticket_id: TicketId, form: Annotated[AssigneeForm, Form()]
 ) -> Response:
     view.require(Scope.TICKETS_WRITE)
-    await tickets.assign(view.tenant_id, ticket_id, form.assignee, actor=view.caller.name)
+    await view.helpdesk.tickets.assign(
+        view.tenant_id, ticket_id, form.assignee, actor=view.caller.name
+    )
     return done(_("Saved."))
 
 
 @router.post("/{ticket_id}/checklist")
 async def change_checklist(
-    view: CurrentView,
-    ticket_id: TicketId,
-    tickets: Service[TicketService],
-    queries: Service[SqlTicketQueries],
-    form: Annotated[ChecklistForm, Form()],
+    view: CurrentView, ticket_id: TicketId, form: Annotated[ChecklistForm, Form()]
 ) -> Response:
     """Add, tick or remove a step. A position needs the step's text, or the version, to match."""
     view.require(Scope.TICKETS_WRITE)
-    ticket = await queries.get(view.tenant_id, ticket_id)
+    ticket = await view.helpdesk.ticket_queries.get(view.tenant_id, ticket_id)
     position = form.remove if form.toggle is None else form.toggle
     texts = {index: step.text.strip() for index, step in enumerate(ticket.checklist)}
     if form.step and position is not None and texts.get(position) != form.step:
@@ -193,7 +175,7 @@ async def change_checklist(
     ]
     changes = TicketChanges(checklist=(*steps, *([ChecklistItem(form.add)] if form.add else ())))
     version = ticket.version if form.version is None else form.version
-    await tickets.change(
+    await view.helpdesk.tickets.change(
         view.tenant_id, ticket_id, changes, actor=view.caller.name, expected_version=version
     )
     return done()
@@ -201,13 +183,10 @@ async def change_checklist(
 
 @router.post("/{ticket_id}/comments")
 async def comment(
-    view: CurrentView,
-    ticket_id: TicketId,
-    tickets: Service[TicketService],
-    form: Annotated[CommentForm, Form()],
+    view: CurrentView, ticket_id: TicketId, form: Annotated[CommentForm, Form()]
 ) -> Response:
     view.require(Scope.TICKETS_WRITE)
-    await tickets.comment(
+    await view.helpdesk.tickets.comment(
         view.tenant_id, ticket_id, form.text, public=form.public, actor=view.caller.name
     )
     return done(_("Sent to the customer.") if form.public else _("Note added."))

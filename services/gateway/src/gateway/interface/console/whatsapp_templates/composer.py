@@ -4,15 +4,10 @@ from typing import Annotated, Final
 
 from fastapi import Form, Request, Response
 
-from commerce_agent.application.queries.conversation_queries import ConversationQueries
-from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.services.whatsapp_templates import (
-    ChatTemplates,
     TemplateChoice,
-    WhatsAppTemplateService,
 )
 from commerce_agent.domain.value_objects.ids import OrderId, WhatsAppTemplateId
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import done
 from gateway.interface.console.routing import console_router
@@ -27,16 +22,11 @@ _VALUE_PREFIX: Final = "value."
 
 
 @router.get("/{conversation_id}/window")
-async def window_notice(
-    conversation_id: ConversationId,
-    view: CurrentView,
-    chats: Service[ConversationQueries],
-    chat_templates: Service[ChatTemplates],
-) -> Response:
-    chat = await chats.get(view.tenant_id, conversation_id)
+async def window_notice(conversation_id: ConversationId, view: CurrentView) -> Response:
+    chat = await view.helpdesk.conversation_queries.get(view.tenant_id, conversation_id)
     return view.fragment(
         "console/whatsapp_templates/window.html",
-        window=await chat_templates.window(view.tenant_id, chat.channel_id, chat.id),
+        window=await view.helpdesk.chat_templates.window(view.tenant_id, chat.channel_id, chat.id),
         chat_url=f"/console/inbox/{chat.id}",
     )
 
@@ -45,17 +35,19 @@ async def window_notice(
 async def send_template_dialog(
     conversation_id: ConversationId,
     view: CurrentView,
-    chats: Service[ConversationQueries],
-    orders: Service[OrderQueries],
-    templates: Service[WhatsAppTemplateService],
-    chat_templates: Service[ChatTemplates],
     template_id: WhatsAppTemplateId | None = None,
     order_id: OrderId | None = None,
 ) -> Response:
     """Show the chosen template, filled from the customer and the chosen or latest order."""
-    chat = await chats.get(view.tenant_id, conversation_id)
-    usable = [t for t in await templates.list(view.tenant_id, chat.channel_id) if t.is_sendable]
-    listed = await orders.list(view.tenant_id, customer_id=chat.customer_id, limit=_MAX_ORDERS)
+    chat = await view.helpdesk.conversation_queries.get(view.tenant_id, conversation_id)
+    usable = [
+        t
+        for t in await view.services.whatsapp_templates.list(view.tenant_id, chat.channel_id)
+        if t.is_sendable
+    ]
+    listed = await view.services.order_queries.list(
+        view.tenant_id, customer_id=chat.customer_id, limit=_MAX_ORDERS
+    )
     placed = [order for order in listed.data if order.number]
     choice = preview = None
     if usable:
@@ -64,7 +56,7 @@ async def send_template_dialog(
             order_id=order_id or (placed[0].id if placed else None),
             values={},
         )
-        preview = await chat_templates.preview(view.tenant_id, chat.id, choice)
+        preview = await view.helpdesk.chat_templates.preview(view.tenant_id, chat.id, choice)
     return view.fragment(
         "console/whatsapp_templates/send.html",
         templates=usable,
@@ -80,12 +72,11 @@ async def preview_template(
     request: Request,
     conversation_id: ConversationId,
     view: CurrentView,
-    chat_templates: Service[ChatTemplates],
     template_id: Annotated[WhatsAppTemplateId, Form()],
     order_id: Annotated[OrderId | None, Form()] = None,
 ) -> Response:
     choice = await _choice(request, template_id, order_id)
-    preview = await chat_templates.preview(view.tenant_id, conversation_id, choice)
+    preview = await view.helpdesk.chat_templates.preview(view.tenant_id, conversation_id, choice)
     return view.fragment("console/settings/preview.html", preview=preview.text, problem=None)
 
 
@@ -94,11 +85,10 @@ async def send_template(
     request: Request,
     conversation_id: ConversationId,
     view: CurrentView,
-    chat_templates: Service[ChatTemplates],
     template_id: Annotated[WhatsAppTemplateId, Form()],
     order_id: Annotated[OrderId | None, Form()] = None,
 ) -> Response:
-    await chat_templates.send(
+    await view.helpdesk.chat_templates.send(
         view.tenant_id,
         conversation_id,
         await _choice(request, template_id, order_id),

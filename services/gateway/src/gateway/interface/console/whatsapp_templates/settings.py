@@ -5,8 +5,6 @@ from typing import Annotated, Final, Literal
 from fastapi import Form, Request, Response
 from pydantic import Field
 
-from commerce_agent.application.queries.channel_queries import ChannelQueries
-from commerce_agent.application.services.whatsapp_templates import WhatsAppTemplateService
 from commerce_agent.domain.entities.channels.template import (
     BadTemplateName,
     TemplateCategory,
@@ -33,7 +31,6 @@ from commerce_agent.domain.value_objects.whatsapp_templates import (
     VariableAtEdge,
     VariablesAdjacent,
 )
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
@@ -80,19 +77,14 @@ class TemplateForm(ContentForm):
 
 
 @router.get("")
-async def templates_page(
-    view: CurrentView,
-    channels: Service[ChannelQueries],
-    templates: Service[WhatsAppTemplateService],
-    number: ChannelId | None = None,
-) -> Response:
-    listed = (await channels.list(view.tenant_id)).data
+async def templates_page(view: CurrentView, number: ChannelId | None = None) -> Response:
+    listed = (await view.services.channel_queries.list(view.tenant_id)).data
     numbers = sorted(
         (each for each in listed if each.active and each.capabilities.manages_templates),
         key=lambda each: each.capabilities.simulated,
     )
     chosen = next((each for each in numbers if each.id == number), numbers[0] if numbers else None)
-    found = await templates.list(view.tenant_id, chosen.id) if chosen else []
+    found = await view.services.whatsapp_templates.list(view.tenant_id, chosen.id) if chosen else []
     return await view.page(
         "console/whatsapp_templates/list.html",
         numbers=numbers,
@@ -139,10 +131,7 @@ async def preview_draft(
 
 @router.post("/numbers/{channel_id}")
 async def create_template(
-    view: CurrentView,
-    channel_id: ChannelId,
-    templates: Service[WhatsAppTemplateService],
-    form: Annotated[TemplateForm, Form()],
+    view: CurrentView, channel_id: ChannelId, form: Annotated[TemplateForm, Form()]
 ) -> Response:
     with (
         errors_on("name", BadTemplateName, WhatsAppTemplateExists),
@@ -160,7 +149,7 @@ async def create_template(
         errors_on("buttons", TooManyButtons, ButtonNotPlain),
         errors_on("notification", UnfitForNotification),
     ):
-        await templates.create(
+        await view.services.whatsapp_templates.create(
             view.tenant_id,
             channel_id,
             name="_".join(form.name.lower().split()),
@@ -173,28 +162,24 @@ async def create_template(
 
 
 @router.post("/numbers/{channel_id}/standard")
-async def create_standard_templates(
-    view: CurrentView, channel_id: ChannelId, templates: Service[WhatsAppTemplateService]
-) -> Response:
-    await templates.create_standard(view.tenant_id, channel_id, Language(view.shop.language))
+async def create_standard_templates(view: CurrentView, channel_id: ChannelId) -> Response:
+    await view.services.whatsapp_templates.create_standard(
+        view.tenant_id, channel_id, Language(view.shop.language)
+    )
     return done(_("Submitted for review."))
 
 
 @router.post("/numbers/{channel_id}/sync")
-async def sync_templates(
-    view: CurrentView, channel_id: ChannelId, templates: Service[WhatsAppTemplateService]
-) -> Response:
-    await templates.sync(view.tenant_id, channel_id)
+async def sync_templates(view: CurrentView, channel_id: ChannelId) -> Response:
+    await view.services.whatsapp_templates.sync(view.tenant_id, channel_id)
     return done(_("The templates are up to date."))
 
 
 @router.get("/{template_id}")
-async def template_dialog(
-    view: CurrentView, template_id: WhatsAppTemplateId, templates: Service[WhatsAppTemplateService]
-) -> Response:
+async def template_dialog(view: CurrentView, template_id: WhatsAppTemplateId) -> Response:
     return view.fragment(
         "console/whatsapp_templates/edit.html",
-        message=await templates.get(view.tenant_id, template_id),
+        message=await view.services.whatsapp_templates.get(view.tenant_id, template_id),
         fields=FIELDS,
         occasions=OCCASIONS,
     )
@@ -202,24 +187,19 @@ async def template_dialog(
 
 @router.post("/{template_id}")
 async def save_template(
-    request: Request,
-    view: CurrentView,
-    template_id: WhatsAppTemplateId,
-    templates: Service[WhatsAppTemplateService],
+    request: Request, view: CurrentView, template_id: WhatsAppTemplateId
 ) -> Response:
     form = await read_form(request)
     fields = {k.removeprefix("slot."): v for k, v in form.items() if k.startswith("slot.")}
     notification = next((k for k in NotificationKind if k == form.get("notification")), None)
     with errors_on("notification", UnfitForNotification):
-        await templates.configure(
+        await view.services.whatsapp_templates.configure(
             view.tenant_id, template_id, fields=fields, notification=notification
         )
     return done(_("Saved"))
 
 
 @router.post("/{template_id}/delete")
-async def delete_template(
-    view: CurrentView, template_id: WhatsAppTemplateId, templates: Service[WhatsAppTemplateService]
-) -> Response:
-    await templates.delete(view.tenant_id, template_id)
+async def delete_template(view: CurrentView, template_id: WhatsAppTemplateId) -> Response:
+    await view.services.whatsapp_templates.delete(view.tenant_id, template_id)
     return done(_("Template deleted."))
