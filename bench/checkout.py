@@ -86,7 +86,7 @@ async def check_out(address: str, truth: Region, *, by_courier: bool) -> Outcome
     question = region_question(context, destination, RegionQuestion()).question
     assert isinstance(question, RegionQuestion)
     for number, code in enumerate(question.codes, start=1):
-        answer = replace(context, said=str(number), open_question=question)
+        answer = replace(context, customer_text=str(number), open_question=question)
         answered = await _resolve(answer, destination.delivery, region=code)
         places = _priced_places(rules, answered.delivery)
         if not (places and places[0].region.code.startswith(code)):
@@ -126,7 +126,7 @@ def _context(rules: DeliveryRules, said: str) -> AgentContext:
         shipping=BASIC,
         delivery=rules,
         handles=HandleRegistry(()),
-        said=said,
+        customer_text=said,
         written=said,
         agreed=None,
         effect=_STORES,

@@ -70,7 +70,7 @@ class Process:
         return self._child.poll()
 
     def stop(self) -> None:
-        stop(self._child, signal.SIGTERM, patience=30)
+        stop(self._child, signal.SIGTERM, timeout=30)
 
 
 async def answers(process: Process, port: int, path: str = "/health") -> None:

@@ -54,10 +54,10 @@ class ResetRequest:
     """``None`` resets every breaker."""
 
 
-async def publish_snapshot(cache: Cache, picture: WorkerSnapshot) -> None:
+async def publish_snapshot(cache: Cache, snapshot: WorkerSnapshot) -> None:
     """Store a worker's snapshot for `read_snapshots`."""
-    payload = encode_json([asdict(breaker) for breaker in picture.breakers])
-    await cache.set(_PREFIX + picture.worker, payload, SNAPSHOT_TTL)
+    payload = encode_json([asdict(breaker) for breaker in snapshot.breakers])
+    await cache.set(_PREFIX + snapshot.worker, payload, SNAPSHOT_TTL)
 
 
 async def read_snapshots(cache: Cache) -> list[WorkerSnapshot]:
@@ -72,12 +72,12 @@ async def read_snapshots(cache: Cache) -> list[WorkerSnapshot]:
 
 
 async def request_reset(
-    cache: Cache, name: str | None, *, patience: timedelta = _RESET_TIMEOUT
+    cache: Cache, name: str | None, *, timeout: timedelta = _RESET_TIMEOUT
 ) -> dict[str, int]:
     """Ask all workers to close the named breaker, or every breaker if ``name`` is ``None``.
 
     Returns:
-        The number of breakers reset, by worker, for workers that replied within ``patience``. A
+        The number of breakers reset, by worker, for workers that replied within ``timeout``. A
             worker without such a breaker replies with 0.
     """
     request = ResetRequest(uuid4().hex, name)
@@ -85,7 +85,7 @@ async def request_reset(
     async with cache.subscribe(_reply_topic(request.id)) as subscription:
         await cache.publish(RESETS, encode_json(asdict(request)))
         try:
-            async with asyncio.timeout(patience.total_seconds()):
+            async with asyncio.timeout(timeout.total_seconds()):
                 async for message in subscription:
                     reply = decode_json(message)
                     counts[reply["worker"]] = reply["reset"]

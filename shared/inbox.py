@@ -126,9 +126,9 @@ class InboxWriter:
     Use it as ``async with InboxWriter(database) as inbox``. Exiting flushes pending events.
     """
 
-    def __init__(self, database: Database, *, patience: timedelta = _STORE_TIMEOUT) -> None:
+    def __init__(self, database: Database, *, timeout: timedelta = _STORE_TIMEOUT) -> None:
         self._database = database
-        self._timeout_seconds = patience.total_seconds()
+        self._timeout_seconds = timeout.total_seconds()
         self._waiting: deque[_PendingEvent] = deque()
         self._arrived = asyncio.Event()
         self._closing = False
@@ -162,16 +162,16 @@ class InboxWriter:
         Idempotent: the same body for the same endpoint is stored only once.
 
         Raises:
-            InboxUnavailable: it was not stored, or the outcome is unknown after ``patience``.
+            InboxUnavailable: it was not stored, or the outcome is unknown after ``timeout``.
         """
         stored = self._loop.create_future()
         self.submit(event, partial(_resolve, stored))
         return stored
 
-    def submit(self, event: InboxEvent, tell: Outcome) -> None:
+    def submit(self, event: InboxEvent, on_outcome: Outcome) -> None:
         """Store an event like `accept`, with a callback. The callback never runs synchronously."""
         if self._closing:
-            self._loop.call_soon(tell, InboxUnavailable())
+            self._loop.call_soon(on_outcome, InboxUnavailable())
             return
         if not self._waiting:
             self._arrived.set()
@@ -185,7 +185,7 @@ class InboxWriter:
             "digest": sha256(body).hexdigest(),
             "headers": dict(headers),
         }
-        self._waiting.append((row, body, tell, self._loop.time() + self._timeout_seconds))
+        self._waiting.append((row, body, on_outcome, self._loop.time() + self._timeout_seconds))
 
     async def _flush(self) -> None:
         while True:

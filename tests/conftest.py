@@ -17,7 +17,7 @@ from pwdlib.hashers.argon2 import Argon2Hasher
 from pydantic import BaseModel
 
 from commerce_agent.application.services.conversations import hand_over
-from commerce_agent.application.services.notifications import orders as order_notices
+from commerce_agent.application.services.notifications import orders as order_notifications
 from commerce_agent.domain.services.payments import deadlines as payment_deadlines
 from commerce_agent.domain.services.quiet_hours import after_quiet_hours
 from commerce_agent.infrastructure.imports.isolated_parser import IsolatedParser
@@ -139,7 +139,7 @@ def always_daytime() -> Iterator[Callable[..., datetime]]:
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(payment_deadlines, "next_daytime", lambda _tenant, at: at)
         patch.setattr(hand_over, "after_quiet_hours", lambda _tenant, at: at)
-        patch.setattr(order_notices, "after_quiet_hours", lambda _tenant, at: at)
+        patch.setattr(order_notifications, "after_quiet_hours", lambda _tenant, at: at)
         yield real
 
 
@@ -148,7 +148,7 @@ def shop_nights(always_daytime: Callable[..., datetime], monkeypatch: pytest.Mon
     """Let nights and closing hours move deadlines, for a test that sets the clock itself."""
     monkeypatch.setattr(payment_deadlines, "next_daytime", always_daytime)
     monkeypatch.setattr(hand_over, "after_quiet_hours", after_quiet_hours)
-    monkeypatch.setattr(order_notices, "after_quiet_hours", after_quiet_hours)
+    monkeypatch.setattr(order_notifications, "after_quiet_hours", after_quiet_hours)
 
 
 @pytest.fixture(scope="session", autouse=True)

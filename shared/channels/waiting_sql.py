@@ -9,7 +9,7 @@ NEEDS_PERSON_SQL = (
 A partial index has this condition.
 """
 
-IS_PROMISED_SQL = (
+HAS_REPLY_TARGET_SQL = (
     "status = 'open' and promised_at is not null"
     " and promised_at >= coalesce(attended_at, promised_at)"
 )

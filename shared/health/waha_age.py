@@ -40,6 +40,6 @@ async def _ask_version(settings: PlatformSettings) -> ServerVersion:
 
     try:
         async with open_platform_server(settings, _TIMEOUT) as client:
-            return await WahaClient(client, "", longest_call=_TIMEOUT).version()
+            return await WahaClient(client, "", max_call_time=_TIMEOUT).version()
     except WahaUnavailable:
         return ServerVersion()

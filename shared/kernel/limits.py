@@ -95,7 +95,7 @@ DIRECTION_WORDS = 30  # in a statement's type column
 IMPORT_COLUMNS = 100
 LIST_TEXT = 150_000  # of a price list that is pasted, or that a model reads
 LIST_LINES = 3000
-LIST_PICTURES = 10
+LIST_IMAGES = 10
 JOB_MESSAGES = 2000
 JOB_TEXT = 1_000_000
 """The characters of all messages of a job, without its files."""

@@ -7,10 +7,10 @@ from math import isnan
 MIN_RETRY_AFTER = timedelta(seconds=1)
 
 
-def read_retry_after(value: str | None, *, now: datetime, longest: timedelta) -> timedelta | None:
+def read_retry_after(value: str | None, *, now: datetime, max_wait: timedelta) -> timedelta | None:
     """Parse a Retry-After value: seconds or a date (RFC 9110, 10.2.3), also "1.5" and "6s".
 
-    The result is clamped between one second and ``longest``, because real servers send 0, -1 and
+    The result is clamped between one second and ``max_wait``, because real servers send 0, -1 and
     86400. Returns ``None`` for an invalid value.
     """
     if value is None or not value.isascii():
@@ -22,7 +22,7 @@ def read_retry_after(value: str | None, *, now: datetime, longest: timedelta) ->
     if isnan(seconds):
         return None
     return timedelta(
-        seconds=min(max(seconds, MIN_RETRY_AFTER.total_seconds()), longest.total_seconds())
+        seconds=min(max(seconds, MIN_RETRY_AFTER.total_seconds()), max_wait.total_seconds())
     )
 
 

@@ -27,10 +27,10 @@ async def read_all(process: str, run_dir: Path | None) -> bytes:
     return await asyncio.to_thread(merge, pages)
 
 
-def merge(told: Mapping[str, bytes]) -> bytes:
+def merge(expositions: Mapping[str, bytes]) -> bytes:
     """Merge metrics pages: list each family once and add a ``process`` label to every sample."""
     families: dict[str, Metric] = {}
-    for name, text in told.items():
+    for name, text in expositions.items():
         labels = _labels(name)
         for family in text_string_to_metric_families(text.decode()):
             known = families.setdefault(

@@ -182,9 +182,9 @@ class CheckedTransport(httpx2.AsyncBaseTransport):
 class StreamedResponse(httpx2.AsyncByteStream):
     """An HTTP response with an unread body. Reading may raise `httpx2.TransportError`."""
 
-    def __init__(self, answer: aiohttp.ClientResponse) -> None:
-        self.status = answer.status
-        self._response = answer
+    def __init__(self, response: aiohttp.ClientResponse) -> None:
+        self.status = response.status
+        self._response = response
 
     @property
     def headers(self) -> list[tuple[bytes, bytes]]:
@@ -192,19 +192,19 @@ class StreamedResponse(httpx2.AsyncByteStream):
             each for each in self._response.raw_headers if each[0].lower() != b"content-encoding"
         ]
 
-    async def read(self, most: int) -> bytes:
-        """Read up to ``most`` bytes of the body, then close the response."""
+    async def read(self, max_bytes: int) -> bytes:
+        """Read up to ``max_bytes`` bytes of the body, then close the response."""
         body = bytearray()
         content = self._response.content
         try:
-            while len(body) < most and not content.at_eof():
+            while len(body) < max_bytes and not content.at_eof():
                 body += await content.readany()
         except aiohttp.ClientError as error:
             raise _as_httpx2(error) from error
         finally:
             if not self._response.closed:
                 self._response.close()
-        return bytes(body[:most])
+        return bytes(body[:max_bytes])
 
     async def __aiter__(self) -> AsyncIterator[bytes]:
         try:

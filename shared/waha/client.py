@@ -108,7 +108,7 @@ class _EngineError(WahaUnavailable):
 
     def __init__(self, body: bytes) -> None:
         super().__init__("WAHA answered 500", status=500)
-        self.answer = _error_body(body)
+        self.response = _error_body(body)
 
 
 class WahaClient:
@@ -121,10 +121,10 @@ class WahaClient:
     """
 
     def __init__(
-        self, client: httpx2.AsyncClient, session: str, *, longest_call: timedelta = _CALL_TIMEOUT
+        self, client: httpx2.AsyncClient, session: str, *, max_call_time: timedelta = _CALL_TIMEOUT
     ) -> None:
         self._client = client
-        self._call_timeout = longest_call.total_seconds()
+        self._call_timeout = max_call_time.total_seconds()
         self.session = session
         self._session = quote(session, safe="")
 
@@ -320,7 +320,7 @@ class WahaClient:
                 {"downloadMedia": "true" if download_media else "false"},
             )
         except _EngineError as error:
-            if not is_unknown_message(error.answer):
+            if not is_unknown_message(error.response):
                 raise
             return None
         return as_dict(response) or None
@@ -396,13 +396,13 @@ class WahaClient:
         try:
             async with asyncio.timeout(self._call_timeout), request as response:
                 if response.status_code == 500:
-                    raise _EngineError(await read_at_most(response, _MAX_RESPONSE_BYTES))
+                    raise _EngineError(await read_limited(response, _MAX_RESPONSE_BYTES))
                 if response.status_code == 422:
-                    refusal = _error_body(await read_at_most(response, _MAX_RESPONSE_BYTES))
+                    refusal = _error_body(await read_limited(response, _MAX_RESPONSE_BYTES))
                     if needs_paid_edition(refusal):
                         raise WahaTooOld(status=422)
                 _raise_for_status(response.status_code)
-                return await read_at_most(response, limit)
+                return await read_limited(response, limit)
         except (httpx2.HTTPError, TimeoutError) as error:
             raise WahaUnavailable(Detail("WAHA: %(cause)s", cause=type(error).__name__)) from error
 
@@ -437,14 +437,14 @@ def _raise_for_status(status: int) -> None:
     raise WahaRefused(Detail("WAHA answered %(status)s", status=status), status=status)
 
 
-async def read_at_most(answer: httpx2.Response, limit: int) -> bytes:
+async def read_limited(response: httpx2.Response, limit: int) -> bytes:
     """Read the body of a streamed response, up to a size limit.
 
     Raises:
         WahaRefused: it is larger than ``limit`` bytes.
     """
     body = bytearray()
-    async for chunk in answer.aiter_bytes():
+    async for chunk in response.aiter_bytes():
         body += chunk
         if len(body) > limit:
             raise WahaRefused(

@@ -54,13 +54,13 @@ _ADVICE: Final = {
 _DEFAULT_ADVICE: Final = "If every message fails like this, restart the session."
 
 
-def rejection_reason(answer: Any) -> str | None:
+def rejection_reason(response: Any) -> str | None:
     """Return why WhatsApp refused a send, or ``None`` if the 500 leaves the outcome open.
 
     WAHA returns 500 for every error of GOWS' gRPC server, with the cause in ``exception.message``.
     The same body echoes the request, so only the matched cause may enter an error or a log.
     """
-    cause = _cause(answer)
+    cause = _cause(response)
     if found := _REJECTED.search(cause):
         advice = _ADVICE.get(found[1], _DEFAULT_ADVICE)
         return f"WhatsApp refused the message (error {found[1]}). {advice}"
@@ -69,23 +69,23 @@ def rejection_reason(answer: Any) -> str | None:
     return None
 
 
-def is_not_connected(answer: Any) -> bool:
+def is_not_connected(response: Any) -> bool:
     """Check whether a 500 means that GOWS had no socket to write the message to.
 
     A connection that breaks during a send gives "websocket disconnected before …" instead, which
     leaves the outcome open.
     """
-    return "websocket not connected" in _cause(answer)
+    return "websocket not connected" in _cause(response)
 
 
-def needs_paid_edition(answer: Any) -> bool:
+def needs_paid_edition(response: Any) -> bool:
     """Check whether a 422 is an old free edition's refusal of a feature."""
-    return "plus version" in (text(dig(answer, "message"), 2_000) or "").lower()
+    return "plus version" in (text(dig(response, "message"), 2_000) or "").lower()
 
 
-def is_unknown_message(answer: Any) -> bool:
+def is_unknown_message(response: Any) -> bool:
     """Check whether a 500 from a message lookup only means that the message was not found."""
-    return _UNKNOWN_MESSAGE.search(_cause(answer)) is not None
+    return _UNKNOWN_MESSAGE.search(_cause(response)) is not None
 
 
 def _cause(body: Any) -> str:

@@ -14,7 +14,7 @@ from shared.kernel.clock import utc_now
 from shared.kernel.errors import Forbidden
 from shared.kernel.json_codec import decode_json, encode_json
 from shared.kernel.retry_after import read_retry_after
-from shared.waha.client import read_at_most
+from shared.waha.client import read_limited
 from shared.waha.errors import (
     WahaRefused,
     WahaTooOld,
@@ -176,7 +176,7 @@ class WahaSender:
                 asyncio.timeout(timeout.total_seconds()),
                 self._client.stream(method, path, content=content, headers=headers) as response,
             ):
-                raw = await read_at_most(response, _MAX_RESPONSE_BYTES)
+                raw = await read_limited(response, _MAX_RESPONSE_BYTES)
         except _NOT_SENT_ERRORS as error:
             raise NotSent(f"WAHA: {type(error).__name__}") from error
         except (httpx2.HTTPError, TimeoutError, WahaRefused) as error:
@@ -193,7 +193,7 @@ def full_id(chat: str, native_id: str, *, from_me: bool = False) -> str:
 
 def _retry_after(response: httpx2.Response) -> timedelta | None:
     header = response.headers.get("retry-after")
-    return read_retry_after(header, now=utc_now(), longest=_MAX_RETRY_AFTER)
+    return read_retry_after(header, now=utc_now(), max_wait=_MAX_RETRY_AFTER)
 
 
 def _optional(**fields: Any) -> dict[str, Any]:

@@ -132,7 +132,7 @@ def _json_object(body: bytes) -> dict[str, Any]:
 def _failure_of(response: httpx2.Response, body: bytes) -> Failure:
     failure = _classify_response(response.status_code, as_dict(_json_object(body).get("error")))
     header = response.headers.get("retry-after")
-    wait = read_retry_after(header, now=utc_now(), longest=_MAX_RETRY_AFTER)
+    wait = read_retry_after(header, now=utc_now(), max_wait=_MAX_RETRY_AFTER)
     return replace(failure, retry_after=wait or failure.retry_after)
 
 

@@ -15,7 +15,7 @@ SOURCES = {
     if path.suffix in (".py", ".html") and "migrations" not in path.parts
 }
 LITERAL_LIMIT = re.compile(
-    r"""(?:\bmax_?length|\blongest|\bmost)["']?\s*[=:]\s*["']?(?!1\b)\d[\d_]*\b(?! \*)""",
+    r"""(?:\bmax_?length|\bmax_length|\bmost)["']?\s*[=:]\s*["']?(?!1\b)\d[\d_]*\b(?! \*)""",
     re.IGNORECASE,
 )
 LITERAL_LENGTH_CHECK = re.compile(r"len\([\w.]+\) (?:>|<=) \d[\d_]+")
@@ -34,7 +34,7 @@ def lines_with(pattern: re.Pattern[str], *, folder: str = "") -> list[str]:
     "source",
     [
         "Field(max_length=40)",
-        'line(name, field="name", longest=10_000)',
+        'line(name, field="name", max_length=10_000)',
         'ui.field("name", label, maxlength=40)',
         '<input maxlength="40">',
         '{"maxLength": 200}',

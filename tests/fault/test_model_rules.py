@@ -409,7 +409,7 @@ async def test_claimno_the_outcome_of_an_older_claim_ends_nothing(
     conversation = await platform.people.open(
         platform.tenant, platform.channel, phone="+6281230000001"
     )
-    await platform.people.send_notice(
+    await platform.people.send_notification(
         platform.tenant, conversation.id, "Pesanan dikirim.", actor="key 1"
     )
     platform.waha.fault("/api/sendText", late_answer)
@@ -509,7 +509,7 @@ async def test_echo_ends_nothing_while_its_call_is_running(platform: SteppedPlat
     """ECHO: WhatsApp is quicker than WAHA's answer; ended now, the next bubble would be called
     while this call still runs."""
     await replied(platform, "halo")
-    await platform.people.send_notice(
+    await platform.people.send_notification(
         platform.tenant, await platform.conversation_id(), "Pesanan dikirim.", actor="key 1"
     )
     held = platform.line.hold_answer()
@@ -557,7 +557,9 @@ async def test_pick_of_one_conversation_only_the_oldest_bubble_is_claimable(
         platform.tenant, platform.channel, phone="+6281230000001"
     )
     for text in ("satu", "dua", "tiga"):
-        await platform.people.send_notice(platform.tenant, conversation.id, text, actor="key 1")
+        await platform.people.send_notification(
+            platform.tenant, conversation.id, text, actor="key 1"
+        )
 
     claims = await platform.work.queue.claim(BUBBLES, 5, wait=timedelta(0))
     assert len(claims) == 1
@@ -574,7 +576,7 @@ async def test_pick_nothing_is_claimed_past_an_open_bubble_even_if_its_entry_is_
 ) -> None:
     """PICK, behind the queue: ``claim_send`` itself refuses what is not the head of the line."""
     await replied(platform, "halo")
-    notice = await platform.people.send_notice(
+    notice = await platform.people.send_notification(
         platform.tenant, await platform.conversation_id(), "Pesanan dikirim.", actor="key 1"
     )
 
@@ -656,7 +658,7 @@ async def test_dead_a_bubble_that_is_given_up_fails_and_frees_its_line(
 ) -> None:
     """DEAD: a bubble without an entry that stayed pending would hold back all behind it."""
     await replied(platform, "halo")
-    await platform.people.send_notice(
+    await platform.people.send_notification(
         platform.tenant, await platform.conversation_id(), "Pesanan dikirim.", actor="key 1"
     )
     first = await platform.db.fetchval("SELECT id FROM sends ORDER BY seq LIMIT 1")

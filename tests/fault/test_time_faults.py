@@ -101,7 +101,7 @@ async def _nothing_left(stack: Stack) -> bool:
 @pytest.mark.parametrize("skew", [-600, 0, 600])
 def test_30_a_date_to_wait_for_is_bounded_whatever_our_own_clock_says(skew: int) -> None:
     now = datetime.now(UTC) + timedelta(seconds=skew)
-    read = partial(read_retry_after, now=now, longest=RETRY_AFTER_CAP)
+    read = partial(read_retry_after, now=now, max_wait=RETRY_AFTER_CAP)
     asked = read(format_datetime(datetime.now(UTC) + timedelta(seconds=60), usegmt=True))
     assert asked is not None
     assert MIN_RETRY_AFTER <= asked <= RETRY_AFTER_CAP

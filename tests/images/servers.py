@@ -67,7 +67,7 @@ def redis(service: Mapping[str, Any], folder: Path) -> Iterator[None]:
     try:
         yield
     finally:
-        stop(server, signal.SIGTERM, patience=5)
+        stop(server, signal.SIGTERM, timeout=5)
 
 
 @contextmanager

@@ -62,7 +62,7 @@ async def test_a_form_is_filled_in(caller, account):
 
     reply = await ask(caller, config(account), question.text, tools=form.tools, by_schema=True)
 
-    assert form.read(reply.answer).agent in ("main", "followup")
+    assert form.read(reply.completion).agent in ("main", "followup")
 
 
 async def test_a_wrong_key_is_told_apart(caller, account):

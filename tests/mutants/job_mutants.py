@@ -19,7 +19,7 @@ JOBS = (
         old="else Ending.UNFINISHED",
         new="else Ending.WHOLE",
         tests=(f"{ENDINGS}::test_a_stream_that_just_closes_is_unfinished",),
-        says="assert reply.answer.text == WHOLE",
+        says="assert reply.completion.text == WHOLE",
     ),
     Mutant(
         name="schema-unchecked",

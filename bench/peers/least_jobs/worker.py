@@ -60,7 +60,7 @@ async def main() -> None:
         reply = await models.caller.call_recorded(
             [_CONFIGS[config_name]], [_SYSTEM, HumanMessage(prompt)], deadline=_DEADLINE, chat=False
         )
-        await completions.submit(None, (job_id, reply.answer.text))
+        await completions.submit(None, (job_id, reply.completion.text))
 
     completions = Batcher(complete)
     async with (

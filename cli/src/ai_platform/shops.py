@@ -54,7 +54,7 @@ async def create_shop(target: Target, shop: NewShop) -> tuple[TenantId, str]:
     """
     normalize_email(shop.owner_email)
     check_password(shop.password)
-    line(shop.owner_name, field="owner name", longest=limits.MEMBER_NAME)
+    line(shop.owner_name, field="owner name", max_length=limits.MEMBER_NAME)
     key_ring = target.key_ring()
     pepper = target.api_key_pepper()
     read_secret_key(pepper, "API_KEY_PEPPER")

@@ -30,8 +30,8 @@ class SingleStatement:
     not wait for the disk: a server crash can undo it until a later commit is durable.
     """
 
-    def __init__(self, parts: str, answer: str, /, *, durable: bool = True, **types: Any) -> None:
-        ctes = ", ".join(filter(None, [parts, f"answer AS MATERIALIZED ({answer})"]))
+    def __init__(self, parts: str, result: str, /, *, durable: bool = True, **types: Any) -> None:
+        ctes = ", ".join(filter(None, [parts, f"answer AS MATERIALIZED ({result})"]))
         settings = _SET_TENANT if durable else f"{_SET_TENANT} AND {_ASYNCHRONOUS_COMMIT}"
         self.prepared = Prepared(
             f"WITH {ctes} SELECT * FROM answer WHERE {settings}",  # noqa: S608 - our own constants

@@ -134,7 +134,7 @@ async def _a_thousand_baskets(payment_env: PaymentEnv) -> list[Order]:
                 at=now,
             )
             for variant in dice.sample(product.variants, 2):
-                draft.add(product, variant.id, 1, most=9, at=now)
+                draft.add(product, variant.id, 1, max_quantity=9, at=now)
             draft.set_delivery(PICK_UP)
             draft.show(ShippingRule(), at=now)
             uow.orders.add(draft)

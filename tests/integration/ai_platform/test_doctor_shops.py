@@ -16,7 +16,7 @@ async def test_a_note_of_many_shops_is_said_once_and_names_them(test_database):
         " WHERE tenant_id IN (SELECT id FROM tenants WHERE name <> 'Kue Rina')"
     )
 
-    told = [each.told for each in await check_health(test_database.url, None)]
+    told = [each.message for each in await check_health(test_database.url, None)]
 
     [disconnected] = [each for each in told if "unable to send" in each]
     assert [name in disconnected for name in NAMES] == [True, False, True]

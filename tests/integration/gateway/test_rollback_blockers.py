@@ -11,7 +11,7 @@ import pytest
 from ai_platform.rollback.blockers import BLOCKERS
 from ai_platform.rollback.check import find_refusals
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from shared.channels.notices import notice_check_task
+from shared.channels.notifications import notification_check_task
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
 from shared.persistence.database import open_database
@@ -130,7 +130,7 @@ async def test_a_job_with_new_options_blocks_until_it_ends(store, blockers, gate
 
 
 async def test_a_waiting_check_of_notices_blocks(store, blockers, gateway_db):
-    task = notice_check_task(new_id())
+    task = notification_check_task(new_id())
     await gateway_db.execute(
         "SELECT enqueue_task($1, $2, 'crm_tasks', $3, $4, '{}', NULL, '1 day', 0, NULL, 0)",
         new_id(),

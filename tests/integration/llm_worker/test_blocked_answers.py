@@ -33,7 +33,7 @@ def ask(factory, settings, streams):
         reply = await caller.call_recorded(
             [config_for(name, llm)], [HumanMessage("Hai")], **options
         )
-        return reply.answer.text
+        return reply.completion.text
 
     return asked
 

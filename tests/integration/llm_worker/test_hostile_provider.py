@@ -38,7 +38,7 @@ async def test_an_answer_of_megabytes_is_not_read(ask: Asking, llm: FakeLlm) -> 
     llm.script("kopi " * 400_000, ANSWER)
     reply = await ask(Provider(llm, "openai").config())
     assert ask.outcomes == ["model_answer_too_large", "ok"]
-    assert reply.answer.text == ANSWER
+    assert reply.completion.text == ANSWER
 
 
 @both_ways

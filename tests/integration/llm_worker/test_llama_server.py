@@ -76,4 +76,4 @@ async def test_a_tool_round_trip_and_a_form(config, factory, settings):
         by_schema=True,
         deadline=timedelta(minutes=1),
     )
-    assert form.read(reply.answer).agent in ("main", "followup")
+    assert form.read(reply.completion).agent in ("main", "followup")

@@ -68,7 +68,7 @@ async def test_text_is_told_while_it_is_written_and_is_the_same_answer(
     provider.llm.script(ANSWER)
     reply = await ask(provider.config(), stream=ask.text)
     assert provider.llm.requests[0].stream
-    assert ask.text.texts == [ANSWER] == [reply.answer.text]
+    assert ask.text.texts == [ANSWER] == [reply.completion.text]
     assert len(ask.text.calls[0]) > 2
     [attempt] = ask.attempts
     assert (attempt.tokens_in, attempt.tokens_out) == (19, 10)
@@ -78,7 +78,7 @@ async def test_text_is_told_while_it_is_written_and_is_the_same_answer(
 async def test_a_stream_that_breaks_off_is_told_anew(ask: Asking, provider: Provider) -> None:
     provider.llm.script(Reset("this will never be complete", chunks=4), ANSWER)
     reply = await ask(provider.config(), stream=ask.text)
-    assert reply.answer.text == ANSWER
+    assert reply.completion.text == ANSWER
     assert ask.text.texts[-1] == ANSWER
     assert len(ask.text.calls) == 2
     assert ask.outcomes == ["model_unavailable", "ok"]
@@ -91,7 +91,7 @@ async def test_garbage_is_asked_for_again(
 ) -> None:
     provider.llm.script(Raw(body), ANSWER)
     reply = await ask(provider.config(), stream=ask.text if streams else None)
-    assert reply.answer.text == ANSWER
+    assert reply.completion.text == ANSWER
     assert ask.outcomes == ["model_unavailable", "ok"]
 
 
@@ -106,7 +106,7 @@ async def test_a_byte_a_time_keeps_no_stream_alive(ask: Asking, provider: Provid
 async def test_calls_of_tools_come_out_of_a_stream_too(ask: Asking, provider: Provider) -> None:
     provider.llm.script(CallTools(("search_products", {"query": "kopi"})))
     reply = await ask(provider.config(), tools=[SEARCH], stream=ask.text)
-    assert [(call.name, call.args) for call in reply.answer.tool_calls] == [
+    assert [(call.name, call.args) for call in reply.completion.tool_calls] == [
         ("search_products", {"query": "kopi"})
     ]
 
@@ -128,7 +128,7 @@ async def test_a_provider_is_held_to_the_schema_of_an_answer(
     reply = await ask(provider.config(), tools=[SEARCH], must_call=True, by_schema=True)
 
     [request] = provider.llm.requests
-    assert reply.answer.text == filled
+    assert reply.completion.text == filled
     assert list(request.answer_schema["properties"]) == ["query"]
     assert "tools" not in request.body
 

@@ -231,14 +231,14 @@ async def test_a_form_is_held_to_its_schema_where_the_server_can(caller, name):
             caller, config_for(name, llm), tools=FORM.tools, must_call=True, by_schema=True
         )
 
-    assert FORM.read(reply.answer) == Verdict(verdict="allowed")
+    assert FORM.read(reply.completion) == Verdict(verdict="allowed")
     assert (llm.requests[-1].answer_schema is None) == (name in ("deepseek", "groq"))
 
 
 async def test_a_schema_that_is_refused_without_a_reason_is_left_out(caller, provider):
     provider.llm.rule = lambda request: Fault(400) if request.answer_schema else ALLOWED
     reply = await ask(caller, provider.config(), tools=FORM.tools, must_call=True, by_schema=True)
-    assert FORM.read(reply.answer) == Verdict(verdict="allowed")
+    assert FORM.read(reply.completion) == Verdict(verdict="allowed")
 
 
 @pytest.mark.parametrize(
@@ -257,6 +257,6 @@ async def test_a_call_that_cannot_be_forced_is_asked_for(caller, name, changes, 
         config = config_for(name, llm, **changes)
         reply = await ask(caller, config, tools=FORM.tools, must_call=True)
 
-    assert FORM.read(reply.answer) == Verdict(verdict="allowed")
+    assert FORM.read(reply.completion) == Verdict(verdict="allowed")
     assert len(llm.refusals) == refused
     assert llm.requests[-1].last_user_text.endswith("Answer by calling the tool Verdict.")

@@ -28,7 +28,7 @@ def ask(factory, settings):
         reply = await caller.call_recorded(
             [config], messages, tools=tools, deadline=deadline, end_user=customer
         )
-        return reply.answer.text
+        return reply.completion.text
 
     return ask
 

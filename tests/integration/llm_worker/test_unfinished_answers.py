@@ -47,7 +47,7 @@ async def test_half_an_answer_is_asked_for_again(ask, llm, reason, shape, stream
     llm.script(Say(HALF, finish=reason), WHOLE)
     reply, (first, second) = await ask(shape, streams=streams, chat=chat)
 
-    assert reply.answer.text == WHOLE
+    assert reply.completion.text == WHOLE
     assert (first.outcome, second.outcome) == ("model_unavailable", "ok")
     assert reason in first.error
     assert first.tokens_out > 0
@@ -56,7 +56,7 @@ async def test_half_an_answer_is_asked_for_again(ask, llm, reason, shape, stream
 async def test_a_stream_that_just_closes_is_unfinished(ask, llm):
     llm.script(stream_of(HALF, ""), WHOLE)
     reply, attempts = await ask("openai", streams=True)
-    assert reply.answer.text == WHOLE
+    assert reply.completion.text == WHOLE
     assert [each.output for each in attempts] == [HALF, WHOLE]
 
 

@@ -8,12 +8,12 @@ import pytest_asyncio
 
 from commerce_agent.application.services.conversations.order_follow_up import OrderFollowUp
 from commerce_agent.application.services.notifications.confirmations import send_confirmation
-from commerce_agent.application.services.notifications.notice_check import NoticeCheck
+from commerce_agent.application.services.notifications.notification_check import NotificationCheck
 from commerce_agent.application.services.payments.delayed_instructions import DelayedInstructions
 from commerce_agent.application.tasks import instructions_task, notification_task
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
-from commerce_agent.interface.handlers.routes import NOTICE_WRITERS
+from commerce_agent.interface.handlers.routes import NOTIFICATION_WRITERS
 from tests.support import rows
 from tests.support.commerce.payments.shop import PaymentEnv, record, reverse
 from tests.support.commerce.payments.shop import payment_env as payment_env
@@ -29,7 +29,7 @@ class Shop:
     agent: PaymentEnv
     sender: SenderEnv
     chat: rows.Conversation
-    check: NoticeCheck
+    check: NotificationCheck
 
     def uow(self):
         return self.agent.orders.uow(self.agent.tenant_id)
@@ -91,7 +91,7 @@ async def shop(sender_env, payment_env):
 
     uow = payment_env.orders.uow
     changes = CacheChangeNotifier(sender_env.cache)
-    check = NoticeCheck(uow, changes, NOTICE_WRITERS)
+    check = NotificationCheck(uow, changes, NOTIFICATION_WRITERS)
     payment_env.handlers |= {
         "notice.check": check.handle,
         "order.follow_up": OrderFollowUp(uow, changes).handle,

@@ -106,7 +106,7 @@ async def test_accept_returns_only_after_the_commit(
 async def test_events_behind_a_blocked_statement_time_out_and_are_dropped(
     database: Database, test_database: TestDatabase
 ) -> None:
-    async with InboxWriter(database, patience=timedelta(seconds=2)) as inbox:
+    async with InboxWriter(database, timeout=timedelta(seconds=2)) as inbox:
         async with test_database.admin() as other, other.transaction():
             await other.execute("LOCK inbox_events")
             waiting = [inbox.accept(EVENT._replace(body=b"%d" % n)) for n in range(2000)]

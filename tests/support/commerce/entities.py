@@ -35,7 +35,7 @@ HOME = Delivery(method=DeliveryMethod.SHIPPING, address="Jl. Melati 5, Bandung")
 
 RULE = ShippingRule(flat_fee=12_000, service_fee=1_000)
 
-MOST = 20
+MAJORITY = 20
 
 
 def rp(amount: int) -> Money:
@@ -60,7 +60,7 @@ def a_product(*skus: str, price: int = 25_000, currency: str = "IDR") -> Product
 def a_draft(product: Product | None = None, quantity: int = 2) -> Order:
     order = Order.start(tenant_id=TENANT, customer_id=CUSTOMER, currency="IDR", at=AT)
     product = product or a_product()
-    order.add(product, product.variants[0].id, quantity, most=MOST, at=AT)
+    order.add(product, product.variants[0].id, quantity, max_quantity=MAJORITY, at=AT)
     order.set_delivery(HOME)
     order.pull_events()
     return order

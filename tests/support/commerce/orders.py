@@ -27,7 +27,7 @@ HOME = Delivery(
     location=Location(-6.921831, 107.607083),
 )
 
-MOST = 1_000
+MAJORITY = 1_000
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -55,7 +55,7 @@ class OrderShop:
             at=NOW,
         )
         for variant, quantity in zip(self.product.variants, quantities, strict=False):
-            order.add(self.product, variant.id, quantity, most=MOST, at=NOW)
+            order.add(self.product, variant.id, quantity, max_quantity=MAJORITY, at=NOW)
         order.set_delivery(HOME)
         if quantities:
             order.show(RULE, at=NOW)

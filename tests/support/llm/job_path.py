@@ -193,7 +193,7 @@ class JobPath:
         job_store = SqlJobStore(self.work.database)
         running = RunningJobs(job_store)
         handler = MessageHandler(
-            desk=job_store,
+            store=job_store,
             news=CacheJobNotifier(self.cache),
             processing=ProcessingService(
                 SqlLLMSettingsSource(self.work.database, _KEYS, monotonic=monotonic),

@@ -117,4 +117,4 @@ def pgbouncer(server: HostedPostgres, *, mode: str, passwords: dict[str, str]) -
         assert process.poll() is None, log.read_text()
         yield port
     finally:
-        child.stop(process, signal.SIGKILL, patience=10)
+        child.stop(process, signal.SIGKILL, timeout=10)

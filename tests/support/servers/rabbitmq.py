@@ -96,7 +96,7 @@ class RabbitForTests:
         if self._folder is not None:
             self.kill()
             if self._names is not None:
-                stop(self._names, signal.SIGTERM, patience=5)
+                stop(self._names, signal.SIGTERM, timeout=5)
             shutil.rmtree(self._folder, ignore_errors=True)
 
     def start(self) -> None:

@@ -52,7 +52,7 @@ def s3_server():
                 "MEDIA_S3_SECRET_ACCESS_KEY": SECRET,
             }
         finally:
-            stop(server, signal.SIGKILL, patience=5)
+            stop(server, signal.SIGKILL, timeout=5)
 
 
 def _create_bucket(weed, ports, endpoint):

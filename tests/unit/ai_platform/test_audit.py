@@ -16,7 +16,7 @@ SUPPORT = ("auditor", "audit_ledgers", "audit_texts")
 def test_a_query_gets_only_the_parameters_that_it_names() -> None:
     rule = Rule(
         name="x",
-        promise="x",
+        invariant="x",
         query="SELECT 1::text WHERE a = :tenants AND :settled AND b < :late AND c = ANY(:tenants)",
     )
     values = {"tenants": ["t"], "settled": True, "late": timedelta(seconds=55), "since": None}

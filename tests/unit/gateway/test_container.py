@@ -53,7 +53,8 @@ async def _services_of_a_request(overrides):
     state = {
         "caller": object.__new__(Agent),
         "container": SimpleNamespace(
-            orders="orders", desk_for=lambda viewer: SimpleNamespace(labels=f"labels of {viewer}")
+            orders="orders",
+            helpdesk_for=lambda viewer: SimpleNamespace(labels=f"labels of {viewer}"),
         ),
     }
 

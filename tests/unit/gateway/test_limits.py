@@ -78,7 +78,7 @@ def limited(app: Any = reading, *, read_timeout: timedelta = timedelta(seconds=2
         except HTTPException as error:
             await Response(status_code=error.status_code)(scope, receive, send)
 
-    return RequestContext(RequestLimits(answering, patience=read_timeout))
+    return RequestContext(RequestLimits(answering, timeout=read_timeout))
 
 
 async def test_a_body_up_to_the_limit_is_read() -> None:

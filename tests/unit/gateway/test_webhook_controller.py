@@ -93,7 +93,7 @@ async def test_a_body_in_pieces_is_one_body() -> None:
 async def test_a_body_that_never_ends_is_not_waited_for_and_gives_its_place_back() -> None:
     inbox = Inbox()
     room = TenantBulkhead(1)
-    controller = WhatsAppWebhook(room, patience=SHORT)
+    controller = WhatsAppWebhook(room, timeout=SHORT)
     assert code(await knock(controller, inbox, body(b"x", more=True))) == (408, "request_timeout")
     assert (await knock(controller, inbox, body(BODY)))[0]["status"] == 200
 
@@ -160,7 +160,7 @@ async def test_a_sender_that_hangs_up_is_not_answered() -> None:
 
 
 async def test_an_inbox_that_hangs_is_503() -> None:
-    controller = WhatsAppWebhook(patience=SHORT)
+    controller = WhatsAppWebhook(timeout=SHORT)
     sent = await knock(controller, Inbox(hangs=True), body(BODY))
     assert code(sent) == (503, "unavailable")
     assert (b"retry-after", b"1") in sent[0]["headers"]

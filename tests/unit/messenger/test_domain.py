@@ -10,7 +10,7 @@ from messenger.domain import Pace, SendTimeouts, resend_delay
 PACE = Pace(
     between_messages=timedelta(seconds=1),
     typing_per_character=timedelta(seconds=0.03),
-    typing_at_most=timedelta(seconds=5),
+    max_typing_time=timedelta(seconds=5),
 )
 
 

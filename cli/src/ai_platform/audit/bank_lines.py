@@ -6,7 +6,7 @@ from commerce_agent.application.tasks import BANK_MATCH_TASK
 RULES = (
     Rule(
         name="bank-line-differs",
-        promise="The entries that explain a bank line add up to its amount.",
+        invariant="The entries that explain a bank line add up to its amount.",
         query="""
             WITH entries (tenant_id, id, amount, account) AS (
                 SELECT tenant_id, id, captured, NULL FROM payments WHERE tenant_id = ANY(:tenants)
@@ -40,7 +40,7 @@ RULES = (
     ),
     Rule(
         name="bank-line-stalled",
-        promise="A bank line that may pay an order is matched, or has a task.",
+        invariant="A bank line that may pay an order is matched, or has a task.",
         query=f"""
             SELECT l.tenant_id, ARRAY['bank_line:' || l.id] AS ids, 'is not matched' AS detail
             FROM bank_lines l

@@ -8,7 +8,7 @@ from shared.persistence.metadata import sql_list
 RULES = (
     Rule(
         name="sale-entry-wrong",
-        promise="An order's sale entries alternate between completed and taken back, and the last"
+        invariant="An order's sale entries alternate between completed and taken back, and the last"
         " matches its status.",
         query=f"""
             WITH entries AS (
@@ -36,7 +36,7 @@ RULES = (
     ),
     Rule(
         name="sale-before-money",
-        promise="A sale is not dated before the money that completed it.",
+        invariant="A sale is not dated before the money that completed it.",
         query="""
             WITH applied AS (
                 SELECT e.tenant_id, coalesce(e.order_id, p.order_id) AS order_id, e.created_at,
@@ -71,7 +71,8 @@ RULES = (
     ),
     Rule(
         name="report-order-wrong",
-        promise="Over all days, the reports count a paid order's bill and tax less what came back.",
+        invariant="Over all days, the reports count a paid order's bill and tax less what"
+        " came back.",
         # A sale from before the shop's books_since keeps the figures that its release gave it.
         query=f"""
             SELECT o.tenant_id, ARRAY['order:' || o.id] AS ids,
@@ -109,7 +110,7 @@ RULES = (
     ),
     Rule(
         name="report-cash-wrong",
-        promise="Each day's revenue plus unapplied money in the reports equals the cash"
+        invariant="Each day's revenue plus unapplied money in the reports equals the cash"
         " book's net.",
         # A shop's totals are compared only while no order waits for their refresh.
         query="""

@@ -5,7 +5,8 @@ from ai_platform.audit.rules import Rule
 RULES = (
     Rule(
         name="broadcast-without-consent",
-        promise="No broadcast message is claimed for a customer who never agreed or has opted out.",
+        invariant="No broadcast message is claimed for a customer who never agreed or has"
+        " opted out.",
         # staff opt a customer out without the conversation's lock, hence the margin
         query="""
             SELECT s.tenant_id, ARRAY['send:' || s.id, 'customer:' || k.id] AS ids,
@@ -28,7 +29,8 @@ RULES = (
     ),
     Rule(
         name="broadcast-sent-twice",
-        promise="Every broadcast message that was not withdrawn is the only one of its recipient.",
+        invariant="Every broadcast message that was not withdrawn is the only one of"
+        " its recipient.",
         # a merge keeps one of two recipients, and the messages of both
         query="""
             SELECT s.tenant_id, ARRAY['send:' || s.id] AS ids,
@@ -45,7 +47,7 @@ RULES = (
     ),
     Rule(
         name="broadcast-recipient-left",
-        promise="A finished or cancelled broadcast has no recipient who still waits.",
+        invariant="A finished or cancelled broadcast has no recipient who still waits.",
         query="""
             SELECT b.tenant_id, ARRAY['broadcast:' || b.id] AS ids,
                    count(*) || ' recipients wait' AS detail
@@ -58,7 +60,7 @@ RULES = (
     ),
     Rule(
         name="broadcast-stalled",
-        promise="Every scheduled or running broadcast has a task.",
+        invariant="Every scheduled or running broadcast has a task.",
         query="""
             SELECT b.tenant_id, ARRAY['broadcast:' || b.id] AS ids,
                    b.status || ' without a queue task' AS detail

@@ -17,8 +17,8 @@ _MAX_FAILURES = 8
 RULES = (
     Rule(
         name="callback-missing",
-        promise="A finished job with a callback_url has one delivery, a task that creates it, or a"
-        " dead letter.",
+        invariant="A finished job with a callback_url has one delivery, a task that creates it, or"
+        " a dead letter.",
         query=f"""
             WITH made AS (
                 SELECT tenant_id, job_id, count(*) AS count,
@@ -41,7 +41,7 @@ RULES = (
     ),
     Rule(
         name="callback-of-no-end",
-        promise="A delivery starts after its job finished, reports that outcome, and goes to the"
+        invariant="A delivery starts after its job finished, reports that outcome, and goes to the"
         " job's URL.",
         query=f"""
             WITH begun AS (
@@ -67,7 +67,7 @@ RULES = (
     ),
     Rule(
         name="callback-open",
-        promise="A pending delivery has a task and follows the retry schedule.",
+        invariant="A pending delivery has a task and follows the retry schedule.",
         query=f"""
             SELECT d.tenant_id, ARRAY['delivery:' || d.id] AS ids,
                    CASE WHEN d.next_at > platform_now() + {_MAX_RETRY_DELAY}
@@ -87,7 +87,7 @@ RULES = (
     ),
     Rule(
         name="callback-attempts-wrong",
-        promise="A delivery matches its attempts: the same count without gaps, delivered only"
+        invariant="A delivery matches its attempts: the same count without gaps, delivered only"
         " after a 2xx, and no later attempt except a replay.",
         query="""
             WITH made AS (
@@ -124,8 +124,8 @@ RULES = (
     ),
     Rule(
         name="event-untold",
-        promise="An active endpoint has a delivery, or a task that creates one, for every event it"
-        " subscribed to.",
+        invariant="An active endpoint has a delivery, or a task that creates one, for every event"
+        " it subscribed to.",
         query="""
             SELECT p.tenant_id, ARRAY['endpoint:' || p.id, 'event:' || e.id] AS ids,
                    e.name || CASE WHEN (e.tx, e.id) <= (p.seen_tx, p.seen_id) THEN ' was left out'

@@ -8,7 +8,7 @@ from shared.persistence.metadata import sql_list
 RULES = (
     Rule(
         name="courier-money-wrong",
-        promise="A courier's account holds exactly what is due on its delivered COD orders.",
+        invariant="A courier's account holds exactly what is due on its delivered COD orders.",
         query=f"""
             SELECT tenant_id, ARRAY['order:' || id] AS ids,
                    'has ' || outstanding || ' due and ' || courier_holds || ' with its courier;'
@@ -30,7 +30,7 @@ RULES = (
     ),
     Rule(
         name="advance-wrong",
-        promise="An order, its payments and the ledger agree on what the shop has advanced, and a"
+        invariant="An order, its payments and the ledger agree on what the shop has advanced, and a"
         " paid order has repaid it.",
         query=f"""
             WITH noted AS (

@@ -5,7 +5,7 @@ from ai_platform.audit.rules import Rule
 RULES = (
     Rule(
         name="shipping-quote-misused",
-        promise="An order that has a shipping quote goes to the quote's address, for its fee or"
+        invariant="An order that has a shipping quote goes to the quote's address, for its fee or"
         " for free.",
         query="""
             SELECT o.tenant_id, ARRAY['order:' || o.id] AS ids,
@@ -24,7 +24,7 @@ RULES = (
     ),
     Rule(
         name="order-time-past",
-        promise="An order's pick-up or delivery time had not passed when it was placed.",
+        invariant="An order's pick-up or delivery time had not passed when it was placed.",
         query="""
             SELECT tenant_id, ARRAY['order:' || id] AS ids,
                    'was placed after its time, ' || (delivery ->> 'scheduled_for') AS detail

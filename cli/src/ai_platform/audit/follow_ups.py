@@ -5,7 +5,7 @@ from ai_platform.audit.rules import Rule
 RULES = (
     Rule(
         name="follow-up-send-mismatch",
-        promise="A follow-up has a send exactly if it was queued.",
+        invariant="A follow-up has a send exactly if it was queued.",
         query="""
             SELECT f.tenant_id, ARRAY['follow_up:' || f.id] AS ids,
                    f.state || ' with ' || count(s.id) || ' sends' AS detail
@@ -17,7 +17,7 @@ RULES = (
     ),
     Rule(
         name="follow-up-twice",
-        promise="A basket gets at most one reminder, and an order one rating question.",
+        invariant="A basket gets at most one reminder, and an order one rating question.",
         query="""
             SELECT tenant_id, array_agg('follow_up:' || id ORDER BY id) AS ids,
                    count(*) || ' of kind ' || kind AS detail
@@ -27,7 +27,7 @@ RULES = (
     ),
     Rule(
         name="follow-up-overdue",
-        promise="A due follow-up is queued, postponed or skipped.",
+        invariant="A due follow-up is queued, postponed or skipped.",
         query="""
             SELECT f.tenant_id, ARRAY['follow_up:' || f.id] AS ids,
                    'due without a queue task' AS detail
@@ -40,7 +40,7 @@ RULES = (
     ),
     Rule(
         name="follow-up-after-obstacle",
-        promise="No follow-up is claimed after a reply, a purchase, a takeover or an opt-out.",
+        invariant="No follow-up is claimed after a reply, a purchase, a takeover or an opt-out.",
         # Staff can place an order or record an opt-out without the conversation's lock, so these
         # may commit a moment after a claim that is dated later.
         query="""

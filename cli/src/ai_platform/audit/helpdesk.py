@@ -16,7 +16,7 @@ _MERGED = """
 RULES = (
     Rule(
         name="ticket-graph-unguarded",
-        promise="The database enforces the ticket state machine.",
+        invariant="The database enforces the ticket state machine.",
         query="""
             SELECT NULL::uuid AS tenant_id, ARRAY['table:tickets'] AS ids,
                    'the trigger tickets_follow_the_graph is off or gone' AS detail
@@ -28,7 +28,7 @@ RULES = (
     ),
     Rule(
         name="ticket-state-untold",
-        promise="A ticket's status matches its history.",
+        invariant="A ticket's status matches its history.",
         query="""
             WITH last AS (
                 SELECT DISTINCT ON (tenant_id, ticket_id) tenant_id, ticket_id, body
@@ -44,7 +44,7 @@ RULES = (
     ),
     Rule(
         name="ticket-history-jumps",
-        promise="Each ticket transition is allowed and starts where the previous one ended.",
+        invariant="Each ticket transition is allowed and starts where the previous one ended.",
         query=f"""
             WITH moves AS (
                 SELECT tenant_id, ticket_id, body->>'before' AS before, body->>'after' AS after,
@@ -59,7 +59,7 @@ RULES = (
     ),
     Rule(
         name="sla-stamp-untold",
-        promise="A ticket's reply, resolution, closing and breach times match its history.",
+        invariant="A ticket's reply, resolution, closing and breach times match its history.",
         query="""
             SELECT t.tenant_id, ARRAY['ticket:' || t.id] AS ids,
                    concat_ws(' ', s.name, s.what) || ' at ' || s.at || ' is not in its history'
@@ -83,7 +83,8 @@ RULES = (
     ),
     Rule(
         name="sla-clock-wrong",
-        promise="An SLA clock runs exactly while the shop has to act, and a breach emits an event.",
+        invariant="An SLA clock runs exactly while the shop has to act, and a breach emits"
+        " an event.",
         query="""
             WITH clocks AS (
                 SELECT t.tenant_id, t.id, 'first_reply' AS promise, t.first_reply_due_at AS due_at,
@@ -109,7 +110,7 @@ RULES = (
     ),
     Rule(
         name="owner-untold",
-        promise="A conversation's owner matches the last ownership event, and owner_epoch counts"
+        invariant="A conversation's owner matches the last ownership event, and owner_epoch counts"
         " every change.",
         query=f"""
             WITH last AS (
@@ -138,7 +139,7 @@ RULES = (
     ),
     Rule(
         name="label-untold",
-        promise="Every applied label has an event, in this conversation or one merged into it.",
+        invariant="Every applied label has an event, in this conversation or one merged into it.",
         query=f"""
             WITH told AS (
                 SELECT DISTINCT tenant_id, body->>'conversation_id' AS conversation,

@@ -5,7 +5,7 @@ from ai_platform.audit.rules import OWNER_EVENTS, Rule
 RULES = (
     Rule(
         name="inbox-event-twice",
-        promise="The same body at the same endpoint is stored once.",
+        invariant="The same body at the same endpoint is stored once.",
         query="""
             SELECT tenant_id, array_agg('inbox:' || id ORDER BY sequence) AS ids,
                    'one delivery was stored ' || count(*) || ' times' AS detail
@@ -15,7 +15,7 @@ RULES = (
     ),
     Rule(
         name="inbox-event-open",
-        promise="Every inbox row is stored, ignored or parked within the time limit, unless a"
+        invariant="Every inbox row is stored, ignored or parked within the time limit, unless a"
         " retry is scheduled.",
         query="""
             SELECT i.tenant_id, ARRAY['inbox:' || i.id] AS ids,
@@ -32,7 +32,7 @@ RULES = (
     ),
     Rule(
         name="inbox-event-without-reason",
-        promise="An ignored or parked row has a reason.",
+        invariant="An ignored or parked row has a reason.",
         query="""
             SELECT tenant_id, ARRAY['inbox:' || id] AS ids, state || ' without a reason' AS detail
             FROM inbox_events
@@ -42,7 +42,7 @@ RULES = (
     ),
     Rule(
         name="queue-row-open",
-        promise="Every task that is due, next in order and not leased finishes within the time"
+        invariant="Every task that is due, next in order and not leased finishes within the time"
         " limit.",
         query="""
             SELECT q.tenant_id, ARRAY['queue:' || q.id] AS ids,
@@ -59,7 +59,7 @@ RULES = (
     ),
     Rule(
         name="domain-event-twice",
-        promise="A received message, committed reply, finished send or owner change emits one"
+        invariant="A received message, committed reply, finished send or owner change emits one"
         " event. A resent message finishes again.",
         query=f"""
             WITH told AS (

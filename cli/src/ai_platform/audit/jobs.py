@@ -8,7 +8,7 @@ _OPEN = "('QUEUED', 'PROCESSING', 'RETRYING')"
 RULES = (
     Rule(
         name="job-open",
-        promise="An unfinished job has a task, and finishes within the time limit after its"
+        invariant="An unfinished job has a task, and finishes within the time limit after its"
         " deadline.",
         query=f"""
             SELECT j.tenant_id, ARRAY['job:' || j.id] AS ids,
@@ -25,7 +25,7 @@ RULES = (
     ),
     Rule(
         name="job-ended-twice",
-        promise="A job finishes once, with one result.",
+        invariant="A job finishes once, with one result.",
         query=f"""
             SELECT d.tenant_id, ARRAY['job:' || min(d.body->>'job_id')]
                        || array_agg('event:' || d.id ORDER BY d.id) AS ids,
@@ -37,7 +37,7 @@ RULES = (
     ),
     Rule(
         name="job-state-untold",
-        promise="A job's status and retry count match its events.",
+        invariant="A job's status and retry count match its events.",
         query=f"""
             WITH told AS (
                 SELECT d.tenant_id, d.body->>'job_id' AS job_id,
@@ -67,7 +67,7 @@ RULES = (
     ),
     Rule(
         name="job-graph-unguarded",
-        promise="The database enforces the job state machine.",
+        invariant="The database enforces the job state machine.",
         query="""
             SELECT NULL::uuid AS tenant_id, ARRAY['table:jobs'] AS ids,
                    'the trigger jobs_follow_the_graph is off or gone' AS detail
@@ -78,7 +78,7 @@ RULES = (
     ),
     Rule(
         name="job-sum-wrong",
-        promise="A job's tokens and cost are the sums of its attempts, which are numbered without"
+        invariant="A job's tokens and cost are the sums of its attempts, which are numbered without"
         " gaps and belong to existing runs.",
         query="""
             WITH made AS (
@@ -107,7 +107,7 @@ RULES = (
     ),
     Rule(
         name="llm-use-miscounted",
-        promise="The usage counted against a budget equals that of the tenant's jobs,"
+        invariant="The usage counted against a budget equals that of the tenant's jobs,"
         " conversations, voice notes and receipts. It may be higher only for erased customers.",
         query="""
             WITH used AS (
@@ -147,7 +147,7 @@ RULES = (
     ),
     Rule(
         name="job-answered-by-nobody",
-        promise="A completed job has a successful model call by the named agent in its last run.",
+        invariant="A completed job has a successful model call by the named agent in its last run.",
         query="""
             SELECT j.tenant_id, ARRAY['job:' || j.id] AS ids,
                    'completed by ' || coalesce(j.agent_type, 'nobody')
@@ -161,7 +161,7 @@ RULES = (
     ),
     Rule(
         name="job-excused",
-        promise="The fallback agent runs only after a moderation violation, an unreadable verdict"
+        invariant="The fallback agent runs only after a moderation violation, an unreadable verdict"
         " or an invalid response, unless the job asks for it after an error too.",
         query="""
             SELECT j.tenant_id, ARRAY['job:' || j.id] AS ids,

@@ -6,7 +6,7 @@ from shared.channels.attention import AWAITED_SEND_SQL
 RULES = (
     Rule(
         name="message-twice",
-        promise="A WhatsApp message id is unique per channel, direction and kind. A WAHA event"
+        invariant="A WhatsApp message id is unique per channel, direction and kind. A WAHA event"
         " creates at most one message.",
         query="""
             SELECT tenant_id, array_agg('message:' || id ORDER BY id) AS ids,
@@ -24,7 +24,7 @@ RULES = (
     ),
     Rule(
         name="message-private",
-        promise="Nothing is stored for a contact, or sent to them, after they became private.",
+        invariant="Nothing is stored for a contact, or sent to them, after they became private.",
         query="""
             WITH private AS (
                 SELECT c.tenant_id, c.id AS conversation_id, k.private_since FROM customers k
@@ -43,7 +43,7 @@ RULES = (
     ),
     Rule(
         name="message-unanswered",
-        promise="A message waiting for the AI has a task, and ends up answered, merged, handed"
+        invariant="A message waiting for the AI has a task, and ends up answered, merged, handed"
         " over, revoked or refused.",
         query="""
             SELECT m.tenant_id, ARRAY['message:' || m.id, 'conversation:' || c.id] AS ids,
@@ -62,7 +62,7 @@ RULES = (
     ),
     Rule(
         name="message-answered-by-nothing",
-        promise="A message marked as answered has the matching reply or hand-over.",
+        invariant="A message marked as answered has the matching reply or hand-over.",
         query="""
             SELECT m.tenant_id, ARRAY['message:' || m.id] AS ids,
                    'answered (' || m.answered_how || ') by nothing that leaves' AS detail
@@ -84,8 +84,8 @@ RULES = (
     ),
     Rule(
         name="message-lost",
-        promise="A customer's message ends in a delivered reply, in a chat that needs a person, or"
-        " in a recorded reason why it needs neither.",
+        invariant="A customer's message ends in a delivered reply, in a chat that needs a person,"
+        " or in a recorded reason why it needs neither.",
         query=f"""
             WITH unattended AS (
                 SELECT * FROM conversations
@@ -148,7 +148,7 @@ RULES = (
     ),
     Rule(
         name="message-place-twice",
-        promise="Each customer message has a unique sequence number, at most the conversation's"
+        invariant="Each customer message has a unique sequence number, at most the conversation's"
         " counter.",
         query="""
             SELECT tenant_id, array_agg('message:' || id ORDER BY id) AS ids,
@@ -165,7 +165,7 @@ RULES = (
     ),
     Rule(
         name="message-answered-twice",
-        promise="No two sent replies cover the same message.",
+        invariant="No two sent replies cover the same message.",
         query="""
             SELECT t.tenant_id,
                    array_agg(DISTINCT 'reply:' || t.reply_id)
@@ -181,7 +181,7 @@ RULES = (
     ),
     Rule(
         name="reply-without-message",
-        promise="A claimed AI reply covers the messages that its turn read.",
+        invariant="A claimed AI reply covers the messages that its turn read.",
         query="""
             SELECT s.tenant_id, ARRAY['reply:' || s.reply_id] AS ids,
                    'left, and no message counts as answered by it' AS detail

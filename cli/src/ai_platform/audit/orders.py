@@ -52,7 +52,7 @@ def _differences(row: Mapping[str, Any]) -> str:
 RULES = (
     Rule(
         name="order-sum-wrong",
-        promise="An order's total is the sum of its lines and fees.",
+        invariant="An order's total is the sum of its lines and fees.",
         query=f"""
             WITH bought AS (
                 SELECT tenant_id, order_id, sum({LINE_AMOUNT}) AS amount
@@ -73,7 +73,8 @@ RULES = (
     ),
     Rule(
         name="order-derived-wrong",
-        promise="What is stored of an order's dues, credit and reservation follows from the order.",
+        invariant="What is stored of an order's dues, credit and reservation follows from"
+        " the order.",
         # A row that an earlier release wrote has another version until the sweep reaches it.
         query=f"""
             SELECT o.*, ARRAY['order:' || o.id] AS ids,
@@ -86,7 +87,7 @@ RULES = (
     ),
     Rule(
         name="order-graph-unguarded",
-        promise="The database enforces the order state machine, and that an order matches its"
+        invariant="The database enforces the order state machine, and that an order matches its"
         " lines.",
         query="""
             SELECT NULL::uuid AS tenant_id, ARRAY['table:' || wall.on_table] AS ids,
@@ -101,7 +102,8 @@ RULES = (
     ),
     Rule(
         name="order-hold-open",
-        promise="A confirmed order has an expiry task, and is paid, expired or cancelled on time.",
+        invariant="A confirmed order has an expiry task, and is paid, expired or cancelled"
+        " on time.",
         query="""
             SELECT o.tenant_id, ARRAY['order:' || o.id] AS ids,
                    CASE WHEN q.id IS NULL THEN 'holds stock without an expiry task'
@@ -128,7 +130,7 @@ RULES = (
     ),
     Rule(
         name="order-replaced-open",
-        promise="An order that a changed order replaced no longer awaits payment.",
+        invariant="An order that a changed order replaced no longer awaits payment.",
         query="""
             SELECT o.tenant_id, ARRAY['order:' || o.replaces] AS ids,
                    'awaits payment although ' || o.number || ' replaced it' AS detail
@@ -140,7 +142,7 @@ RULES = (
     ),
     Rule(
         name="correction-request-untold",
-        promise="A customer's waiting request to correct an order has a ticket.",
+        invariant="A customer's waiting request to correct an order has a ticket.",
         query="""
             SELECT o.tenant_id, ARRAY['order:' || o.id] AS ids,
                    'has a request for a correction, and no ticket says so' AS detail
@@ -153,7 +155,7 @@ RULES = (
     ),
     Rule(
         name="order-line-misrounded",
-        promise="A line's amount is its price times its quantity, rounded once, with the options"
+        invariant="A line's amount is its price times its quantity, rounded once, with the options"
         " that are charged by count.",
         query=f"""
             SELECT l.tenant_id, ARRAY['order:' || l.order_id] AS ids,
@@ -168,7 +170,7 @@ RULES = (
     ),
     Rule(
         name="order-surcharge-lost",
-        promise="A line's unit price includes the surcharges of its options.",
+        invariant="A line's unit price includes the surcharges of its options.",
         query="""
             SELECT l.tenant_id, ARRAY['order:' || l.order_id] AS ids,
                    l.sku || ' costs ' || l.unit_price || ', its options ' || s.amount AS detail
@@ -182,7 +184,7 @@ RULES = (
     ),
     Rule(
         name="order-option-miscounted",
-        promise="An option is charged once for each count, and in proportion for a fraction.",
+        invariant="An option is charged once for each count, and in proportion for a fraction.",
         query="""
             SELECT l.tenant_id, ARRAY['order:' || l.order_id] AS ids,
                    l.sku || ' has an option ' || charged.count || ' times for ' || charged.amount
@@ -205,7 +207,7 @@ RULES = (
     ),
     Rule(
         name="order-unit-wrong",
-        promise="A line counts its variant's steps, and a pack's line holds a variant of its"
+        invariant="A line counts its variant's steps, and a pack's line holds a variant of its"
         " product.",
         query="""
             SELECT l.tenant_id, ARRAY['order:' || l.order_id, 'variant:' || v.id] AS ids,
@@ -221,7 +223,7 @@ RULES = (
     ),
     Rule(
         name="stock-pack-wrong",
-        promise="A pack holds a variant of its product that is no pack, and has no stock or cost"
+        invariant="A pack holds a variant of its product that is no pack, and has no stock or cost"
         " of its own.",
         query=f"""
             SELECT * FROM (
@@ -239,7 +241,7 @@ RULES = (
     ),
     Rule(
         name="stock-sum-wrong",
-        promise="A variant's stock is the sum of its movements.",
+        invariant="A variant's stock is the sum of its movements.",
         query=f"""
             WITH moved AS (
                 SELECT tenant_id, variant_id, sum(on_hand) AS on_hand, sum(reserved) AS reserved
@@ -256,7 +258,7 @@ RULES = (
     ),
     Rule(
         name="stock-held-wrong",
-        promise="An order reserves its units exactly while it is unpaid and in the shop.",
+        invariant="An order reserves its units exactly while it is unpaid and in the shop.",
         query=f"""
             WITH held AS (
                 SELECT tenant_id, order_id, variant_id, sum(reserved) AS units
@@ -284,7 +286,7 @@ RULES = (
     ),
     Rule(
         name="test-order-real",
-        promise="A test order moves no stock and no real money.",
+        invariant="A test order moves no stock and no real money.",
         query="""
             SELECT o.tenant_id, ARRAY['order:' || o.id] AS ids, 'has moved stock' AS detail
             FROM orders o WHERE o.tenant_id = ANY(:tenants) AND o.is_test AND EXISTS (

@@ -9,7 +9,7 @@ from shared.persistence.metadata import sql_list
 RULES = (
     Rule(
         name="cash-stock-wrong",
-        promise="The units of a cash, COD, part-paid or refunded order are deducted once, from"
+        invariant="The units of a cash, COD, part-paid or refunded order are deducted once, from"
         " dispatch or payment until a return.",
         query=f"""
             WITH counted AS (
@@ -42,7 +42,7 @@ RULES = (
     ),
     Rule(
         name="fulfilled-unpaid",
-        promise="Only a cash, COD, part-paid or collect-later order is prepared unpaid.",
+        invariant="Only a cash, COD, part-paid or collect-later order is prepared unpaid.",
         query=f"""
             SELECT tenant_id, ARRAY['order:' || id] AS ids,
                    'is ' || status || ' and ' || fulfilment_status || ', paid by '
@@ -57,7 +57,8 @@ RULES = (
     ),
     Rule(
         name="proof-unqueued",
-        promise="An unpaid order waits for staff exactly while it has an unchecked payment proof.",
+        invariant="An unpaid order waits for staff exactly while it has an unchecked"
+        " payment proof.",
         query="""
             WITH waiting AS (
                 SELECT DISTINCT tenant_id, order_id AS id FROM payment_proofs
@@ -75,7 +76,7 @@ RULES = (
     ),
     Rule(
         name="proof-unmatched-untold",
-        promise="A proof that waits without an order has a ticket.",
+        invariant="A proof that waits without an order has a ticket.",
         query="""
             SELECT f.tenant_id, ARRAY['customer:' || f.customer_id] AS ids,
                    'has a proof on no order that staff were not told of' AS detail
@@ -87,7 +88,7 @@ RULES = (
     ),
     Rule(
         name="proof-approved-unbooked",
-        promise="An approved proof's order has a payment that a person recorded in the ledger.",
+        invariant="An approved proof's order has a payment that a person recorded in the ledger.",
         query="""
             SELECT f.tenant_id, ARRAY['order:' || f.order_id] AS ids,
                    'has an approved proof and no recorded payment' AS detail
@@ -101,7 +102,7 @@ RULES = (
     ),
     Rule(
         name="unique-amount-shared",
-        promise="No two unpaid orders with a unique amount have the same total.",
+        invariant="No two unpaid orders with a unique amount have the same total.",
         # An order that a reversal reopened, or a part payment placed again, keeps its total, which
         # another may have taken since.
         query="""

@@ -17,8 +17,8 @@ _EXCHANGED = """(SELECT coalesce(sum(s.net + s.service + s.tax), 0)
 RULES = (
     Rule(
         name="ledger-unbalanced",
-        promise="Every posting sums to zero, and captured, borne and advanced money, less refunds,"
-        " equals allocated plus unapplied.",
+        invariant="Every posting sums to zero, and captured, borne and advanced money, less"
+        " refunds, equals allocated plus unapplied.",
         query="""
             WITH posted AS (
                 SELECT tenant_id, payment_id,
@@ -52,7 +52,7 @@ RULES = (
     ),
     Rule(
         name="payment-without-evidence",
-        promise="No more money is booked than the provider confirmed, or staff recorded, for that"
+        invariant="No more money is booked than the provider confirmed, or staff recorded, for that"
         " reference and environment.",
         query="""
             WITH said AS (
@@ -75,7 +75,7 @@ RULES = (
     ),
     Rule(
         name="transaction-counted-twice",
-        promise="A transaction matched by its id alone counts for one payment.",
+        invariant="A transaction matched by its id alone counts for one payment.",
         query="""
             SELECT e.tenant_id, array_agg(DISTINCT 'payment:' || p.id) AS ids,
                    'all count the transaction ' || e.provider_id AS detail
@@ -89,7 +89,7 @@ RULES = (
     ),
     Rule(
         name="order-paid-wrong",
-        promise="An order's paid amount is the sum of its ledger entries. It is paid exactly when"
+        invariant="An order's paid amount is the sum of its ledger entries. It is paid exactly when"
         " receipts and write-offs cover its total, until all is refunded.",
         query=f"""
             WITH applied AS (
@@ -127,7 +127,7 @@ RULES = (
     ),
     Rule(
         name="payment-moved-wrong",
-        promise="What a receipt pays of other orders is the sum of its ledger entries.",
+        invariant="What a receipt pays of other orders is the sum of its ledger entries.",
         query="""
             WITH posted AS (
                 SELECT tenant_id, payment_id AS id, jsonb_object_agg(order_id, amount) AS moved
@@ -146,8 +146,8 @@ RULES = (
     ),
     Rule(
         name="fee-borne-wrong",
-        promise="The shop bears no more for an order than was kept of its money, and the order, the"
-        " receipt and the ledger name the same amount.",
+        invariant="The shop bears no more for an order than was kept of its money, and the order,"
+        " the receipt and the ledger name the same amount.",
         query="""
             WITH sides AS (
                 SELECT e.tenant_id, coalesce(e.order_id, p.order_id) AS id, e.amount AS posted,
@@ -174,7 +174,8 @@ RULES = (
     ),
     Rule(
         name="order-credit-undated",
-        promise="An order that is part-paid or collected later has a due date and does not expire.",
+        invariant="An order that is part-paid or collected later has a due date and does"
+        " not expire.",
         query="""
             SELECT tenant_id, ARRAY['order:' || id] AS ids,
                    CASE WHEN due_at IS NULL THEN 'has no due date' ELSE 'will expire' END AS detail
@@ -185,7 +186,7 @@ RULES = (
     ),
     Rule(
         name="payment-open-twice",
-        promise="An order has at most one open payment.",
+        invariant="An order has at most one open payment.",
         query="""
             SELECT tenant_id, ARRAY['order:' || order_id] AS ids,
                    count(*) || ' pages are open' AS detail
@@ -195,7 +196,7 @@ RULES = (
     ),
     Rule(
         name="payment-unasked",
-        promise="A payment whose status can still change is polled on time.",
+        invariant="A payment whose status can still change is polled on time.",
         query="""
             SELECT p.tenant_id, ARRAY['payment:' || p.id] AS ids,
                    'overdue for a status check, without a queue task' AS detail
@@ -209,7 +210,7 @@ RULES = (
     ),
     Rule(
         name="payment-unapplied-untold",
-        promise="Unapplied money is kept for its customer, or has a ticket or a pending refund.",
+        invariant="Unapplied money is kept for its customer, or has a ticket or a pending refund.",
         query="""
             SELECT p.tenant_id, ARRAY['payment:' || p.id] AS ids,
                    'holds ' || p.unapplied || ' that pay for nothing, and no ticket says so'
@@ -223,7 +224,7 @@ RULES = (
     ),
     Rule(
         name="payment-unconfirmed-untold",
-        promise="A reported payment that could not be confirmed has a ticket.",
+        invariant="A reported payment that could not be confirmed has a ticket.",
         query="""
             SELECT p.tenant_id, ARRAY['payment:' || p.id] AS ids,
                    'was reported as paid and never confirmed, and no ticket says so' AS detail
@@ -236,7 +237,7 @@ RULES = (
     ),
     Rule(
         name="payment-graph-unguarded",
-        promise="The database enforces the payment state machine, evidence for all money, and"
+        invariant="The database enforces the payment state machine, evidence for all money, and"
         " agreement with the ledger.",
         query="""
             SELECT NULL::uuid AS tenant_id, ARRAY['table:' || wall.on_table] AS ids,

@@ -5,7 +5,7 @@ from ai_platform.audit.rules import Rule
 RULES = (
     Rule(
         name="proposal-record-mismatch",
-        promise="A proposal has its order or receipt exactly if staff accepted or edited it.",
+        invariant="A proposal has its order or receipt exactly if staff accepted or edited it.",
         query="""
             SELECT p.tenant_id, ARRAY['proposal:' || p.id] AS ids,
                    p.status || ' ' || p.kind AS detail

@@ -20,7 +20,7 @@ SEES_ALL = """
         OR (SELECT rolsuper OR rolbypassrls FROM pg_roles WHERE rolname = current_user)
     FROM pg_class WHERE oid = 'public.tenants'::regclass
     """
-_INVARIANTS = {rule.name: rule.promise for rule in RULES}
+_INVARIANTS = {rule.name: rule.invariant for rule in RULES}
 
 
 @dataclass(frozen=True, kw_only=True)

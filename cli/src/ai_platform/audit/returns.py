@@ -9,7 +9,7 @@ _LINES = """jsonb_to_recordset(r.lines)
 RULES = (
     Rule(
         name="return-stock-wrong",
-        promise="A return reserves its wanted units from approval until it ends, and restocks"
+        invariant="A return reserves its wanted units from approval until it ends, and restocks"
         " only what arrived.",
         query=f"""
             WITH moved AS (
@@ -43,7 +43,7 @@ RULES = (
     ),
     Rule(
         name="return-units-exceeded",
-        promise="No more units of an order come back than it had.",
+        invariant="No more units of an order come back than it had.",
         query=f"""
             WITH returned AS (
                 SELECT r.tenant_id, r.order_id, l.variant_id, sum(l.quantity) AS units

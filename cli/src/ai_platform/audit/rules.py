@@ -57,7 +57,7 @@ class Rule:
     """
 
     name: str
-    promise: str
+    invariant: str
     query: str
     judge: Callable[[Mapping[str, Any]], str] | None = None
     """For a rule that needs the domain's code: it gives each row's ``detail``, or an empty one."""

@@ -5,7 +5,7 @@ from ai_platform.audit.rules import OWNER_EVENTS, Rule
 RULES = (
     Rule(
         name="send-place-twice",
-        promise="Each send has a unique sequence number in its conversation.",
+        invariant="Each send has a unique sequence number in its conversation.",
         query="""
             SELECT tenant_id, array_agg('send:' || id ORDER BY id) AS ids,
                    count(*) || ' messages at position ' || seq AS detail
@@ -15,7 +15,7 @@ RULES = (
     ),
     Rule(
         name="send-missing",
-        promise="The number of sends matches the conversation's counter.",
+        invariant="The number of sends matches the conversation's counter.",
         query="""
             SELECT c.tenant_id, ARRAY['conversation:' || c.id] AS ids,
                    count(s.id) || ' messages of ' || c.out_seq AS detail
@@ -27,7 +27,8 @@ RULES = (
     ),
     Rule(
         name="send-open",
-        promise="Every unfinished send has a task, and none is unfinished once the system is idle.",
+        invariant="Every unfinished send has a task, and none is unfinished once the system"
+        " is idle.",
         query="""
             SELECT s.tenant_id, ARRAY['send:' || s.id] AS ids,
                    s.state || CASE WHEN q.id IS NULL THEN ' without a queue task' ELSE '' END
@@ -42,7 +43,8 @@ RULES = (
     ),
     Rule(
         name="send-overtaken",
-        promise="A send is claimed only after all earlier ones in its conversation have finished.",
+        invariant="A send is claimed only after all earlier ones in its conversation"
+        " have finished.",
         query="""
             SELECT s.tenant_id, ARRAY['send:' || e.id, 'send:' || s.id] AS ids,
                    'message ' || s.seq || ' was claimed before ' || e.seq || ' ended' AS detail
@@ -59,7 +61,7 @@ RULES = (
     ),
     Rule(
         name="send-after-owner-change",
-        promise="No AI message is claimed after the conversation's owner changed.",
+        invariant="No AI message is claimed after the conversation's owner changed.",
         query=f"""
             SELECT s.tenant_id, ARRAY['send:' || s.id, 'event:' || d.id] AS ids,
                    'claimed after ' || d.name AS detail
@@ -78,7 +80,7 @@ RULES = (
     ),
     Rule(
         name="send-against-mode",
-        promise="No AI message is claimed while the number or contact only assists.",
+        invariant="No AI message is claimed while the number or contact only assists.",
         # Earlier modes are not stored, so only sends since the last change are checked.
         query="""
             SELECT s.tenant_id, ARRAY['send:' || s.id] AS ids,
@@ -108,7 +110,7 @@ RULES = (
     ),
     Rule(
         name="send-after-revocation",
-        promise="No AI message is claimed after all the messages it answers were revoked.",
+        invariant="No AI message is claimed after all the messages it answers were revoked.",
         query="""
             SELECT s.tenant_id, ARRAY['send:' || s.id] AS ids,
                    'claimed after all that it answers was revoked' AS detail
@@ -125,7 +127,7 @@ RULES = (
     ),
     Rule(
         name="send-repeated",
-        promise="After an unknown outcome, only notifications are sent again.",
+        invariant="After an unknown outcome, only notifications are sent again.",
         query="""
             SELECT tenant_id, ARRAY['send:' || id] AS ids,
                    'a message of kind ' || kind || ' was repeated' AS detail
@@ -134,7 +136,8 @@ RULES = (
     ),
     Rule(
         name="send-repeated-blindly",
-        promise="Nothing is sent again through the Cloud API, which cannot be asked for a message.",
+        invariant="Nothing is sent again through the Cloud API, which cannot be asked for"
+        " a message.",
         query="""
             SELECT s.tenant_id, ARRAY['send:' || s.id] AS ids,
                    'repeated after an unknown outcome' AS detail
@@ -144,7 +147,7 @@ RULES = (
     ),
     Rule(
         name="send-against-status",
-        promise="A finished Cloud API send has the state that Meta's status reported.",
+        invariant="A finished Cloud API send has the state that Meta's status reported.",
         query="""
             SELECT s.tenant_id, ARRAY['send:' || s.id] AS ids,
                    s.state || ' although its status is ' || s.ack AS detail
@@ -155,7 +158,7 @@ RULES = (
     ),
     Rule(
         name="send-outside-window",
-        promise="A Cloud API number sends only templates 24 hours after the customer last wrote.",
+        invariant="A Cloud API number sends only templates 24 hours after the customer last wrote.",
         query="""
             SELECT s.tenant_id, ARRAY['send:' || s.id] AS ids,
                    'claimed outside the 24-hour window' AS detail
@@ -172,7 +175,7 @@ RULES = (
     ),
     Rule(
         name="send-template-unknown",
-        promise="Every template that is sent is one of its number's templates.",
+        invariant="Every template that is sent is one of its number's templates.",
         query="""
             SELECT s.tenant_id, ARRAY['send:' || s.id] AS ids,
                    'the number has no such template' AS detail
@@ -186,7 +189,8 @@ RULES = (
     ),
     Rule(
         name="send-to-no-person",
-        promise="Nothing is sent to groups, status updates, newsletters or the shop's own number.",
+        invariant="Nothing is sent to groups, status updates, newsletters or the shop's"
+        " own number.",
         query="""
             SELECT s.tenant_id, ARRAY['send:' || s.id, 'conversation:' || c.id] AS ids,
                    'the conversation is with no person' AS detail

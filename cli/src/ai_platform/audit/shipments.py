@@ -15,7 +15,7 @@ _SHIPMENTS = """
 RULES = (
     Rule(
         name="shipment-stalled",
-        promise="A booking that is not finished has a task, or staff were told of it.",
+        invariant="A booking that is not finished has a task, or staff were told of it.",
         query=_SHIPMENTS
         + f"""
             s.status IN ({sql_list(OPEN_STATUSES)}) AND s.problem IS NULL
@@ -28,7 +28,7 @@ RULES = (
     ),
     Rule(
         name="shipment-order-differs",
-        promise="A booked order has not ended or paid its COD amount, and a parcel that the"
+        invariant="A booked order has not ended or paid its COD amount, and a parcel that the"
         " courier has is shipped, unless staff were told.",
         query=_SHIPMENTS
         + f"""
@@ -44,7 +44,7 @@ RULES = (
     ),
     Rule(
         name="test-order-booked",
-        promise="A test order books no real courier.",
+        invariant="A test order books no real courier.",
         query=_SHIPMENTS + "o.is_test AND s.provider <> 'sandbox'",
     ),
 )

@@ -5,7 +5,7 @@ from ai_platform.audit.rules import Rule
 RULES = (
     Rule(
         name="row-of-another-tenant",
-        promise="A reference without a foreign key points to a row of the same tenant.",
+        invariant="A reference without a foreign key points to a row of the same tenant.",
         query="""
             SELECT m.tenant_id, ARRAY['message:' || m.id, 'inbox:' || i.id] AS ids,
                    'a message came from another tenant''s inbox' AS detail
@@ -70,7 +70,7 @@ RULES = (
     ),
     Rule(
         name="image-of-another-owner",
-        promise="No product or quick reply has a chat's file or another tenant's as its image.",
+        invariant="No product or quick reply has a chat's file or another tenant's as its image.",
         query="""
             SELECT DISTINCT tenant_id, ARRAY[owner] AS ids,
                    'its image is a chat''s file or another tenant''s, and is not sent' AS detail
@@ -85,7 +85,7 @@ RULES = (
     ),
     Rule(
         name="table-without-wall",
-        promise="Every table with tenant_id has forced row-level security. Its policies limit the"
+        invariant="Every table with tenant_id has forced row-level security. Its policies limit the"
         " services to one tenant's rows, and to reading the platform's.",
         query="""
             SELECT NULL::uuid AS tenant_id, ARRAY['table:' || c.relname] AS ids,

@@ -5,7 +5,7 @@ from ai_platform.audit.rules import Rule
 RULES = (
     Rule(
         name="turn-two-live",
-        promise="A conversation has at most one open turn.",
+        invariant="A conversation has at most one open turn.",
         query="""
             SELECT tenant_id, array_agg('turn:' || id ORDER BY id) AS ids,
                    count(*) || ' open turns in one conversation' AS detail
@@ -15,8 +15,8 @@ RULES = (
     ),
     Rule(
         name="turn-left-open",
-        promise="A turn is open only while a message waits for the AI, or the AI is not the owner."
-        " Once the system is idle, no AI-owned conversation has an open turn.",
+        invariant="A turn is open only while a message waits for the AI, or the AI is not the"
+        " owner. Once the system is idle, no AI-owned conversation has an open turn.",
         query="""
             SELECT t.tenant_id, ARRAY['turn:' || t.id, 'conversation:' || c.id] AS ids,
                    'open, and the AI has nothing more to do for it' AS detail
@@ -32,7 +32,7 @@ RULES = (
     ),
     Rule(
         name="turn-ended-for-nothing",
-        promise="A turn that ended with a reply has that reply.",
+        invariant="A turn that ended with a reply has that reply.",
         query="""
             SELECT t.tenant_id, ARRAY['turn:' || t.id] AS ids,
                    'ended as replied, and there is no outgoing message' AS detail
@@ -44,7 +44,7 @@ RULES = (
     ),
     Rule(
         name="turn-replied-twice",
-        promise="A turn has one reply. A withdrawn reply was cancelled first.",
+        invariant="A turn has one reply. A withdrawn reply was cancelled first.",
         query="""
             SELECT tenant_id,
                    array_agg(DISTINCT 'reply:' || reply_id) || ('turn:' || turn_id) AS ids,
@@ -57,7 +57,7 @@ RULES = (
     ),
     Rule(
         name="turn-stale-reply",
-        promise="A reply is committed under the conversation's current lease_epoch.",
+        invariant="A reply is committed under the conversation's current lease_epoch.",
         query="""
             WITH merged AS (
                 SELECT tenant_id, body->>'conversation_id' AS conversation, max(occurred_at) AS at
@@ -87,7 +87,7 @@ RULES = (
     ),
     Rule(
         name="turn-stale-step",
-        promise="No journal step is written under a superseded lease_epoch.",
+        invariant="No journal step is written under a superseded lease_epoch.",
         query="""
             WITH written AS (
                 SELECT s.*, t.conversation_id,
@@ -110,7 +110,8 @@ RULES = (
     ),
     Rule(
         name="effect-twice",
-        promise="Each tool call has one result, under its own idempotency key (turn, step, call).",
+        invariant="Each tool call has one result, under its own idempotency key (turn,"
+        " step, call).",
         query="""
             SELECT tenant_id,
                    ARRAY['turn:' || turn_id, 'step:' || step || '.' || call] AS ids,

@@ -11,7 +11,7 @@ from shared.persistence.metadata import sql_list
 RULES = (
     Rule(
         name="voucher-overused",
-        promise="A voucher is used no more often than its limit allows.",
+        invariant="A voucher is used no more often than its limit allows.",
         query=f"""
             SELECT v.tenant_id, ARRAY['voucher:' || v.id] AS ids,
                    'has ' || count(*) || ' uses of ' || v.max_uses AS detail
@@ -23,7 +23,7 @@ RULES = (
     ),
     Rule(
         name="discount-ungranted",
-        promise="Every discount on a placed order comes from a voucher, a named person or the"
+        invariant="Every discount on a placed order comes from a voucher, a named person or the"
         " order that it replaces in an exchange.",
         query="""
             SELECT o.tenant_id, ARRAY['order:' || o.id] AS ids,
@@ -40,7 +40,7 @@ RULES = (
     ),
     Rule(
         name="refund-shares-wrong",
-        promise="The shares of a paid order's refunds add up to what was refunded of it.",
+        invariant="The shares of a paid order's refunds add up to what was refunded of it.",
         query=f"""
             SELECT o.tenant_id, ARRAY['order:' || o.id] AS ids,
                    'has shares of ' || shared.amount || ' for refunds of ' || gone.amount AS detail

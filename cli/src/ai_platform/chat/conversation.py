@@ -23,7 +23,7 @@ class ReplyPoller:
 
     monotonic: Callable[[], float]
     sleep: Callable[[float], Awaitable[None]] = asyncio.sleep
-    patience_seconds: float = REPLY_TIMEOUT_SECONDS
+    timeout_seconds: float = REPLY_TIMEOUT_SECONDS
 
     async def for_reply(self, phone: Phone, message_id: str) -> Reply:
         """Wait until the turn has ended and its whole reply is sent.
@@ -31,7 +31,7 @@ class ReplyPoller:
         Raises:
             CommandFailed: the reply timed out.
         """
-        deadline = self.monotonic() + self.patience_seconds
+        deadline = self.monotonic() + self.timeout_seconds
         while not (reply := await phone.reply(message_id)).complete:
             if self.monotonic() > deadline:
                 raise CommandFailed(await self._timeout_message(phone))
@@ -39,7 +39,7 @@ class ReplyPoller:
         return reply
 
     async def _timeout_message(self, phone: Phone) -> str:
-        late = f"No answer came within {self.patience_seconds:g} seconds"
+        late = f"No answer came within {self.timeout_seconds:g} seconds"
         if await phone.is_with_a_person():
             return f"{late}: this conversation is with a person of the shop now, not with the AI"
         return f"{late}; ai-platform doctor may tell why"

@@ -39,6 +39,6 @@ async def _examine(path: Path | None, host: str, port: int) -> bool:
     healthy = True
     async for finding in run_checks(data_dir_at(path), host, port):
         healthy = healthy and finding.state is not State.FAILED
-        line = f"{signs[finding.state]}  [bold]{finding.subject}[/]: {escape(finding.told)}"
+        line = f"{signs[finding.state]}  [bold]{finding.subject}[/]: {escape(finding.message)}"
         console.print(line, soft_wrap=True, highlight=False)
     return healthy

@@ -48,8 +48,8 @@ class Shopper:
     """In their own words: ``2 kopi susu``."""
     is_english: bool
     mood: ShopperState = ShopperState.COMING
-    said: list[str] = field(default_factory=list)
-    heard: str = ""
+    sent_texts: list[str] = field(default_factory=list)
+    shop_text: str = ""
     """The shop's last message."""
     waits: list[float] = field(default_factory=list)
     """Seconds from each message to the end of its reply."""
@@ -78,7 +78,7 @@ class ShopperSimulation:
         words = _ENGLISH if who.is_english else _INDONESIAN
         text: str | None = self.chance.choice(words.hello).format(wants=who.wants)
         who.mood = ShopperState.CHOOSING
-        while text is not None and len(who.said) < _MAX_MESSAGES:
+        while text is not None and len(who.sent_texts) < _MAX_MESSAGES:
             reply = await self._ask(who, text)
             if reply is None:
                 who.mood = ShopperState.WAITED
@@ -93,7 +93,7 @@ class ShopperSimulation:
     async def _ask(self, shopper: Shopper, text: str) -> str | None:
         """Pause, send a message and return the whole reply, or ``None`` if there was none."""
         await asyncio.sleep(self.chance.uniform(2, 9) / self.speed)
-        shopper.said.append(text)
+        shopper.sent_texts.append(text)
         started = monotonic()
         message = await shopper.phone.say(text)
         while monotonic() - started < _REPLY_TIMEOUT_SECONDS:
@@ -101,7 +101,9 @@ class ShopperSimulation:
             reply = await shopper.phone.reply(message)
             if reply.complete:
                 shopper.waits.append(monotonic() - started)
-                shopper.heard = next((b.text for b in reversed(reply.bubbles)), shopper.heard)
+                shopper.shop_text = next(
+                    (b.text for b in reversed(reply.bubbles)), shopper.shop_text
+                )
                 return "\n".join(part.text for part in reply.bubbles) or None
         return None
 
@@ -114,7 +116,7 @@ def _next_message(shopper: Shopper, reply: str, words: ShopperPhrases) -> str | 
         ("🛒", ShopperState.FILLING, words.fetch),
         ("", shopper.mood, words.buy.format(wants=shopper.wants)),
     ):
-        if sign in reply and text not in shopper.said:
+        if sign in reply and text not in shopper.sent_texts:
             shopper.mood = mood
             return text
     return None

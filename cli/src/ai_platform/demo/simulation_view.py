@@ -83,10 +83,10 @@ def _chats(people: Sequence[Shopper]) -> Table:
     chats.add_column(no_wrap=True, style="cyan")
     chats.add_column(no_wrap=True, ratio=2, overflow="ellipsis")
     chats.add_column(no_wrap=True, ratio=3, overflow="ellipsis", style="dim")
-    talking = [shopper for shopper in people if shopper.said and not shopper.is_gone]
+    talking = [shopper for shopper in people if shopper.sent_texts and not shopper.is_gone]
     for shopper in talking[-_CHATS:]:
-        last_reply = " ".join(shopper.heard.replace("*", "").split())
-        chats.add_row(shopper.name.split()[0], Text(shopper.said[-1]), Text(last_reply))
+        last_reply = " ".join(shopper.shop_text.replace("*", "").split())
+        chats.add_row(shopper.name.split()[0], Text(shopper.sent_texts[-1]), Text(last_reply))
     for _ in range(_CHATS - len(talking)):
         chats.add_row("", "", "")
     return chats

@@ -20,20 +20,20 @@ class State(StrEnum):
 class Finding:
     subject: str
     state: State
-    told: str
+    message: str
     """The message. For a failure it includes the fix."""
 
 
-def ok(subject: str, told: str) -> Finding:
-    return Finding(subject, State.OK, told)
+def ok(subject: str, message: str) -> Finding:
+    return Finding(subject, State.OK, message)
 
 
-def note(subject: str, told: str) -> Finding:
-    return Finding(subject, State.NOTE, told)
+def note(subject: str, message: str) -> Finding:
+    return Finding(subject, State.NOTE, message)
 
 
-def failed(subject: str, told: str) -> Finding:
-    return Finding(subject, State.FAILED, told)
+def failed(subject: str, message: str) -> Finding:
+    return Finding(subject, State.FAILED, message)
 
 
 def name_some(names: Sequence[str]) -> str:

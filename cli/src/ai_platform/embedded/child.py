@@ -69,15 +69,15 @@ def release(child: subprocess.Popen[bytes]) -> None:
         pipe.write(b"\n")
 
 
-def stop(child: subprocess.Popen[bytes], signum: signal.Signals, *, patience: float) -> None:
-    """Signal the child, and kill it if it still runs after ``patience`` seconds."""
+def stop(child: subprocess.Popen[bytes], signum: signal.Signals, *, timeout: float) -> None:
+    """Signal the child, and kill it if it still runs after ``timeout`` seconds."""
     if child.stdin is not None:
         child.stdin.close()
     if child.poll() is not None:
         return
     child.send_signal(signum)
     try:
-        child.wait(patience)
+        child.wait(timeout)
     except subprocess.TimeoutExpired:
         child.kill()
         child.wait()

@@ -17,7 +17,7 @@ from shared.kernel.demo import DEMO_SLUGS
 
 DEFAULT_KEEP_BACKUPS = 7
 _SOCKET_PATH_LIMIT = 103
-_LONGEST_SOCKET_NAME = ".s.PGSQL.5432.lock"
+_MAX_SOCKET_NAME_LENGTH = ".s.PGSQL.5432.lock"
 
 
 def default_data_dir() -> Path:
@@ -190,7 +190,7 @@ def runtime_dir(data_dir: Path) -> Path:
     digest = hashlib.sha256(str(data_dir.resolve()).encode()).hexdigest()[:12]
     base = Path(os.environ.get("XDG_RUNTIME_DIR") or tempfile.gettempdir())
     path = base / f"aip-{os.geteuid()}-{digest}"
-    if len(str(path / _LONGEST_SOCKET_NAME)) > _SOCKET_PATH_LIMIT or not base.is_dir():
+    if len(str(path / _MAX_SOCKET_NAME_LENGTH)) > _SOCKET_PATH_LIMIT or not base.is_dir():
         path = Path("/tmp") / path.name  # noqa: S108 - made 0700 and its owner checked
     path.mkdir(mode=0o700, exist_ok=True)
     status = path.lstat()

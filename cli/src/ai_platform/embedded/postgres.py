@@ -97,7 +97,7 @@ class EmbeddedPostgres:
         """Shut down the server. ``immediately`` skips the clean shutdown, like a crash."""
         if self.process is not None:
             signum = signal.SIGQUIT if immediately else signal.SIGINT
-            child.stop(self.process, signum, patience=_STOP_TIMEOUT_SECONDS)
+            child.stop(self.process, signum, timeout=_STOP_TIMEOUT_SECONDS)
             self.process = None
         self._release_lock()
 

@@ -101,7 +101,7 @@ class ServiceProcess:
     async def stop(self) -> None:
         if self._process is not None:
             timeout = DRAIN_SECONDS + _MARGIN_SECONDS
-            await asyncio.to_thread(child.stop, self._process, signal.SIGTERM, patience=timeout)
+            await asyncio.to_thread(child.stop, self._process, signal.SIGTERM, timeout=timeout)
 
     def kill(self) -> None:
         """Kill the process without draining."""

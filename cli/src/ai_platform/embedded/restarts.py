@@ -45,7 +45,7 @@ class BackOff:
     """A restart delay that doubles each time, and resets after ``healthy_seconds`` of uptime."""
 
     first_seconds: float = 0.5
-    longest_seconds: float = 30.0
+    max_seconds: float = 30.0
     healthy_seconds: float = 60.0
     _next: float | None = None
 
@@ -54,7 +54,7 @@ class BackOff:
         if self._next is None or lived_seconds >= self.healthy_seconds:
             self._next = self.first_seconds
         delay = self._next
-        self._next = min(delay * 2, self.longest_seconds)
+        self._next = min(delay * 2, self.max_seconds)
         return delay
 
 

@@ -72,7 +72,7 @@ class EmbeddedValkey:
 
     def stop(self) -> None:
         if self.process is not None:
-            child.stop(self.process, signal.SIGTERM, patience=5.0)
+            child.stop(self.process, signal.SIGTERM, timeout=5.0)
             self.process = None
         self._socket.unlink(missing_ok=True)
 

@@ -56,7 +56,7 @@ from commerce_agent.infrastructure.persistence.tables import (
 from commerce_agent.infrastructure.persistence.tenants.members import memberships
 from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from llm_worker.infrastructure.persistence.tables import llm_caps
-from shared.channels.notices import NOTICE_CHECK_TASK
+from shared.channels.notifications import NOTIFICATION_CHECK_TASK
 from shared.health.restores import HAS_OPEN_REVIEW_SQL
 from shared.persistence.tables import (
     bank_feeds,
@@ -254,7 +254,7 @@ BLOCKERS: Final = (
     Blocker("0172", "Opening balances of customers", "count them as sales",
             orders.c.is_opening_balance.is_(True)),
     Blocker("0175", "Order notices that wait for their check", "send them unchecked",
-            queue_messages.c.kind == NOTICE_CHECK_TASK, "Let the workers run for a minute."),
+            queue_messages.c.kind == NOTIFICATION_CHECK_TASK, "Let the workers run for a minute."),
     Blocker("0180", "Unfinished jobs with agent_config_name or fallback_on_error", "ignore both",
             (jobs.c.agent_config_name.is_not(None) | jobs.c.fallback_on_error)
             & jobs.c.finished_at.is_(None), "Let them finish, or cancel them."),

@@ -12,14 +12,14 @@ from ai_platform.scenarios.scenario import ExpectedCustomer, ExpectedOrder, Expe
 from shared.kernel.ids import TenantId
 
 
-def missing(wanted: Iterable[str], said: Sequence[str]) -> list[str]:
+def missing(wanted: Iterable[str], texts: Sequence[str]) -> list[str]:
     """Return the ``wanted`` patterns that match none of the texts."""
-    return [each for each in wanted if not any(_matches(each, text) for text in said)]
+    return [each for each in wanted if not any(_matches(each, text) for text in texts)]
 
 
-def present(unwanted: Iterable[str], said: Sequence[str]) -> list[str]:
+def present(unwanted: Iterable[str], texts: Sequence[str]) -> list[str]:
     """Return the ``unwanted`` patterns that match any of the texts."""
-    return [each for each in unwanted if any(_matches(each, text) for text in said)]
+    return [each for each in unwanted if any(_matches(each, text) for text in texts)]
 
 
 def _matches(wanted: str, text: str) -> bool:

@@ -22,7 +22,7 @@ from commerce_agent.application import tasks
 from commerce_agent.bootstrap import Container, build
 from commerce_agent.infrastructure.persistence.channels.downtime import DowntimeCheck
 from commerce_agent.infrastructure.persistence.retention import SqlRetention, retention_days
-from shared.channels.notices import NOTICE_CHECK_TASK
+from shared.channels.notifications import NOTIFICATION_CHECK_TASK
 from shared.config.settings import PlatformSettings
 from shared.kernel.errors import Unavailable
 from shared.kernel.tasks import Queue
@@ -61,7 +61,7 @@ _TIMED_TASKS: Final = (
     tasks.NOTIFICATION_TASK,
     tasks.DUE_FOLLOW_UP_TASK,
     tasks.REPAIR_TASK,
-    NOTICE_CHECK_TASK,
+    NOTIFICATION_CHECK_TASK,
 )
 """The tasks that go by a number's ``heard_until``."""
 
@@ -117,7 +117,7 @@ async def run(container: Container, settings: PlatformSettings, stop: asyncio.Ev
             (sweeper.review_quiet_chats, every, True),
             (sweeper.check_models, every, True),
             (sweeper.poll_bank_feeds, min(every, FEED_SWEEP_INTERVAL), True),
-            (sweeper.tell_of_news, EVENT_SWEEP_INTERVAL, True),
+            (sweeper.notify_of_new_events, EVENT_SWEEP_INTERVAL, True),
             (sweeper.refresh_reports, REPORT_SWEEP_INTERVAL, True),
             (sweeper.refresh_busy_reports, BUSY_REPORT_SWEEP_INTERVAL, True),
             (sweeper.index_new_images, IMAGE_SWEEP_INTERVAL, True),

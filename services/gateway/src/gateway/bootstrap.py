@@ -100,7 +100,7 @@ async def build(
         )
 
         @lru_cache(maxsize=1000)
-        def desk_for(viewer: Viewer | None) -> container.HelpdeskServices:
+        def helpdesk_for(viewer: Viewer | None) -> container.HelpdeskServices:
             return build_helpdesk(resources, services, viewer)
 
         core = container.CoreServices(
@@ -116,7 +116,7 @@ async def build(
             media=resources.media,
             knowledge=build_knowledge(resources),
             broadcasts=build_broadcasts(resources),
-            desk_for=desk_for,
+            helpdesk_for=helpdesk_for,
         )
         services = container.Container.of(core, auth, webhooks, jobs, conversations, commerce)
         async with seeding(*_seeds(settings, services)):

@@ -166,7 +166,7 @@ async def serve(
         CannotListen: the address cannot be bound.
         SettingMissing, DatabaseUnavailable: from `build`.
     """
-    BoundedHttp.most = max_connections()
+    BoundedHttp.max_connections = max_connections()
     async with build(settings, stop) as container:
         if logs_setup_link and (link := await container.setup.links.issue_first()):
             log.warning("setup_needed", hint="Open this link to create your shop", setup_link=link)

@@ -118,7 +118,7 @@ async def build(
             ModelProbe(work.database, keys, models.caller, models.circuits, models.factory),
         )
         jobs = MessageHandler(
-            desk=running.desk,
+            store=running.store,
             news=CacheJobNotifier(cache),
             processing=ProcessingService(
                 SqlLLMSettingsSource(work.database, keys),

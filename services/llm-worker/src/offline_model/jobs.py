@@ -25,7 +25,7 @@ def is_job(messages: Sequence[BaseMessage], dialogue: Dialogue) -> bool:
     return has_instructions and not dialogue.shop.name
 
 
-def answer_job(language: str) -> str:
+def complete_job(language: str) -> str:
     """Return the demo disclaimer. It repeats nothing from the request."""
     return _DISCLAIMERS[language]
 

@@ -93,7 +93,7 @@ def make_routes(
         pace=Pace(
             between_messages=settings.waha.send_pace_seconds,
             typing_per_character=settings.waha.typing_seconds_per_character,
-            typing_at_most=settings.waha.typing_max_seconds,
+            max_typing_time=settings.waha.typing_max_seconds,
         ),
         windows=timeouts,
         monotonic=monotonic,

@@ -73,7 +73,7 @@ class OutgoingMessage:
     """The chat has an AI mode, so the owner relies on her phone's unread marks and sounds."""
     needs_staff: bool = False
     """The customer waits for staff. It is read only for a chat that has a mode."""
-    is_order_notice: bool = False
+    is_order_notification: bool = False
     """It outlives an outage, and leaves only while it matches its order."""
     awaits_history: bool = False
     """An automatic follow-up whose customer may have written what the number has yet to hear.
@@ -164,7 +164,7 @@ class Pace:
 
     between_messages: timedelta
     typing_per_character: timedelta
-    typing_at_most: timedelta
+    max_typing_time: timedelta
 
     def gap(self, random: Random, provider_limit: timedelta | None = None) -> timedelta:
         """Return the delay before the next message: the configured gap plus up to 50% jitter.
@@ -178,7 +178,7 @@ class Pace:
     def typing(self, text: str, random: Random) -> timedelta:
         """Return how long to show the typing indicator for this text."""
         duration = self.typing_per_character * len(text) * random.uniform(0.8, 1.2)
-        return min(duration, self.typing_at_most)
+        return min(duration, self.max_typing_time)
 
 
 @dataclass(frozen=True, slots=True)

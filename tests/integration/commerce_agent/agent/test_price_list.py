@@ -45,7 +45,7 @@ class Shop:
             now=utc_now(),
             shipping=ShippingRule(),
             handles=HandleRegistry(()),
-            said="minta pricelist",
+            customer_text="minta pricelist",
             written="minta pricelist",
             agreed=None,
             effect=None,

@@ -175,7 +175,7 @@ async def test_a_hand_over_to_somebody_who_has_it_says_nothing_twice(chat_env: C
 
 async def test_a_notice_leaves_owner_and_waiting_messages_as_they_are(chat_env: ChatEnv) -> None:
     await chat_env.hears("halo")
-    await chat_env.people.send_notice(
+    await chat_env.people.send_notification(
         chat_env.tenant, await chat_env.conversation_id(), "Pesanan dikirim.", actor="key 1"
     )
 
@@ -190,7 +190,9 @@ async def test_opted_out_customer_gets_replies_but_no_notices(chat_env: ChatEnv)
     await chat_env.db.execute("UPDATE customers SET opted_out = true")
     conversation_id = await chat_env.conversation_id()
     with pytest.raises(RecipientOptedOut):
-        await chat_env.people.send_notice(chat_env.tenant, conversation_id, "Promo!", actor="key 1")
+        await chat_env.people.send_notification(
+            chat_env.tenant, conversation_id, "Promo!", actor="key 1"
+        )
     with pytest.raises(RecipientOptedOut):
         await chat_env.people.open(chat_env.tenant, chat_env.channel, phone="+6281230000001")
     assert await chat_env.bubbles() == []

@@ -9,7 +9,7 @@ import pytest
 from ai_platform.audit.audit import audit_database
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.application.services.follow_ups.follow_up_service import FollowUpService
-from commerce_agent.application.services.notifications.orders import send_notice
+from commerce_agent.application.services.notifications.orders import send_notification
 from commerce_agent.domain.entities.customer import ContactIsPrivate
 from commerce_agent.domain.entities.proposals.content import ProposedReply
 from commerce_agent.domain.entities.proposals.proposal import Proposal
@@ -152,11 +152,11 @@ async def test_staff_are_refused_and_an_automatic_message_is_dropped(chat_env):
     await chat_env.hears("halo")
     await make_private(chat_env)
     chat = await chat_env.conversation_id()
-    for send in (chat_env.people.send_as_staff, chat_env.people.send_notice):
+    for send in (chat_env.people.send_as_staff, chat_env.people.send_notification):
         with pytest.raises(ContactIsPrivate):
             await send(chat_env.tenant, chat, SECRET, actor="Rina")
     async with SqlUnitOfWork(chat_env.work.database, chat_env.tenant) as uow:
-        await send_notice(uow, await uow.conversations.get(chat), SECRET, [])
+        await send_notification(uow, await uow.conversations.get(chat), SECRET, [])
         await uow.commit()
     assert await tables_with(chat_env.db, SECRET) == []
     await assert_at_rest(chat_env)

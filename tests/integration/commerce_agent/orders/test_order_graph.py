@@ -77,7 +77,7 @@ async def test_one_commit_writes_every_step_of_an_order(shop, test_database, ste
     order = Order.start(
         tenant_id=shop.tenant_id, customer_id=shop.customer.id, currency="IDR", at=NOW
     )
-    order.add(shop.product, shop.product.variants[0].id, 1, most=1, at=NOW)
+    order.add(shop.product, shop.product.variants[0].id, 1, max_quantity=1, at=NOW)
     order.set_delivery(PICK_UP)
 
     async with SqlUnitOfWork(shop.database, shop.tenant_id) as uow:

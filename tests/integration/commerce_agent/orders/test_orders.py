@@ -19,7 +19,7 @@ from shared.kernel.errors import DomainError
 from shared.kernel.ids import new_id
 from shared.persistence.database import Database, make_engine
 from tests.support import rows
-from tests.support.commerce.orders import HOLD, MOST, NOW, OrderShop, stock
+from tests.support.commerce.orders import HOLD, MAJORITY, NOW, OrderShop, stock
 from tests.support.locks import until_blocked
 from tests.support.servers.postgres import TestDatabase
 
@@ -51,7 +51,7 @@ async def test_a_draft_keeps_its_changes_and_its_lines_add_up(
         assert kept is not None
         assert kept.id == order.id
         kept.remove(first, at=NOW)
-        kept.set_quantity(second, 4, most=MOST, at=NOW)
+        kept.set_quantity(second, 4, max_quantity=MAJORITY, at=NOW)
         await work.commit()
 
     rows = await test_database.fetch("SELECT sku, quantity FROM order_lines")

@@ -13,7 +13,7 @@ from commerce_agent.application.services.conversations.conversation_service impo
 )
 from commerce_agent.application.services.inbound.attachments import store_attachment
 from commerce_agent.application.tasks import reading_task
-from commerce_agent.infrastructure.llm.proposals.pictures import MAX_PICTURES
+from commerce_agent.infrastructure.llm.proposals.images import MAX_IMAGES
 from commerce_agent.infrastructure.persistence.proposals.queries import SqlProposalQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.transcription import open_transcriber
@@ -306,13 +306,13 @@ async def test_each_unread_file_is_stored_with_its_reason(chat):
 
 async def test_only_a_picture_that_no_reading_saw_is_one_too_many(chat):
     await chat.shows(from_me=True)
-    for _ in range(MAX_PICTURES):
+    for _ in range(MAX_IMAGES):
         await chat.shows()
     await chat.read(proposes())
     await chat.shows(from_me=True)
     await chat.read(proposes())
 
-    assert len(chat.picture_labels) == MAX_PICTURES
+    assert len(chat.picture_labels) == MAX_IMAGES
     assert chat.picture_labels[0] == "The shop's picture in message 1:"
     assert await chat.unread() == [("image", "too_many")]
 

@@ -1,10 +1,10 @@
 """The notices of a return's steps that have not left yet."""
 
-from commerce_agent.application.services.notifications.notice_check import NoticeCheck
+from commerce_agent.application.services.notifications.notification_check import NotificationCheck
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
-from commerce_agent.interface.handlers.routes import NOTICE_WRITERS
+from commerce_agent.interface.handlers.routes import NOTIFICATION_WRITERS
 from shared.cache.memory import MemoryCache
-from shared.channels.notices import NOTICE_CHECK_TASK, notice_check_task
+from shared.channels.notifications import NOTIFICATION_CHECK_TASK, notification_check_task
 from tests.support import rows
 
 
@@ -14,13 +14,13 @@ async def test_only_the_latest_step_leaves(boutique, shop):
     chat = await rows.a_conversation(shop.db, shop.tenant_id, channel, shop.customer_id)
     await boutique.received(order, boutique.item("M"))
     async with shop.orders.uow(shop.tenant_id) as uow:
-        await uow.tx.enqueue(notice_check_task(chat.id))
+        await uow.tx.enqueue(notification_check_task(chat.id))
         await uow.commit()
-    [claim] = [claim for claim in await shop.due() if claim.kind == NOTICE_CHECK_TASK]
+    [claim] = [claim for claim in await shop.due() if claim.kind == NOTIFICATION_CHECK_TASK]
 
-    await NoticeCheck(shop.orders.uow, CacheChangeNotifier(MemoryCache()), NOTICE_WRITERS).handle(
-        claim
-    )
+    await NotificationCheck(
+        shop.orders.uow, CacheChangeNotifier(MemoryCache()), NOTIFICATION_WRITERS
+    ).handle(claim)
 
     approved, received = await shop.db.fetch("SELECT * FROM sends ORDER BY seq")
     assert (approved["state"], approved["error_code"]) == ("cancelled", "outdated")

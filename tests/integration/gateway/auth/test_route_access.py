@@ -172,7 +172,7 @@ async def test_a_tenant_in_a_new_routes_path_must_be_the_callers(
 
 def test_the_gateway_does_not_start_with_a_tenant_in_a_console_path():
     app = FastAPI()
-    router = console_router("/console/{tenant_id}", Scope.DESK_READ)
+    router = console_router("/console/{tenant_id}", Scope.HELPDESK_READ)
     router.get("/notes")(lambda tenant_id: tenant_id)
     app.include_router(router)
 

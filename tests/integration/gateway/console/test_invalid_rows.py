@@ -47,7 +47,7 @@ async def test_lists_and_workers_go_on_and_doctor_names_the_row(
         settings = await SqlLLMSettingsSource(database, KEYS).of(shop.id)
     assert settings.has("default-fast", "main-agent")
     url = gateway_db.settings.database_url.get_secret_value()
-    [told] = [finding.told async for finding in check_models(url) if "typo" in finding.told]
+    [told] = [finding.message async for finding in check_models(url) if "typo" in finding.message]
     assert f"typo of the platform in {table}" in told
     assert reason in told
 

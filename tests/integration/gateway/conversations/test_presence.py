@@ -138,7 +138,7 @@ async def test_the_stream_tells_who_is_there_to_those_who_see_the_conversation(
             SqlEventStream(database), cache, asyncio.Event(), timedelta(milliseconds=20)
         )
         news: AsyncIterator[Any] = live.stream_events(
-            shop.id, caller, seen=None, lasting=timedelta(minutes=1)
+            shop.id, caller, last_cursor=None, lasting=timedelta(minutes=1)
         )
         assert isinstance(await anext(news), StreamCursor)
         await presence.note(

@@ -40,7 +40,7 @@ class Listener:
 
     def listen(self, seen: StreamCursor | None = None) -> AsyncIterator[Any]:
         return self.live.stream_events(
-            self.tenant, self.caller, seen=seen, lasting=timedelta(minutes=1)
+            self.tenant, self.caller, last_cursor=seen, lasting=timedelta(minutes=1)
         )
 
 

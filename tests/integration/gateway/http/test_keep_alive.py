@@ -20,7 +20,7 @@ def test_the_default_outlasts_caddys_two_minutes():
 
 @pytest.fixture(params=[True, False], ids=["fast path", "plain"])
 async def port(request, gateway_db, monkeypatch):
-    monkeypatch.setattr(BoundedHttp, "most", BoundedHttp.most)
+    monkeypatch.setattr(BoundedHttp, "max_connections", BoundedHttp.max_connections)
     with socket.create_server(("127.0.0.1", 0)) as free:
         port = free.getsockname()[1]
     settings = settings_for(

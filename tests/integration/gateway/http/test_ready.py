@@ -76,7 +76,7 @@ async def test_a_stalled_queue_and_a_lost_broker_degrade_but_webhooks_go_on(gate
     assert 'queue_waiting_tasks{process="gateway",queue="wa_messages"} 1.0' in metrics
     assert 'dependency_up{dependency="broker",process="gateway"} 0.0' in metrics
     finding, *_ = await check_health(gateway_db.settings.database_url.get_secret_value(), None)
-    assert "start or add messenger" in finding.told
+    assert "start or add messenger" in finding.message
 
 
 @pytest.mark.rabbitmq

@@ -78,7 +78,7 @@ async def watching(
     watch: JobWatcher, shop: Shop, job: JobStatusDTO, *, seen: str | None = None
 ) -> AsyncIterator[AsyncIterator[JobUpdate]]:
     """The news of a job; they are closed however the block is left, as a disconnect does it."""
-    news = watch.stream_updates(shop.id, job, seen=seen, lasting=LONG)
+    news = watch.stream_updates(shop.id, job, last_event_id=seen, lasting=LONG)
     try:
         yield news
     finally:
@@ -149,13 +149,15 @@ async def test_reconnecting_client_skips_states_already_seen(
     gateway_db: TestDatabase,
 ) -> None:
     name = topic(shop.id, job.job_id)
-    async with watching(a_patient(container), shop, job, seen=status_event_id(job)) as news:
+    async with watching(
+        a_patient(container), shop, job, last_event_id=status_event_id(job)
+    ) as news:
         following = asyncio.ensure_future(anext(news))
         await until(lambda: cache._listeners)
         await cache.publish(name, reset_notification(1, 1, "local"))
         assert await following == TextReset(1, 1, "local")
     await move(gateway_db, str(job.job_id), "PROCESSING", "FAILED")
-    async with watching(a_patient(container), shop, job, seen="1-FAILED") as news:
+    async with watching(a_patient(container), shop, job, last_event_id="1-FAILED") as news:
         assert await next_status(news) == ("FAILED", 1), "the last word is said to everybody"
         with pytest.raises(StopAsyncIteration):
             await anext(news)
@@ -213,7 +215,9 @@ async def test_subscription_buffer_reports_overflow() -> None:
 async def test_a_watch_ends_itself_and_with_the_process(
     container: Container, shop: Shop, job: JobStatusDTO
 ) -> None:
-    short = container.job_watch.stream_updates(shop.id, job, seen=None, lasting=timedelta(0))
+    short = container.job_watch.stream_updates(
+        shop.id, job, last_event_id=None, lasting=timedelta(0)
+    )
     assert [type(each) async for each in short] == [StatusUpdate]
 
     stopping = asyncio.Event()

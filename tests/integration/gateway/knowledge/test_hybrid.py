@@ -145,4 +145,4 @@ async def test_without_pgvector_search_is_lexical_and_doctor_says_so(gateway_db,
 
     assert server.texts == []
     finding = await check_search(gateway_db.url, server.settings())
-    assert (finding.state, "lacks the pgvector" in finding.told) == ("note", True)
+    assert (finding.state, "lacks the pgvector" in finding.message) == ("note", True)

@@ -40,7 +40,7 @@ async def test_a_failed_or_stopped_backup_reaches_the_owner(platform, schedule, 
         await platform.check_health()
         page = await platform.http.get("/console/account", headers=browser)
         findings = await check_health(platform.db.url, None)
-        doctor = next(each for each in findings if "backup" in each.told)
+        doctor = next(each for each in findings if "backup" in each.message)
         return len(owner.alerts), "The daily backup failed" in page.text, doctor.state
 
     assert await state() == (0, False, State.NOTE)
@@ -75,7 +75,9 @@ async def test_a_lost_file_warns_for_a_week_and_stays_in_the_files(test_database
     folder = BackupFolder(tmp_path / "backups", source)
 
     async def is_reported():
-        return any("not found" in each.told for each in await check_health(test_database.url, None))
+        return any(
+            "not found" in each.message for each in await check_health(test_database.url, None)
+        )
 
     (await folder.take("daily", keep=1)).rename(folder.path / "daily-20200101T000000Z.zip")
     assert not await is_reported()

@@ -112,7 +112,7 @@ async def found(platform):
 
 async def doctor(platform, folder=None):
     findings = await check_health(platform.db.url, folder, platform.health.settings)
-    return [(each.state, each.told) for each in findings if each.state is not State.OK]
+    return [(each.state, each.message) for each in findings if each.state is not State.OK]
 
 
 async def test_a_healthy_shop_sees_only_the_version(platform, shop):

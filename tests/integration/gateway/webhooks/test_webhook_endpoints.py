@@ -40,7 +40,7 @@ async def an_endpoint(callback_env: CallbackEnv, *events: str, **more: Any) -> A
 
 async def tell(callback_env: CallbackEnv) -> list[str]:
     """Find what is new and do all that is due; what became of each piece of work."""
-    await callback_env.container.sweeper.tell_of_news()
+    await callback_env.container.sweeper.notify_of_new_events()
     outcomes = []
     while claims := await callback_env.work.queue.claim(Queue.CRM_TASKS, 10, wait=timedelta(0)):
         for claim in claims:
@@ -104,10 +104,10 @@ async def test_an_event_of_a_slow_transaction_is_told_too(callback_env: Callback
 async def test_crash_during_fan_out_makes_no_second_delivery(callback_env: CallbackEnv) -> None:
     endpoint = await an_endpoint(callback_env)
     await a_ticket(callback_env)
-    await callback_env.container.sweeper.tell_of_news()
+    await callback_env.container.sweeper.notify_of_new_events()
     (claim,) = await callback_env.work.queue.claim(Queue.CRM_TASKS, 10, wait=timedelta(0))
     await callback_env.container.routes[DISPATCH_EVENTS].handle(claim)
-    await callback_env.container.sweeper.tell_of_news()
+    await callback_env.container.sweeper.notify_of_new_events()
     await tell(callback_env)
     page = await callback_env.get(f"{ENDPOINTS}/{endpoint['id']}/deliveries")
     assert [each["type"] for each in page["data"]] == ["ticket.opened"]
@@ -267,7 +267,7 @@ async def test_an_endpoint_that_is_forgotten_takes_its_log_with_it(
 ) -> None:
     endpoint = await an_endpoint(callback_env)
     await a_ticket(callback_env)
-    await callback_env.container.sweeper.tell_of_news()
+    await callback_env.container.sweeper.notify_of_new_events()
     path = f"{ENDPOINTS}/{endpoint['id']}"
     assert (await callback_env.http.delete(path, headers=callback_env.key)).status_code == 204
     await tell(callback_env)

@@ -96,11 +96,11 @@ def chat_with(*shop: tuple[str, str]) -> tuple[HistoryMessage, ...]:
 async def verify_with_yes(heard, *, asked=ASKED, history=None, quote=None, methods=()) -> str:
     """Verify messages that the checking model takes for a yes."""
     context = SimpleNamespace(
-        said=unquoted_customer_text(heard),
+        customer_text=unquoted_customer_text(heard),
         written="",
         currency="IDR",
         language="id",
-        heard=heard,
+        customer_messages=heard,
         now=AT,
         blocks=(),
         background=Background(),

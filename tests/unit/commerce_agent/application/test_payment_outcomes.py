@@ -68,7 +68,11 @@ class Shop:
         else:
             answer = an_answer(self.payment, _S(event), amount)
             outcome = PaymentOutcome(
-                uow=self._uow(), order=self.order, payment=self.payment, answer=answer, at=NOW
+                uow=self._uow(),
+                order=self.order,
+                payment=self.payment,
+                transaction_status=answer,
+                at=NOW,
             )
             await outcome.follow()
         self.order.pull_events()

@@ -8,7 +8,7 @@ import pytest
 from commerce_agent.domain.services.turn_rules import BufferRule, is_recovered, model_retry_delay
 
 NOW = datetime(2026, 3, 1, 9, 30, tzinfo=UTC)
-RULE = BufferRule(quiet=timedelta(seconds=2), longest=timedelta(seconds=10))
+RULE = BufferRule(quiet=timedelta(seconds=2), max_wait=timedelta(seconds=10))
 
 
 @pytest.mark.parametrize(("waited", "due_in"), [(0, 2), (3, 2), (8, 2), (9, 1), (10, 0), (15, -5)])

@@ -65,15 +65,15 @@ def test_a_paragraph_keeps_its_breaks() -> None:
 
 
 def test_lines_are_counted_and_none_is_empty() -> None:
-    assert lines([" a", "b "], field="links", most=2, longest=5) == ("a", "b")
+    assert lines([" a", "b "], field="links", max_count=2, max_length=5) == ("a", "b")
     for refused in (["a", "b", "c"], ["a", ""], ["abcdef"]):
         with pytest.raises(BadText):
-            lines(refused, field="links", most=2, longest=5)
+            lines(refused, field="links", max_count=2, max_length=5)
 
 
 def test_a_tidied_line_is_never_refused_and_never_too_long() -> None:
-    assert tidy_line("a\x00\n\u202eb\ud800", longest=10) == "a b"
-    assert tidy_line("x y z", longest=2) == "x"
+    assert tidy_line("a\x00\n\u202eb\ud800", max_length=10) == "a b"
+    assert tidy_line("x y z", max_length=2) == "x"
     assert tidy_line(None) == ""
 
 

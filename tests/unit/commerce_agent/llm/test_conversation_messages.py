@@ -196,7 +196,7 @@ def test_a_picture_stands_beside_its_words_for_models_that_see() -> None:
     shown = {"t/chats/a.jpg": "data:image/jpeg;base64,AAAA"}
     *_, blind = build_messages(a_turn(), steps, "id", history=30)
     assert isinstance(blind.content, str)
-    messages = build_messages(a_turn(), steps, "id", history=30, pictures=shown)
+    messages = build_messages(a_turn(), steps, "id", history=30, images=shown)
     words, picture = messages[-1].content
     assert isinstance(words, dict)
     assert "[picture] ini" in words["text"]
@@ -214,6 +214,6 @@ def test_an_image_that_is_quoted_again_is_sent_once_with_the_latest_quote():
     urls = {"a.jpg": "data:image/jpeg;base64,AAAA"}
 
     for step, place in ((customer_step("itu"), 1), (customer_step("ini", picture="a.jpg"), 5)):
-        messages = build_messages(turn, [step], "id", history=12, pictures=urls)
+        messages = build_messages(turn, [step], "id", history=12, images=urls)
 
         assert [at for at, each in enumerate(messages) if isinstance(each.content, list)] == [place]

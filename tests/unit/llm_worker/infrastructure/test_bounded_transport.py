@@ -14,7 +14,7 @@ from llm_worker.infrastructure.llm.providers.bounded_transport import (
     MAX_STREAM_BYTES,
     BoundedTransport,
 )
-from llm_worker.infrastructure.llm.response_validator import AnswerTooLarge
+from llm_worker.infrastructure.llm.response_validator import CompletionTooLarge
 
 CHUNK = 1 << 16
 TEXT = b"x" * CHUNK
@@ -59,7 +59,7 @@ class Server(httpx2.AsyncByteStream):
 )
 async def test_reading_ends_at_the_bound(chunk: bytes, stream: bool, bound: int) -> None:
     server = Server(repeat(chunk, 2 * bound // CHUNK))
-    with pytest.raises(AnswerTooLarge):
+    with pytest.raises(CompletionTooLarge):
         await server.asked(stream=stream)
     assert (server.sent, server.is_closed) == (bound + CHUNK, True)
 
@@ -89,7 +89,7 @@ async def test_events_come_one_by_one_however_they_were_cut(end: bytes, size: in
     ],
 )
 async def test_stray_quotes_do_not_evade_the_limit_on_values(document: bytes) -> None:
-    with pytest.raises(AnswerTooLarge):
+    with pytest.raises(CompletionTooLarge):
         await Server([document]).asked(stream=True)
 
 

@@ -72,14 +72,14 @@ async def test_a_breaker_is_reset_when_asked_and_shown_at_once(
     board = BreakerStatusPublisher(cache, circuits, "llm-worker")
     async with board.running():
         await cache.publish(RESETS, b"no request")
-        assert await request_reset(cache, "a", patience=SOON) == {board.worker: 1}
+        assert await request_reset(cache, "a", timeout=SOON) == {board.worker: 1}
         assert circuits.states() == {"a": CircuitState.CLOSED, "b": CircuitState.OPEN}
         (worker,) = await read_snapshots(cache)
         assert [breaker.state for breaker in worker.breakers] == ["closed", "open"]
-        assert await request_reset(cache, "nobody", patience=SOON) == {board.worker: 0}
-        assert await request_reset(cache, None, patience=SOON) == {board.worker: 2}
+        assert await request_reset(cache, "nobody", timeout=SOON) == {board.worker: 0}
+        assert await request_reset(cache, None, timeout=SOON) == {board.worker: 2}
         assert set(circuits.states().values()) == {CircuitState.CLOSED}
-    assert await request_reset(cache, None, patience=SOON) == {}
+    assert await request_reset(cache, None, timeout=SOON) == {}
 
 
 async def test_the_board_is_kept_up_to_date(

@@ -22,7 +22,7 @@ from llm_worker.infrastructure.llm.langgraph_runner import LangGraphRunner
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.model_call import ModelCaller
 from llm_worker.infrastructure.llm.response_validator import (
-    AnswerTruncated,
+    CompletionTruncated,
     InvalidResponse,
 )
 from llm_worker.infrastructure.llm.timeout import LLMTimeoutError
@@ -305,7 +305,7 @@ async def test_json_that_was_asked_for_is_an_answer() -> None:
 @pytest.mark.parametrize(
     ("answer", "error"),
     [
-        (said("Kopi luwak itu", finish="length"), AnswerTruncated),
+        (said("Kopi luwak itu", finish="length"), CompletionTruncated),
         (said("Kopi luwak itu", finish="content_filter"), ModelRefused),
         (ModelRefused(), ModelRefused),
         (DOWN, ModelUnavailable),

@@ -4,7 +4,7 @@ import pytest
 
 from llm_worker.infrastructure.llm.completions import strip_reasoning
 from llm_worker.infrastructure.llm.reasoning import (
-    AnswerStream,
+    CompletionStream,
     has_unmarked_start,
     split_reasoning,
 )
@@ -41,7 +41,7 @@ class Screen:
 
 def streamed(text, size, **options):
     screen = Screen()
-    stream = AnswerStream(screen, **options)
+    stream = CompletionStream(screen, **options)
     stream.begin("local")
     for start in range(0, len(text), size):
         stream.add(text[start : start + size])

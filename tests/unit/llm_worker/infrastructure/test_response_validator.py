@@ -1,8 +1,8 @@
 import pytest
 
 from llm_worker.infrastructure.llm.response_validator import (
-    AnswerRefused,
-    AnswerTruncated,
+    CompletionRefused,
+    CompletionTruncated,
     InvalidResponse,
     ResponseQuality,
     checked_response,
@@ -120,9 +120,9 @@ def test_finish_reason_decides_the_quality(ended: str | None, quality: ResponseQ
 
 def test_a_valid_response_passes_unchanged_and_others_say_what_they_are() -> None:
     assert checked_response(" 4 ") == " 4 "
-    with pytest.raises(AnswerTruncated):
+    with pytest.raises(CompletionTruncated):
         checked_response("Kopi susu kami dibuat dari", ended="length")
-    with pytest.raises(AnswerRefused):
+    with pytest.raises(CompletionRefused):
         checked_response("Maaf, saya tidak bisa membantu.")
     with pytest.raises(InvalidResponse, match="an error in place of an answer"):
         checked_response("Internal Server Error")

@@ -166,7 +166,7 @@ def a_scene(ends: Callable[[], Any] = lambda: None, *troubles: Exception, **job:
         yield None
 
     handler = MessageHandler(
-        desk=job_store,
+        store=job_store,
         news=news,
         processing=processing,  # type: ignore[arg-type]
         running=RunningJobs(job_store),

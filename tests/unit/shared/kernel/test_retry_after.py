@@ -35,4 +35,4 @@ NOW = datetime(2026, 11, 25, 12, tzinfo=UTC)
 )
 def test_seconds_and_dates_are_read_within_bounds(value: str | None, seconds: float | None) -> None:
     expected = None if seconds is None else timedelta(seconds=seconds)
-    assert read_retry_after(value, now=NOW, longest=timedelta(minutes=10)) == expected
+    assert read_retry_after(value, now=NOW, max_wait=timedelta(minutes=10)) == expected

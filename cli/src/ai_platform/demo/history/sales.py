@@ -97,7 +97,7 @@ class Sales:
         for sku, quantity in (
             {_UNPAID_SKU: 1} if visit.outcome is _S.CONFIRMED else basket
         ).items():
-            order.add(*by_sku[sku], quantity, most=quantity, at=at)
+            order.add(*by_sku[sku], quantity, max_quantity=quantity, at=at)
         shipped = Delivery(method=DeliveryMethod.SHIPPING, address=visit.customer.address or "")
         order.set_delivery(shipped if rng.random() < 0.75 else PICK_UP)
         order.show(self._tenant.selling.shipping, at=at)

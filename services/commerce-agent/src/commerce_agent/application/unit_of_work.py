@@ -25,7 +25,7 @@ from commerce_agent.application.ports.broadcasts import BroadcastRecipients
 from commerce_agent.application.ports.catalogue import Stock
 from commerce_agent.application.ports.channels import ChannelHistory
 from commerce_agent.application.ports.conversations.message_store import MessageStore
-from commerce_agent.application.ports.conversations.notice_store import NoticeStore
+from commerce_agent.application.ports.conversations.notification_store import NotificationStore
 from commerce_agent.application.ports.conversations.participants import Participants
 from commerce_agent.application.ports.conversations.private_contacts import PrivateContactStore
 from commerce_agent.application.ports.conversations.send_store import SendStore
@@ -140,7 +140,7 @@ class UnitOfWork(Protocol):
     messages: MessageStore
     out_of_order: OutOfOrderEventStore
     sends: SendStore
-    order_notices: NoticeStore
+    order_notifications: NotificationStore
     notification_templates: NotificationTemplateStore
     whatsapp_templates: WhatsAppTemplateRepository
     turns: TurnStore

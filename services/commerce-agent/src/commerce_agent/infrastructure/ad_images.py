@@ -14,7 +14,7 @@ from commerce_agent.domain.entities.channels.channel import Channel
 from shared.channels.capabilities import ChannelKind
 from shared.kernel.errors import DomainError
 from shared.security.outbound import open_client
-from shared.waha.client import read_at_most
+from shared.waha.client import read_limited
 
 _META_HOSTS: Final = (".fbcdn.net", ".cdninstagram.com", ".fbsbx.com", ".whatsapp.net")
 _TIMEOUT: Final = timedelta(seconds=10)
@@ -44,7 +44,7 @@ class HttpAdImages:
                 open_client(self.allow_hosts, timeout=_TIMEOUT) as client,
                 client.stream("GET", address) as response,
             ):
-                return await read_at_most(response.raise_for_status(), MAX_ATTACHMENT_BYTES)
+                return await read_limited(response.raise_for_status(), MAX_ATTACHMENT_BYTES)
         except (
             TimeoutError,
             ValueError,

@@ -182,7 +182,7 @@ class WahaChannelServers:
             base_url=channel.base_url or "",
             headers={_API_KEY_HEADER: api_key} if api_key else None,
         ) as client:
-            yield WahaClient(client, channel.session, longest_call=3 * self.timeout)
+            yield WahaClient(client, channel.session, max_call_time=3 * self.timeout)
 
 
 @dataclass(frozen=True, slots=True)

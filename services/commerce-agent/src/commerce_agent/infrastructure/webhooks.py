@@ -71,7 +71,7 @@ class HttpCallbackSender:
             return CallbackResult(
                 status=status, error="The receiver answered 410 (Gone)", final=True
             )
-        wait = read_retry_after(retry_after, now=self._now(), longest=MAX_RETRY_DELAY)
+        wait = read_retry_after(retry_after, now=self._now(), max_wait=MAX_RETRY_DELAY)
         return CallbackResult(
             status=status, error=f"The receiver answered {status}", retry_after=wait
         )

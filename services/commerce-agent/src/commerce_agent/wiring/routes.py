@@ -118,7 +118,7 @@ def build_routes(
 def build_message_handler(resources: Resources) -> WAMessageHandler:
     chat = resources.settings.conversation
     buffer = BufferRule(
-        quiet=chat.message_buffer_initial_delay, longest=chat.message_buffer_max_delay
+        quiet=chat.message_buffer_initial_delay, max_wait=chat.message_buffer_max_delay
     )
     return WAMessageHandler(
         uow=resources.uow,
@@ -167,7 +167,7 @@ def _main_routes(
         reconciliation=ReconciliationService(uow, checks),
         tickets=TicketService(uow),
         inbox=InboxService(uow, announcements),
-        notices=OrderNotifier(uow, announcements, SqlRestoreGap(database)),
+        notifier=OrderNotifier(uow, announcements, SqlRestoreGap(database)),
         follow_up=OrderFollowUp(uow, announcements),
         join=_JOIN,
         documents=DocumentImport(uow, IsolatedDocumentReader(allow_hosts)),

@@ -58,7 +58,7 @@ CurrentCaller = Annotated[Caller, Depends(current_caller)]
 async def helpdesk_for(request: Request) -> HelpdeskServices:
     """Return the helpdesk services limited to what the caller may see. Raises `Unauthorized`."""
     caller = await current_caller(request)
-    return get_container(request).desk_for(caller.viewer)
+    return get_container(request).helpdesk_for(caller.viewer)
 
 
 def provider(kind: object) -> Callable[..., Awaitable[Any]]:
@@ -227,7 +227,7 @@ get_order_service = provider(OrderService)
 
 async def get_unfiltered_conversation_queries(request: Request) -> ConversationQueries:
     """Return queries without the visibility filter, to show what the caller just changed."""
-    return get_container(request).desk_for(None).conversation_queries
+    return get_container(request).helpdesk_for(None).conversation_queries
 
 
 UnfilteredConversations = Annotated[

@@ -66,7 +66,7 @@ def build_catalogue(resources: Resources, tenants: TenantService) -> CatalogueSe
         stock=StockService(uow, utc_now),
         stock_queries=SqlStockQueries(database),
         catalogue_search=SqlCatalogueSearch(database, semantic=resources.semantic),
-        pictures=ProductImageService(resources.media, products),
+        product_images=ProductImageService(resources.media, products),
         storefront=_build_storefront(resources, tenants),
         storefront_images=StorefrontImages(resources.media),
         price_lists=PriceListService(uow),

@@ -211,7 +211,7 @@ class HelpdeskServices:
     inbox: InboxService
     labels: LabelService
     quick_replies: QuickReplyService
-    desk_queries: SqlHelpdeskQueries
+    helpdesk_queries: SqlHelpdeskQueries
     tickets: TicketService
     ticket_templates: TicketTemplateService
     ticket_queries: SqlTicketQueries
@@ -314,7 +314,7 @@ class ConversationServices:
     presence: Presence
     message_files: MessageFileReader
     ticket_boards: TicketBoardService
-    notices: NotificationTemplateService
+    notification_templates: NotificationTemplateService
     ai_pause: AiPauseService
     ai_modes: AiModeService
     whatsapp_templates: WhatsAppTemplateService
@@ -330,7 +330,7 @@ class CatalogueServices:
     stock: StockService
     stock_queries: StockQueries
     catalogue_search: CatalogueSearch
-    pictures: ProductImageService
+    product_images: ProductImageService
     storefront: StorefrontCatalogue
     storefront_images: StorefrontImages
     price_lists: PriceListService
@@ -461,7 +461,7 @@ class CoreServices:
     media: MediaStore
     knowledge: KnowledgeServices
     broadcasts: BroadcastServices
-    desk_for: Callable[[Viewer | None], HelpdeskServices]
+    helpdesk_for: Callable[[Viewer | None], HelpdeskServices]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -115,7 +115,7 @@ def build_conversations(resources: Resources) -> ConversationServices:
         presence=Presence(cache, utc_now),
         message_files=SqlMessageFiles(database),
         ticket_boards=TicketBoardService(uow),
-        notices=NotificationTemplateService(uow),
+        notification_templates=NotificationTemplateService(uow),
         ai_pause=AiPauseService(uow, announcements),
         ai_modes=ai_modes,
         whatsapp_templates=WhatsAppTemplateService(uow, MetaTemplateCatalog(graph)),
@@ -132,7 +132,7 @@ def build_helpdesk(
     unfiltered = services.unit_of_work
 
     visibility = VisibilityFilter.by(viewer)
-    uow = partial(SqlUnitOfWork, database, seen=visibility)
+    uow = partial(SqlUnitOfWork, database, visibility=visibility)
     conversations = ConversationService(uow, announcements)
     threads = SqlConversationQueries(database, visibility)
     contact_modes = ContactModeService(uow, AiModeService(uow, announcements))
@@ -146,7 +146,7 @@ def build_helpdesk(
         inbox=InboxService(uow, announcements),
         labels=LabelService(uow),
         quick_replies=QuickReplyService(uow),
-        desk_queries=SqlHelpdeskQueries(database, visibility),
+        helpdesk_queries=SqlHelpdeskQueries(database, visibility),
         tickets=TicketService(uow),
         ticket_templates=TicketTemplateService(uow),
         ticket_queries=SqlTicketQueries(database, visibility),

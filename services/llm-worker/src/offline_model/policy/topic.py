@@ -39,8 +39,8 @@ def current_topic(dialogue: Dialogue) -> Topic | None:
 def _best_name(item: Item, names: Sequence[str]) -> str | None:
     """Return the one name that has most of the item's words."""
     counts = [sum(contains_word(words_of(name), word) for word in item.words) for name in names]
-    most = max(counts, default=0)
-    return names[counts.index(most)] if most and counts.count(most) == 1 else None
+    max_count = max(counts, default=0)
+    return names[counts.index(max_count)] if max_count and counts.count(max_count) == 1 else None
 
 
 def joined(one: Item, other: Item) -> Item:

@@ -106,7 +106,7 @@ class SendHandler:
     # -- pending messages --
 
     async def _deliver(self, claim: Claim, send: OutgoingMessage) -> None:
-        if send.is_order_notice and send.age > _MAX_WAIT:
+        if send.is_order_notification and send.age > _MAX_WAIT:
             await self.sends.fail_too_old(send)  # no claim reaches the messages behind it
 
         channel: Channel | None = None
@@ -161,11 +161,13 @@ class SendHandler:
         if send.capabilities.pairing and channel.state not in ("working", "unknown"):
             await channel.ready()
             await self._report_state(send, "working")
-        if send.awaits_history or (send.is_order_notice and await self.sends.request_check(send)):
+        if send.awaits_history or (
+            send.is_order_notification and await self.sends.request_check(send)
+        ):
             raise Postpone(_CHECK_DELAY)
 
         may_be_down = send.marks_read and not await _is_answered(channel.mark_read(send))
-        if (may_be_down or send.is_order_notice) and not send.capabilities.read_back:
+        if (may_be_down or send.is_order_notification) and not send.capabilities.read_back:
             await channel.ready()  # a send with an unknown outcome could never be repeated
 
         if not send.is_broadcast or send.capabilities.ban_risk:
@@ -188,7 +190,7 @@ class SendHandler:
 
     async def _show_typing(self, send: OutgoingMessage, channel: Channel) -> None:
         is_answered = await _is_answered(channel.typing(send, on=True))
-        if send.is_order_notice and not is_answered:
+        if send.is_order_notification and not is_answered:
             await channel.ready()  # a failing server could not show whether the notice went out
 
         await self.sleep(self.pace.typing(send.body, self.random).total_seconds())

@@ -7,7 +7,11 @@ message also marks its conversation: see `undelivered`.
 
 from sqlalchemy import text
 
-from shared.channels.waiting_sql import CUSTOMER_AWAITS_DECISION, IS_PROMISED_SQL, NEEDS_PERSON_SQL
+from shared.channels.waiting_sql import (
+    CUSTOMER_AWAITS_DECISION,
+    HAS_REPLY_TARGET_SQL,
+    NEEDS_PERSON_SQL,
+)
 
 _IS_TOO_OLD = """
     CASE WHEN s.notice IS NOT NULL AND ch.active
@@ -75,7 +79,7 @@ FAIL_TOO_OLD = text(
     """  # noqa: S608 - a constant
 )
 
-NOTICE_STATE = text(
+NOTIFICATION_STATE = text(
     """
     SELECT coalesce(s.checked_at, s.created_at) < platform_now() - interval '30 seconds'
                AS has_waited,
@@ -91,7 +95,7 @@ NOTICE_STATE = text(
 
 READ_STATE = text(
     f"""
-    SELECT ({NEEDS_PERSON_SQL}) OR ({IS_PROMISED_SQL})
+    SELECT ({NEEDS_PERSON_SQL}) OR ({HAS_REPLY_TARGET_SQL})
            OR (SELECT count(*) > 0 FROM orders o
                WHERE o.tenant_id = :tenant AND o.customer_id = c.customer_id
                AND (proof_at IS NOT NULL OR {CUSTOMER_AWAITS_DECISION}

@@ -22,7 +22,7 @@ from messenger.infrastructure.service_window import enforce_window
 from messenger.infrastructure.undelivered import lock_conversation, report_undelivered
 from shared.channels.choices import Choices
 from shared.channels.errors import SENDS_FAILING, SendUnknown
-from shared.channels.notices import notice_check_task
+from shared.channels.notifications import notification_check_task
 from shared.kernel.clock import utc_now
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId
@@ -109,10 +109,12 @@ class SqlSendRepository:
 
     async def request_check(self, send: OutgoingMessage) -> bool:
         async with Transaction(self.database, send.tenant_id) as tx:
-            notice = (await tx.connection.execute(sql.NOTICE_STATE, _key(send))).one_or_none()
-            if notice is None or not (notice.has_waited or notice.has_changed):
+            notification = (
+                await tx.connection.execute(sql.NOTIFICATION_STATE, _key(send))
+            ).one_or_none()
+            if notification is None or not (notification.has_waited or notification.has_changed):
                 return False
-            await tx.enqueue(notice_check_task(send.conversation_id))
+            await tx.enqueue(notification_check_task(send.conversation_id))
             await tx.commit()
         return True
 
@@ -296,10 +298,10 @@ async def _is_stale(tx: Transaction, send: OutgoingMessage, address: str) -> boo
     """Check whether the customer's number, or a notice's order, has changed during the typing."""
     if address != send.chat:
         return True
-    if not send.is_order_notice:
+    if not send.is_order_notification:
         return False
-    notice = (await tx.connection.execute(sql.NOTICE_STATE, _key(send))).one()
-    return bool(notice.has_changed)
+    notification = (await tx.connection.execute(sql.NOTIFICATION_STATE, _key(send))).one()
+    return bool(notification.has_changed)
 
 
 async def give_up(tx: Transaction, claim: Claim, code: str) -> None:
@@ -384,6 +386,6 @@ def _outgoing(row: Mapping[Any, Any]) -> OutgoingMessage:
         follows_unconfirmed=row["follows_unconfirmed"],
         quotes_own=row["quotes_own"],
         has_mode=row["has_mode"],
-        is_order_notice=row["notice"] is not None,
+        is_order_notification=row["notice"] is not None,
         awaits_history=row["awaits_history"],
     )

@@ -37,7 +37,7 @@ async def test_a_message_of_staff_or_system_also_comes_between(chat, sender):
     await chat.recap()
     where = (chat_env.tenant, await chat_env.conversation_id())
     if sender == "notice":
-        await chat_env.people.send_notice(*where, "Besok kami tutup.", actor="Ani")
+        await chat_env.people.send_notification(*where, "Besok kami tutup.", actor="Ani")
     else:
         if sender == "staff":
             await chat_env.people.send_as_staff(*where, "pakai gula ya", actor="Ani")

@@ -13,7 +13,7 @@ from commerce_agent.application.services.orders.order_service import OrderServic
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from llm_worker.infrastructure.llm.errors import ModelUnavailable
-from shared.channels.notices import notice_check_task
+from shared.channels.notifications import notification_check_task
 from shared.persistence.migrations import versions
 from tests.support.commerce.consent import chat as chat
 from tests.support.commerce.consent import consent
@@ -182,7 +182,7 @@ async def hold_up_confirmation(chat, *own_words):
 
 async def checked_sends(chat_env):
     """Ask for the check as the messenger does, and return what may leave."""
-    task = notice_check_task(await chat_env.conversation_id())
+    task = notification_check_task(await chat_env.conversation_id())
     async with SqlUnitOfWork(chat_env.work.database, chat_env.tenant) as uow:
         await uow.tx.enqueue(task)
         await uow.commit()

@@ -118,7 +118,7 @@ def test_a_change_keeps_the_promised_day_unless_it_asks_for_more():
         return ready_day(change, {product.id: product}, ALWAYS, at=later, original=original)
 
     assert ready() == IN_A_MONTH
-    change.set_quantity(change.lines[0].id, 3, most=9, at=later)
+    change.set_quantity(change.lines[0].id, 3, max_quantity=9, at=later)
     assert ready().day == later.astimezone(JAKARTA).date() + timedelta(days=30)
 
 

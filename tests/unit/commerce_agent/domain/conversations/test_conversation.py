@@ -133,7 +133,7 @@ def _reply(conversation: Conversation, *, real: bool) -> None:
     conversation.reply(
         turn_id=TurnId(new_id()),
         reply_id=ReplyId(new_id()),
-        bubbles=1,
+        part_count=1,
         lease_epoch=1,
         real=real,
         at=NOW,

@@ -63,7 +63,7 @@ def test_the_best_suggestion_answers_what_was_said() -> None:
     def names(customer_text: str, typed: str = "") -> list[str]:
         return [
             each.draft.shortcut
-            for each in suggest_replies(replies, heard=customer_text, typed=typed)
+            for each in suggest_replies(replies, customer_text=customer_text, typed=typed)
         ]
 
     assert names("ongkir berapa kak?") == ["/ongkir", "/jam", "/halo"]

@@ -12,7 +12,7 @@ from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import Adjustments, StaffCredit
 from shared.kernel.ids import new_id
-from tests.support.commerce.entities import AT, HOLD, MOST, placed, shown
+from tests.support.commerce.entities import AT, HOLD, MAJORITY, placed, shown
 
 CASH = PaymentMethod.CASH
 LIMIT = DepositSettings(approval_above=500_000)
@@ -61,7 +61,7 @@ def test_an_approval_keeps_the_yes_however_old_it_is():
 
 def test_a_basket_that_changed_after_the_yes_cannot_be_approved():
     order = waiting()
-    order.set_quantity(order.lines[0].id, 2, most=MOST, at=AT)
+    order.set_quantity(order.lines[0].id, 2, max_quantity=MAJORITY, at=AT)
 
     with pytest.raises(NoApprovalWaiting):
         order.approve(actor="Ani", at=AT)

@@ -44,7 +44,7 @@ from tests.support.commerce.entities import (
     AT,
     CUSTOMER,
     HOLD,
-    MOST,
+    MAJORITY,
     RULE,
     TENANT,
     a_draft,
@@ -89,8 +89,8 @@ def test_the_same_variant_twice_is_one_line_of_the_sum() -> None:
     first, second = (variant.id for variant in product.variants)
     order = a_draft(product, quantity=2)
 
-    order.add(product, first, 3, most=MOST, at=AT)
-    order.add(product, second, 1, most=MOST, at=AT)
+    order.add(product, first, 3, max_quantity=MAJORITY, at=AT)
+    order.add(product, second, 1, max_quantity=MAJORITY, at=AT)
 
     assert [(line.sku, line.quantity) for line in order.lines] == [("KS-1", 5), ("KS-2", 1)]
     assert order.subtotal == Money(150_000, "IDR")
@@ -104,34 +104,40 @@ def test_a_line_keeps_the_name_and_price_of_when_it_was_added() -> None:
 
     product.rename("Kopi Hitam", at=AT)
     product.set_price(variant, Money(99_000, "IDR"), at=AT)
-    order.add(product, variant, 1, most=MOST, at=AT)
+    order.add(product, variant, 1, max_quantity=MAJORITY, at=AT)
 
     assert [(line.name, line.unit_price.amount, line.quantity) for line in order.lines] == [
         ("Kopi Susu KS-1", 25_000, 3)
     ]
 
 
-@pytest.mark.parametrize("quantity", [0, -1, MOST + 1])
+@pytest.mark.parametrize("quantity", [0, -1, MAJORITY + 1])
 def test_a_quantity_out_of_bounds_is_refused(quantity: int) -> None:
     product = a_product()
     order = a_draft(product)
     variant = product.variants[0].id
 
     error = refuses(
-        order, BadQuantity, lambda: order.set_quantity(variant, quantity, most=MOST, at=AT)
+        order,
+        BadQuantity,
+        lambda: order.set_quantity(variant, quantity, max_quantity=MAJORITY, at=AT),
     )
-    assert error.data == {"most": MOST}
-    refuses(order, BadQuantity, lambda: order.add(product, variant, quantity, most=MOST, at=AT))
+    assert error.data == {"most": MAJORITY}
+    refuses(
+        order,
+        BadQuantity,
+        lambda: order.add(product, variant, quantity, max_quantity=MAJORITY, at=AT),
+    )
 
 
 def test_adding_may_not_go_round_the_largest_quantity() -> None:
     product = a_product()
-    order = a_draft(product, quantity=MOST)
+    order = a_draft(product, quantity=MAJORITY)
 
     refuses(
         order,
         BadQuantity,
-        lambda: order.add(product, product.variants[0].id, 1, most=MOST, at=AT),
+        lambda: order.add(product, product.variants[0].id, 1, max_quantity=MAJORITY, at=AT),
     )
 
 
@@ -142,7 +148,9 @@ def test_shop_limit_cannot_exceed_the_maximum_quantity() -> None:
     refuses(
         order,
         BadQuantity,
-        lambda: order.set_quantity(product.variants[0].id, MAX_QUANTITY + 1, most=10**9, at=AT),
+        lambda: order.set_quantity(
+            product.variants[0].id, MAX_QUANTITY + 1, max_quantity=10**9, at=AT
+        ),
     )
 
 
@@ -150,11 +158,15 @@ def test_a_basket_has_a_bound_of_lines() -> None:
     product = a_product(*(f"K-{number}" for number in range(MAX_LINES)))
     order = a_draft(product)
     for variant in product.variants[1:]:
-        order.add(product, variant.id, 1, most=MOST, at=AT)
+        order.add(product, variant.id, 1, max_quantity=MAJORITY, at=AT)
     order.pull_events()
     other = a_product("X-1")
 
-    refuses(order, BadOrder, lambda: order.add(other, other.variants[0].id, 1, most=MOST, at=AT))
+    refuses(
+        order,
+        BadOrder,
+        lambda: order.add(other, other.variants[0].id, 1, max_quantity=MAJORITY, at=AT),
+    )
 
 
 def test_product_off_sale_or_in_another_currency_cannot_be_added() -> None:
@@ -171,7 +183,11 @@ def test_product_off_sale_or_in_another_currency_cannot_be_added() -> None:
         (dollars, CurrencyMismatch),
     ):
         variant = product.variants[0].id
-        refuses(order, error, lambda p=product, v=variant: order.add(p, v, 1, most=MOST, at=AT))
+        refuses(
+            order,
+            error,
+            lambda p=product, v=variant: order.add(p, v, 1, max_quantity=MAJORITY, at=AT),
+        )
 
 
 def test_a_line_can_be_changed_and_taken_out() -> None:
@@ -179,8 +195,8 @@ def test_a_line_can_be_changed_and_taken_out() -> None:
     order = a_draft(product)
     variant = product.variants[0].id
 
-    order.set_quantity(variant, 7, most=MOST, at=AT)
-    order.set_quantity(variant, 7, most=MOST, at=AT)
+    order.set_quantity(variant, 7, max_quantity=MAJORITY, at=AT)
+    order.set_quantity(variant, 7, max_quantity=MAJORITY, at=AT)
     order.remove(variant, at=AT)
 
     assert order.lines == ()
@@ -220,7 +236,9 @@ def test_a_basket_cannot_exceed_a_trillion() -> None:
     order = a_draft(product, quantity=1)
 
     refuses(
-        order, OrderTooLarge, lambda: order.add(product, product.variants[0].id, 1, most=9, at=AT)
+        order,
+        OrderTooLarge,
+        lambda: order.add(product, product.variants[0].id, 1, max_quantity=9, at=AT),
     )
     assert order.subtotal.amount == 999_999_999_999
 
@@ -243,7 +261,7 @@ def test_prices_that_changed_are_taken_over_all_at_once_and_told() -> None:
     product = a_product("KS-1", "KS-2")
     first, second = product.variants
     order = a_draft(product)
-    order.add(product, second.id, 1, most=MOST, at=AT)
+    order.add(product, second.id, 1, max_quantity=MAJORITY, at=AT)
     order.show(RULE, at=AT)
     order.pull_events()
     line = order.line(first.id)
@@ -297,7 +315,7 @@ def test_a_yes_to_what_was_shown_confirms() -> None:
 
 
 def change_quantity(order: Order) -> None:
-    order.set_quantity(order.lines[0].variant_id, 3, most=MOST, at=AT)
+    order.set_quantity(order.lines[0].variant_id, 3, max_quantity=MAJORITY, at=AT)
 
 
 CHANGES: dict[str, Callable[[Order], object]] = {
@@ -361,8 +379,8 @@ def test_a_confirmed_order_is_no_basket_any_more() -> None:
     held = order.lines[0].variant_id
 
     for verb in (
-        lambda: order.add(product, product.variants[0].id, 1, most=MOST, at=AT),
-        lambda: order.set_quantity(held, 1, most=MOST, at=AT),
+        lambda: order.add(product, product.variants[0].id, 1, max_quantity=MAJORITY, at=AT),
+        lambda: order.set_quantity(held, 1, max_quantity=MAJORITY, at=AT),
         lambda: order.remove(held, at=AT),
         lambda: order.set_delivery(PICK_UP),
         lambda: order.set_note("x"),

@@ -20,7 +20,7 @@ from commerce_agent.domain.value_objects.pricing import (
     StaffDiscount,
 )
 from shared.kernel.money import Money
-from tests.support.commerce.entities import AT, MOST, confirmed
+from tests.support.commerce.entities import AT, MAJORITY, confirmed
 
 
 @pytest.mark.parametrize(
@@ -58,7 +58,7 @@ def test_a_staff_discount_neither_grows_nor_covers_a_smaller_order(discount, qua
     given = Adjustments(discount=StaffDiscount(discount=discount, reason="langganan", actor="Rina"))
     draft = start_change(replace(confirmed(), adjustments=given), at=AT)
 
-    draft.set_quantity(draft.lines[0].id, quantity, most=MOST, at=AT)
+    draft.set_quantity(draft.lines[0].id, quantity, max_quantity=MAJORITY, at=AT)
 
     assert sum_of(draft.charges, ChargeKind.DISCOUNT) == -off
 

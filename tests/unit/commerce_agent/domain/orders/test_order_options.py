@@ -31,7 +31,7 @@ from tests.support.commerce.entities import (
     AT,
     GROUPS,
     ICE,
-    MOST,
+    MAJORITY,
     RULE,
     SUGAR,
     TOPPING,
@@ -50,7 +50,9 @@ def a_drink():
 def add(order, product, quantity, *words, note=""):
     options = [OptionRequest(each) for each in words]
     variant = product.variants[0].id
-    return order.add(product, variant, quantity, most=MOST, at=AT, options=options, note=note)
+    return order.add(
+        product, variant, quantity, max_quantity=MAJORITY, at=AT, options=options, note=note
+    )
 
 
 @pytest.mark.parametrize(
@@ -127,13 +129,13 @@ def test_one_variant_has_a_line_for_each_combination():
 
 def test_the_quantity_limit_counts_all_lines_of_a_variant():
     product = a_drink()
-    order = a_draft(product, quantity=MOST - 1)
+    order = a_draft(product, quantity=MAJORITY - 1)
     boba = add(order, product, 1, "boba")
 
     with pytest.raises(BadQuantity):
         add(order, product, 1, "cincau")
     with pytest.raises(BadQuantity):
-        order.set_quantity(boba.id, 2, most=MOST, at=AT)
+        order.set_quantity(boba.id, 2, max_quantity=MAJORITY, at=AT)
 
 
 def test_a_variant_id_names_the_plain_line_or_else_the_only_line():

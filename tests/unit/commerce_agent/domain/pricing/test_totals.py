@@ -261,7 +261,7 @@ def test_staffs_discount_and_fee_end_with_the_basket_and_the_address_they_were_g
     set_shipping_fee(order, StaffShippingFee(amount=0, reason="Dekat", actor="Ani"))
     assert order.bill(RULE).total.amount == 150_000
 
-    order.set_quantity(order.lines[0].variant_id, 1, most=10, at=AT)
+    order.set_quantity(order.lines[0].variant_id, 1, max_quantity=10, at=AT)
     order.set_delivery(replace(HOME, address="Jl. Sentani 1, Jayapura"))
 
     assert order.bill(RULE).total.amount == 62_000

@@ -127,7 +127,7 @@ def _corrections(context: AgentContext) -> list[str]:
     A model that sees a correction needs neither a search nor the same words to apply it.
     """
     texts = context.background.corrections
-    words = query_words(context.said) if texts else ()
+    words = query_words(context.customer_text) if texts else ()
     best = sorted(texts, key=lambda text: -len(words_in(text, words)))
     ends = zip(best, accumulate(map(len, best)), strict=True)
     return sorted((text for text, end in ends if end <= _MAX_CORRECTIONS_LENGTH), key=texts.index)

@@ -129,7 +129,7 @@ def _without_times(note: str) -> str:
 
 
 def _cart(context: AgentContext) -> Cart:
-    carts = [each.cart for each in context.heard if each.cart is not None]
+    carts = [each.cart for each in context.customer_messages if each.cart is not None]
     if not carts:
         raise NoCart
     return carts[-1]
@@ -152,7 +152,7 @@ def _safely_named(context: AgentContext, item: LeftOut) -> LeftOut:
     """Hide an unknown item's name if it has a link, an amount or a claim: the sender chose it."""
     if item.product_id is not None:
         return item
-    name = tidy_line(item.name, longest=_MAX_NAME_LENGTH)
+    name = tidy_line(item.name, max_length=_MAX_NAME_LENGTH)
     is_safe = is_harmless(name, context.written, currency=context.currency)
     return replace(item, name=name if name and is_safe else item.listed_name or "…")
 

@@ -47,17 +47,19 @@ async def cancellation_consent(context: AgentContext, order: Order, *, is_only: 
     if order.is_open and order.replaces:
         return Consent.YES  # only a change is dropped, and its original stands
     question = CancelQuestion(order_id=order.id)
-    if confirmed_cancellation(context.open_question, context.heard) == question:
+    if confirmed_cancellation(context.open_question, context.customer_messages) == question:
         return Consent.YES
     describe = basket_text if order.is_open else order_text
-    words = "\n".join(message.text for message in context.heard)
+    words = "\n".join(message.text for message in context.customer_messages)
     verdict = await context.ask_cancellation(
         describe(order, context.language), last_reply(context.history), words
     )
     if verdict is not Consent.UNSURE:
         return verdict
-    quotes = any(message.reply_to for message in context.heard)
-    is_plain = not quotes and is_plain_request(context.said, must_name_order=not order.is_open)
+    quotes = any(message.reply_to for message in context.customer_messages)
+    is_plain = not quotes and is_plain_request(
+        context.customer_text, must_name_order=not order.is_open
+    )
     return Consent.YES if is_only and is_plain else Consent.UNSURE
 
 

@@ -100,7 +100,7 @@ class CatalogueTools:
         listed = found.products[: MAX_PRODUCTS if found.near else limit]
         rows = await with_customer_prices(context, self.price_lists, listed)
         best = rows[:MAX_PRODUCTS]
-        interest = Interest.of(query, context.said)
+        interest = Interest.of(query, context.customer_text)
         data: dict[str, Any] = {
             "products": [
                 _product_data(context, row, interest, in_focus=position < _MAX_IN_FOCUS)

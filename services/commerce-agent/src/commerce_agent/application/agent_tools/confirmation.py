@@ -56,40 +56,44 @@ _MAX_PLAIN_YES_LINES: Final = 2
 
 
 def confirmed_recap(
-    asked: PendingRecap | None, heard: Sequence[CustomerMessageStep]
+    asked: PendingRecap | None, customer_messages: Sequence[CustomerMessageStep]
 ) -> Question | None:
     """Return the recap if the messages are a plain yes to it. Code places that order."""
-    return asked.question if asked and _answers(asked, heard, is_plain_yes) else None
+    return asked.question if asked and _answers(asked, customer_messages, is_plain_yes) else None
 
 
-def seems_to_confirm(asked: PendingRecap | None, heard: Sequence[CustomerMessageStep]) -> bool:
+def seems_to_confirm(
+    asked: PendingRecap | None, customer_messages: Sequence[CustomerMessageStep]
+) -> bool:
     """Check for a yes to the recap that has no other subject, though it may not be a plain one."""
-    return asked is not None and _answers(asked, heard, agrees)
+    return asked is not None and _answers(asked, customer_messages, agrees)
 
 
 def _answers(
     asked: PendingRecap,
-    heard: Sequence[CustomerMessageStep],
+    customer_messages: Sequence[CustomerMessageStep],
     is_yes: Callable[[str, str, str, str], bool],
 ) -> bool:
-    heard = [_confirm_tap_as_code(asked, each) for each in heard]
-    text = unquoted_customer_text(heard)
-    if names_other_method(text, asked.payment_method) or not replies_to_recap(asked, heard):
+    customer_messages = [_confirm_tap_as_code(asked, each) for each in customer_messages]
+    text = unquoted_customer_text(customer_messages)
+    if names_other_method(text, asked.payment_method) or not replies_to_recap(
+        asked, customer_messages
+    ):
         return False
     text = without_method(text, asked.payment_method)
     return is_yes(text, asked.question.recap.code, asked.delivery, asked.address)
 
 
-def agreed_recap(turn: Turn, heard: Sequence[CustomerMessageStep]) -> Question | None:
+def agreed_recap(turn: Turn, customer_messages: Sequence[CustomerMessageStep]) -> Question | None:
     """Return the recap that a plain yes confirms without a verdict."""
     asked = turn.asked
     if asked is None or _is_late(asked, turn.now):
         return None
-    return asked.question if is_plain_answer(turn, heard) else None
+    return asked.question if is_plain_answer(turn, customer_messages) else None
 
 
 def _without_proofs(
-    asked: PendingRecap, background: Background, heard: Sequence[CustomerMessageStep]
+    asked: PendingRecap, background: Background, customer_messages: Sequence[CustomerMessageStep]
 ) -> list[CustomerMessageStep]:
     """Leave only the captions of the receipts that were sent for this recap."""
     receipts = {
@@ -99,33 +103,40 @@ def _without_proofs(
     }
     return [
         replace(step, content_type="text", text=step.words) if step.message_id in receipts else step
-        for step in heard
+        for step in customer_messages
         if step.words or step.message_id not in receipts
     ]
 
 
-def is_plain_answer(turn: Turn, heard: Sequence[CustomerMessageStep]) -> bool:
+def is_plain_answer(turn: Turn, customer_messages: Sequence[CustomerMessageStep]) -> bool:
     """Check for a plain yes to a recap that has not lapsed, also beside its receipts."""
     asked = turn.asked
     if asked is None or has_lapsed(asked, turn.now) or _staff_text(asked, turn.history):
         return False
-    return confirmed_recap(asked, _without_proofs(asked, turn.background, heard)) is not None
+    return (
+        confirmed_recap(asked, _without_proofs(asked, turn.background, customer_messages))
+        is not None
+    )
 
 
 def unconfirming_tap(
-    asked: PendingRecap | None, heard: Sequence[CustomerMessageStep]
+    asked: PendingRecap | None, customer_messages: Sequence[CustomerMessageStep]
 ) -> str | None:
     """Return the last button's id if the messages are recap taps that confirm nothing."""
-    if not heard or not all(is_recap_button(each.choice_id) for each in heard):
+    if not customer_messages or not all(
+        is_recap_button(each.choice_id) for each in customer_messages
+    ):
         return None
-    return None if confirmed_recap(asked, heard) else heard[-1].choice_id
+    return None if confirmed_recap(asked, customer_messages) else customer_messages[-1].choice_id
 
 
-def replies_to_recap(asked: PendingRecap, heard: Sequence[CustomerMessageStep]) -> bool:
+def replies_to_recap(asked: PendingRecap, customer_messages: Sequence[CustomerMessageStep]) -> bool:
     """Check that the messages directly follow the recap, quote it, or name its code."""
     code = rf"(?i)\b{asked.question.recap.code}\b"
-    names_code = re.search(code, unquoted_customer_text(heard)) is not None
-    return may_answer(asked, heard) and (names_code or asked.is_answered_by(heard))
+    names_code = re.search(code, unquoted_customer_text(customer_messages)) is not None
+    return may_answer(asked, customer_messages) and (
+        names_code or asked.is_answered_by(customer_messages)
+    )
 
 
 def _staff_text(asked: PendingRecap, history: Sequence[HistoryMessage]) -> str:
@@ -164,9 +175,9 @@ def covers(asked: PendingRecap, recap: Block) -> bool:
     return before.content.covers(after.content)
 
 
-def unquoted_customer_text(heard: Sequence[CustomerMessageStep]) -> str:
+def unquoted_customer_text(customer_messages: Sequence[CustomerMessageStep]) -> str:
     """Return the customer's own words, without the messages they quote."""
-    return "\n".join(without_quote(each.text) for each in heard)
+    return "\n".join(without_quote(each.text) for each in customer_messages)
 
 
 def _confirm_tap_as_code(asked: PendingRecap, step: CustomerMessageStep) -> CustomerMessageStep:
@@ -227,17 +238,17 @@ class ProposedConsent:
             AnswersSomethingElse: it may be a yes, so the customer is to be asked again.
             NotAgreed: any other reason; the message tells the model what to do instead.
         """
-        text = context.said
+        text = context.customer_text
         _require_no_veto(context, order.payment_method, quote)
-        words = _without_proofs(asked, context.background, context.heard)
-        heard = [_confirm_tap_as_code(asked, each) for each in words]
-        if has_lapsed(asked, context.now) or not may_answer(asked, heard):
+        words = _without_proofs(asked, context.background, context.customer_messages)
+        customer_messages = [_confirm_tap_as_code(asked, each) for each in words]
+        if has_lapsed(asked, context.now) or not may_answer(asked, customer_messages):
             raise AnswersSomethingElse
         recap = unsent_recap(context.blocks)
         if order.shown is None or (recap and not covers(asked, recap)):
             raise UnclearConsent  # this turn has changed the basket
 
-        is_open = replies_to_recap(asked, heard)
+        is_open = replies_to_recap(asked, customer_messages)
         since = "" if is_open else last_reply(context.history)
         unusual = _unusual(context, asked, order)
         shown = recap_text(order, (), context.language)
@@ -337,12 +348,12 @@ def _require_no_veto(
     context: AgentContext, method: PaymentMethod | None, quote: str | None
 ) -> None:
     """Raise `NotAgreed` for the facts that rule out a yes, whatever the words mean."""
-    text = context.said
+    text = context.customer_text
     if quote and not consent.is_quote(quote, text):
         raise NotAgreed(
             "Not placed: consent must be copied exactly from the customer's latest message."
         )
-    if any(each.content_type in ("image", "location") for each in context.heard):
+    if any(each.content_type in ("image", "location") for each in context.customer_messages):
         raise NotAgreed("Not placed: deal with the picture or pin first, then call update_basket.")
     has_transfer = PaymentMethod.BANK_TRANSFER in context.payment_settings.methods
     if method is not None and not (method.is_paid_at_hand_over or has_transfer):

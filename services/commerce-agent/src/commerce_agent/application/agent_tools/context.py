@@ -83,7 +83,7 @@ class AgentContext:
     now: datetime
     shipping: ShippingRule
     handles: HandleRegistry
-    said: str
+    customer_text: str
     """The text of the customer's unanswered messages, without quotes."""
     written: str
     """``said`` plus the customer's earlier messages that the model can see."""
@@ -99,7 +99,7 @@ class AgentContext:
     """The recap that the customer has read last, also if the basket has changed since."""
     open_question: OpenQuestion | None = None
     """The question to which the pending messages reply."""
-    heard: tuple[CustomerMessageStep, ...] = ()
+    customer_messages: tuple[CustomerMessageStep, ...] = ()
     """The messages behind ``said``."""
     history: tuple[HistoryMessage, ...] = ()
     """The messages before them, the shop's included."""

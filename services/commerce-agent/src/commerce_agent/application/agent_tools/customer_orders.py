@@ -53,7 +53,7 @@ class CustomerOrders:
             NoOrder: no order matches.
         """
         if number is not None:
-            if (typed := number.strip().upper()) in context.said.upper():
+            if (typed := number.strip().upper()) in context.customer_text.upper():
                 for own in await self.placed(context):
                     if own.number == typed:
                         context.handles.show_order(own.id, typed)

@@ -70,7 +70,7 @@ class CustomerTools:
 
         def outcome(customer: Customer) -> ToolOutcome:
             stopped = StopScope.ALL if customer.opted_out else StopScope.MARKETING
-            recognised = (parse_stop_request(each.words) for each in context.heard)
+            recognised = (parse_stop_request(each.words) for each in context.customer_messages)
             if any(each and each.scope is stopped for each in recognised):  # confirmed on arrival
                 return ToolOutcome(result=as_result({"stopped": stopped, "customer_knows": True}))
             text = stop_confirmation_text(context.language, opted_out=customer.opted_out)

@@ -59,7 +59,7 @@ class DeliveryResolver:
         region: str | None,
     ) -> regions.Destination | None:
         """Return the delivery with its region, or with the places to offer. Raises as `find`."""
-        address, answer = regions.split_answer(context, before, address)
+        address, answer = regions.split_reply(context, before, address)
         found = await self.find(context, before, method=method, address=address)
         if found is None:
             return None
@@ -176,7 +176,7 @@ class DeliveryResolver:
         chat = await self.places.recent(context.tenant_id, context.conversation_id)
         known = [each for each in (before, context.last_delivery) if each and each.location]
         own = [each.location for each in known if each.address == address]
-        if before and before.location and is_same(address, before.address, context.said):
+        if before and before.location and is_same(address, before.address, context.customer_text):
             own.insert(0, before.location)
         taken = {each.location for each in known} - set(own)
         new = {each.pin for each in chat if each.pin and each.turn == chat[-1].turn}

@@ -49,16 +49,16 @@ class KnowledgeTools:
         self, context: AgentContext, *, query: str, send_image: bool = False
     ) -> ToolOutcome | None:
         """Return the relevant passages. A question that has none is passed on to staff."""
-        earlier = context.written.removesuffix(context.said)
+        earlier = context.written.removesuffix(context.customer_text)
         if safety.is_safety_question(query, earlier=earlier) and safety.is_safety_question(
-            context.said, earlier=earlier
+            context.customer_text, earlier=earlier
         ):
             return await self._search_safety(context, query, earlier, send_image)
         hits = await self._search(context, query, MAX_PASSAGES + 1)
         if relevant := [hit for hit in hits if hit.relevant]:
             return _found(context, relevant, MAX_PASSAGES, send_image)
         hits = hits[:MAX_PASSAGES]
-        if not (topic_of(query) and safety.is_question(f"{context.said}\n{query}")):
+        if not (topic_of(query) and safety.is_question(f"{context.customer_text}\n{query}")):
             return _outcome([], related=hits)
         note = _UNLESS_RELATED if hits else _STAFF_ASKED
         if context.background.corrections:  # one may answer it in other words
@@ -71,7 +71,7 @@ class KnowledgeTools:
     ) -> ToolOutcome | None:
         """Pass a question on to staff without handing the conversation over."""
         subject = topic_subject(topic, context.currency) or question_subject(
-            question, context.said, context.written, context.currency
+            question, context.customer_text, context.written, context.currency
         )
         block = Block(name=NEEDS_PERSON, text=staff_asked_text(subject, context.language))
         note = "The block says that staff are asked. Do not answer this; carry on with the rest."
@@ -92,12 +92,12 @@ class KnowledgeTools:
                 exact.append(hit)
             elif words_in(text, concerns) or (is_on_safety and (hit.relevant or not concerns)):
                 related.append(hit)
-        if not exact and await context.ask_safety(earlier, context.said) is Consent.NO:
+        if not exact and await context.ask_safety(earlier, context.customer_text) is Consent.NO:
             return await self._search_without_staff(context, query, send_image)
         if not (sources := exact + related if context.has_checking_model else exact):
-            if context.has_checking_model and context.is_foreign and query in context.said:
+            if context.has_checking_model and context.is_foreign and query in context.customer_text:
                 return _outcome([], note=_SEARCH_AGAIN)
-            return await self.ask_staff(context, question=context.said)
+            return await self.ask_staff(context, question=context.customer_text)
         note = "Say only what these say. If they leave the question open, call ask_staff."
         outcome = _found(context, sources, _MAX_SAFETY_PASSAGES, send_image, note=note)
         source = outcome.known.knowledge[0] if exact else ""

@@ -140,9 +140,13 @@ async def _judge(
     """Of the lines that the model closes, list those that stay open and those without a verdict."""
     kept, unsure = [], []
     for line in closed:
-        verdict = await context.ask_dropped(line.words, last_reply(context.history), context.said)
+        verdict = await context.ask_dropped(
+            line.words, last_reply(context.history), context.customer_text
+        )
         # a bare "oke" chooses nothing
-        if verdict is Consent.NO or (verdict is Consent.UNSURE and is_plain_yes(context.said, "")):
+        if verdict is Consent.NO or (
+            verdict is Consent.UNSURE and is_plain_yes(context.customer_text, "")
+        ):
             kept.append(line)
         elif verdict is Consent.UNSURE:
             unsure.append(line)

@@ -259,7 +259,7 @@ def _with_question(outcome: ToolOutcome, question: Block) -> ToolOutcome:
 
 
 def _words(context: AgentContext) -> str:
-    return neutralize(context.said)[-limits.CUSTOMER_REQUEST :]
+    return neutralize(context.customer_text)[-limits.CUSTOMER_REQUEST :]
 
 
 async def _changes_nothing(uow: UnitOfWork, order: Order, request: CorrectionRequest) -> bool:

@@ -466,5 +466,5 @@ def _require_customer_may_cancel(context: AgentContext, order: Order) -> None:
 
 def _customer_note(context: AgentContext, note: str) -> str:
     """Return a note that came with a yes, unless it is the yes itself. Raises `UnsafeFreeText`."""
-    is_yes = not unknown_words(note) or is_quote(context.said, note)
+    is_yes = not unknown_words(note) or is_quote(context.customer_text, note)
     return "" if is_yes else validate_free_text(context, note)

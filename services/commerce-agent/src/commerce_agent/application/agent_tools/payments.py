@@ -264,10 +264,12 @@ class PaymentTools:
     async def _file_claim(self, context: AgentContext, number: str | None) -> SentProofs:
         """File what came with the customer's words, and read where their proofs are now."""
         previous = [each.text for each in context.history if each.by == "customer"][-1:]
-        has_file = any(map(describes_file, (*previous, *(each.text for each in context.heard))))
+        has_file = any(
+            map(describes_file, (*previous, *(each.text for each in context.customer_messages)))
+        )
         if not (has_file or context.background.unmatched_proofs):
             return SentProofs()
-        sources = [each.message_id for each in context.heard]
+        sources = [each.message_id for each in context.customer_messages]
         customer_id = context.customer_id
         async with self.payments.uow(context.tenant_id, context.effect()) as uow:
             basket = await uow.orders.find_draft(customer_id)

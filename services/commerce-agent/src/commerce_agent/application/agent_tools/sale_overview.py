@@ -97,7 +97,7 @@ class SaleOverview:
     async def _named_goods(self, context: AgentContext, shown: TurnFacts) -> list[str]:
         if self.search is None or context.background.catalogue or context.agreed:
             return []
-        named = await self.search.named_goods(context.tenant_id, context.said)
+        named = await self.search.named_goods(context.tenant_id, context.customer_text)
         names = [set(words_of(f"{each.name} {each.variant}")) for each in shown.products]
         new = [each for each in named if not any(name >= set(each.split()) for name in names)]
         return new if len(new) <= _MAX_NAMED_GOODS else []
@@ -112,7 +112,7 @@ class SaleOverview:
             passages = await best_passages(
                 self.knowledge,
                 context.tenant_id,
-                context.said,
+                context.customer_text,
                 topic,
                 private_codes=context.background.private_codes,
             )
@@ -138,7 +138,12 @@ class SaleOverview:
         if not rows:
             return ToolOutcome(result="")
         interest = Interest.of(
-            " ".join((context.said, *(p.name for each in context.heard for p in each.shows))),
+            " ".join(
+                (
+                    context.customer_text,
+                    *(p.name for each in context.customer_messages for p in each.shows),
+                )
+            ),
             *(each.name for each in pointed_at[-1:]),
             *(each.text for each in reversed(context.history[-_RECENT_MESSAGES:])),
             chosen={line.variant_id for line in basket.lines} if basket else (),

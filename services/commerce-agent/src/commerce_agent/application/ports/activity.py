@@ -75,7 +75,7 @@ class ActivityLog(Protocol):
         """
         ...
 
-    async def has_told_customer(
+    async def has_notified_customer(
         self, order_ids: Collection[UUID], *, since: datetime | None = None
     ) -> bool:
         """Check whether a message about one of these orders has left."""

@@ -98,7 +98,7 @@ class Reading:
     """The proposals that no longer hold, each with the one that takes its place."""
     delivered: Mapping[OrderId, TranscriptLine] = field(default_factory=dict)
     """The recorded orders whose goods the customer has, each with the message that shows it."""
-    unseen_pictures: Mapping[UUID, UnreadReason] = field(default_factory=dict)
+    unread_images: Mapping[UUID, UnreadReason] = field(default_factory=dict)
     """The messages whose stored picture the model did not get."""
     cancelled: Sequence[Order] = ()
     """The recorded orders that the chat has called off. Only staff cancel them."""

@@ -79,7 +79,7 @@ class CallbackResult:
 class DeliveryRepository(Protocol):
     """Records delivery attempts, in one transaction before the HTTP call and one after it."""
 
-    async def begin(self, claim: Claim, told: CallbackSubject) -> Callback | None:
+    async def begin(self, claim: Claim, subject: CallbackSubject) -> Callback | None:
         """Record the start of an attempt. ``None`` means nothing to send: the claim is finished.
 
         Raises:

@@ -55,7 +55,9 @@ from llm_worker.application.ports.llm_settings import (
 class AgentRunner(Protocol):
     """The agent loop: calls the model and executes the tools that it requests."""
 
-    async def run(self, turn: Turn, journal: Journal, setup: TenantLLMSettings) -> AgentOutcome: ...
+    async def run(
+        self, turn: Turn, journal: Journal, model_settings: TenantLLMSettings
+    ) -> AgentOutcome: ...
 
 
 class ChatbotOrchestrator:

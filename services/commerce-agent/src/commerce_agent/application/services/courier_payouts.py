@@ -198,7 +198,7 @@ async def reverse_payout(
 
     Raises `CourierPayoutNotFound`, `PayoutNotReversible`, `BadText`.
     """
-    reason = line(reason, field="reason", longest=limits.REASON)
+    reason = line(reason, field="reason", max_length=limits.REASON)
     payout = await uow.courier_payouts.get(payout_id)
     await uow.courier_payouts.lock_parcels([parcel.order_id for parcel in payout.parcels])
     await uow.money_accounts.lock(payout.courier_account_id)
@@ -224,7 +224,7 @@ async def _checked(uow: UnitOfWork, new: NewPayout) -> NewPayout:
         message = Detail("A payout names at most %(limit)s parcels.", limit=limits.PAYOUT_PARCELS)
         raise BadPayout(message, field="parcels")
     check_paid_at(new.paid_at, await uow.now(), BadPayout)
-    return replace(new, note=optional_line(new.note, field="note", longest=limits.PAYMENT_NOTE))
+    return replace(new, note=optional_line(new.note, field="note", max_length=limits.PAYMENT_NOTE))
 
 
 async def _receiving_account(uow: UnitOfWork, new: NewPayout) -> MoneyAccount:

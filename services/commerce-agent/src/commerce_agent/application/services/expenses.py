@@ -96,7 +96,7 @@ class ExpenseService:
         Raises `BadExpense` and `BadText`. Unless it ``is_distinct``, it raises `PossibleDuplicate`
         with the ``supplier`` if a card has recorded such a purchase.
         """
-        name = optional_line(supplier, field="supplier", longest=limits.NAME)
+        name = optional_line(supplier, field="supplier", max_length=limits.NAME)
         async with self.uow(tenant_id) as uow:
             debts = await uow.supplier_debts.owed()
             known = (debt for debt in debts if debt.supplier.casefold() == name.casefold())

@@ -136,11 +136,13 @@ class QuickReplyService:
             return await expand(uow, text, links, staff=staff)
 
     async def suggest(
-        self, tenant_id: TenantId, *, heard: str, typed: str = ""
+        self, tenant_id: TenantId, *, customer_text: str, typed: str = ""
     ) -> Sequence[QuickReply]:
         """Suggest quick replies for the customer's text and the typed prefix, best first."""
         async with self.uow(tenant_id) as uow:
-            return suggest_replies(await uow.quick_replies.usable(), heard=heard, typed=typed)
+            return suggest_replies(
+                await uow.quick_replies.usable(), customer_text=customer_text, typed=typed
+            )
 
 
 async def expand(uow: UnitOfWork, text: str, links: TicketLinks, *, staff: str) -> ExpandedReply:

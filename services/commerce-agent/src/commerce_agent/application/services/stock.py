@@ -176,7 +176,7 @@ class StockService:
         skus = {item.sku for item in goods if item.quantity > 0}
         if not skus or len(skus) != len(goods):
             raise BadGoodsReceipt
-        note = optional_line(note, field="note", longest=limits.STOCK_NOTE)
+        note = optional_line(note, field="note", max_length=limits.STOCK_NOTE)
         async with self.uow(tenant_id) as uow:
             products = await uow.products.find_listed(skus=skus, names=(), lock=True)
             changes = _changes(products, goods, sign)

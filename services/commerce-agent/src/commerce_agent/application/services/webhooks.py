@@ -66,7 +66,7 @@ class CallbackService:
     ``webhook-id``.
     """
 
-    desk: DeliveryRepository
+    store: DeliveryRepository
     sender: CallbackSender
     lines: CallLimiter
     rng: random.Random
@@ -81,7 +81,7 @@ class CallbackService:
         """
         subject = CallbackSubject.by(claim)
         with self.lines.line(claim.tenant_id):
-            callback = await self.desk.begin(claim, subject)
+            callback = await self.store.begin(claim, subject)
             if callback is None:
                 return
             result = await self.sender.send(callback.url, signed_headers(callback), callback.body)
@@ -90,7 +90,7 @@ class CallbackService:
             retry_delay = retry_delay_after(
                 callback.failures + 1, asked=result.retry_after, rng=self.rng
             )
-        await self.desk.settle(claim, callback, result, again=retry_delay)
+        await self.store.settle(claim, callback, result, again=retry_delay)
         log.info(
             "callback_attempted",
             tenant_id=str(claim.tenant_id),

@@ -114,15 +114,15 @@ class BroadcastDraft:
         """
         has_image = self.poster or self.photo_product_id
         max_length = limits.BROADCAST_CAPTION if has_image else limits.BROADCAST_TEXT
-        text = paragraph(self.text, field="text", longest=max_length)
+        text = paragraph(self.text, field="text", max_length=max_length)
         if bool(text) == bool(self.template_id) or (has_image and not text):
             raise BadBroadcastMessage
         validate_text(text)
         values = {
-            name: line(value, field=name, longest=limits.BROADCAST_VALUE)
+            name: line(value, field=name, max_length=limits.BROADCAST_VALUE)
             for name, value in self.template_values.items()
         }
-        name = line(self.name, field="name", longest=limits.BROADCAST_NAME)
+        name = line(self.name, field="name", max_length=limits.BROADCAST_NAME)
         return replace(self, name=name, text=text, template_values=values)
 
 

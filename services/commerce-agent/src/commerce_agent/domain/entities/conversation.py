@@ -76,7 +76,7 @@ class Conversation(Ownership, ReadingState, EarlierMessages, Agreement):
         *,
         turn_id: TurnId,
         reply_id: ReplyId,
-        bubbles: int,
+        part_count: int,
         lease_epoch: int,
         real: bool,
         at: datetime,
@@ -94,7 +94,7 @@ class Conversation(Ownership, ReadingState, EarlierMessages, Agreement):
                 **self._event_fields(at),
                 turn_id=turn_id,
                 reply_id=reply_id,
-                bubbles=bubbles,
+                bubbles=part_count,
                 lease_epoch=lease_epoch,
                 fence=self.lease_epoch,
             )

@@ -474,13 +474,13 @@ class _EventFields(TypedDict):
 
 
 def _address(text: str) -> str:
-    return paragraph(text, field="address", longest=limits.ADDRESS)
+    return paragraph(text, field="address", max_length=limits.ADDRESS)
 
 
 def _note(text: str, *, stored: str | None = None) -> str:
     """Validate a note. One that a merge made longer than the limit may stay, but not grow."""
-    longest = max(limits.CUSTOMER_NOTE, len(stored or ""))
-    return paragraph(text, field="note", longest=longest)
+    max_length = max(limits.CUSTOMER_NOTE, len(stored or ""))
+    return paragraph(text, field="note", max_length=max_length)
 
 
 def _is_whatsapp_address(text: str) -> bool:

@@ -204,14 +204,14 @@ def _figures(*texts: str | None) -> set[str]:
 
 def valid_title(title: str) -> str:
     """Validate and normalize a title. Raises `BadText`."""
-    return line(title, field="title", longest=limits.KNOWLEDGE_TITLE)
+    return line(title, field="title", max_length=limits.KNOWLEDGE_TITLE)
 
 
 def valid_text(text: str) -> str:
     """Validate and normalize an entry's text. Raises `BadText`."""
     # text pasted from Word or a PDF has these kinds of line break
     text = with_tables("\n".join(text.splitlines()))
-    cleaned = paragraph(text, field="text", longest=limits.KNOWLEDGE_TEXT)
+    cleaned = paragraph(text, field="text", max_length=limits.KNOWLEDGE_TEXT)
     if not cleaned:
         raise BadText("text must not be empty", field="text")
     return cleaned

@@ -62,9 +62,11 @@ class Label(Aggregate):
         return cls(
             id=LabelId(new_id()),
             tenant_id=tenant_id,
-            name=line(name, field="name", longest=limits.LABEL_NAME),
+            name=line(name, field="name", max_length=limits.LABEL_NAME),
             color=_color(color),
-            description=optional_line(description, field="description", longest=limits.LABEL_TEXT),
+            description=optional_line(
+                description, field="description", max_length=limits.LABEL_TEXT
+            ),
         )
 
     def change(
@@ -77,11 +79,13 @@ class Label(Aggregate):
     ) -> None:
         """Update the given fields, skipping ``None``. Raises `BadText`, `BadColor`."""
         if name is not None:
-            name = line(name, field="name", longest=limits.LABEL_NAME)
+            name = line(name, field="name", max_length=limits.LABEL_NAME)
         if color is not None:
             color = _color(color)
         if description is not None:
-            description = optional_line(description, field="description", longest=limits.LABEL_TEXT)
+            description = optional_line(
+                description, field="description", max_length=limits.LABEL_TEXT
+            )
 
         self.name = self.name if name is None else name
         self.color = self.color if color is None else color
@@ -139,7 +143,7 @@ class ConversationLabel:
             tenant_id=tenant_id,
             applied_by=by,
             actor=actor or by.value,
-            reason=optional_line(reason, field="reason", longest=limits.LABEL_TEXT),
+            reason=optional_line(reason, field="reason", max_length=limits.LABEL_TEXT),
             confidence=confidence,
         )
 

@@ -105,10 +105,10 @@ class Member(Aggregate):
         member = cls(
             id=user_id,
             tenant_id=tenant_id,
-            name=line(name, field="name", longest=limits.MEMBER_NAME),
+            name=line(name, field="name", max_length=limits.MEMBER_NAME),
             email=normalize_email(email),
             role=role,
-            team=optional_line(team, field="team", longest=limits.TEAM),
+            team=optional_line(team, field="team", max_length=limits.TEAM),
             sees=sees,
             password_hash=password_hash,
             preset=preset,
@@ -162,11 +162,13 @@ class Member(Aggregate):
         if rights is None and preset is self.preset:
             rights = self.rights
         wanted = {
-            "name": None if name is None else line(name, field="name", longest=limits.MEMBER_NAME),
+            "name": None
+            if name is None
+            else line(name, field="name", max_length=limits.MEMBER_NAME),
             "role": role,
             "team": None
             if team is None
-            else optional_line(team, field="team", longest=limits.TEAM),
+            else optional_line(team, field="team", max_length=limits.TEAM),
             "sees": sees,
             "available": available,
             "active": active,

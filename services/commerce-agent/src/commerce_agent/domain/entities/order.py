@@ -98,7 +98,7 @@ class Order(Negotiation, Approval, UnconfirmedDelivery, OpeningBalance, RefundBo
         """
         self._require_cancellable()
         if self.called_off is None:
-            cleaned_reason = optional_line(reason, field="reason", longest=limits.ORDER_REASON)
+            cleaned_reason = optional_line(reason, field="reason", max_length=limits.ORDER_REASON)
             self.called_off = CancellationRequest(
                 actor=actor, reason=cleaned_reason, at=at, notify=notify, keep_deposit=keep_deposit
             )
@@ -107,7 +107,7 @@ class Order(Negotiation, Approval, UnconfirmedDelivery, OpeningBalance, RefundBo
     def cancel(self, *, actor: str, reason: str, at: datetime) -> None:
         """Cancel an unpaid order. Raises `IllegalOrderTransition`, `BadText`."""
         self._require_cancellable()
-        cleaned_reason = optional_line(reason, field="reason", longest=limits.ORDER_REASON)
+        cleaned_reason = optional_line(reason, field="reason", max_length=limits.ORDER_REASON)
         self._drop_waiting_deal(actor, at)
         self.drop_owed_recap()
         self._move_to(OrderStatus.CANCELLED)  # a waiting proof stays: its money may have arrived

@@ -252,7 +252,7 @@ class Return(Aggregate):
 
     def decide(self, status: ReturnStatus, *, answer: str, actor: str, at: datetime) -> None:
         """Change the status, with words for the customer. Raises as `approve` does."""
-        answer = paragraph(answer, field="answer", longest=limits.RETURN_NOTE)
+        answer = paragraph(answer, field="answer", max_length=limits.RETURN_NOTE)
         self._become(status, actor, at)
         self.answer = answer
 
@@ -271,7 +271,7 @@ class Return(Aggregate):
     def close(self, reason: str, *, actor: str, at: datetime) -> None:
         """End it after its parcel has arrived. Raises `IllegalReturnTransition`, `BadText`."""
         self.require_next(ReturnStatus.COMPLETED)
-        self.close_reason = paragraph(reason, field="reason", longest=limits.RETURN_NOTE)
+        self.close_reason = paragraph(reason, field="reason", max_length=limits.RETURN_NOTE)
         self.decide(ReturnStatus.CANCELLED, answer="", actor=actor, at=at)
 
     def complete(

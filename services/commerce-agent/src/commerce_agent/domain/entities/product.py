@@ -126,7 +126,7 @@ class Product(Aggregate):
             tenant_id=tenant_id,
             name=line(draft.name, field="name"),
             variants=(),
-            category=optional_line(draft.category, field="category", longest=limits.CATEGORY),
+            category=optional_line(draft.category, field="category", max_length=limits.CATEGORY),
             description=paragraph(draft.description, field="description"),
             images=_images(draft.images, tenant_id),
             active=draft.active,
@@ -191,7 +191,9 @@ class Product(Aggregate):
         """Update category and description; ``None`` skips a field and ``""`` clears it."""
         changes = {}
         if category is not None:
-            changes["category"] = optional_line(category, field="category", longest=limits.CATEGORY)
+            changes["category"] = optional_line(
+                category, field="category", max_length=limits.CATEGORY
+            )
         if description is not None:
             changes["description"] = paragraph(description, field="description")
         self._change(at, **changes)
@@ -489,7 +491,7 @@ def _min_quantity(units: int) -> int:
 def _images(
     paths: Iterable[str], tenant_id: TenantId, current: Sequence[str] = ()
 ) -> tuple[str, ...]:
-    cleaned = lines(paths, field="images", most=MAX_IMAGES, longest=limits.IMAGE_PATH)
+    cleaned = lines(paths, field="images", max_count=MAX_IMAGES, max_length=limits.IMAGE_PATH)
     if not all(path in current or may_choose(tenant_id, path) for path in cleaned):
         raise BadProduct("an image must be one that this shop has uploaded", field="images")
     return cleaned

@@ -62,10 +62,12 @@ class ReplyDraft:
             "shortcut": normalize_shortcut(self.shortcut),
             "content": variables.validate_variables(paragraph(self.content, field="content")),
             "category": optional_line(
-                self.category, field="category", longest=limits.QUICK_REPLY_CATEGORY
+                self.category, field="category", max_length=limits.QUICK_REPLY_CATEGORY
             ),
-            "team": optional_line(self.team, field="team", longest=limits.TEAM),
-            "image": "".join(lines([self.image], field="image", most=1, longest=limits.IMAGE_PATH))
+            "team": optional_line(self.team, field="team", max_length=limits.TEAM),
+            "image": "".join(
+                lines([self.image], field="image", max_count=1, max_length=limits.IMAGE_PATH)
+            )
             if self.image
             else "",
         }

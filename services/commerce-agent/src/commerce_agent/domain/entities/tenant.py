@@ -133,35 +133,35 @@ class ShopProfile:
 
     def __post_init__(self) -> None:
         checked = {
-            "about": paragraph(self.about, field="about", longest=limits.SHOP_ABOUT),
-            "address": paragraph(self.address, field="address", longest=limits.PROFILE_LINE),
-            "hours": paragraph(self.hours, field="hours", longest=limits.PROFILE_LINE),
-            "persona": paragraph(self.persona, field="persona", longest=limits.PERSONA),
+            "about": paragraph(self.about, field="about", max_length=limits.SHOP_ABOUT),
+            "address": paragraph(self.address, field="address", max_length=limits.PROFILE_LINE),
+            "hours": paragraph(self.hours, field="hours", max_length=limits.PROFILE_LINE),
+            "persona": paragraph(self.persona, field="persona", max_length=limits.PERSONA),
             "instructions": lines(
                 self.instructions,
                 field="instructions",
-                most=limits.INSTRUCTIONS,
-                longest=limits.INSTRUCTION,
+                max_count=limits.INSTRUCTIONS,
+                max_length=limits.INSTRUCTION,
             ),
             "policies": lines(
                 self.policies,
                 field="policies",
-                most=limits.SHOP_POLICIES,
-                longest=limits.PROFILE_LINE,
+                max_count=limits.SHOP_POLICIES,
+                max_length=limits.PROFILE_LINE,
             ),
             "links": _links(self.links),
             "tone": Tone(self.tone),
             "hand_over_rules": lines(
                 self.hand_over_rules,
                 field="hand_over_rules",
-                most=limits.HAND_OVER_RULES,
-                longest=limits.HAND_OVER_RULE,
+                max_count=limits.HAND_OVER_RULES,
+                max_length=limits.HAND_OVER_RULE,
             ),
             "hand_over_words": lines(
                 self.hand_over_words,
                 field="hand_over_words",
-                most=limits.HAND_OVER_WORDS,
-                longest=limits.HAND_OVER_WORD,
+                max_count=limits.HAND_OVER_WORDS,
+                max_length=limits.HAND_OVER_WORD,
             ),
         }
         for name, value in checked.items():
@@ -245,7 +245,7 @@ class Tenant(Aggregate):
             profile=profile or ShopProfile(),
             forgets_quiet_chats=forgets_quiet_chats,
             llm_config_name=line(
-                llm_config_name, field="llm_config_name", longest=limits.CONFIG_NAME
+                llm_config_name, field="llm_config_name", max_length=limits.CONFIG_NAME
             ),
         )
         tenant._record(TenantCreated(tenant_id=tenant.id, occurred_at=at, slug=tenant.slug))
@@ -277,7 +277,7 @@ class Tenant(Aggregate):
             self.profile if profile is None else profile,
             self.llm_config_name
             if llm_config_name is None
-            else line(llm_config_name, field="llm_config_name", longest=limits.CONFIG_NAME),
+            else line(llm_config_name, field="llm_config_name", max_length=limits.CONFIG_NAME),
         )
         self.name, self.timezone, self.language, self.profile, self.llm_config_name = after
         names = ("name", "timezone", "language", "profile", "llm_config_name")
@@ -515,7 +515,9 @@ def _timezone(name: str) -> str:
 
 
 def _links(addresses: Iterable[str]) -> tuple[str, ...]:
-    cleaned = lines(addresses, field="links", most=limits.SHOP_LINKS, longest=limits.PROFILE_LINE)
+    cleaned = lines(
+        addresses, field="links", max_count=limits.SHOP_LINKS, max_length=limits.PROFILE_LINE
+    )
     for address in cleaned:
         try:
             parts = urlsplit(address)

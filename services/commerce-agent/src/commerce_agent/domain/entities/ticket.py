@@ -415,4 +415,4 @@ def _to_json(value: Any) -> Any:
 
 
 def _subject(text: str, *, field: str = "subject") -> str:
-    return line(text, field=field, longest=limits.TICKET_SUBJECT)
+    return line(text, field=field, max_length=limits.TICKET_SUBJECT)

@@ -88,7 +88,7 @@ class TicketBoard(Aggregate):
         return cls(
             id=BoardId(new_id()),
             tenant_id=tenant_id,
-            name=line(name, field="name", longest=limits.BOARD_NAME),
+            name=line(name, field="name", max_length=limits.BOARD_NAME),
             columns=_validate_columns(columns),
             created_at=at,
             is_default=is_default,
@@ -97,7 +97,7 @@ class TicketBoard(Aggregate):
     def change(self, *, name: str | None = None, columns: Iterable[Column] | None = None) -> None:
         """Update the given fields, skipping ``None``. Raises `BadBoard`, `BadText`."""
         new_name = (
-            self.name if name is None else line(name, field="name", longest=limits.BOARD_NAME)
+            self.name if name is None else line(name, field="name", max_length=limits.BOARD_NAME)
         )
         self.columns = self.columns if columns is None else _validate_columns(columns)
         self.name = new_name
@@ -130,7 +130,7 @@ class TicketBoard(Aggregate):
 
 def _validate_columns(columns: Iterable[Column]) -> tuple[Column, ...]:
     cleaned = tuple(
-        Column(line(each.name, field="columns", longest=limits.BOARD_NAME), tuple(each.statuses))
+        Column(line(each.name, field="columns", max_length=limits.BOARD_NAME), tuple(each.statuses))
         for each in columns
     )
     status_counts = Counter(status for each in cleaned for status in each.statuses)

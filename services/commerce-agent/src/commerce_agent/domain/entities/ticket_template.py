@@ -42,9 +42,9 @@ class TemplateDraft:
 
     def __post_init__(self) -> None:
         cleaned = {
-            "name": line(self.name, field="name", longest=limits.BOARD_NAME),
+            "name": line(self.name, field="name", max_length=limits.BOARD_NAME),
             "subject": variables.validate_variables(
-                line(self.subject, field="subject", longest=limits.TICKET_SUBJECT)
+                line(self.subject, field="subject", max_length=limits.TICKET_SUBJECT)
             ),
             "description": variables.validate_variables(
                 paragraph(self.description, field="description")
@@ -76,7 +76,7 @@ class TicketTemplate(Aggregate):
         subject = variables.fill(content.subject, values)
         description = variables.fill(content.description, values)
         draft = TicketDraft(
-            subject=tidy_line(subject.text, longest=limits.TICKET_SUBJECT) or content.name,
+            subject=tidy_line(subject.text, max_length=limits.TICKET_SUBJECT) or content.name,
             description=description.text,
             priority=content.priority,
             links=links,

@@ -7,13 +7,13 @@ from commerce_agent.domain.services.search.query_terms import STOP_WORDS, words_
 
 
 def suggest_replies(
-    replies: Iterable[QuickReply], *, heard: str, typed: str = "", most: int = 5
+    replies: Iterable[QuickReply], *, customer_text: str, typed: str = "", max_count: int = 5
 ) -> Sequence[QuickReply]:
     """Return the best quick replies whose shortcut starts with ``typed``.
 
-    They are ranked by words shared with the customer's message (``heard``), then by usage.
+    They are ranked by words shared with the customer's message (``customer_text``), then by usage.
     """
-    message_words = set(words_of(heard)) - STOP_WORDS
+    message_words = set(words_of(customer_text)) - STOP_WORDS
     start = typed.strip().lower()
 
     def rank(reply: QuickReply) -> tuple[int, int, str]:
@@ -22,4 +22,4 @@ def suggest_replies(
         return -len(message_words & reply_words), -reply.used, draft.shortcut
 
     matching = [reply for reply in replies if reply.draft.shortcut.startswith(start or "/")]
-    return sorted(matching, key=rank)[:most]
+    return sorted(matching, key=rank)[:max_count]

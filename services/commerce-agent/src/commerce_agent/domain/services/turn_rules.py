@@ -32,11 +32,11 @@ class BufferRule:
     """The debounce rule for collecting a customer's messages before the AI replies."""
 
     quiet: timedelta
-    longest: timedelta
+    max_wait: timedelta
 
     def due(self, *, now: datetime, first_unanswered_at: datetime) -> datetime:
-        """Return the reply time: after ``quiet``, at most ``longest`` after the first message."""
-        return min(now + self.quiet, first_unanswered_at + self.longest)
+        """Return the reply time: after ``quiet``, at most ``max_wait`` after the first message."""
+        return min(now + self.quiet, first_unanswered_at + self.max_wait)
 
 
 def is_recovered(*, sent_at: datetime, now: datetime, from_history: bool = False) -> bool:

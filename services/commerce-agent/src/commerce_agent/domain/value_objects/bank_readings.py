@@ -52,7 +52,7 @@ class IncomingLine:
     source_id: str = ""
 
     def __post_init__(self) -> None:
-        object.__setattr__(self, "text", tidy_line(self.text, longest=limits.BANK_LINE_TEXT))
+        object.__setattr__(self, "text", tidy_line(self.text, max_length=limits.BANK_LINE_TEXT))
         if not _is_amount(self.amount) or not self.amount:
             message = "The amount must not be zero, and has at most 15 digits and two decimals."
             raise BadBankLine(message, field="amount")

@@ -128,17 +128,19 @@ class Delivery:
     sender_phone: str = ""
 
     def __post_init__(self) -> None:
-        address = paragraph(self.address, field="address", longest=limits.ADDRESS)
+        address = paragraph(self.address, field="address", max_length=limits.ADDRESS)
         object.__setattr__(self, "address", address)
         if self.method is DeliveryMethod.SHIPPING and not self.address:
             raise BadDelivery("shipping needs an address")
         name = optional_line(
-            self.recipient_name, field="recipient_name", longest=limits.CONTACT_NAME
+            self.recipient_name, field="recipient_name", max_length=limits.CONTACT_NAME
         )
         object.__setattr__(self, "recipient_name", name)
         if self.recipient_phone:
             object.__setattr__(self, "recipient_phone", parse_phone(self.recipient_phone))
-        sender = optional_line(self.sender_name, field="sender_name", longest=limits.CONTACT_NAME)
+        sender = optional_line(
+            self.sender_name, field="sender_name", max_length=limits.CONTACT_NAME
+        )
         object.__setattr__(self, "sender_name", sender)
         if self.sender_phone:
             object.__setattr__(self, "sender_phone", parse_phone(self.sender_phone))

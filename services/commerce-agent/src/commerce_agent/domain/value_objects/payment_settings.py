@@ -47,8 +47,8 @@ class BankAccount:
     holder: str
 
     def __post_init__(self) -> None:
-        object.__setattr__(self, "bank", line(self.bank, field="bank", longest=limits.BANK_NAME))
-        holder = line(self.holder, field="holder", longest=limits.BANK_HOLDER)
+        object.__setattr__(self, "bank", line(self.bank, field="bank", max_length=limits.BANK_NAME))
+        holder = line(self.holder, field="holder", max_length=limits.BANK_HOLDER)
         object.__setattr__(self, "holder", holder)
         object.__setattr__(self, "number", re.sub(r"[\s.-]", "", self.number))
         if not re.fullmatch(r"[0-9]{5,24}", self.number):

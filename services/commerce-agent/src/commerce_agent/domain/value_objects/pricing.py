@@ -91,7 +91,7 @@ class TaxRule:
     """True if the prices already contain both, so that the total does not change."""
 
     def __post_init__(self) -> None:
-        name = optional_line(self.name, field="name", longest=limits.TAX_NAME)
+        name = optional_line(self.name, field="name", max_length=limits.TAX_NAME)
         object.__setattr__(self, "name", name)
 
     @property
@@ -187,7 +187,9 @@ class StaffDiscount:
     actor: str
 
     def __post_init__(self) -> None:
-        object.__setattr__(self, "reason", line(self.reason, field="reason", longest=limits.REASON))
+        object.__setattr__(
+            self, "reason", line(self.reason, field="reason", max_length=limits.REASON)
+        )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -199,7 +201,9 @@ class StaffShippingFee:
     actor: str
 
     def __post_init__(self) -> None:
-        object.__setattr__(self, "reason", line(self.reason, field="reason", longest=limits.REASON))
+        object.__setattr__(
+            self, "reason", line(self.reason, field="reason", max_length=limits.REASON)
+        )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -22,7 +22,7 @@ class ReturnPolicy:
     """Counted from delivery, or from dispatch if no delivery was recorded."""
 
     def __post_init__(self) -> None:
-        text = paragraph(self.text, field="text", longest=limits.RETURN_POLICY)
+        text = paragraph(self.text, field="text", max_length=limits.RETURN_POLICY)
         object.__setattr__(self, "text", text)
         if self.days is not None and not 1 <= self.days <= 365:
             raise BadReturnPolicy(field="days")

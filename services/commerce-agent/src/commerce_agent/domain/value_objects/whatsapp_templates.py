@@ -112,12 +112,12 @@ class TemplateContent:
         Raises:
             Invalid: Meta would refuse it. The error is `BadText` or one of this module.
         """
-        body = paragraph(self.body, field="body", longest=limits.TEMPLATE_BODY)
-        line(body.replace("\n", " "), field="body", longest=limits.TEMPLATE_BODY)
-        header = optional_line(self.header, field="header", longest=limits.TEMPLATE_LINE)
-        footer = optional_line(self.footer, field="footer", longest=limits.TEMPLATE_LINE)
+        body = paragraph(self.body, field="body", max_length=limits.TEMPLATE_BODY)
+        line(body.replace("\n", " "), field="body", max_length=limits.TEMPLATE_BODY)
+        header = optional_line(self.header, field="header", max_length=limits.TEMPLATE_LINE)
+        footer = optional_line(self.footer, field="footer", max_length=limits.TEMPLATE_LINE)
         buttons = tuple(
-            line(each, field="buttons", longest=limits.TEMPLATE_BUTTON) for each in self.buttons
+            line(each, field="buttons", max_length=limits.TEMPLATE_BUTTON) for each in self.buttons
         )
         fixed_text = " ".join((_PLACEHOLDER.sub("", body), header, footer, *buttons))
         if "{{" in fixed_text or "}}" in fixed_text:

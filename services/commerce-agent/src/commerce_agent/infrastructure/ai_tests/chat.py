@@ -35,7 +35,7 @@ _EMPTY: Final = (
 _COPIED: Final = ("tenants", "labels", "ticket_boards", "vouchers")
 """Tables that a turn both reads from the shop and writes or locks."""
 _ADDRESS: Final = ChatAddress("6280000000000@c.us")
-_INGESTOR: Final = CustomerMessageIngestor(BufferRule(quiet=timedelta(0), longest=timedelta(0)))
+_INGESTOR: Final = CustomerMessageIngestor(BufferRule(quiet=timedelta(0), max_wait=timedelta(0)))
 
 
 @dataclass(frozen=True, slots=True)

@@ -134,5 +134,5 @@ async def _judge(
     met, reason = (json_value_at(key, text) for key in ("met", "reason"))
     if not isinstance(met, bool):
         return replace(played, cause="unreadable_verdict")
-    played = replace(played, reason=tidy_line(str(reason or ""), longest=limits.VERDICT_REASON))
+    played = replace(played, reason=tidy_line(str(reason or ""), max_length=limits.VERDICT_REASON))
     return replace(played, verdict="passed" if met else "failed", cause="" if met else "words")

@@ -85,7 +85,7 @@ class _Delivery:
     def finish(self, record: HealthLog, *, was_accepted: bool) -> None:
         record.due[self.key] = self.at + self.report.repeat_seconds
         if was_accepted:
-            record.note_told(self.report)
+            record.mark_notified(self.report)
 
 
 @dataclass(slots=True)

@@ -123,7 +123,7 @@ class HealthLog:
             is_told=was_just_reported,
         )
 
-    def note_told(self, report: Report) -> None:
+    def mark_notified(self, report: Report) -> None:
         if outage := self.outages.get(report.problem_key):
             outage.is_told = True
 

@@ -321,7 +321,7 @@ def _rate(price: _Price) -> Rate:
     unit = _HOURS_PER_UNIT.get(price.shipment_duration_unit or "")
     span = [int(each) for each in re.findall(r"\d{1,3}", price.shipment_duration_range or "")]
     cod_fee = price.cash_on_delivery_fee or 0
-    service_name = tidy_line(price.courier_service_name, longest=limits.COURIER_SERVICE_NAME)
+    service_name = tidy_line(price.courier_service_name, max_length=limits.COURIER_SERVICE_NAME)
     listed = price.available_collection_method or ()
     methods = [method for method, name in _COLLECTIONS.items() if name in listed]
     return Rate(

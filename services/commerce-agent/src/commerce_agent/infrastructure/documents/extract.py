@@ -29,7 +29,9 @@ def extract(content: bytes, *, charset: str = "", url: str = "", locale: str = "
     if (text := without_struck_text(document.text)) != document.text:
         warnings.add(ReadWarning.STRUCK_TEXT)
     text = _LIGATURES.sub(lambda match: unicodedata.normalize("NFKC", match[0]), text)
-    lines = (tidy_line(line, longest=len(line)) for line in _INVISIBLE.sub("", text).splitlines())
+    lines = (
+        tidy_line(line, max_length=len(line)) for line in _INVISIBLE.sub("", text).splitlines()
+    )
     text = re.sub(r"\n{3,}", "\n\n", "\n".join(lines)).strip()
     if not text:
         raise UnreadableDocument(ReadFailure.EMPTY)

@@ -31,13 +31,13 @@ def split_pdf(content: bytes) -> dict[str, Any]:
     if len(pdf) > MAX_PDF_PAGES:
         raise UnreadableDocument(ReadFailure.TOO_LONG)
 
-    scans = [index for index, page in enumerate(pdf) if _is_picture(page)]
-    pictures = [_jpeg(pdf[index]) for index in scans[: limits.LIST_PICTURES]]
+    scans = [index for index, page in enumerate(pdf) if _is_image(page)]
+    images = [_jpeg(pdf[index]) for index in scans[: limits.LIST_IMAGES]]
     text = _text_without(pdf, scans) if scans else extract(content).text
-    return {"text": text, "pictures": pictures, "pages_skipped": len(scans) - len(pictures)}
+    return {"text": text, "pictures": images, "pages_skipped": len(scans) - len(images)}
 
 
-def _is_picture(page: Any) -> bool:
+def _is_image(page: Any) -> bool:
     text = page.get_textpage().get_text_bounded()
     if sum(map(str.isalnum, text)) < _MIN_CHARACTERS:
         return any(True for _ in page.get_objects([FPDF_PAGEOBJ_IMAGE, FPDF_PAGEOBJ_PATH]))

@@ -76,8 +76,8 @@ class IsolatedDocumentReader:
 
     async def read_pdf(self, content: bytes) -> PdfContent:
         result = await self._result(content, {"split": "pages"})
-        pictures = [b64decode(picture) for picture in result["pictures"]]
-        return PdfContent(result["text"], pictures, result["pages_skipped"])
+        images = [b64decode(image) for image in result["pictures"]]
+        return PdfContent(result["text"], images, result["pages_skipped"])
 
     async def _extract(self, content: bytes, **options: str) -> Document:
         result = await self._result(content, options)

@@ -68,7 +68,7 @@ class MeteredCaller(ModelCaller):
         await self.require_budget()
         chain = [replace(each, min_answer_length=1) for each in chain]
         reply = await self.call_recorded(chain, prompt, deadline=limit, end_user=end_user)
-        return reply.answer.text
+        return reply.completion.text
 
     async def call_recorded(self, *args: Any, **options: Any) -> ModelReply:
         attempts = options.setdefault("attempts", [])

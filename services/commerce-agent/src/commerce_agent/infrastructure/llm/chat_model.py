@@ -29,7 +29,7 @@ from llm_worker.domain.services.llm_selector import NoModelFits, estimated_token
 from llm_worker.infrastructure.llm.errors import ContextTooLong, ModelRefused
 from llm_worker.infrastructure.llm.model_call import ModelCaller, ModelReply
 from llm_worker.infrastructure.llm.response_validator import (
-    AnswerTooLarge,
+    CompletionTooLarge,
     InvalidResponse,
 )
 from shared.kernel.errors import DomainError
@@ -63,13 +63,13 @@ class ChatModel:
         language: str,
         time_left: Callable[[], timedelta],
         build: Callable[..., list[BaseMessage]] = build_messages,
-        pictures: Sequence[str] | None = None,
+        images: Sequence[str] | None = None,
     ) -> None:
         """``build`` makes the prompt, from the arguments of `build_messages`.
 
-        ``pictures`` are the paths of the images to show, instead of the customer's latest.
+        ``images`` are the paths of the images to show, instead of the customer's latest.
         """
-        self._pictures = pictures
+        self._pictures = images
         self._build = build
         self._turn = turn
         self._journal = journal
@@ -103,7 +103,7 @@ class ChatModel:
             raise NoCompletion(FallbackReason.CAPS) from error
         except DomainError as error:
             raise agent_error(error) from error
-        if reply.answer.is_empty:
+        if reply.completion.is_empty:
             raise await self._record_empty_completion(FallbackReason.NO_ANSWER, attempts)
 
         step = response_step(reply, attempts)
@@ -116,7 +116,7 @@ class ChatModel:
         """Check for a response that was too large, or that spent all its tokens on reasoning."""
         config = self._llm.models.get(attempt.config_name)
         is_spent = config is not None and attempt.tokens_out >= config.max_tokens
-        return is_spent or attempt.outcome == AnswerTooLarge.code
+        return is_spent or attempt.outcome == CompletionTooLarge.code
 
     async def _record_empty_completion(
         self, fault: FallbackReason, attempts: Sequence[Attempt]

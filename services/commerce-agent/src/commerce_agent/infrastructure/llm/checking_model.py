@@ -276,7 +276,7 @@ class CheckingModel:
                     failures.append(f"{first.name}: {error.code}")
                 chain = [] if isinstance(error, ModelRefused) else chain[len(ready) :]
                 continue
-            text = reply.answer.text
+            text = reply.completion.text
             name = reply.record.config_name
             if read(text) is not None:
                 break

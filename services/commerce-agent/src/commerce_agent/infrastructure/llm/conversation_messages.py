@@ -61,22 +61,22 @@ def build_messages(
     language: str,
     *,
     history: int,
-    pictures: ImageDataUrls = NO_IMAGES,
+    images: ImageDataUrls = NO_IMAGES,
     overview: str = "",
 ) -> list[BaseMessage]:
     """Build the system prompt, the last ``history`` messages and the turn so far.
 
     Older customer messages are summarised. Tool results directly follow the completion that
     requested them, even if the customer wrote in between. A draft superseded by a newer customer
-    message is left out. ``pictures`` holds the images in view, and ``overview`` the basket and the
+    message is left out. ``images`` holds the images in view, and ``overview`` the basket and the
     products shown earlier.
     """
     recent = turn.history[-history:] if history else ()
     before = turn.history[: len(turn.history) - len(recent)] if history else ()
     data = HumanMessage(turn_data(turn, language, overview))
     current = {each.picture for each in customer_messages(steps)}
-    earlier = {path: url for path, url in pictures.items() if path not in current}
-    conversation = [*_summary(before), *_history(recent, earlier), *_turn(steps, pictures, data)]
+    earlier = {path: url for path, url in images.items() if path not in current}
+    conversation = [*_summary(before), *_history(recent, earlier), *_turn(steps, images, data)]
     if not isinstance(conversation[0], HumanMessage):
         # some providers need a user message first
         conversation.insert(0, HumanMessage(SHOP_WROTE_FIRST))
@@ -87,15 +87,15 @@ def build_messages(
     return [system, *_merged(conversation)]
 
 
-def wrap_customer_text(text: str, *, longest: int = _MAX_MESSAGE_LENGTH) -> str:
+def wrap_customer_text(text: str, *, max_length: int = _MAX_MESSAGE_LENGTH) -> str:
     """Wrap customer text in delimiters that it cannot close, to resist prompt injection.
 
     Angle brackets become look-alikes, invisible characters are removed, and the text is cut at
-    ``longest`` characters.
+    ``max_length`` characters.
     """
     escaped = neutralize(text)
-    if len(escaped) > longest:
-        escaped = escaped[:longest] + " […]"
+    if len(escaped) > max_length:
+        escaped = escaped[:max_length] + " […]"
     return f"<customer_message>{escaped.strip()}</customer_message>"
 
 
@@ -127,7 +127,7 @@ def _turn(
             yield from unsent
             yield from exchange_messages(exchange, number, current)
             unsent = []
-        yield from (_customer_message(step, images) for step in exchange.heard)
+        yield from (_customer_message(step, images) for step in exchange.customer_messages)
     yield from unsent
 
 

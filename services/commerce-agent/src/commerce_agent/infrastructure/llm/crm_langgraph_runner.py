@@ -79,19 +79,22 @@ class CRMLangGraphRunner:
         self._monotonic = monotonic
         self._graph = _build_graph()
 
-    async def run(self, turn: Turn, journal: Journal, setup: TenantLLMSettings) -> AgentOutcome:
+    async def run(
+        self, turn: Turn, journal: Journal, model_settings: TenantLLMSettings
+    ) -> AgentOutcome:
         """Resume the turn from its journal and run until it has an outcome.
 
         Pending tool calls run first, and a pending draft is validated. The limits on model and
         tool calls apply to the whole turn, however often it is resumed. Each prompt goes to
-        the chain that ``setup`` selects for its size: the turn's model, then its fallbacks.
+        the chain that ``model_settings`` selects for its size: the turn's model, then its
+        fallbacks.
 
         Raises:
             AgentUnavailable: no model is available, or the tenant's model is misconfigured.
             Fenced: this worker has lost the conversation's lease.
         """
         run = _AgentRun(
-            turn, journal, setup, self._caller, self._tools, self._monotonic, self._media
+            turn, journal, model_settings, self._caller, self._tools, self._monotonic, self._media
         )
         await run.read_overview()
         state = await self._graph.ainvoke({"run": run, "outcome": None})

@@ -90,13 +90,13 @@ class DraftCheck:
         self,
         turn: Turn,
         journal: Journal,
-        setup: TenantLLMSettings,
+        model_settings: TenantLLMSettings,
         caller: ModelCaller,
         read_orders: Callable[[], Awaitable[ToolOutcome]],
     ) -> None:
         self._turn = turn
         self._journal = journal
-        self._model = CheckingModel(turn, journal, setup, caller)
+        self._model = CheckingModel(turn, journal, model_settings, caller)
         self._read_orders = read_orders
         self._facts = NO_FACTS
 

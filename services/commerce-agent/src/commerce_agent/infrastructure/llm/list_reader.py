@@ -111,10 +111,10 @@ class ModelListReader:
         prompt = [SystemMessage(instructions), HumanMessage(f"{_lead(context)}\n{text}")]
         return await self._ask(models, prompt, ProposedList)
 
-    async def read_picture(
-        self, models: ReadingModels, picture: bytes, context: ListContext
+    async def read_image(
+        self, models: ReadingModels, image_bytes: bytes, context: ListContext
     ) -> ProposedList:
-        url = await data_url(picture, _SIDE)
+        url = await data_url(image_bytes, _SIDE)
         if url is None:
             raise BadImage
 
@@ -156,7 +156,7 @@ class ModelListReader:
     ) -> str:
         usage = ModelUsage(self.database, models.tenant.id)
         caller = MeteredCaller(self.caller, usage, is_spare=True)
-        configs = models.for_pictures if sees else models.for_text
+        configs = models.for_images if sees else models.for_text
         chain = [replace(config, min_answer_length=1) for config in configs]
         try:
             await caller.require_budget()
@@ -177,7 +177,7 @@ class ModelListReader:
             )
             raise ListNotRead(detail) from error
 
-        text = reply.answer.text
+        text = reply.completion.text
         if validate_response(text, ended=reply.ended).quality is ResponseQuality.TRUNCATED:
             raise ListCutOff
         return text

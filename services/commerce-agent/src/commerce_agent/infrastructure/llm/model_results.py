@@ -56,7 +56,7 @@ def with_usage(attempts: Sequence[Attempt], step: ModelResponseStep) -> ModelRes
 
 def response_step(reply: ModelReply, attempts: Sequence[Attempt]) -> ModelResponseStep:
     """Convert a model reply to a journal step."""
-    completion = reply.answer
+    completion = reply.completion
     step = ModelResponseStep(
         text=completion.text,
         tool_calls=tuple(

@@ -87,34 +87,34 @@ def read_notification(body: bytes) -> Notification:
     )
 
 
-def read_status(said: dict[str, Any], *, is_production: bool) -> TransactionStatus:
-    """Parse ``said``, the body of a status response for an existing payment."""
-    currency = read_text(said, "currency") or CURRENCY
-    gross = read_money(read_text(said, "gross_amount"), currency)
+def read_status(body: dict[str, Any], *, is_production: bool) -> TransactionStatus:
+    """Parse ``body``, the body of a status response for an existing payment."""
+    currency = read_text(body, "currency") or CURRENCY
+    gross = read_money(read_text(body, "gross_amount"), currency)
     if gross is not None and gross.amount <= 0:
         gross = None
-    fee = _customer_fee(said, gross) if gross else None
+    fee = _customer_fee(body, gross) if gross else None
     asked = Money(gross.amount - fee.amount, gross.currency) if gross and fee else gross
-    state = _state(said)
-    refunded = _refunded(said, currency)
+    state = _state(body)
+    refunded = _refunded(body, currency)
     if refunded is None and state is TransactionState.REFUNDED:
         refunded = asked
     return TransactionStatus(
-        reference=_reference(said),
+        reference=_reference(body),
         state=state,
         amount=asked,
         customer_fee=fee,
         refunded=refunded,
-        unreadable=_unreadable(said),
-        provider_id=read_text(said, "transaction_id"),
-        method=_method(said),
+        unreadable=_unreadable(body),
+        provider_id=read_text(body, "transaction_id"),
+        method=_method(body),
         is_production=is_production,
         paid_at=_parse_time(
-            read_text(said, "settlement_time") or read_text(said, "transaction_time")
+            read_text(body, "settlement_time") or read_text(body, "transaction_time")
         )
         if state is TransactionState.PAID
         else None,
-        raw=said,
+        raw=body,
     )
 
 

@@ -125,4 +125,4 @@ def raise_for_provider_status(code: int, headers: Mapping[str, str] | None = Non
 def _retry_after(headers: Mapping[str, str]) -> timedelta | None:
     """Read ``Retry-After``, or Xendit's seconds until its rate limit window resets."""
     header = headers.get("retry-after") or headers.get("rate-limit-reset")
-    return read_retry_after(header, now=utc_now(), longest=_MAX_RETRY_AFTER)
+    return read_retry_after(header, now=utc_now(), max_wait=_MAX_RETRY_AFTER)

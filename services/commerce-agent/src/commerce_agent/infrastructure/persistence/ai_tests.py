@@ -66,10 +66,10 @@ results = _table(
 class SqlAiTestRepository(TenantStore):
     """SQL implementation of `AiTestRepository`."""
 
-    def __init__(self, connection: AsyncConnection, tenant: TenantId, seen: VisibilityFilter):
+    def __init__(self, connection: AsyncConnection, tenant: TenantId, visibility: VisibilityFilter):
         super().__init__(connection, tenant)
         self._own = {"tenant_id": tenant}
-        self._visible = (tests.c.tenant_id == tenant) & seen.allows(tests)
+        self._visible = (tests.c.tenant_id == tenant) & visibility.allows(tests)
 
     async def all(self) -> Sequence[AiTest]:
         query = select(tests).where(self._visible).order_by(tests.c.id.desc())

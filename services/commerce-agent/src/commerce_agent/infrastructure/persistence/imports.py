@@ -67,13 +67,13 @@ class SqlImportStore:
     def __init__(self, database: Database) -> None:
         self._database = database
 
-    async def add(self, run: ImportRun, file: bytes, pictures: Sequence[bytes] = ()) -> None:
+    async def add(self, run: ImportRun, file: bytes, images: Sequence[bytes] = ()) -> None:
         row = {
             "tenant_id": run.tenant_id,
             "id": run.id,
             "kind": run.kind,
             "file": file,
-            "pictures": list(pictures) or None,
+            "pictures": list(images) or None,
         }
         async with Transaction(self._database, run.tenant_id) as tx:
             await tx.connection.execute(insert(import_runs).values(row | _columns(run)))
@@ -128,8 +128,8 @@ class SqlImportStore:
             raise ImportNotFound
         return picture
 
-    async def replace_upload(self, run: ImportRun, file: bytes, pictures: Sequence[bytes]) -> None:
-        await self._update(run, file=file, pictures=list(pictures))
+    async def replace_upload(self, run: ImportRun, file: bytes, images: Sequence[bytes]) -> None:
+        await self._update(run, file=file, pictures=list(images))
 
     async def _content(self, run: ImportRun, column: ColumnElement[bytes]) -> bytes | None:
         query = select(column).where(

@@ -347,9 +347,9 @@ class SqlRetention:
         """Return the number of items removed, or ``None`` if another process has the shop."""
         oldest = text(
             f"SELECT r.id {_expired_rows(removal)}"
-            f" ORDER BY r.{removal.age} LIMIT :most FOR NO KEY UPDATE OF r SKIP LOCKED"
+            f" ORDER BY r.{removal.age} LIMIT :max_rows FOR NO KEY UPDATE OF r SKIP LOCKED"
         )
-        values = {"tenant": tenant_id, "before": before, "most": self.batch_size}
+        values = {"tenant": tenant_id, "before": before, "max_rows": self.batch_size}
         async with Transaction(self.database, tenant_id) as tx:
             if not await tx.connection.scalar(_BEGIN, {"name": f"retention {tenant_id}"}):
                 return None

@@ -80,7 +80,7 @@ _INBOX = text(
     SELECT i.tenant_id, i.id, i.source FROM inbox_events i JOIN tenants t ON t.id = i.tenant_id
     WHERE i.state = 'received' AND i.received_at < platform_now() - interval '30 seconds'
       AND {_has_no_task("i", "'inbox.' || i.source")}
-    ORDER BY i.tenant_id, i.received_at LIMIT :most
+    ORDER BY i.tenant_id, i.received_at LIMIT :max_rows
     """
 )
 _TURNS = text(
@@ -89,7 +89,7 @@ _TURNS = text(
     WHERE c.owner = 'ai' AND c.first_unanswered_at < platform_now() - interval '30 seconds'
       AND (c.lease_until IS NULL OR c.lease_until < platform_now())
       AND {_has_no_task("c", "'conversation.turn'")}
-    ORDER BY c.tenant_id, c.first_unanswered_at LIMIT :most
+    ORDER BY c.tenant_id, c.first_unanswered_at LIMIT :max_rows
     """
 )
 _SENDS = text(
@@ -98,7 +98,7 @@ _SENDS = text(
     WHERE s.state IN ('pending', 'sending', 'unknown')
       AND s.created_at < platform_now() - interval '30 seconds'
       AND {_has_no_task("s", "'send'", queue="wa_messages")}
-    ORDER BY s.tenant_id, s.conversation_id, s.seq LIMIT :most
+    ORDER BY s.tenant_id, s.conversation_id, s.seq LIMIT :max_rows
     """
 )
 _CALLBACK_KEY: Final = "coalesce('job:' || d.job_id, 'delivery:' || d.id)"
@@ -107,7 +107,7 @@ _CALLBACKS = text(
     SELECT d.tenant_id, d.job_id, d.id FROM webhook_deliveries d
     WHERE d.state = 'pending' AND d.next_at < platform_now() - interval '30 seconds'
       AND {_has_no_task("d", "'webhook.deliver'", _CALLBACK_KEY)}
-    ORDER BY d.tenant_id, d.next_at LIMIT :most
+    ORDER BY d.tenant_id, d.next_at LIMIT :max_rows
     """
 )
 _EXPIRED_RESERVATIONS = text(
@@ -115,14 +115,14 @@ _EXPIRED_RESERVATIONS = text(
     SELECT o.tenant_id, o.id, o.expires_at FROM orders o
     WHERE o.status = 'confirmed' AND o.expires_at < platform_now() - interval '30 seconds'
       AND {_has_no_task("o", "'order.expire'")}
-    ORDER BY o.tenant_id, o.expires_at LIMIT :most
+    ORDER BY o.tenant_id, o.expires_at LIMIT :max_rows
     """
 )
 _STALE_COLLECTIONS = text(
     f"""
     SELECT o.tenant_id, o.id, o.expires_at FROM orders o
     WHERE {IS_COLLECTION_STALE} AND derived_version = version AND derived_paid = paid
-    ORDER BY o.tenant_id, o.id LIMIT :most
+    ORDER BY o.tenant_id, o.id LIMIT :max_rows
     """
 )
 _PAYMENTS = text(
@@ -130,7 +130,7 @@ _PAYMENTS = text(
     SELECT p.tenant_id, p.id FROM payments p
     WHERE p.check_at < platform_now() - interval '30 seconds'
       AND {_has_no_task("p", "'payment.check'")}
-    ORDER BY p.tenant_id, p.check_at LIMIT :most
+    ORDER BY p.tenant_id, p.check_at LIMIT :max_rows
     """
 )
 _UNSEARCHED_CREDITS = text(
@@ -138,7 +138,7 @@ _UNSEARCHED_CREDITS = text(
     SELECT DISTINCT tenant_id FROM bank_lines
     WHERE {IS_OPEN_CREDIT} AND candidate_ids IS NULL
       AND {_has_no_task("bank_lines", "'bank_lines.match'", "'candidates'")}
-    ORDER BY tenant_id LIMIT :most
+    ORDER BY tenant_id LIMIT :max_rows
     """
 )
 _SHIPMENTS = text(
@@ -146,7 +146,7 @@ _SHIPMENTS = text(
     SELECT s.tenant_id, s.id FROM shipments s
     WHERE s.check_at < platform_now() - interval '30 seconds'
       AND {_has_no_task("s", "'shipment.sync'")}
-    ORDER BY s.tenant_id, s.check_at LIMIT :most
+    ORDER BY s.tenant_id, s.check_at LIMIT :max_rows
     """
 )
 _TICKETS = text(
@@ -154,14 +154,14 @@ _TICKETS = text(
     SELECT t.tenant_id, t.id, t.next_at FROM tickets t
     WHERE t.next_at < platform_now() - interval '30 seconds'
       AND {_has_no_task("t", "'ticket.clock'")}
-    ORDER BY t.tenant_id, t.next_at LIMIT :most
+    ORDER BY t.tenant_id, t.next_at LIMIT :max_rows
     """
 )
 _CONVERSATION_TIMERS = text(
     f"""
     SELECT c.tenant_id, c.id FROM conversations c
     WHERE c.next_at <= platform_now() AND {_has_no_task("c", "'conversation.clock'")}
-    ORDER BY c.tenant_id, c.next_at LIMIT :most
+    ORDER BY c.tenant_id, c.next_at LIMIT :max_rows
     """
 )
 _QUIET_CONVERSATIONS = text(
@@ -169,20 +169,20 @@ _QUIET_CONVERSATIONS = text(
     (SELECT c.tenant_id, c.id, 'review' AS task FROM conversations c
      WHERE ({IS_UNREVIEWED_SQL}) AND c.last_message_at < platform_now() - CAST(:quiet AS interval)
        AND {_has_no_task("c", "'conversation.review'")}
-     ORDER BY c.last_message_at LIMIT :most)
+     ORDER BY c.last_message_at LIMIT :max_rows)
     UNION ALL
     (SELECT c.tenant_id, c.id, 'reading' FROM conversations c
      WHERE c.unchecked_since IS NOT NULL AND c.reading_due_at IS NULL
        AND c.last_message_at < platform_now() - CAST(:ended AS interval)
        AND {_has_no_task("c", "'conversation.reading'")}
-     ORDER BY c.last_message_at LIMIT :most)
+     ORDER BY c.last_message_at LIMIT :max_rows)
     UNION ALL
     (SELECT t.id, due.id, 'forget' FROM tenants t, LATERAL (
          SELECT c.id FROM conversations c
          WHERE c.tenant_id = t.id AND c.is_assisted AND c.forget_check_at <= (SELECT platform_now())
            AND {_has_no_task("c", "'conversation.forget'")}
-         ORDER BY c.forget_check_at LIMIT :most) due
-     WHERE t.forgets_quiet_chats AND t.status = 'active' LIMIT :most)
+         ORDER BY c.forget_check_at LIMIT :max_rows) due
+     WHERE t.forgets_quiet_chats AND t.status = 'active' LIMIT :max_rows)
     """
 ).bindparams(quiet=QUIET_TIME, ended=ENDED_AFTER)
 _QUIET_TASKS: Final[Mapping[str, Callable[[ConversationId], Task]]] = {
@@ -202,7 +202,7 @@ _DUE_FOLLOW_UPS = text(
         WHERE w.state = 'waiting' AND v.id = coalesce(w.variant_id, v.id)
           AND v.active AND {in_stock_sql("v")}) f
     WHERE {_has_no_task("f", "'follow_up.due'")}
-    ORDER BY f.due_at LIMIT :most
+    ORDER BY f.due_at LIMIT :max_rows
     """
 )
 _BROADCASTS = text(
@@ -210,7 +210,7 @@ _BROADCASTS = text(
     SELECT b.tenant_id, b.id FROM broadcasts b
     WHERE b.next_at < platform_now() - interval '30 seconds'
       AND {_has_no_task("b", "'broadcast.advance'")}
-    ORDER BY b.tenant_id, b.next_at LIMIT :most
+    ORDER BY b.tenant_id, b.next_at LIMIT :max_rows
     """
 )
 _DUE_MODELS = text(
@@ -222,7 +222,7 @@ _DUE_MODELS = text(
     LEFT JOIN model_health h USING (tenant_id, role)
     WHERE coalesce(h.check_at <= platform_now(), m.is_set)
       AND {_has_no_task("m", "'model.check'", "m.role")}
-    ORDER BY h.fault IS NULL LIMIT :most
+    ORDER BY h.fault IS NULL LIMIT :max_rows
     """
 )
 _DUE_FEEDS = FEEDS_TO_POLL.where(text(_has_no_task("bank_feeds", "'bank_feed.poll'", "'all'")))
@@ -236,7 +236,7 @@ _UNRECONCILED_DAYS = text(
       AND NOT EXISTS (SELECT FROM reconciliations r WHERE r.tenant_id = p.tenant_id
                       AND r.day = {_PAYMENT_DAY} AND r.done_at IS NOT NULL)
       AND {_has_no_task("p", "'payments.reconcile'", _PAYMENT_DAY + "::text")}
-    ORDER BY 1, 2 LIMIT :most
+    ORDER BY 1, 2 LIMIT :max_rows
     """
 )
 _ENDPOINTS_WITH_EVENTS = text(
@@ -247,7 +247,7 @@ _ENDPOINTS_WITH_EVENTS = text(
                   AND (e.tx, e.id) > (p.seen_tx, p.seen_id)
                   AND e.tx < pg_snapshot_xmin(pg_current_snapshot()))
       AND {_has_no_task("p", "'webhook.news'")}
-    ORDER BY p.tenant_id, p.id LIMIT :most
+    ORDER BY p.tenant_id, p.id LIMIT :max_rows
     """
 )
 _CHANGED_PHOTOS: Final = f"""
@@ -273,7 +273,7 @@ _ALERT_SENDERS_WITH_NEWS = text(
                       AND e.tx < pg_snapshot_xmin(pg_current_snapshot())))
       AND NOT EXISTS (SELECT FROM queue_messages q WHERE q.tenant_id = s.tenant_id
                       AND q.queue = 'crm_tasks' AND q.kind = 'alert.dispatch')
-    ORDER BY s.tenant_id LIMIT :most
+    ORDER BY s.tenant_id LIMIT :max_rows
     """
 )
 _JOBS = text(
@@ -284,7 +284,7 @@ _JOBS = text(
            OR NOT EXISTS (SELECT FROM queue_messages q WHERE q.tenant_id = j.tenant_id
                           AND q.queue = 'ai_tasks' AND q.kind = 'job.run'
                           AND q.key = j.id::text))
-    ORDER BY j.deadline_at LIMIT :most
+    ORDER BY j.deadline_at LIMIT :max_rows
     """
 )
 _SHOPS_WITH_REPORT_CHANGES = text(
@@ -408,7 +408,7 @@ class SqlSweeper:
         query = _EDITED_SHOPS_WITH_CHANGED_PHOTOS.bindparams(since=since)
         return await self._enqueue_found(query, lambda _: index_images_task())
 
-    async def tell_of_news(self) -> int:
+    async def notify_of_new_events(self) -> int:
         """Enqueue an event dispatch for every webhook endpoint that has new events."""
         return await self._enqueue_found(
             _ENDPOINTS_WITH_EVENTS, lambda row: dispatch_events_task(row.id)
@@ -445,7 +445,7 @@ class SqlSweeper:
 
     async def _find(self, query: Executable) -> Sequence[Row[Any]]:
         async with system_transaction(self._database, SystemRole.SWEEPER) as connection:
-            return (await connection.execute(query, {"most": _BATCH_SIZE})).all()
+            return (await connection.execute(query, {"max_rows": _BATCH_SIZE})).all()
 
     async def _enqueue_found(self, query: Executable, task_of: _TaskOf) -> int:
         """Enqueue a task for each row, in its own transaction, and return their number.

@@ -26,7 +26,7 @@ from commerce_agent.infrastructure.persistence.base.exact import (
     exact_table,
     exact_twins,
 )
-from shared.channels.waiting_sql import IS_PROMISED_SQL, NEEDS_PERSON_SQL
+from shared.channels.waiting_sql import HAS_REPLY_TARGET_SQL, NEEDS_PERSON_SQL
 from shared.persistence.metadata import (
     NOW,
     belongs_to,
@@ -175,7 +175,7 @@ conversations = Table(
     ),
     Index("ix_conversations_customer", "customer_id"),
     Index("ix_conversations_needs_person", "tenant_id", postgresql_where=text(NEEDS_PERSON_SQL)),
-    Index("ix_conversations_promised", "tenant_id", postgresql_where=text(IS_PROMISED_SQL)),
+    Index("ix_conversations_promised", "tenant_id", postgresql_where=text(HAS_REPLY_TARGET_SQL)),
     Index("ix_conversations_agreed", "tenant_id", postgresql_where=text(HAS_AGREED_SQL)),
     Index(
         "ix_conversations_reading",

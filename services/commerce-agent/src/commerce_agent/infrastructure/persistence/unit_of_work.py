@@ -17,7 +17,7 @@ from commerce_agent.application.ports.broadcasts import BroadcastRecipients
 from commerce_agent.application.ports.catalogue import Stock
 from commerce_agent.application.ports.channels import ChannelHistory
 from commerce_agent.application.ports.conversations.message_store import MessageStore
-from commerce_agent.application.ports.conversations.notice_store import NoticeStore
+from commerce_agent.application.ports.conversations.notification_store import NotificationStore
 from commerce_agent.application.ports.conversations.participants import Participants
 from commerce_agent.application.ports.conversations.private_contacts import PrivateContactStore
 from commerce_agent.application.ports.conversations.send_store import SendStore
@@ -112,7 +112,9 @@ from commerce_agent.infrastructure.persistence.conversations.inbox import (
     SqlParticipants,
 )
 from commerce_agent.infrastructure.persistence.conversations.messages import SqlMessageStore
-from commerce_agent.infrastructure.persistence.conversations.notices import SqlNoticeStore
+from commerce_agent.infrastructure.persistence.conversations.notifications import (
+    SqlNotificationStore,
+)
 from commerce_agent.infrastructure.persistence.conversations.outbound_messages import SqlSendStore
 from commerce_agent.infrastructure.persistence.conversations.repository import (
     SqlConversationRepository,
@@ -225,7 +227,7 @@ class SqlUnitOfWork:
         SqlTicketTemplateRepository
     )
     tickets: LazyStore[TicketRepository] = LazyStore(
-        lambda unit: SqlTicketRepository(unit.tx, unit.seen)
+        lambda unit: SqlTicketRepository(unit.tx, unit.visibility)
     )
     knowledge: LazyStore[KnowledgeRepository] = tenant_store(SqlKnowledgeRepository)
     whatsapp_templates: LazyStore[WhatsAppTemplateRepository] = tenant_store(
@@ -258,7 +260,9 @@ class SqlUnitOfWork:
     messages: LazyStore[MessageStore] = tenant_store(SqlMessageStore)
     out_of_order: LazyStore[OutOfOrderEventStore] = tenant_store(SqlOutOfOrderEventStore)
     sends: LazyStore[SendStore] = LazyStore(lambda unit: SqlSendStore(unit.tx))
-    order_notices: LazyStore[NoticeStore] = LazyStore(lambda unit: SqlNoticeStore(unit.tx))
+    order_notifications: LazyStore[NotificationStore] = LazyStore(
+        lambda unit: SqlNotificationStore(unit.tx)
+    )
     notification_templates: LazyStore[NotificationTemplateStore] = tenant_store(
         SqlNotificationTemplateStore
     )
@@ -283,10 +287,10 @@ class SqlUnitOfWork:
         tenant_id: TenantId,
         effect: EffectKey | Effect[Any] | None = None,
         *,
-        seen: VisibilityFilter = EVERYTHING,
+        visibility: VisibilityFilter = EVERYTHING,
     ) -> None:
         self.tx = Transaction(database, tenant_id)
-        self.seen = seen
+        self.visibility = visibility
         self.stores: dict[str, Any] = {}
         self.replayed: str | None = None
         self._effect = effect.key if isinstance(effect, Effect) else effect
@@ -300,7 +304,7 @@ class SqlUnitOfWork:
         joined.replayed = None
         joined._effect = None
         joined._raises_on_replay = False
-        joined.seen = EVERYTHING
+        joined.visibility = EVERYTHING
         joined.stores = {}
         return joined
 

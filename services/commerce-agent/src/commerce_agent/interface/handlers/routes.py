@@ -6,7 +6,7 @@ from typing import Any, Final, Protocol, TypeAlias
 
 from commerce_agent.application import tasks
 from commerce_agent.application.handlers.wa_message_handler import WAMessageHandler
-from commerce_agent.application.ports.conversations.notice_store import NoticeSubject
+from commerce_agent.application.ports.conversations.notification_store import NotificationSubject
 from commerce_agent.application.ports.webhooks import EventFanOut
 from commerce_agent.application.services.bank_lines.matching.service import BankLineService
 from commerce_agent.application.services.broadcasts.runner import BroadcastRunner
@@ -20,7 +20,10 @@ from commerce_agent.application.services.inbound.voice_notes import VoiceNoteTra
 from commerce_agent.application.services.knowledge.documents import DocumentImport
 from commerce_agent.application.services.knowledge.search import EmbeddingUpdate
 from commerce_agent.application.services.notifications.confirmations import rewrite_confirmation
-from commerce_agent.application.services.notifications.notice_check import NoticeCheck, Writer
+from commerce_agent.application.services.notifications.notification_check import (
+    NotificationCheck,
+    Writer,
+)
 from commerce_agent.application.services.notifications.orders import (
     OrderNotifier,
     rewrite_notification,
@@ -44,7 +47,7 @@ from commerce_agent.application.services.turns.turn_service import TurnService
 from commerce_agent.application.services.webhooks import CallbackService
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.value_objects.payments import PaymentProvider
-from shared.channels.notices import NOTICE_CHECK_TASK
+from shared.channels.notifications import NOTIFICATION_CHECK_TASK
 from shared.jobs import CALLBACK, DISPATCH_EVENTS
 from shared.kernel.tasks import Claim
 from shared.messaging.port import Handle, Route
@@ -60,11 +63,11 @@ _AI_TEST_DEADLINE: Final = timedelta(hours=1)
 _READ_DEADLINE: Final = timedelta(minutes=20)
 """Includes the wait for an extraction process. The download and the extraction have own limits."""
 
-NOTICE_WRITERS: Final[Mapping[NoticeSubject, Writer]] = {
-    NoticeSubject.EVENT: rewrite_notification,
-    NoticeSubject.CONFIRMATION: rewrite_confirmation,
-    NoticeSubject.PAYMENT_LINK: rewrite_payment_link,
-    NoticeSubject.RETURN: rewrite_return,
+NOTIFICATION_WRITERS: Final[Mapping[NotificationSubject, Writer]] = {
+    NotificationSubject.EVENT: rewrite_notification,
+    NotificationSubject.CONFIRMATION: rewrite_confirmation,
+    NotificationSubject.PAYMENT_LINK: rewrite_payment_link,
+    NotificationSubject.RETURN: rewrite_return,
 }
 
 Join: TypeAlias = Callable[[Transaction], UnitOfWork]
@@ -92,7 +95,7 @@ def task_routes(
     reconciliation: ReconciliationService,
     tickets: TicketService,
     inbox: InboxService,
-    notices: OrderNotifier,
+    notifier: OrderNotifier,
     join: Join,
     follow_up: OrderFollowUp | None = None,
     documents: DocumentImport | None = None,
@@ -103,9 +106,11 @@ def task_routes(
     matching: ImageMatching | None = None,
 ) -> dict[str, Route]:
     """Build the commerce agent's routes, by task kind."""
-    follow_up = follow_up or OrderFollowUp(notices.uow, notices.announcements)
-    due_follow_ups = FollowUpDispatcher(notices.uow, notices.announcements)
-    notice_check = NoticeCheck(notices.uow, notices.announcements, NOTICE_WRITERS)
+    follow_up = follow_up or OrderFollowUp(notifier.uow, notifier.announcements)
+    due_follow_ups = FollowUpDispatcher(notifier.uow, notifier.announcements)
+    notification_check = NotificationCheck(
+        notifier.uow, notifier.announcements, NOTIFICATION_WRITERS
+    )
     routes = {
         **dict.fromkeys((INBOX_TASK, CLOUD_INBOX_TASK), _route(messages, join)),
         tasks.MEDIA_TASK: _route(files, join, deadline=_FILE_DEADLINE),
@@ -119,13 +124,13 @@ def task_routes(
         **{f"inbox.{provider}": _route(payment_news, join) for provider in PaymentProvider},
         tasks.TICKET_TASK: Route(handle=tickets.handle),
         tasks.CLOCK_TASK: Route(handle=inbox.handle),
-        tasks.NOTIFICATION_TASK: Route(handle=notices.handle),
-        NOTICE_CHECK_TASK: _route(notice_check, join),
+        tasks.NOTIFICATION_TASK: Route(handle=notifier.handle),
+        NOTIFICATION_CHECK_TASK: _route(notification_check, join),
         tasks.FOLLOW_UP_TASK: Route(handle=follow_up.handle),
-        tasks.DEAL_TASK: _route(DealFollowUp(notices.uow, notices.announcements), join),
+        tasks.DEAL_TASK: _route(DealFollowUp(notifier.uow, notifier.announcements), join),
         tasks.DUE_FOLLOW_UP_TASK: _route(due_follow_ups, join),
         DISPATCH_EVENTS: Route(handle=news.handle),
-        CALLBACK: Route(handle=callbacks.handle, give_up=callbacks.desk.give_up),
+        CALLBACK: Route(handle=callbacks.handle, give_up=callbacks.store.give_up),
     }
     if instructions:
         routes[tasks.INSTRUCTIONS_TASK] = _route(instructions, join)

@@ -53,17 +53,17 @@ class JobDTO:
         *,
         at: datetime,
         default_max_retries: int,
-        patience: timedelta = timedelta(0),
+        timeout: timedelta = timedelta(0),
         batch_id: UUID | None = None,
     ) -> Job:
-        """Build the `Job`. ``patience`` is the time the tenant lets jobs wait for a budget.
+        """Build the `Job`. ``timeout`` is the time the tenant lets jobs wait for a budget.
 
         Raises:
             InvalidPrompt, InvalidJob, InvalidData: the submission is invalid.
             LLMBudgetSpent: it would have to wait, and may not.
         """
-        if patience and not self.waits_for_budget:
-            raise LLMBudgetSpent(retry_after=patience)
+        if timeout and not self.waits_for_budget:
+            raise LLMBudgetSpent(retry_after=timeout)
         return Job.create(
             tenant_id=tenant_id,
             prompt=Prompt(self.prompt),
@@ -82,7 +82,7 @@ class JobDTO:
             callback_url=self.callback_url,
             max_retries=default_max_retries if self.max_retries is None else self.max_retries,
             deadline=(
-                DEFAULT_DEADLINE + patience
+                DEFAULT_DEADLINE + timeout
                 if self.deadline_seconds is None
                 else _deadline(self.deadline_seconds)
             ),

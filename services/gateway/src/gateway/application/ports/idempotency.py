@@ -92,7 +92,7 @@ class IdempotencyStore(Protocol):
         """
         ...
 
-    async def finish(self, attempt: IdempotentRequest, answer: StoredResponse) -> None:
+    async def finish(self, attempt: IdempotentRequest, response: StoredResponse) -> None:
         """Store the response for replay."""
         ...
 

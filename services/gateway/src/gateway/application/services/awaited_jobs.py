@@ -87,9 +87,11 @@ class AwaitedJobs:
         try:
             if job is not None:
                 return await self._watcher.until_ended(tenant_id, job, request.time_limit)
-            async with self._watcher.subscribe(tenant_id, _new_id(request)) as heard:
+            async with self._watcher.subscribe(tenant_id, _new_id(request)) as subscription:
                 job = await self._submissions.submit(tenant_id, request.dto, request.key)
-                return await self._watcher.until_ended(tenant_id, job, request.time_limit, heard)
+                return await self._watcher.until_ended(
+                    tenant_id, job, request.time_limit, subscription
+                )
         except asyncio.CancelledError:
             self._leave(request, job.job_id if job else _new_id(request), may_repeat=True)
             raise
@@ -106,12 +108,16 @@ class AwaitedJobs:
         text = _ContinuedText()
         config_name = None
         try:
-            async with self._watcher.subscribe_to_text(tenant_id, job_id) as heard:
+            async with self._watcher.subscribe_to_text(tenant_id, job_id) as subscription:
                 if job is None:
                     job = await self._submissions.submit(tenant_id, request.dto, request.key)
                 yield job
                 updates = self._watcher.stream_updates(
-                    tenant_id, job, seen=None, lasting=request.time_limit, heard=heard
+                    tenant_id,
+                    job,
+                    last_event_id=None,
+                    lasting=request.time_limit,
+                    updates=subscription,
                 )
                 async with aclosing(updates):
                     async for update in updates:

@@ -87,7 +87,7 @@ class JobFiles:
         except UnreadableDocument as error:
             raise _unusable(part, error.detail) from error
         if pdf.pages_skipped:
-            raise _unusable(part, f"A PDF may have at most {limits.LIST_PICTURES} scanned pages.")
+            raise _unusable(part, f"A PDF may have at most {limits.LIST_IMAGES} scanned pages.")
         text = pdf.text + ("\nIts scanned pages follow as images." if pdf.pictures else "")
         return [f"<file name={part.get('name', '')!r}>\n{text}\n</file>".encode(), *pdf.pictures]
 

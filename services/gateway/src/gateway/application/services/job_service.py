@@ -103,7 +103,7 @@ class JobService:
         Raises:
             BadLimit, BadCursor, InvalidData, InvalidTimestamp: a parameter is invalid.
         """
-        validate_json_object(which.metadata, field="metadata", longest=_MAX_METADATA_SIZE)
+        validate_json_object(which.metadata, field="metadata", max_length=_MAX_METADATA_SIZE)
         validate_timestamps(created_from=which.created_from, created_before=which.created_before)
         paging = Paging(limit, cursor, at=parse_timestamp, id=JobId)
         after = (paging.after["at"], paging.after["id"]) if paging.after else None
@@ -229,7 +229,7 @@ class JobService:
         if not 1 <= len(dtos) <= MAX_BATCH_SIZE:
             raise InvalidBatch
         batch_metadata = validate_json_object(
-            metadata or {}, field="metadata", longest=_MAX_METADATA_SIZE
+            metadata or {}, field="metadata", max_length=_MAX_METADATA_SIZE
         )
         batch_id = add_to or new_id()
         deadline_extension = await self._budget.check()
@@ -290,7 +290,7 @@ class JobService:
             self._job_repository.tenant_id,
             at=self._now(),
             default_max_retries=self._default_max_retries,
-            patience=extension,
+            timeout=extension,
             batch_id=batch_id,
         )
 

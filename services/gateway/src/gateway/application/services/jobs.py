@@ -406,21 +406,21 @@ class JobWatcher:
         tenant_id: TenantId,
         job: JobStatusDTO,
         within: timedelta,
-        heard: SubscriptionBuffer | None = None,
+        updates: SubscriptionBuffer | None = None,
     ) -> JobStatusDTO:
         """Wait until the job finishes or ``within`` has passed, and return its status.
 
-        An outage does not raise, because the job was already accepted. Pass ``heard``, a
+        An outage does not raise, because the job was already accepted. Pass ``updates``, a
         subscription opened before ``job`` was read, to save one query.
         """
         if job.status.is_final or within <= timedelta(0):
             return job
         deadline = asyncio.get_running_loop().time() + within.total_seconds()
-        if heard is not None:
-            return await self._until_ended(tenant_id, job, deadline, heard)
-        async with self.subscribe(tenant_id, job.job_id) as heard:
+        if updates is not None:
+            return await self._until_ended(tenant_id, job, deadline, updates)
+        async with self.subscribe(tenant_id, job.job_id) as updates:
             job = await self._refresh(tenant_id, job)
-            return await self._until_ended(tenant_id, job, deadline, heard)
+            return await self._until_ended(tenant_id, job, deadline, updates)
 
     async def _until_ended(
         self,
@@ -442,33 +442,33 @@ class JobWatcher:
         tenant_id: TenantId,
         job: JobStatusDTO,
         *,
-        seen: str | None,
+        last_event_id: str | None,
         lasting: timedelta,
-        heard: SubscriptionBuffer | None = None,
+        updates: SubscriptionBuffer | None = None,
     ) -> AsyncGenerator[JobUpdate]:
         """Stream a job's status changes and text until it finishes or ``lasting`` has passed.
 
-        The current status comes first, unless its id equals ``seen``. The final status is always
-        sent. ``heard`` is a subscription that was opened before ``job`` was read. It misses no
-        text, and the start of a run is then not reported.
+        The current status comes first, unless its id equals ``last_event_id``. The final status is
+        always sent. ``updates`` is a subscription that was opened before ``job`` was read. It
+        misses no text, and the start of a run is then not reported.
         """
         loop = asyncio.get_running_loop()
         deadline = loop.time() + lasting.total_seconds()
         discarded: tuple[int, int] | None = None
-        opened = nullcontext(heard) if heard else self.subscribe_to_text(tenant_id, job.job_id)
+        opened = nullcontext(updates) if updates else self.subscribe_to_text(tenant_id, job.job_id)
         async with opened as subscription:
-            if heard is None:
+            if updates is None:
                 job = await self._refresh(tenant_id, job)
             while True:
-                if status_event_id(job) != seen or job.status.is_final:
-                    seen = status_event_id(job)
+                if status_event_id(job) != last_event_id or job.status.is_final:
+                    last_event_id = status_event_id(job)
                     yield StatusUpdate(job)
                 while True:
                     if job.status.is_final or loop.time() >= deadline or self._stopping.is_set():
                         return
                     message = await subscription.next(self._poll)
                     text = None if message is None else _parse_text_update(message)
-                    if text is None and heard and _is_start(message):
+                    if text is None and updates and _is_start(message):
                         continue
                     if text is None:
                         job = _completed(job, message) or await self._refresh(tenant_id, job)

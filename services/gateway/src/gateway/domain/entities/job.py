@@ -201,16 +201,18 @@ class Job(Aggregate):
             updated_at=at,
             deadline_at=at + deadline,
             pipeline=pipeline,
-            context=validate_json_object(context or {}, field="context", longest=_MAX_CONTEXT_SIZE),
+            context=validate_json_object(
+                context or {}, field="context", max_length=_MAX_CONTEXT_SIZE
+            ),
             variables=validate_json_object(
-                variables or {}, field="variables", longest=_MAX_VARIABLES_SIZE
+                variables or {}, field="variables", max_length=_MAX_VARIABLES_SIZE
             ),
             needs_moderation=needs_moderation,
             agent_config_name=agent_config_name,
             fallback_on_error=fallback_on_error,
             priority=priority,
             metadata=validate_json_object(
-                metadata or {}, field="metadata", longest=_MAX_METADATA_SIZE
+                metadata or {}, field="metadata", max_length=_MAX_METADATA_SIZE
             ),
             callback_url=None if callback_url is None else _validate_url(callback_url),
             stream=stream,

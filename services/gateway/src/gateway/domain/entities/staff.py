@@ -81,7 +81,7 @@ ROLE_SCOPES: Final = {
             Scope.ORDERS_WRITE,
             Scope.CONVERSATIONS_WRITE,
             Scope.TICKETS_WRITE,
-            Scope.DESK_READ,
+            Scope.HELPDESK_READ,
             Scope.KNOWLEDGE_READ,
         }
     ),

@@ -24,10 +24,12 @@ def is_storable(text: str) -> bool:
     return _UNSTORABLE.search(text) is None
 
 
-def validate_json_object(value: Mapping[str, Any], *, field: str, longest: int) -> dict[str, Any]:
+def validate_json_object(
+    value: Mapping[str, Any], *, field: str, max_length: int
+) -> dict[str, Any]:
     """Validate a JSON object and return a deep copy.
 
-    ``longest`` limits the total size: strings and keys count by length, and every other value,
+    ``max_length`` limits the total size: strings and keys count by length, and every other value,
     object or list as one.
 
     Raises:
@@ -38,7 +40,7 @@ def validate_json_object(value: Mapping[str, Any], *, field: str, longest: int) 
     size = 0
     for part in _sizes(value, field, 0):
         size += part
-        if size > longest:
+        if size > max_length:
             raise InvalidData(f"{field} is too large", field=field)
     copy: dict[str, Any] = _copy(value)
     return copy

@@ -168,8 +168,8 @@ class SqlIdempotencyStore:
                 outcomes.append(earlier.get(_primary_key(each), RequestInProgress()))
         return outcomes
 
-    async def finish(self, attempt: IdempotentRequest, answer: StoredResponse) -> None:
-        record = _to_record(attempt, await self._cipher(attempt), answer)
+    async def finish(self, attempt: IdempotentRequest, response: StoredResponse) -> None:
+        record = _to_record(attempt, await self._cipher(attempt), response)
         await self._ends.submit(attempt.holder, record)
 
     async def _store_batch(self, holder: UUID, ended: Sequence[KeyRecord]) -> Sequence[None]:
@@ -235,16 +235,16 @@ async def _read_earlier(
 
 
 def _to_record(
-    attempt: IdempotentRequest, cipher: TenantCipher | None, answer: StoredResponse
+    attempt: IdempotentRequest, cipher: TenantCipher | None, response: StoredResponse
 ) -> KeyRecord:
     document = encode_json(
-        {"headers": dict(answer.headers), "body": base64.b64encode(answer.body).decode()}
+        {"headers": dict(response.headers), "body": base64.b64encode(response.body).decode()}
     )
     if cipher:
         document = cipher.encrypt(
             document.decode(), table="idempotency_keys", column="body", row=_row_id(attempt)
         )
-    return KeyRecord(attempt, answer.status, document)
+    return KeyRecord(attempt, response.status, document)
 
 
 def _primary_key(attempt: IdempotentRequest) -> tuple[str, str]:

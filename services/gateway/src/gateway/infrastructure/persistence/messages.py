@@ -42,12 +42,12 @@ class SqlReplyTraceReader:
         self._database = database
 
     async def find(
-        self, tenant_id: TenantId, conversation_id: ConversationId, bubble: UUID
+        self, tenant_id: TenantId, conversation_id: ConversationId, part_id: UUID
     ) -> ReplyId | None:
         """Return the reply id of an outbound message in this conversation."""
         in_chat = (sends.c.tenant_id == tenant_id) & (sends.c.conversation_id == conversation_id)
         async with Transaction(self._database, tenant_id) as tx:
             reply = await tx.connection.scalar(
-                select(sends.c.reply_id).where(in_chat, sends.c.id == bubble)
+                select(sends.c.reply_id).where(in_chat, sends.c.id == part_id)
             )
         return None if reply is None else ReplyId(reply)

@@ -110,8 +110,8 @@ def _add_upload_routes(router: APIRouter, kind: ListKind) -> None:
         if not all(contents):
             raise FieldError("file", _("This file is empty."))
 
-        if kind is ListKind.PRODUCTS and all(map(_is_picture, contents)):
-            run = await _upload_pictures(view, view.services.import_wizard, contents)
+        if kind is ListKind.PRODUCTS and all(map(_is_image, contents)):
+            run = await _upload_images(view, view.services.import_wizard, contents)
         elif len(contents) > 1:
             raise FieldError("file", _("Choose one file. Only photos can be sent together."))
         else:
@@ -121,19 +121,19 @@ def _add_upload_routes(router: APIRouter, kind: ListKind) -> None:
         return _open_run(view, run)
 
 
-def _is_picture(content: bytes) -> bool:
+def _is_image(content: bytes) -> bool:
     """Include an iPhone's HEIC, so that its error names the picture formats."""
     return image_type(content) is not None or content[4:8] == b"ftyp"
 
 
-async def _upload_pictures(view: View, wizard: ImportWizard, files: Sequence[bytes]) -> ImportRun:
-    if len(files) > limits.LIST_PICTURES:
-        message = _("Choose at most %(limit)s photos at a time.", limit=limits.LIST_PICTURES)
+async def _upload_images(view: View, wizard: ImportWizard, files: Sequence[bytes]) -> ImportRun:
+    if len(files) > limits.LIST_IMAGES:
+        message = _("Choose at most %(limit)s photos at a time.", limit=limits.LIST_IMAGES)
         raise FieldError("file", message)
 
     with errors_on("file", Invalid):
-        pictures = [await asyncio.to_thread(normalize_image, file) for file in files]
-        return await wizard.upload_pictures(view.tenant_id, _("Photographed list"), pictures)
+        images = [await asyncio.to_thread(normalize_image, file) for file in files]
+        return await wizard.upload_images(view.tenant_id, _("Photographed list"), images)
 
 
 def _open_run(view: View, run: ImportRun) -> Response:

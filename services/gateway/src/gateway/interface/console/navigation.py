@@ -190,13 +190,13 @@ SETTINGS_PAGES: Final = (
         Link(
             "settings/quick-replies",
             N_("Quick replies"),
-            Scope.DESK_WRITE,
+            Scope.HELPDESK_WRITE,
             N_("Answers that you type often"),
         ),
         Link(
             "settings/labels",
             N_("Labels"),
-            Scope.DESK_WRITE,
+            Scope.HELPDESK_WRITE,
             N_("Sort chats by topic"),
             feature=Feature.LABELS,
         ),

@@ -62,7 +62,7 @@ def work_of(caller: Caller) -> list[WorkKind]:
 async def load_status(container: Container, caller: Caller, tenant_id: TenantId) -> ShopStatus:
     """Load the status with the member's visibility."""
     with_badge = (kind for kind in work_of(caller) if kind.badge)
-    work = await container.desk_for(caller.viewer).open_work.count(tenant_id, *with_badge)
+    work = await container.helpdesk_for(caller.viewer).open_work.count(tenant_id, *with_badge)
     counts: Counter[str] = Counter()
     for kind, count in work.items():
         counts[kind.badge or ""] += count

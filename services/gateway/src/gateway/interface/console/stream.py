@@ -17,7 +17,7 @@ router = APIRouter(include_in_schema=False)
 
 @router.get("/console/stream", response_class=EventSourceResponse)
 async def stream(
-    desk: CurrentSession,
+    session: CurrentSession,
     view: CurrentView,
     seen: Annotated[StreamCursor | None, Depends(resume_cursor)],
 ) -> AsyncIterator[ServerSentEvent]:
@@ -27,7 +27,7 @@ async def stream(
     minutes; the page then reconnects.
     """
     async for event in view.services.live.stream_events(
-        desk.tenant_id, desk.caller, seen=seen, lasting=MAX_STREAM_DURATION
+        session.tenant_id, session.caller, last_cursor=seen, lasting=MAX_STREAM_DURATION
     ):
         if isinstance(event, TransientEvent):
             yield ServerSentEvent(event=event.kind, data={})

@@ -58,7 +58,7 @@ class View:
     @property
     def helpdesk(self) -> HelpdeskServices:
         """The services that reach conversations, limited to those that the member may see."""
-        return self.services.desk_for(self.caller.viewer)
+        return self.services.helpdesk_for(self.caller.viewer)
 
     @property
     def is_demo(self) -> bool:

@@ -302,7 +302,9 @@ async def job_events(
     be skipped. A client that connects late gets only the text from then on, so `result` is
     authoritative. On resuming, the last status is not repeated unless it is final.
     """
-    updates = watch.stream_updates(tenant, job, seen=last_event_id, lasting=MAX_STREAM_DURATION)
+    updates = watch.stream_updates(
+        tenant, job, last_event_id=last_event_id, lasting=MAX_STREAM_DURATION
+    )
     async for update in updates:
         yield _event(update)
 

@@ -11,9 +11,9 @@ router = APIRouter(include_in_schema=False)
 
 
 @router.get(MEDIA_PREFIX + "{path:path}", dependencies=PUBLIC)
-async def get_product_image(path: str, pictures: Service[ProductImageService]) -> Response:
+async def get_product_image(path: str, product_images: Service[ProductImageService]) -> Response:
     """Serve a product image, with headers that stop browsers from running it as a page."""
-    image = await pictures.get(path)
+    image = await product_images.get(path)
     return Response(
         image.data,
         media_type=image.mimetype,

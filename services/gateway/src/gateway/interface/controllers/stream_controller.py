@@ -52,7 +52,9 @@ async def stream_events(
     a conversation, and `draft` means that your own draft changed. The stream ends after ten
     minutes. Returns 422 `bad_cursor` for an invalid `Last-Event-ID`.
     """
-    async for event in live.stream_events(tenant, caller, seen=seen, lasting=MAX_STREAM_DURATION):
+    async for event in live.stream_events(
+        tenant, caller, last_cursor=seen, lasting=MAX_STREAM_DURATION
+    ):
         yield _event(event)
 
 

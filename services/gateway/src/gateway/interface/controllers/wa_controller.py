@@ -35,7 +35,7 @@ Sender = Annotated[TenantId, Depends(CallerTenant(Scope.CONVERSATIONS_WRITE))]
 
 async def _sender(request: Request, caller: CurrentCaller) -> WhatsAppSender:
     """A program may write to anybody, since sending shows it nothing of a personal chat."""
-    return get_container(request).desk_for(caller.viewer if caller.member_id else None).sending
+    return get_container(request).helpdesk_for(caller.viewer if caller.member_id else None).sending
 
 
 @router.post("/send", status_code=202, responses=errors(409))

@@ -23,7 +23,7 @@ class FastPathReply(Protocol):
     any extra header lines.
     """
 
-    def __call__(self, answer: bytes | BaseException, head: bytes = _OK) -> None: ...
+    def __call__(self, response: bytes | BaseException, head: bytes = _OK) -> None: ...
 
 
 class FastPath(Protocol):
@@ -165,17 +165,17 @@ class FastPathHttp(BoundedHttp):
         headers = request.headers.items()
         return self._fast_path.take(request.target, headers, request.body, self._reply)
 
-    def _reply(self, answer: bytes | BaseException, head: bytes = _OK) -> None:
+    def _reply(self, response: bytes | BaseException, head: bytes = _OK) -> None:
         request = self._active_request
         pipelined = self._pipelined
         self._active_request = self._pipelined = b""
         if self.transport.is_closing():
             return
-        if isinstance(answer, bytes):
-            self._write(head, answer)
+        if isinstance(response, bytes):
+            self._write(head, response)
         else:
             super().data_received(request)
-            self.scope["state"]["refusal"] = answer  # the ASGI task has not started yet
+            self.scope["state"]["refusal"] = response  # the ASGI task has not started yet
         if not self._request.keep_alive:
             super().shutdown()
         elif pipelined:

@@ -53,9 +53,9 @@ class BodyTooSlow(HTTPException):
 class RequestLimits:
     """ASGI middleware for body limits. FastAPI alone would read any size for any length of time."""
 
-    def __init__(self, app: ASGIApp, *, patience: timedelta = _READ_TIMEOUT) -> None:
+    def __init__(self, app: ASGIApp, *, timeout: timedelta = _READ_TIMEOUT) -> None:
         self._app = app
-        self._timeout_seconds = patience.total_seconds()
+        self._timeout_seconds = timeout.total_seconds()
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] != "http":

@@ -73,8 +73,8 @@ class BoundedHttp(HttpToolsProtocol):
     Above the connection limit, it also closes the connections that have been idle longest.
     """
 
-    patience = _HEADER_TIMEOUT
-    most = _MAX_CONNECTIONS
+    timeout = _HEADER_TIMEOUT
+    max_connections = _MAX_CONNECTIONS
     """The connection limit. A process that runs only the gateway sets it to `max_connections`."""
     _idle: ClassVar[dict[BoundedHttp, None]] = {}
     """This process's connections with no request in progress, longest idle first."""
@@ -90,8 +90,8 @@ class BoundedHttp(HttpToolsProtocol):
         super().connection_made(transport)
         self._start_header_timer()
         self._idle[self] = None
-        if len(self.connections) > self.most:
-            self._close_idle(len(self.connections) - self.most * 3 // 4)
+        if len(self.connections) > self.max_connections:
+            self._close_idle(len(self.connections) - self.max_connections * 3 // 4)
 
     def connection_lost(self, exc: Exception | None) -> None:
         self._cancel_header_timer()
@@ -134,7 +134,7 @@ class BoundedHttp(HttpToolsProtocol):
         self._idle.pop(self, None)
 
     def _start_header_timer(self) -> None:
-        seconds = self.patience.total_seconds()
+        seconds = self.timeout.total_seconds()
         self._timer = self.loop.call_later(seconds, self.transport.close)
 
     def _cancel_header_timer(self) -> None:

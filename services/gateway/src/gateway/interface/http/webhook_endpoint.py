@@ -113,10 +113,10 @@ class WebhookEndpoint(ABC):
     max_body_bytes: ClassVar[int] = MAX_BODY_BYTES
 
     def __init__(
-        self, room: TenantBulkhead | None = None, *, patience: timedelta = _TIMEOUT
+        self, room: TenantBulkhead | None = None, *, timeout: timedelta = _TIMEOUT
     ) -> None:
         self.room = room or TenantBulkhead()
-        self._timeout_seconds = patience.total_seconds()
+        self._timeout_seconds = timeout.total_seconds()
         self._send_error = RequestContext(_send_error)
         self._stored = REQUESTS.labels("POST", self.route, 200)
         self._seconds = SECONDS.labels(self.route)

@@ -115,7 +115,7 @@ class BankLineCreate(RequestBody):
 
 
 class BankLinesCreate(RequestBody):
-    most_values: ClassVar[int] = 25 * limits.BANK_LINES
+    max_values: ClassVar[int] = 25 * limits.BANK_LINES
 
     lines: list[BankLineCreate] = Field(max_length=limits.BANK_LINES)
 

@@ -89,7 +89,7 @@ class StrictInput(BaseModel):
 class RequestBody(StrictInput):
     """Base class for request bodies. Unknown fields are rejected, so a typo is never ignored."""
 
-    most_values: ClassVar[int] = MAX_BODY_VALUES
+    max_values: ClassVar[int] = MAX_BODY_VALUES
 
     @model_validator(mode="before")
     @classmethod
@@ -102,8 +102,8 @@ class RequestBody(StrictInput):
                     refuse(message, *_place_of(part, value))
             elif isinstance(part, dict | list):
                 parts += [*part, *part.values()] if isinstance(part, dict) else part
-                if len(parts) > cls.most_values:
-                    raise ValueError(f"a body may contain at most {cls.most_values} values")
+                if len(parts) > cls.max_values:
+                    raise ValueError(f"a body may contain at most {cls.max_values} values")
         return value
 
     def changes(self) -> dict[str, Any]:

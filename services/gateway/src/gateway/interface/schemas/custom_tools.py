@@ -66,21 +66,21 @@ class CustomToolBody(RequestBody):
             description=line(
                 " ".join(self.description.split()),
                 field="description",
-                longest=limits.TOOL_DESCRIPTION,
+                max_length=limits.TOOL_DESCRIPTION,
             ),
             parameters=parse_schema(self.parameters),
             auth_header=self.auth_header or None,
             amount_words=lines(
                 self.amount_words,
                 field="amount_words",
-                most=limits.AMOUNT_WORDS,
-                longest=limits.AMOUNT_WORD,
+                max_count=limits.AMOUNT_WORDS,
+                max_length=limits.AMOUNT_WORD,
             ),
             link_hosts=lines(
                 map(str.lower, self.link_hosts),
                 field="link_hosts",
-                most=limits.LINK_HOSTS,
-                longest=limits.LINK_HOST,
+                max_count=limits.LINK_HOSTS,
+                max_length=limits.LINK_HOST,
             ),
         )
 

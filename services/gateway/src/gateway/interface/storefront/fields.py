@@ -15,13 +15,13 @@ class QuantityAboveLimit(Invalid):
     message = "This quantity is too large."
 
 
-def read_steps(typed: str, unit: Unit, *, most: int, held: Exact = 0) -> Exact:
-    """Read whole units as steps. With the ``held`` steps they may reach ``most`` whole units.
+def read_steps(typed: str, unit: Unit, *, max_quantity: int, held: Exact = 0) -> Exact:
+    """Read whole units as steps. With the ``held`` steps they may reach ``max_quantity``.
 
     Raises `UnreadableQuantity`, `QuantityNotInSteps`, `QuantityAboveLimit`.
     """
     steps = unit.ordered_steps(parse_quantity(typed, current_language.get()))
-    limit = unit.to_steps(most)
+    limit = unit.to_steps(max_quantity)
     if held + steps > limit:
         raise QuantityAboveLimit(
             Detail("You can order at most %(most)s of one item.", most=unit.detail(limit))

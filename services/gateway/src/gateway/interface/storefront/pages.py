@@ -114,11 +114,11 @@ async def add_to_basket(
         return error_page(problem=_("This choice is not available. Please choose another."))
 
     basket = _basket(request)
-    most = shop.tenant.selling.max_units_of(product)
+    max_quantity = shop.tenant.selling.max_units_of(product)
     try:
         pick = Pick(product.id, variant.id, read_options(form, product), variant.unit.is_divisible)
         held = basket.get(pick, 0)
-        added = read_steps(quantity, variant.unit, most=most, held=held)
+        added = read_steps(quantity, variant.unit, max_quantity=max_quantity, held=held)
         if not added:
             return error_page(problem=_("Enter a quantity above 0."))
         basket[pick] = held + added
@@ -150,9 +150,9 @@ async def change_basket(
         return _to_basket(shop)
 
     basket = _basket(request)
-    most = shop.tenant.selling.max_units_of(changed.product)
+    max_quantity = shop.tenant.selling.max_units_of(changed.product)
     try:
-        basket[changed.pick] = read_steps(quantity, changed.variant.unit, most=most)
+        basket[changed.pick] = read_steps(quantity, changed.variant.unit, max_quantity=max_quantity)
     except Invalid as error:
         problem = error_message(error)
         return _basket_page(request, shop, lines, key=line, quantity=quantity, problem=problem)

@@ -24,7 +24,7 @@ from llm_worker.domain.value_objects.job_options import Json
 from llm_worker.infrastructure.llm.agent_state import AgentState
 from llm_worker.infrastructure.llm.errors import ModelRefused
 from llm_worker.infrastructure.llm.pipeline_run import PipelineRun
-from llm_worker.infrastructure.llm.response_validator import AnswerTruncated, InvalidResponse
+from llm_worker.infrastructure.llm.response_validator import CompletionTruncated, InvalidResponse
 from llm_worker.infrastructure.llm.structured import OutputSchema
 from shared.jobs import RouteReason
 from shared.kernel import limits
@@ -134,7 +134,7 @@ async def main_agent_node(state: AgentState, runtime: Runtime[PipelineRun]) -> d
         )
     except (InvalidResponse, ModelRefused) as error:
         # an apology would not fit the schema, and a caller's own limit is no failure of the agent
-        is_at_own_limit = run.options.max_tokens and isinstance(error, AnswerTruncated)
+        is_at_own_limit = run.options.max_tokens and isinstance(error, CompletionTruncated)
         if run.options.response_format or is_at_own_limit:
             raise
         return {"error": error.code}
@@ -151,11 +151,13 @@ async def followup_agent_node(state: AgentState, runtime: Runtime[PipelineRun]) 
 
 async def fallback_agent_node(state: AgentState, runtime: Runtime[PipelineRun]) -> dict[str, Any]:
     """Reply when moderation rejected the request or the main agent failed."""
-    answer = await fallback_answer(runtime.context, _prompt_of(state), state["moderation_result"])
-    return {"final_response": answer, "agent_type": "fallback"}
+    completion = await fallback_completion(
+        runtime.context, _prompt_of(state), state["moderation_result"]
+    )
+    return {"final_response": completion, "agent_type": "fallback"}
 
 
-async def fallback_answer(
+async def fallback_completion(
     run: PipelineRun, user_prompt: str, moderation: Mapping[str, Any] | None
 ) -> str:
     """Have the fallback agent say that the request cannot be answered.

@@ -33,18 +33,20 @@ class BackoffConfig:
     multiplier: float = 2.0
     jitter_factor: float = 1.0
 
-    def delay(self, retry: int, dice: random.Random, told: timedelta | None = None) -> float:
+    def delay(self, retry: int, dice: random.Random, retry_after: timedelta | None = None) -> float:
         """Return the seconds to wait before retry number ``retry``, counted from 1.
 
-        ``told`` is the server's Retry-After. It is a lower bound, even above ``max_delay``.
+        ``retry_after`` is the server's Retry-After. It is a lower bound, even above ``max_delay``.
         """
         base = self.initial_delay
         for _ in range(retry - 1):  # a loop, because 2.0 ** 2000 overflows
             base = min(base * self.multiplier, self.max_delay)
         jittered = min(base, self.max_delay) * (1 - self.jitter_factor * dice.random())
-        if told is None:
+        if retry_after is None:
             return jittered
-        return max(jittered, told.total_seconds() * (1 + _RETRY_AFTER_JITTER * dice.random()))
+        return max(
+            jittered, retry_after.total_seconds() * (1 + _RETRY_AFTER_JITTER * dice.random())
+        )
 
 
 class RetryBudget:

@@ -155,7 +155,7 @@ def _header_delay(response: Any, now: datetime) -> timedelta | None:
     value = headers.get("retry-after")
     with suppress(ValueError):  # OpenAI's own header is the more exact one, where it is there
         value = str(float(headers.get("retry-after-ms", "")) / 1000)
-    return read_retry_after(value, now=now, longest=RETRY_AFTER_CAP)
+    return read_retry_after(value, now=now, max_wait=RETRY_AFTER_CAP)
 
 
 def _named_delay(text: str, now: datetime) -> timedelta | None:
@@ -165,7 +165,7 @@ def _named_delay(text: str, now: datetime) -> timedelta | None:
     if not parts:
         return None
     seconds = sum(float(number) * _SECONDS_PER_UNIT[unit.lower()] for number, unit in parts)
-    return read_retry_after(str(seconds), now=now, longest=RETRY_AFTER_CAP)
+    return read_retry_after(str(seconds), now=now, max_wait=RETRY_AFTER_CAP)
 
 
 class ModelUnavailable(Unavailable):
@@ -186,7 +186,7 @@ class ModelNotCalled(ModelUnavailable):
     blames_provider = False
 
 
-class AnswerUnfinished(ModelUnavailable):
+class CompletionUnfinished(ModelUnavailable):
     message = "The model's provider did not finish its answer."
 
 

@@ -37,17 +37,21 @@ class JobOutput:
             self.must_call = True
             self.by_schema = method is StructuredOutput.JSON_SCHEMA
 
-    def read(self, answer: Completion) -> tuple[str, list[Json] | None]:
+    def read(self, completion: Completion) -> tuple[str, list[Json] | None]:
         """Return the result and the tool calls. Raises `ValueError` with what is wrong."""
         options = self._options
-        if answer.tool_calls and self.tools is options.tools:
-            return answer.text, [self._checked_call(call) for call in answer.tool_calls]
+        if completion.tool_calls and self.tools is options.tools:
+            return completion.text, [self._checked_call(call) for call in completion.tool_calls]
         if options.must_call and self.tools is options.tools:
             raise ValueError("it calls no tool, although it must")
         if options.response_format is None:
-            return answer.text, None
+            return completion.text, None
 
-        text = _arguments(answer.tool_calls[0]) if answer.tool_calls else _object_in(answer.text)
+        text = (
+            _arguments(completion.tool_calls[0])
+            if completion.tool_calls
+            else _object_in(completion.text)
+        )
         JsonSchema.of(options.response_format["schema"]).check(text)
         return text, None
 

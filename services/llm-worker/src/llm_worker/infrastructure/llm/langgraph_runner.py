@@ -19,7 +19,7 @@ from llm_worker.domain.value_objects.job_options import NO_OPTIONS, JobOptions
 from llm_worker.infrastructure.llm.agent_nodes import (
     as_langchain,
     fallback_agent_node,
-    fallback_answer,
+    fallback_completion,
     followup_agent_node,
     initial_state,
     main_agent_node,
@@ -70,7 +70,8 @@ class LangGraphRunner:
         this raises. The messages of ``options``, if it has any, take the place of ``user_prompt``.
 
         Raises:
-            InvalidResponse: the text is unusable; includes `AnswerTruncated` and `AnswerRefused`.
+            InvalidResponse: the text is unusable; includes `CompletionTruncated` and
+                `CompletionRefused`.
             ModelUnavailable: all models are temporarily unavailable.
             DomainError: any other error of ``config``.
         """
@@ -177,5 +178,5 @@ async def _answer_after_error(run: PipelineRun, user_prompt: str, error: DomainE
     was_asked = any(attempt.agent == AgentType.FALLBACK for attempt in run.record.attempts)
     if answers_after is not None and not was_asked and answers_after(error):
         with suppress(DomainError):  # the job's attempts keep this second error
-            return await fallback_answer(run, user_prompt, run.record.moderation)
+            return await fallback_completion(run, user_prompt, run.record.moderation)
     raise error

@@ -40,7 +40,7 @@ from llm_worker.infrastructure.llm.completions import Completion, is_too_long, r
 from llm_worker.infrastructure.llm.concurrency_limit import ConcurrencyLimiter
 from llm_worker.infrastructure.llm.endings import Ending, ending_of
 from llm_worker.infrastructure.llm.errors import (
-    AnswerUnfinished,
+    CompletionUnfinished,
     MalformedToolCall,
     ModelRefused,
     as_platform_error,
@@ -51,9 +51,9 @@ from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.prepared import PreparedModel, ToolSet, ToolSets
 from llm_worker.infrastructure.llm.prompts import messages_for_model
 from llm_worker.infrastructure.llm.provider_data import carrying, provider_data_of
-from llm_worker.infrastructure.llm.reasoning import AnswerStream, has_unmarked_start
+from llm_worker.infrastructure.llm.reasoning import CompletionStream, has_unmarked_start
 from llm_worker.infrastructure.llm.response_validator import (
-    AnswerTooLarge,
+    CompletionTooLarge,
     InvalidResponse,
     ResponseQuality,
     validate_response,
@@ -97,7 +97,7 @@ class CallRecord:
 class ModelReply:
     """A parsed completion and its usage record."""
 
-    answer: Completion
+    completion: Completion
     record: CallRecord
     sent: AIMessage
     """The model's original message."""
@@ -114,7 +114,7 @@ class ModelReply:
     @property
     def message(self) -> AIMessage:
         """The completion as a message that is safe to store."""
-        return _clean_message(self.sent, self.answer)
+        return _clean_message(self.sent, self.completion)
 
 
 @record
@@ -333,9 +333,9 @@ class _Run:
     def _reject_unusable(self, reply: ModelReply, config: LLMConfig) -> bool:
         """Return whether the completion is unusable, and if so record that on its attempt."""
         is_as_asked = self._job and self._job.has_own_limit and reply.is_cut_off
-        if reply.answer.tool_calls or is_as_asked:
+        if reply.completion.tool_calls or is_as_asked:
             return False
-        result = validate_response(reply.answer.text, config.min_answer_length)
+        result = validate_response(reply.completion.text, config.min_answer_length)
         if result.quality not in _UNUSABLE:
             return False
         self._all_attempts[-1] = self._all_attempts[-1].rejected(InvalidResponse(result.reason))
@@ -353,7 +353,7 @@ class _Run:
             limiter = self._caller.limiter
             async with limiter.slot(breaker.name, within=self._until(end), waiting=waiting):
                 return await breaker.call(attempt)
-        except AnswerTooLarge:  # treated as empty; the recorded attempt has the real error
+        except CompletionTooLarge:  # treated as empty; the recorded attempt has the real error
             return ModelReply(_NOTHING, self._record(config), AIMessage(""))
 
     async def _attempt(self, config: LLMConfig, model: PreparedModel) -> ModelReply:
@@ -368,7 +368,7 @@ class _Run:
         detail = None
         usage = TokenUsage()
         cost = 0
-        answer = _NOTHING
+        completion = _NOTHING
         output = None
         try:
             message = await with_timeout(
@@ -376,9 +376,9 @@ class _Run:
             )
             usage = usage_of(message, self._messages)  # a refusal is billed too
             cost = _cost_of(config, usage, started_at)
-            answer = self._read(config, model, message)
+            completion = self._read(config, model, message)
             if not self._chat:
-                output = _output_of(answer, _finish_reason(message))
+                output = _output_of(completion, _finish_reason(message))
             _check_ending(message)
             outcome = "ok"
         except Exception as exc:
@@ -407,7 +407,7 @@ class _Run:
                     outcome=outcome,
                     error=detail,
                     output=output,
-                    reasoning=answer.reasoning or None,
+                    reasoning=completion.reasoning or None,
                     is_platform_model=config.tenant_id is None,
                     is_unpriced=not cost and usage.input > 0 and not config.provider.is_offline,
                 )
@@ -415,12 +415,12 @@ class _Run:
         self._tokens_in += usage.input
         self._tokens_out += usage.output
         self._cost += cost
-        return ModelReply(answer, self._record(config), message)
+        return ModelReply(completion, self._record(config), message)
 
     def _request(self, config: LLMConfig, model: PreparedModel) -> Awaitable[AIMessage]:
         stream = self._stream
         if stream is not None and config.has_inline_reasoning:
-            stream = AnswerStream(stream, expects_reasoning=model.reasons_without_mark)
+            stream = CompletionStream(stream, expects_reasoning=model.reasons_without_mark)
         if stream is not None:
             stream.begin(config.name)
         messages = messages_for_model(config, self._messages)
@@ -434,13 +434,13 @@ class _Run:
     def _read(self, config: LLMConfig, model: PreparedModel, message: AIMessage) -> Completion:
         if self._job is None:
             return self._tools.read(message)
-        answer = read_as_written(message, has_inline_reasoning=config.has_inline_reasoning)
-        is_unmarked = bool(answer.reasoning) and has_unmarked_start(message.text)
+        completion = read_as_written(message, has_inline_reasoning=config.has_inline_reasoning)
+        is_unmarked = bool(completion.reasoning) and has_unmarked_start(message.text)
         # an answer that a schema or a limit has shaped says nothing about the next one
         is_whole = ending_of(_finish_reason(message)) is Ending.WHOLE
         if is_unmarked or (is_whole and not self._tools.names):
             model.reasons_without_mark = is_unmarked
-        return answer
+        return completion
 
     def _attempt_timeout(self, config: LLMConfig, remaining: float) -> tuple[float, bool]:
         """Return this attempt's timeout in seconds, and whether expiry blames the provider."""
@@ -482,14 +482,14 @@ _UNUSABLE = frozenset(
 
 
 def _check_ending(message: AIMessage) -> None:
-    """Raise `ModelRefused` or `AnswerUnfinished`. The caller decides about a token limit."""
+    """Raise `ModelRefused` or `CompletionUnfinished`. The caller decides about a token limit."""
     reason = _finish_reason(message)
     ending = ending_of(reason)
     if ending is Ending.REFUSED or message.additional_kwargs.get("refusal"):
         raise ModelRefused()
     if ending is Ending.UNFINISHED:
         named = redacted(str(reason)[:40])
-        raise AnswerUnfinished(f"The model's provider did not finish its answer ({named})")
+        raise CompletionUnfinished(f"The model's provider did not finish its answer ({named})")
 
 
 def _output_of(completion: Completion, finish_reason: str | None) -> str | None:

@@ -28,7 +28,7 @@ from langchain_core.utils.function_calling import convert_to_openai_tool
 from pydantic import Field
 
 from offline_model.dialogue import read_dialogue
-from offline_model.jobs import PLACEHOLDER, answer_job, fill, is_job
+from offline_model.jobs import PLACEHOLDER, complete_job, fill, is_job
 from offline_model.policy.tools import Call
 from offline_model.reading import PROPOSE, next_reading_step
 from offline_model.replies.phrases import OFFER_MARKS
@@ -128,13 +128,13 @@ class OfflineChatModel(BaseChatModel):
         if self.tools and (self.must_call or not isinstance(messages[-1], ToolMessage)):
             function = self.tools[0]["function"]
             return [Call(function["name"], fill(function.get("parameters", {}), PLACEHOLDER))], ""
-        return [], answer_job(read_dialogue(messages, OFFER_MARKS).language)
+        return [], complete_job(read_dialogue(messages, OFFER_MARKS).language)
 
     def _decide(self, messages: list[BaseMessage]) -> tuple[list[Call], str]:
         names = {tool["function"]["name"]: tool["function"] for tool in self.tools}
         dialogue = read_dialogue(messages, OFFER_MARKS)
         if not names and is_job(messages, dialogue):
-            return [], answer_job(dialogue.language)
+            return [], complete_job(dialogue.language)
         if PROPOSE in names and any("<books>" in each.text for each in messages):
             prompt = next(each.text for each in messages if isinstance(each, HumanMessage))
             rounds = sum(isinstance(each, AIMessage) for each in messages)

@@ -21,8 +21,8 @@ from llm_worker.infrastructure.llm.errors import ModelCannotSee
 from llm_worker.infrastructure.llm.job_output import JobOutput
 from llm_worker.infrastructure.llm.model_call import JobCall, ModelCaller, ModelReply
 from llm_worker.infrastructure.llm.response_validator import (
-    AnswerOffSchema,
-    AnswerTruncated,
+    CompletionOffSchema,
+    CompletionTruncated,
     InvalidResponse,
     checked_response,
 )
@@ -110,14 +110,14 @@ class PipelineRun:
             )
             try:
                 self._validate(speaker, agent, reply)
-                text, self.record.tool_calls = output.read(reply.answer)
+                text, self.record.tool_calls = output.read(reply.completion)
             except InvalidResponse as error:
                 raise self._reject(error) from None
             except ValueError as error:
                 rejection = self._reject(_off_schema(error))
                 if not may_repair:
                     raise rejection from error
-                conversation += repair_messages(reply.answer, error, output.instruction)
+                conversation += repair_messages(reply.completion, error, output.instruction)
             else:
                 break
         return text
@@ -134,11 +134,13 @@ class PipelineRun:
             reply = None
             try:
                 reply = await self.ask(speaker, agent, messages, form=schema, by_schema=by_schema)
-                return form.read(reply.answer)
+                return form.read(reply.completion)
             except (InvalidResponse, ValueError) as error:
                 if reply is not None:
                     self._reject(_off_schema(error))
-                messages += form.repair_messages(reply.answer if reply is not None else None, error)
+                messages += form.repair_messages(
+                    reply.completion if reply is not None else None, error
+                )
         return None
 
     def note_verdict(self, verdict: str) -> None:
@@ -163,10 +165,10 @@ class PipelineRun:
 
     def _validate(self, speaker: AgentType, agent: Agent, reply: ModelReply) -> None:
         if reply.is_cut_off:
-            raise AnswerTruncated("the answer is cut off")
-        if not reply.answer.tool_calls:
+            raise CompletionTruncated("the answer is cut off")
+        if not reply.completion.tool_calls:
             checked_response(
-                reply.answer.text,
+                reply.completion.text,
                 min([config.min_answer_length for config in agent.models]),
                 ended=reply.ended,
                 # the fallback's task is to say what is not possible
@@ -180,8 +182,8 @@ class PipelineRun:
         return error
 
 
-def _off_schema(error: Exception) -> AnswerOffSchema:
-    return AnswerOffSchema(f"The response does not fit the schema: {describe_error(error)}")
+def _off_schema(error: Exception) -> CompletionOffSchema:
+    return CompletionOffSchema(f"The response does not fit the schema: {describe_error(error)}")
 
 
 def _with_system(start: str, messages: Sequence[BaseMessage], end: str) -> list[BaseMessage]:

@@ -45,7 +45,7 @@ class ToolSet:
         self.by_schema = by_schema
 
     @property
-    def answer_format(self) -> Mapping[str, Any]:
+    def completion_format(self) -> Mapping[str, Any]:
         """The single tool's schema as an OpenAI ``response_format``."""
         [schema] = self.schemas
         function = schema["function"]
@@ -131,7 +131,7 @@ class PreparedModel:
             return self.model
         if tools not in self._bindings:
             if tools.by_schema and getattr(self.model, "holds_to_schemas", False):
-                self._bindings[tools] = self.model.bind(response_format=tools.answer_format)
+                self._bindings[tools] = self.model.bind(response_format=tools.completion_format)
             else:
                 choice = {"tool_choice": "any"} if tools.must_call else {}
                 self._bindings[tools] = self.model.bind_tools(tools.schemas, **choice)

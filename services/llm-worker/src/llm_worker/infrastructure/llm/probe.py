@@ -133,7 +133,7 @@ async def _try_image(
         )
     except DomainError:
         return False
-    return all(colour in reply.answer.text.lower() for colour in ("green", "yellow"))
+    return all(colour in reply.completion.text.lower() for colour in ("green", "yellow"))
 
 
 async def _try_doubts(
@@ -159,7 +159,7 @@ async def ask_planted_doubts(
         deadline=timedelta(seconds=end - time.monotonic()),
         attempts=attempts,
     )
-    return reply.answer.text
+    return reply.completion.text
 
 
 async def round_trip(

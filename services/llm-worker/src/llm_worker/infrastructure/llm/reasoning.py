@@ -14,7 +14,7 @@ _BLOCKS: Final = {
     "[THINK]": "[/THINK]",  # Magistral
     "<|channel>thought": "<channel|>",  # Gemma
 }
-_LONGEST_OPENING: Final = max(map(len, _BLOCKS))
+_MAX_OPENING_LENGTH: Final = max(map(len, _BLOCKS))
 _END_WITHOUT_START: Final = re.compile(r"^</think>\r?\n", re.MULTILINE)
 """Some chat templates put ``<think>`` into the prompt. The model ends it on a line of its own."""
 
@@ -24,8 +24,8 @@ def split_reasoning(text: str) -> tuple[str, str]:
     start = text.lstrip()
     for opening, closing in _BLOCKS.items():
         if start.startswith(opening):
-            reasoning, _, answer = start.removeprefix(opening).partition(closing)
-            return reasoning.strip(), answer
+            reasoning, _, completion = start.removeprefix(opening).partition(closing)
+            return reasoning.strip(), completion
     end = _END_WITHOUT_START.search(text) if "</think>" in text else None
     before = text[: end.start()] if end else ""
     is_quoted = "<think>" in before or before.count("```") % 2
@@ -37,7 +37,7 @@ def has_unmarked_start(text: str) -> bool:
     return not text.lstrip().startswith(tuple(_BLOCKS)) and bool(split_reasoning(text)[0])
 
 
-class AnswerStream:
+class CompletionStream:
     """A `TextStream` that passes on only what follows the reasoning.
 
     With ``expects_reasoning`` it passes on nothing until some reasoning has ended.
@@ -57,15 +57,15 @@ class AnswerStream:
 
     def add(self, text: str) -> None:
         self._text += text
-        start = self._text.lstrip()[: _LONGEST_OPENING + 1]
+        start = self._text.lstrip()[: _MAX_OPENING_LENGTH + 1]
         if any(opening.startswith(start) for opening in _BLOCKS):  # not yet known
             return
 
-        _, answer = split_reasoning(self._text)
-        if self._expects_reasoning and len(answer) == len(self._text):
+        _, completion = split_reasoning(self._text)
+        if self._expects_reasoning and len(completion) == len(self._text):
             return
-        if not answer.startswith(self._passed):  # what was passed on turns out to be reasoning
+        if not completion.startswith(self._passed):  # what was passed on turns out to be reasoning
             self._passed = ""
             self._target.begin(self._config_name)
-        self._target.add(answer[len(self._passed) :])
-        self._passed = answer
+        self._target.add(completion[len(self._passed) :])
+        self._passed = completion

@@ -39,22 +39,22 @@ class InvalidResponse(Invalid):
     message = "The model's response is not usable."
 
 
-class AnswerTruncated(InvalidResponse):
+class CompletionTruncated(InvalidResponse):
     code = "model_answer_truncated"
     message = "The response was cut off at max_tokens."
 
 
-class AnswerTooLarge(InvalidResponse):
+class CompletionTooLarge(InvalidResponse):
     code = "model_answer_too_large"
     message = "The provider's response is too large."
 
 
-class AnswerOffSchema(InvalidResponse):
+class CompletionOffSchema(InvalidResponse):
     code = "model_answer_off_schema"
     message = "The model's response does not fit the schema."
 
 
-class AnswerRefused(InvalidResponse):
+class CompletionRefused(InvalidResponse):
     code = "model_refused"
     message = "The model refused to answer."
 
@@ -165,8 +165,8 @@ def checked_response(
     """Return the text if it is valid.
 
     Raises:
-        AnswerTruncated: it hit a token limit.
-        AnswerRefused: it is a refusal.
+        CompletionTruncated: it hit a token limit.
+        CompletionRefused: it is a refusal.
         InvalidResponse: it is invalid in another way.
     """
     result = validate_response(response, min_length, ended=ended, may_decline=may_decline)
@@ -177,6 +177,6 @@ def checked_response(
 
 
 _ERROR_TYPES = {
-    ResponseQuality.TRUNCATED: AnswerTruncated,
-    ResponseQuality.REFUSAL: AnswerRefused,
+    ResponseQuality.TRUNCATED: CompletionTruncated,
+    ResponseQuality.REFUSAL: CompletionRefused,
 }

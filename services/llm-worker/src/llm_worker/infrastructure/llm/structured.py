@@ -27,16 +27,16 @@ class OutputSchema[F: BaseModel]:
         self._name = tool["function"]["name"]
         self._schema_instruction = schema_instruction(tool["function"]["parameters"])
 
-    def read(self, answer: Completion) -> F:
+    def read(self, completion: Completion) -> F:
         """Parse the output from a tool call or from JSON in the text.
 
         Raises:
             ValueError: the output is missing or does not match the schema.
         """
-        for call in answer.tool_calls:
+        for call in completion.tool_calls:
             if call.name == self._name and call.problem is None:
                 return self._model.model_validate(call.args)
-        objects = embedded_objects(answer.text)
+        objects = embedded_objects(completion.text)
         if not objects:
             raise ValueError("there is no JSON object in the answer")
         return self._model.model_validate(objects[-1])
@@ -49,16 +49,16 @@ class OutputSchema[F: BaseModel]:
             text = [*text, {"type": "text", "text": self._schema_instruction}]
         return [SystemMessage(system), HumanMessage(text)]
 
-    def repair_messages(self, answer: Completion | None, error: Exception) -> list[BaseMessage]:
+    def repair_messages(self, completion: Completion | None, error: Exception) -> list[BaseMessage]:
         """Build the follow-up messages that ask the model to repair invalid output."""
-        return repair_messages(answer, error, self._schema_instruction)
+        return repair_messages(completion, error, self._schema_instruction)
 
 
 def repair_messages(
-    answer: Completion | None, error: Exception, instruction: str
+    completion: Completion | None, error: Exception, instruction: str
 ) -> list[BaseMessage]:
     """Build the messages that show a model its invalid output, and ask again."""
-    previous = answer.text if answer is not None and answer.text else "(no answer)"
+    previous = completion.text if completion is not None and completion.text else "(no answer)"
     correction = f"That could not be read: {describe_error(error)}. {instruction}"
     return [AIMessage(previous), HumanMessage(correction.rstrip())]
 

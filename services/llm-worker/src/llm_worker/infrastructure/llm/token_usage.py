@@ -13,15 +13,15 @@ _CACHE_WRITES = ("cache_creation", "ephemeral_5m_input_tokens", "ephemeral_1h_in
 """langchain-anthropic sets ``cache_creation`` to 0 where it reports the writes by lifetime."""
 
 
-def usage_of(answer: AIMessage, prompt: Sequence[BaseMessage]) -> TokenUsage:
+def usage_of(completion: AIMessage, prompt: Sequence[BaseMessage]) -> TokenUsage:
     """Return the server's counts, or estimates where they are missing or absurd.
 
     Many compatible servers report none, some only the output, and a tenant's own may say anything.
     """
-    usage = answer.usage_metadata
+    usage = completion.usage_metadata
     read, written = (usage["input_tokens"], usage["output_tokens"]) if usage else (-1, -1)
     if not 0 <= written <= _MAX_TOKENS:
-        written = count_tokens_approximately([answer])
+        written = count_tokens_approximately([completion])
     if not usage or not 0 < read <= _MAX_TOKENS:
         return TokenUsage(count_tokens_approximately(prompt), written)
     details = usage.get("input_token_details", {})

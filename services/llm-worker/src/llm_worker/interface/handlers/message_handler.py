@@ -51,7 +51,7 @@ class UnreadableJobTask(Invalid):
 class RunningJobs:
     """Tracks this process's running jobs and stops those that were cancelled or taken over."""
 
-    desk: JobStore
+    store: JobStore
     _running: dict[asyncio.Timeout, Run] = field(default_factory=dict)
     """Keyed by timeout, since a worker that lost a lease may have two runs of the same job."""
 
@@ -81,7 +81,7 @@ class RunningJobs:
 
     async def stop_outdated(self) -> None:
         """Stop outdated runs now."""
-        outdated = await self.desk.outdated(set(self._running.values()))
+        outdated = await self.store.outdated(set(self._running.values()))
         for stop, run in self._running.items():
             if run in outdated and not stop.expired():
                 stop.reschedule(0)
@@ -102,7 +102,7 @@ class MessageHandler:
     Model errors are never raised: they fail the job or schedule a retry.
     """
 
-    desk: JobStore
+    store: JobStore
     news: JobNotifier
     processing: ProcessingService
     running: RunningJobs
@@ -111,7 +111,7 @@ class MessageHandler:
     sleep: Sleep = asyncio.sleep
 
     async def __call__(self, claim: Claim) -> None:
-        job = await self.desk.start(claim, _job_id(claim))
+        job = await self.store.start(claim, _job_id(claim))
         if job is None:
             return
         record = RunRecord()
@@ -121,7 +121,7 @@ class MessageHandler:
             raise  # another worker has the job, or nothing can be saved
         except BaseException:  # shutdown or a bug
             with suppress(DatabaseUnavailable, Contended):
-                await self.desk.release(job, record)
+                await self.store.release(job, record)
             raise
         _outcome_counter(status.lower()).inc()
         if status != _STOPPED:
@@ -145,7 +145,7 @@ class MessageHandler:
                 return await self._stopped(claim, job, record), None
             status = "COMPLETED"
             save = partial(
-                self.desk.complete,
+                self.store.complete,
                 claim,
                 job,
                 record,
@@ -213,11 +213,11 @@ class MessageHandler:
 
         if isinstance(decision, GiveUp):
             failed = partial(
-                self.desk.fail, claim, job, record, code=decision.code, error=decision.error
+                self.store.fail, claim, job, record, code=decision.code, error=decision.error
             )
             return failed, "FAILED"
         planned = partial(
-            self.desk.retry,
+            self.store.retry,
             claim,
             job,
             record,
@@ -229,7 +229,7 @@ class MessageHandler:
         return planned, "RETRYING"
 
     async def _stopped(self, claim: Claim, job: RunningJob, record: RunRecord) -> str:
-        await self._save_with_retries(partial(self.desk.stopped, claim, job, record))
+        await self._save_with_retries(partial(self.store.stopped, claim, job, record))
         return _STOPPED
 
     async def _save_with_retries(self, save: End) -> Ended:

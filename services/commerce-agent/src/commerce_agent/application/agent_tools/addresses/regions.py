@@ -37,7 +37,7 @@ class Destination:
     proposed: tuple[Place, ...] = ()
 
 
-def split_answer(
+def split_reply(
     context: AgentContext, before: Delivery | None, address: str | None
 ) -> tuple[str | None, str | None]:
     """Return the new address, if any, and the part of ``address`` that only names a region."""
@@ -79,7 +79,7 @@ def with_region(
         if overlap(named, stored):
             is_news = not chooser.settles(stored)
         else:
-            is_news = not is_with_address or _names_part_of(context.said, named, stored)
+            is_news = not is_with_address or _names_part_of(context.customer_text, named, stored)
         is_taken = named and is_news and chooser.allows(delivery, named)
         return _answered(chooser, delivery, named) if is_taken else Destination(delivery)
     if before and before.address == delivery.address and not named:
@@ -148,20 +148,22 @@ def _is_answer(
     named: Sequence[Place],
 ) -> bool:
     """Check for a region that follows the question for it, or that she has just named herself."""
-    said = context.said
+    customer_text = context.customer_text
     if _open_question(context, delivery):
-        return _is_said(said, named) or chooser.accepts(delivery, named)
+        return _is_said(customer_text, named) or chooser.accepts(delivery, named)
     if (
         before
         and _open_question(context, before)
-        and is_same(delivery.address, before.address, said)
+        and is_same(delivery.address, before.address, customer_text)
     ):
-        fits = chooser.allows if _is_said(said, named) else chooser.accepts
+        fits = chooser.allows if _is_said(customer_text, named) else chooser.accepts
         return fits(delivery, named)
     address = _words(delivery.address)
-    if 2 * len(address & _words(said)) > len(address):  # she has just typed the address
-        said = re.sub(r"\w+", lambda word: "," if word[0].lower() in address else word[0], said)
-    return any(_is_named(said, each) for each in named)
+    if 2 * len(address & _words(customer_text)) > len(address):  # she has just typed the address
+        customer_text = re.sub(
+            r"\w+", lambda word: "," if word[0].lower() in address else word[0], customer_text
+        )
+    return any(_is_named(customer_text, each) for each in named)
 
 
 def _earlier_places(

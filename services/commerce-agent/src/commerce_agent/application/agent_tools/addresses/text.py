@@ -92,9 +92,9 @@ def _require_own_words(context: AgentContext, address: str, own: str, sources: s
         raise UnsafeFreeText
 
 
-def is_same(new: str, old: str, said: str) -> bool:
-    """Check for one address, perhaps completed, or with a number that ``said`` corrects."""
-    is_retyped = _names(new) <= _tokens(said) or _streets(new) & _tokens(said)
+def is_same(new: str, old: str, customer_text: str) -> bool:
+    """Check for one address, perhaps completed, or with a number that she has corrected."""
+    is_retyped = _names(new) <= _tokens(customer_text) or _streets(new) & _tokens(customer_text)
     words = _tokens if is_retyped else _names
     return words(new) <= words(old) or words(old) <= words(new)
 

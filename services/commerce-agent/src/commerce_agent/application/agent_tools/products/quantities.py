@@ -53,7 +53,7 @@ def require_their_quantity(
     That is her weight with a shifted decimal point, a size as a count, or another quantity than
     the only one that she wrote. ``held`` is the line's quantity so far, to which she may add.
     """
-    latest = context.said if any(find_numbers(context.said)) else context.written
+    latest = context.customer_text if any(find_numbers(context.customer_text)) else context.written
     own = _words_about(name, latest) or _words_about(name, context.written)
     if quantity == held or exact(quantity) in measures.bare_numbers(own):
         return
@@ -81,7 +81,9 @@ def _words_about(name: str, text: str) -> str:
 
 def _has_no_other_source(context: AgentContext, quantity: Units, unit: Unit) -> bool:
     """Check that her message has one weight alone, and no earlier one has this quantity."""
-    if measures.count_in(context.said) != 1 or measures.bare_numbers(context.said):
+    if measures.count_in(context.customer_text) != 1 or measures.bare_numbers(
+        context.customer_text
+    ):
         return False
     earlier = measures.written(context.written, unit) | measures.bare_numbers(context.written)
     return exact(quantity) not in earlier

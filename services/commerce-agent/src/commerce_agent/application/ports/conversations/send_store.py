@@ -73,7 +73,7 @@ class SendStore(Protocol):
     async def add(
         self,
         conversation: Conversation,
-        bubbles: Sequence[MessagePart],
+        parts: Sequence[MessagePart],
         *,
         kind: SendKind,
         reply_id: ReplyId,

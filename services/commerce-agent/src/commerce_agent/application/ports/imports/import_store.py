@@ -107,7 +107,7 @@ class ImportRun:
 class ImportStore(Protocol):
     """`add` and `begin` also enqueue the worker's task for a run that is being read."""
 
-    async def add(self, run: ImportRun, file: bytes, pictures: Sequence[bytes] = ()) -> None: ...
+    async def add(self, run: ImportRun, file: bytes, images: Sequence[bytes] = ()) -> None: ...
 
     async def get(self, tenant_id: TenantId, run_id: UUID) -> ImportRun:
         """Get a run; one that lost its process has failed. Raises `ImportNotFound`."""
@@ -129,6 +129,6 @@ class ImportStore(Protocol):
         """Return a picture, counted from 0. Raises `ImportNotFound`."""
         ...
 
-    async def replace_upload(self, run: ImportRun, file: bytes, pictures: Sequence[bytes]) -> None:
+    async def replace_upload(self, run: ImportRun, file: bytes, images: Sequence[bytes]) -> None:
         """Store the run with the text and the pictures that were taken from its PDF."""
         ...

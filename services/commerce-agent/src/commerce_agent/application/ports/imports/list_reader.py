@@ -65,8 +65,8 @@ class ListReader(Protocol):
         """Propose the rows of the lines in ``part``."""
         ...
 
-    async def read_picture(
-        self, models: ReadingModels, picture: bytes, context: ListContext
+    async def read_image(
+        self, models: ReadingModels, image: bytes, context: ListContext
     ) -> ProposedList: ...
 
     async def read_columns(

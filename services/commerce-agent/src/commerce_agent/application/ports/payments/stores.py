@@ -54,7 +54,7 @@ class PaymentAuditLog(Protocol):
         self,
         payment_id: PaymentId,
         question: ProviderOperation,
-        answer: TransactionStatus,
+        transaction_status: TransactionStatus,
         *,
         asked_at: datetime,
     ) -> None:

@@ -359,12 +359,12 @@ class Effect[T]:
     """
 
     key: EffectKey
-    tell: Callable[[T], ToolResultStep]
+    to_result: Callable[[T], ToolResultStep]
 
 
 def journal_step_for[T](effect: Effect[T] | None, outcome: T) -> ToolResultStep | None:
     """Build the journal step to commit with an effect, or ``None`` if there is no effect."""
-    return None if effect is None else effect.tell(outcome)
+    return None if effect is None else effect.to_result(outcome)
 
 
 class EffectAlreadyApplied(Exception):
@@ -389,7 +389,7 @@ class Journal(Protocol):
     @property
     def steps(self) -> Sequence[JournalStep]: ...
 
-    async def record_response(self, answer: ModelResponseStep) -> None:
+    async def record_response(self, response: ModelResponseStep) -> None:
         """Record a model response before acting on it."""
         ...
 

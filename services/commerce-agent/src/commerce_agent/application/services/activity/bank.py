@@ -102,7 +102,9 @@ async def _reverse_bookings(uow: UnitOfWork, line: BankLine, undoing: Undoing) -
             await reverse_booked(uow, link, actor=undoing.actor, reason="")
             continue
         entries = await entries_of(uow, PaymentId(link.entry_id))
-        if await uow.activity.has_told_customer(entries[-1].order_ids, since=entries[0].created_at):
+        if await uow.activity.has_notified_customer(
+            entries[-1].order_ids, since=entries[0].created_at
+        ):
             undoing.remainders.add(Remainder.MESSAGE_SENT)
         await reverse_entered(uow, entries, undoing)
 

@@ -82,7 +82,7 @@ class UndoService:
             subject_ids = {key for stored in steps for key in stored.step.subject_ids}
             undoing = await self._begin(uow, subject_ids, by, steps=standing)
             await undoing.take_back(standing)
-            if await uow.activity.has_told_customer(subject_ids, since=tap.created_at):
+            if await uow.activity.has_notified_customer(subject_ids, since=tap.created_at):
                 undoing.remainders.add(Remainder.MESSAGE_SENT)
             return await _commit(undoing, by)
 
@@ -93,7 +93,7 @@ class UndoService:
             order = await uow.orders.get(order_id)
             if order.adjustments.exchange_of and not order.is_voided:
                 raise CannotUndo("This order is the replacement of a return. Undo that return.")
-            if order.number and await uow.activity.has_told_customer([order_id]):
+            if order.number and await uow.activity.has_notified_customer([order_id]):
                 undoing.remainders.add(Remainder.MESSAGE_SENT)
             await void_sale(uow, order, undoing)
             return await _commit(undoing, by)

@@ -126,7 +126,7 @@ class BankFeedService:
 
         if token is not None:
             token = token.strip().removeprefix("Bearer ")
-            require_secret(token, field="token", longest=limits.FEED_TOKEN)
+            require_secret(token, field="token", max_length=limits.FEED_TOKEN)
             return token
         if feed is None:
             raise BadBankFeed("Enter the API token from Moota.", field="token")

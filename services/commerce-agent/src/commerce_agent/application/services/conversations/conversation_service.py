@@ -144,7 +144,7 @@ class ConversationService:
         await self.announcements.conversation_changed(tenant_id, conversation_id)
         return sent
 
-    async def send_notice(
+    async def send_notification(
         self,
         tenant_id: TenantId,
         conversation_id: ConversationId,

@@ -9,7 +9,7 @@ from commerce_agent.application.ports.turns.store import TurnOutcome
 from commerce_agent.application.services.conversations.assisted_chats import apply_mode
 from commerce_agent.application.services.conversations.held_files import release_files
 from commerce_agent.application.services.notifications.confirmations import announce_placed
-from commerce_agent.application.services.notifications.orders import send_notice
+from commerce_agent.application.services.notifications.orders import send_notification
 from commerce_agent.application.tasks import deal_task, turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
@@ -180,7 +180,7 @@ async def announce_staff(
     line = _hand_over_text(tenant, language, words, at=at)
     has_order = await announce_placed(uow, conversation, language, then=line, reply_id=reply_id)
     if not (has_order or is_repeat):
-        await send_notice(uow, conversation, line, [], reply_id=reply_id)
+        await send_notification(uow, conversation, line, [], reply_id=reply_id)
 
 
 def _hand_over_text(tenant: Tenant, language: str, words: str, *, at: datetime) -> str:

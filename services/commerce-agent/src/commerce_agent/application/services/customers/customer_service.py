@@ -146,7 +146,7 @@ class CustomerService:
         async with self.uow(tenant_id, effect) as uow:
             customer = await uow.customers.get(customer_id)
             customer.stop_messages(scope, at=await uow.now())
-            await uow.commit(effect.tell(customer))
+            await uow.commit(effect.to_result(customer))
 
     async def merge(
         self, tenant_id: TenantId, customer_id: CustomerId, other_id: CustomerId

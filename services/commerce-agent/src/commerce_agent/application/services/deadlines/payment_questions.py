@@ -20,7 +20,7 @@ from commerce_agent.domain.value_objects.ids import OrderId
 from shared.kernel.ids import TenantId
 
 _CARD_RECHECK: Final = timedelta(days=1)
-_LAST_NOTICE: Final = timedelta(hours=1)
+_LAST_NOTIFICATION: Final = timedelta(hours=1)
 """The time to pay after a reminder that waited for an approval or a card."""
 
 
@@ -80,7 +80,7 @@ async def _wait_for_approval(uow: UnitOfWork, order: Order, *, at: datetime) -> 
     if requested_at is None:
         return None
     deadline = requested_at + Decision.CHANGE_APPROVAL.rules.max_wait
-    remind_at = deadline - _LAST_NOTICE
+    remind_at = deadline - _LAST_NOTIFICATION
     if remind_at <= at:
         return None
     if order.expires_at < deadline:
@@ -98,8 +98,8 @@ async def _wait_for_card(uow: UnitOfWork, order: Order, *, at: datetime) -> date
     if ends_at <= at:
         return None
     until = min(at + _CARD_RECHECK, ends_at)
-    if order.holds_stock and order.expires_at and order.expires_at < until + _LAST_NOTICE:
-        order.hold_until(until + _LAST_NOTICE, at=at)
+    if order.holds_stock and order.expires_at and order.expires_at < until + _LAST_NOTIFICATION:
+        order.hold_until(until + _LAST_NOTIFICATION, at=at)
         await uow.tx.enqueue(expiry_task(order))
     return until
 

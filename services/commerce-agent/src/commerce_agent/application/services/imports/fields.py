@@ -63,7 +63,7 @@ def as_json(value: Mapping[str, object]) -> str:
 
 
 def _name(cell: Cell) -> str:
-    return tidy_line(cell_text(cell), longest=limits.RAW_TEXT)
+    return tidy_line(cell_text(cell), max_length=limits.RAW_TEXT)
 
 
 def _axes(cell: Cell) -> dict[str, list[str]]:

@@ -109,7 +109,7 @@ class Row:
 
     def line(self, name: str) -> str:
         """Return the cell as one line of text."""
-        return tidy_line(self.text(name), longest=limits.RAW_TEXT) if name in self.cells else ""
+        return tidy_line(self.text(name), max_length=limits.RAW_TEXT) if name in self.cells else ""
 
     def each(self, name: str) -> Iterator[tuple[Column, Row]]:
         """Split a field of several columns into rows of one cell, in the file's order."""

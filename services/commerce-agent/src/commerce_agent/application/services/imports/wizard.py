@@ -26,7 +26,7 @@ from commerce_agent.application.services.imports.customer_service import Custome
 from commerce_agent.application.services.imports.options import ImportOptions, ListKind
 from commerce_agent.application.services.imports.reading.columns import stage_after_preview
 from commerce_agent.application.services.imports.reading.models import (
-    PicturesNeedModel,
+    ImagesNeedModel,
     ReadingModelSource,
 )
 from commerce_agent.application.services.imports.reading.rows import (
@@ -85,21 +85,21 @@ class ImportWizard:
             self._start(run, file)
         return run
 
-    async def upload_pictures(
-        self, tenant_id: TenantId, name: str, pictures: Sequence[bytes]
+    async def upload_images(
+        self, tenant_id: TenantId, name: str, images: Sequence[bytes]
     ) -> ImportRun:
         """Store the normalized pictures of a price list for the model to read.
 
-        Raises `PicturesNeedModel`, `ModelSeesNoPictures`.
+        Raises `ImagesNeedModel`, `ModelReadsNoImages`.
         """
         if self._models is None:
-            raise PicturesNeedModel
+            raise ImagesNeedModel
         models = await self._models.of(tenant_id)
         models.require_vision()
 
-        reading = ListProgress(stage=ListStage.ROWS, pictures=len(pictures))
+        reading = ListProgress(stage=ListStage.ROWS, pictures=len(images))
         run = replace(_new_run(tenant_id, ListKind.PRODUCTS, name), reading=reading)
-        await self._store.add(run, b"", pictures)
+        await self._store.add(run, b"", images)
         return run
 
     async def picture(self, run: ImportRun, position: int) -> bytes:

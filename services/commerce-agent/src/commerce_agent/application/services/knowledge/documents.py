@@ -158,7 +158,7 @@ async def _finish(uow: UnitOfWork, claim: Claim, outcome: Document | ReadFailure
     if isinstance(outcome, ReadFailure):
         entry.fail_reading(outcome, at=await uow.now())
         return
-    title = tidy_line(outcome.title, longest=limits.KNOWLEDGE_TITLE)
+    title = tidy_line(outcome.title, max_length=limits.KNOWLEDGE_TITLE)
     entry.finish_reading(
         text=outcome.text, title=title, warnings=outcome.warnings, at=await uow.now()
     )
@@ -167,7 +167,7 @@ async def _finish(uow: UnitOfWork, claim: Claim, outcome: Document | ReadFailure
 
 def _web_address(text: str) -> str:
     """Validate a URL as people type it. Whether it is public is checked on each download."""
-    url = line(text, field="url", longest=limits.URL)
+    url = line(text, field="url", max_length=limits.URL)
     url = url if "://" in url else f"https://{url}"
     try:
         parts = urlsplit(url)

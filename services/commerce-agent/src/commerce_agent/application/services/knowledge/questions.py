@@ -56,10 +56,10 @@ class QuestionService:
         Raises:
             Fenced: the worker has lost the conversation's lease.
         """
-        question = tidy_line(question, longest=limits.KNOWLEDGE_TITLE)
+        question = tidy_line(question, max_length=limits.KNOWLEDGE_TITLE)
         async with self.uow(tenant_id, effect) as uow:
             conversation = await uow.conversations.get(conversation_id)
-            begins_wait = conversation.promise_answer(at=await uow.now())
+            begins_wait = conversation.start_reply_target(at=await uow.now())
             is_new = await uow.questions.add(conversation.id, question, topic=topic_of(question))
             if (is_new or begins_wait) and with_note:
                 await _mention_staff(uow, conversation, question)
@@ -99,7 +99,7 @@ class QuestionService:
                 conversation = await uow.conversations.get(conversation_id)
                 with suppress(RecipientOptedOut):
                     await notify(uow, conversation, entry.text, author=actor)
-                await _end_promise(uow, conversation)
+                await _end_reply_target(uow, conversation)
             await uow.commit()
         for conversation_id in waiting:
             await self.announcements.conversation_changed(tenant_id, conversation_id)
@@ -119,7 +119,7 @@ class QuestionService:
             await uow.sends.add(
                 conversation, parts, kind=SendKind.STAFF, reply_id=ReplyId(new_id()), author=actor
             )
-            await _end_promise(uow, conversation)
+            await _end_reply_target(uow, conversation)
             await uow.commit()
         await self.announcements.conversation_changed(tenant_id, conversation.id)
 
@@ -128,17 +128,17 @@ class QuestionService:
         async with self.uow(tenant_id) as uow:
             chats = sorted({each.conversation_id for each in await uow.questions.take(question_id)})
             for conversation_id in chats:
-                await _end_promise(uow, await uow.conversations.get(conversation_id))
+                await _end_reply_target(uow, await uow.conversations.get(conversation_id))
             await uow.commit()
         for conversation_id in chats:
             await self.announcements.conversation_changed(tenant_id, conversation_id)
 
 
-async def _end_promise(uow: UnitOfWork, conversation: Conversation) -> None:
+async def _end_reply_target(uow: UnitOfWork, conversation: Conversation) -> None:
     """End the customer's wait, or let it go on from their next question that is still listed."""
     if since := conversation.promised_at:
         next_asked_at = await uow.questions.first_asked(conversation.id, since=since)
-        conversation.move_promise(next_asked_at)
+        conversation.move_reply_target(next_asked_at)
 
 
 async def _askers_name(uow: UnitOfWork, asked: AskedQuestion) -> str:

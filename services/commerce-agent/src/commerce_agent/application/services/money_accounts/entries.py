@@ -125,7 +125,7 @@ async def reverse_entries(
 
     Raises `AccountEntryNotFound`, `AccountEntryNotReversible`, `BadText`.
     """
-    reason = optional_line(reason, field="reason", longest=limits.REASON)
+    reason = optional_line(reason, field="reason", max_length=limits.REASON)
     entries = await get_entries(uow, source_id)
     now = await uow.now()
 
@@ -199,7 +199,7 @@ async def _incoming_entry(
         source_id=new_id(),
         amount=amount.amount,
         currency=amount.currency,
-        note=optional_line(note, field="note", longest=limits.PAYMENT_NOTE),
+        note=optional_line(note, field="note", max_length=limits.PAYMENT_NOTE),
         actor=actor,
         paid_at=paid_at or now,
         created_at=now,

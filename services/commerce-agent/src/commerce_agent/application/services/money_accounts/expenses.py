@@ -61,7 +61,7 @@ async def book_expense(
         method=method,
         account=account,
         money_account_id=money_account_id,
-        note=optional_line(note, field="note", longest=limits.PAYMENT_NOTE),
+        note=optional_line(note, field="note", max_length=limits.PAYMENT_NOTE),
         order_id=order_id,
         actor=actor,
         paid_at=paid_at,
@@ -80,7 +80,7 @@ async def reverse_expense(
 
     Raises `ExpenseNotFound`, `ExpenseNotReversible`, `BadText`.
     """
-    reason = optional_line(reason, field="reason", longest=limits.REASON)
+    reason = optional_line(reason, field="reason", max_length=limits.REASON)
     wrong = await uow.expenses.get(expense_id)
     if wrong.is_move_fee:
         raise ExpenseNotReversible("The fee of a move is reversed together with the move.")

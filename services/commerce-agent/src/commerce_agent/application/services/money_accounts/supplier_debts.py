@@ -42,7 +42,7 @@ async def owe_purchase(uow: UnitOfWork, purchase: SupplierEntry) -> None:
     amount = Money(purchase.amount, purchase.currency)
     await check_amount(uow, amount, BadExpense)
     check_paid_at(purchase.happened_at, await uow.now(), BadExpense)
-    note = optional_line(purchase.note, field="note", longest=limits.PAYMENT_NOTE)
+    note = optional_line(purchase.note, field="note", max_length=limits.PAYMENT_NOTE)
     await uow.supplier_debts.add(replace(purchase, note=note))
     step = PurchaseOwed(entry_id=purchase.id, supplier_id=purchase.supplier_id, amount=amount)
     await uow.activity.note(step)

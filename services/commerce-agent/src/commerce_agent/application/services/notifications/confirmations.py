@@ -4,14 +4,17 @@ from collections.abc import Sequence
 from datetime import timedelta
 from typing import Final
 
-from commerce_agent.application.ports.conversations.notice_store import (
-    NoticeSource,
-    NoticeSubject,
-    WaitingNotice,
+from commerce_agent.application.ports.conversations.notification_store import (
+    NotificationSource,
+    NotificationSubject,
+    WaitingNotification,
 )
 from commerce_agent.application.services.deadlines.outages import add_unannounced_time
+from commerce_agent.application.services.notifications.customer_notification import (
+    CustomerNotification,
+    queue_notification,
+)
 from commerce_agent.application.services.notifications.message_parts import text_parts, with_images
-from commerce_agent.application.services.notifications.notice import Notice, queue_notice
 from commerce_agent.application.services.notifications.send import (
     current_instructions,
 )
@@ -58,8 +61,8 @@ async def announce_placed(
         await add_unannounced_time(uow, order, at=await uow.now())
         orders.append(order)
     if orders:
-        notice = await _write_confirmation(uow, orders, language, then)
-        await queue_notice(uow, conversation, notice, reply_id=reply_id)
+        notification = await _write_confirmation(uow, orders, language, then)
+        await queue_notification(uow, conversation, notification, reply_id=reply_id)
 
     for order in orders:
         if await _has_lost_link(uow, order):
@@ -79,27 +82,27 @@ async def mark_reply_as_confirmation(
 ) -> None:
     """Make the waiting AI reply that confirms an order a notice, which is checked as it leaves."""
     confirmation, _ = await _confirmation(uow, order, language)
-    replies = await uow.order_notices.unchecked_replies(conversation.id)
+    replies = await uow.order_notifications.unchecked_replies(conversation.id)
     for reply_id, text in replies.items():
         if confirmation in text:
             own_words = "\n\n".join(part.strip() for part in text.split(confirmation)).strip()
-            notice = await _write_confirmation(uow, [order], language, own_words)
-            await uow.order_notices.record(reply_id, notice.record)
+            notification = await _write_confirmation(uow, [order], language, own_words)
+            await uow.order_notifications.record(reply_id, notification.record)
 
 
 async def send_confirmation(
     uow: UnitOfWork, conversation: Conversation, order: Order, language: str
 ) -> None:
     """Confirm an order that staff have accepted. A task sends its link, if it needs one."""
-    notice = await _write_confirmation(uow, [order], language)
-    await queue_notice(uow, conversation, notice)
+    notification = await _write_confirmation(uow, [order], language)
+    await queue_notification(uow, conversation, notification)
     if order.needs_link:
         await uow.tx.enqueue(instructions_task(order.id))
 
 
 async def rewrite_confirmation(
-    uow: UnitOfWork, conversation: Conversation, waiting: WaitingNotice
-) -> Notice | None:
+    uow: UnitOfWork, conversation: Conversation, waiting: WaitingNotification
+) -> CustomerNotification | None:
     """Confirm again the orders that have not been paid or ended, which have their own notices."""
     source = waiting.record.source
     orders = [await uow.orders.get(order_id) for order_id in source.order_ids]
@@ -121,7 +124,7 @@ async def rewrite_confirmation(
 
 async def _write_confirmation(
     uow: UnitOfWork, orders: Sequence[Order], language: str, then: str = ""
-) -> Notice:
+) -> CustomerNotification:
     texts = []
     images = []
     has_instructions = False
@@ -134,8 +137,10 @@ async def _write_confirmation(
 
     statuses = [order.status.value for order in orders]
     details = {"language": language, "then": then, "statuses": statuses}
-    source = NoticeSource(NoticeSubject.CONFIRMATION, tuple(order.id for order in orders), details)
-    return Notice(source, parts, has_instructions)
+    source = NotificationSource(
+        NotificationSubject.CONFIRMATION, tuple(order.id for order in orders), details
+    )
+    return CustomerNotification(source, parts, has_instructions)
 
 
 async def _confirmation(

@@ -7,10 +7,10 @@ from typing import Any, Final
 from uuid import UUID, uuid5
 
 from commerce_agent.application.ports.channels import RestoreGap
-from commerce_agent.application.ports.conversations.notice_store import (
-    NoticeSource,
-    NoticeSubject,
-    WaitingNotice,
+from commerce_agent.application.ports.conversations.notification_store import (
+    NotificationSource,
+    NotificationSubject,
+    WaitingNotification,
 )
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
@@ -19,8 +19,11 @@ from commerce_agent.application.services.deadlines.payment_questions import (
     has_staff_written,
     wait_for_staff,
 )
+from commerce_agent.application.services.notifications.customer_notification import (
+    CustomerNotification,
+    queue_notification,
+)
 from commerce_agent.application.services.notifications.message_parts import text_parts, with_images
-from commerce_agent.application.services.notifications.notice import Notice, queue_notice
 from commerce_agent.application.services.notifications.placeholders import order_values
 from commerce_agent.application.services.notifications.send import (
     current_instructions,
@@ -187,8 +190,8 @@ class OrderNotifier:
 
 
 async def rewrite_notification(
-    uow: UnitOfWork, conversation: Conversation, waiting: WaitingNotice
-) -> Notice | None:
+    uow: UnitOfWork, conversation: Conversation, waiting: WaitingNotification
+) -> CustomerNotification | None:
     """Write a notification again if it is still true. One that must wait gets its task back."""
     source = waiting.record.source
     key = source.details["key"]
@@ -283,7 +286,7 @@ async def _send_once(
         return
     cause = notification.payload.get("activity_id")
     activity_id = UUID(cause) if cause else None
-    await queue_notice(
+    await queue_notification(
         uow, conversation, notice, reply_id=reply_id, author=AUTHOR, activity_id=activity_id
     )
 
@@ -297,7 +300,7 @@ async def _write(
     conversation: Conversation,
     notification: _Notification,
     receipts: Sequence[Payment],
-) -> Notice | None:
+) -> CustomerNotification | None:
     """Write a notification, unless the shop has turned it off or nothing is left to say."""
     occasion = notification.occasion
     order = notification.order
@@ -362,13 +365,13 @@ async def _render(
     notification: _Notification,
     template: str,
     values: dict[str, str | None],
-) -> Notice | None:
+) -> CustomerNotification | None:
     """Fill in the text, with how to pay."""
     occasion = notification.occasion
     language = notification.language
     instructions = _payment_instructions(notification)
     values = values | {"how_to_pay": instructions.text if instructions else None}
-    text = render_notification(template, values, language, longest=None)
+    text = render_notification(template, values, language, max_length=None)
     if not text:
         return None
 
@@ -378,8 +381,10 @@ async def _render(
     parts = await notification_parts(uow, conversation, text, fallback=fallback, image=image)
 
     details = {"key": notification.key, "payload": dict(notification.payload)}
-    source = NoticeSource(NoticeSubject.EVENT, (notification.order.id,), details)
-    return Notice(source, parts, has_instructions=bool(instructions and instructions.text in text))
+    source = NotificationSource(NotificationSubject.EVENT, (notification.order.id,), details)
+    return CustomerNotification(
+        source, parts, has_instructions=bool(instructions and instructions.text in text)
+    )
 
 
 async def _renews_link(uow: UnitOfWork, notification: _Notification) -> bool:
@@ -556,7 +561,7 @@ def _correction_note(order: Order, surplus: Money, lapsed: Money, language: str)
     return "\n".join(lines)
 
 
-async def send_notice(
+async def send_notification(
     uow: UnitOfWork,
     conversation: Conversation,
     text: str,

@@ -15,4 +15,4 @@ async def drop_undone_messages(uow: UnitOfWork) -> None:
         standing = [stored.step for stored in steps if stored.undone is None]
         subject_ids = {key for step in standing for key in step.subject_ids}
         _, order_ids = await uow.activity.records_among(subject_ids)
-        await uow.order_notices.drop_caused_by(activity_id, except_for=order_ids)
+        await uow.order_notifications.drop_caused_by(activity_id, except_for=order_ids)

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from commerce_agent.application.services.conversations.hand_over import language_for
 from commerce_agent.application.services.notifications.confirmations import send_confirmation
-from commerce_agent.application.services.notifications.orders import send_notice
+from commerce_agent.application.services.notifications.orders import send_notification
 from commerce_agent.application.services.orders import customer_corrections
 from commerce_agent.application.services.orders.transitions import confirm_order
 from commerce_agent.application.services.payments.methods import prepaid_methods
@@ -87,7 +87,7 @@ class OrderApprovalService:
                 language = await language_for(uow, conversation)
                 paragraphs = [cancelled_text(order, language)] if original else []
                 paragraphs.append(declined_line(methods, language))
-                await send_notice(uow, conversation, "\n\n".join(paragraphs), [])
+                await send_notification(uow, conversation, "\n\n".join(paragraphs), [])
             await uow.commit()
         return order
 

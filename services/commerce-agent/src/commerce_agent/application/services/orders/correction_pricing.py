@@ -224,7 +224,7 @@ async def unpriced_order(
     refunds = order.refunds.moved(order.lines, priced)
     note = order.note
     if request.note is not None:
-        note = optional_line(request.note, field="note", longest=limits.ORDER_NOTE)
+        note = optional_line(request.note, field="note", max_length=limits.ORDER_NOTE)
     return replace(
         order,
         delivery=delivery,

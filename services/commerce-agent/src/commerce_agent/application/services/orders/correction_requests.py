@@ -84,7 +84,7 @@ class CorrectionRequests:
             order = await uow.orders.get(order_id)
             at = await uow.now()
             expect_version(order.version, expected_version)
-            reason = line(reason, field="reason", longest=limits.ORDER_REASON)
+            reason = line(reason, field="reason", max_length=limits.ORDER_REASON)
             order.decline_request(reason, actor=actor, at=at)
             await uow.activity.note(RequestDeclined(order_id=order.id))
             await resolve_request_ticket(uow, order, actor=actor, at=at)

@@ -18,7 +18,7 @@ from commerce_agent.application.services.conversations.hand_over import (
     return_conversation,
 )
 from commerce_agent.application.services.notifications.message_parts import text_parts
-from commerce_agent.application.services.notifications.orders import send_notice
+from commerce_agent.application.services.notifications.orders import send_notification
 from commerce_agent.application.services.orders.changes import PLATFORM, find_basket
 from commerce_agent.application.services.orders.correction_requests import file_request
 from commerce_agent.application.services.orders.customer_corrections import (
@@ -99,8 +99,8 @@ class DealFollowUp:
                 basket = await find_basket(uow, conversation.customer_id)
                 waiting = await uow.orders.find_with_waiting_deal(conversation.customer_id)
                 is_waiting = waiting is not None
-                await _tell_of_refusal(uow, conversation, _order_id(claim))
-                await _tell_of_void_change(uow, conversation, _order_id(claim))
+                await _notify_of_refusal(uow, conversation, _order_id(claim))
+                await _notify_of_void_change(uow, conversation, _order_id(claim))
                 if not is_waiting:
                     conversation.drop_attention(Attention.DEAL_WAITING)
                 if is_waiting:
@@ -122,7 +122,9 @@ def _order_id(claim: Claim) -> OrderId:
     return OrderId(UUID(claim.key))
 
 
-async def _tell_of_refusal(uow: UnitOfWork, conversation: Conversation, order_id: OrderId) -> None:
+async def _notify_of_refusal(
+    uow: UnitOfWork, conversation: Conversation, order_id: OrderId
+) -> None:
     """Say that staff declined a placed order's deal. An approval is told as a correction is."""
     order = await uow.orders.get(order_id)
     since = order.recap_due_since
@@ -131,14 +133,14 @@ async def _tell_of_refusal(uow: UnitOfWork, conversation: Conversation, order_id
     if order.deal and order.deal.status is DealStatus.DECLINED and order.awaits_payment:
         language = await language_for(uow, conversation)
         text = f"{decision_line(order, language)}\n\n{order_text(order, language)}"
-        await send_notice(uow, conversation, text, [])
+        await send_notification(uow, conversation, text, [])
         has_link = any(each.status.is_open for each in await uow.payments.of_order(order.id))
         if order.renews_link and order.can_expire and not has_link:
             await uow.tx.enqueue(instructions_task(order.id))
     order.drop_owed_recap()
 
 
-async def _tell_of_void_change(
+async def _notify_of_void_change(
     uow: UnitOfWork, conversation: Conversation, basket_id: OrderId
 ) -> None:
     """Say what became of a correction whose order was paid, packed or corrected while it waited.
@@ -160,7 +162,7 @@ async def _tell_of_void_change(
         with suppress(Conflict, Invalid, NotFound):  # as when the order has left the shop
             await file_request(uow, order, request, conversation.id)
             text = change_requested_text(order, names, language)
-    await send_notice(uow, conversation, text, [])
+    await send_notification(uow, conversation, text, [])
 
 
 async def _is_return_due(uow: UnitOfWork, conversation: Conversation, basket: Order) -> bool:
@@ -212,7 +214,9 @@ async def _end_needless_change(uow: UnitOfWork, conversation: Conversation, bask
     language = await language_for(uow, conversation)
     decision = decision_line(basket, language)
     basket.cancel(actor=PLATFORM, reason="", at=await uow.now())
-    await send_notice(uow, conversation, f"{decision}\n\n{cancelled_text(basket, language)}", [])
+    await send_notification(
+        uow, conversation, f"{decision}\n\n{cancelled_text(basket, language)}", []
+    )
     return True
 
 
@@ -232,7 +236,7 @@ async def _send_recap(uow: UnitOfWork, conversation: Conversation, basket: Order
     if corrected or basket.awaits_approval:
         waiting = "" if corrected else approval_line(basket, language)
         text = f"{decision_line(basket, language)}\n\n{waiting}".strip()
-        await send_notice(uow, conversation, text, [])
+        await send_notification(uow, conversation, text, [])
         basket.drop_owed_recap()
         return
     recap = recap_text(basket, shown.repriced, language, shown.payment)
@@ -259,6 +263,6 @@ async def _send_basket(uow: UnitOfWork, conversation: Conversation, basket: Orde
     if basket.open_lines:
         question = open_lines_question(language)
     paragraphs = (decision_line(basket, language), basket_text(basket, language), question)
-    await send_notice(uow, conversation, "\n\n".join(paragraphs), [])
+    await send_notification(uow, conversation, "\n\n".join(paragraphs), [])
     basket.drop_owed_recap()
     conversation.enter_state(ConversationState.ORDERING)

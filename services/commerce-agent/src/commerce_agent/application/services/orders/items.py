@@ -98,7 +98,7 @@ async def add_to(
     """Add an item at its current price. Raises as `_line_for` and `Order.add` do."""
     added = await _line_for(uow, item)
     limit = limit or await max_units(uow, order, item.product_id)
-    order.add_line(added, most=limit, at=await uow.now())
+    order.add_line(added, max_quantity=limit, at=await uow.now())
     await price_basket(uow, order)
     return order.line(added.id)
 
@@ -114,7 +114,7 @@ async def change_lines(uow: UnitOfWork, order: Order, changes: Sequence[ItemChan
         item = await _changed_item(uow, line, change)
         if item.quantity and replace(item, quantity=line.quantity) == OrderItem.of(line):
             limit = await max_units(uow, order, line.product_id)
-            order.set_quantity(line.id, item.quantity, most=limit, at=await uow.now())
+            order.set_quantity(line.id, item.quantity, max_quantity=limit, at=await uow.now())
         else:
             order.remove(line.id, at=await uow.now())
             added.append(item)

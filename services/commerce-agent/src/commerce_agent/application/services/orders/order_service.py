@@ -250,7 +250,7 @@ class OrderService:
                 order.remove(variant_id, at=await uow.now())
             else:
                 limit = await items.max_units(uow, order, order.line(variant_id).product_id)
-                order.set_quantity(variant_id, quantity, most=limit, at=await uow.now())
+                order.set_quantity(variant_id, quantity, max_quantity=limit, at=await uow.now())
             await items.price_basket(uow, order)
             await uow.commit(journal_step_for(effect, order))
         return order

@@ -301,7 +301,7 @@ async def _enter_again(
     applied = {key: part + differences.get(key, 0) for key, part in wrong.applied.items()}
     unapplied = wrong.balance.unapplied
     fees = wrong.kept_fees
-    reason = optional_line(reason, field="reason", longest=limits.REASON)
+    reason = optional_line(reason, field="reason", max_length=limits.REASON)
     await _void(uow, wrong, reason=reason, actor=actor, at=at)
     payment = await enter_receipt(
         uow, order, details, applied=applied, unapplied=unapplied, rng=rng, at=at, corrects=wrong.id

@@ -5,10 +5,10 @@ from datetime import datetime, timedelta
 from typing import Final
 from uuid import UUID
 
-from commerce_agent.application.ports.conversations.notice_store import (
-    NoticeSource,
-    NoticeSubject,
-    WaitingNotice,
+from commerce_agent.application.ports.conversations.notification_store import (
+    NotificationSource,
+    NotificationSubject,
+    WaitingNotification,
 )
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.payments.gateway import (
@@ -17,8 +17,11 @@ from commerce_agent.application.ports.payments.gateway import (
     ProviderUnavailable,
 )
 from commerce_agent.application.services.conversations.hand_over import language_for
+from commerce_agent.application.services.notifications.customer_notification import (
+    CustomerNotification,
+    queue_notification,
+)
 from commerce_agent.application.services.notifications.message_parts import text_parts, with_images
-from commerce_agent.application.services.notifications.notice import Notice, queue_notice
 from commerce_agent.application.services.notifications.send import how_to_pay
 from commerce_agent.application.services.payments.escalations import (
     escalate_no_way_to_pay,
@@ -128,15 +131,15 @@ async def _send(uow: UnitOfWork, conversation: Conversation, order: Order) -> No
         await escalate_no_way_to_pay(uow, order, conversation)
         return
 
-    notice = await _write(uow, conversation, order, payment)
-    await queue_notice(uow, conversation, notice)
+    notification = await _write(uow, conversation, order, payment)
+    await queue_notification(uow, conversation, notification)
     conversation.drop_attention(Attention.CANNOT_PAY)
     await resolve_missing_account(uow, order, at=await uow.now())
 
 
 async def rewrite_payment_link(
-    uow: UnitOfWork, conversation: Conversation, waiting: WaitingNotice
-) -> Notice | None:
+    uow: UnitOfWork, conversation: Conversation, waiting: WaitingNotification
+) -> CustomerNotification | None:
     """Write the notice of the link or code that works now, if the order still has one."""
     order = await uow.orders.get(waiting.record.source.order_ids[0])
     payment = await _open_payment(uow, order) if _awaits_payment(order) else None
@@ -152,7 +155,7 @@ async def _open_payment(uow: UnitOfWork, order: Order) -> Payment | None:
 
 async def _write(
     uow: UnitOfWork, conversation: Conversation, order: Order, payment: Payment
-) -> Notice:
+) -> CustomerNotification:
     tenant = await uow.tenants.get(order.tenant_id)
     now = await uow.now()
     language = await language_for(uow, conversation)
@@ -160,5 +163,5 @@ async def _write(
 
     images = [instructions.image] if instructions.image else []
     parts = with_images(text_parts(instructions.text), images)
-    source = NoticeSource(NoticeSubject.PAYMENT_LINK, (order.id,))
-    return Notice(source, parts, has_instructions=True)
+    source = NotificationSource(NotificationSubject.PAYMENT_LINK, (order.id,))
+    return CustomerNotification(source, parts, has_instructions=True)

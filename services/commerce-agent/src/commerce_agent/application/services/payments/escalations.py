@@ -180,15 +180,15 @@ async def _resolve(uow: UnitOfWork, source_key: str, at: datetime) -> None:
 
 
 async def escalate_unknown_payment(
-    uow: UnitOfWork, account_id: PaymentAccountId, answer: TransactionStatus
+    uow: UnitOfWork, account_id: PaymentAccountId, transaction_status: TransactionStatus
 ) -> None:
     """Open a ticket for money received under a reference that matches no order."""
-    amount = format_money(answer.amount, "en") if answer.amount else ""
+    amount = format_money(transaction_status.amount, "en") if transaction_status.amount else ""
     code = "unknown_payment" if amount else "unknown_report"
     draft = TicketDraft.of_system(
-        SystemText(code, {"amount": amount, "reference": _printable(answer.reference)}),
+        SystemText(code, {"amount": amount, "reference": _printable(transaction_status.reference)}),
         priority=TicketPriority.HIGH,
-        source_key=f"payment account {account_id} has {answer.reference}",
+        source_key=f"payment account {account_id} has {transaction_status.reference}",
     )
     await open_ticket(uow, draft, opened_by=OPENED_BY)
 

@@ -72,11 +72,16 @@ async def end_payment(gateway: PaymentGateway, payment: Payment) -> tuple[Transa
     return status, is_cancelled
 
 
-def with_payment_reference(payment: Payment, answer: TransactionStatus) -> TransactionStatus:
+def with_payment_reference(
+    payment: Payment, transaction_status: TransactionStatus
+) -> TransactionStatus:
     """Set the payment's reference on a status that has the transaction id in its place."""
-    if not _lacks_reference(answer) or answer.reference == payment.reference:
-        return answer
-    return replace(answer, reference=payment.reference, is_reference_inferred=True)
+    if (
+        not _lacks_reference(transaction_status)
+        or transaction_status.reference == payment.reference
+    ):
+        return transaction_status
+    return replace(transaction_status, reference=payment.reference, is_reference_inferred=True)
 
 
 async def _cancel_page(gateway: PaymentGateway, payment: Payment) -> bool:

@@ -178,7 +178,7 @@ class ManualPaymentService:
 
         Raises `OrderNotFound`, `AlreadyPaid`, `NothingToPay`, `CannotWaive`, `BadText`.
         """
-        reason = line(reason, field="reason", longest=limits.REASON)
+        reason = line(reason, field="reason", max_length=limits.REASON)
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(order_id)
             at = await uow.now()
@@ -251,7 +251,7 @@ class ManualPaymentService:
 
         Raises `OrderNotFound`, `PaymentNotFound`, `NothingToReverse`, `SeveralPayments`, `BadText`.
         """
-        reason = line(reason, field="reason", longest=limits.REASON)
+        reason = line(reason, field="reason", max_length=limits.REASON)
         async with self.uow(tenant_id) as uow:
             unlocked = await find_reversible(uow, order_id, payment_id)
         async with self.uow(tenant_id) as uow:
@@ -275,7 +275,7 @@ class ManualPaymentService:
         Raises `PaymentNotFound`, `RefundNotFound`, `CannotReverseRefund`, `RefundInProgress`,
         `BadText`.
         """
-        reason = line(reason, field="reason", longest=limits.REASON)
+        reason = line(reason, field="reason", max_length=limits.REASON)
         async with self.uow(tenant_id) as uow:
             concerned = await orders_to_lock(uow, payment_id, refund_id)
         async with self.uow(tenant_id) as uow:

@@ -42,7 +42,7 @@ class PaymentOutcome:
     uow: UnitOfWork
     order: Order
     payment: Payment
-    answer: TransactionStatus
+    transaction_status: TransactionStatus
     at: datetime
     sells_again: bool = True
     """True if an expired order may reserve its stock again."""
@@ -57,34 +57,34 @@ class PaymentOutcome:
                 again with ``sells_again=False``.
         """
         was_unconfirmed = self.payment.unconfirmed is not None
-        if self.answer.is_production != self.payment.is_production:
+        if self.transaction_status.is_production != self.payment.is_production:
             await self._escalate(PaymentIssue.WRONG_ENVIRONMENT)
-        elif self.answer.reference != self.payment.reference:
-            other = self.answer.reference or "no reference"
+        elif self.transaction_status.reference != self.payment.reference:
+            other = self.transaction_status.reference or "no reference"
             await self._escalate(
                 PaymentIssue.UNREADABLE, f"The answer is about something else: {other}."
             )
-        elif self.answer.state.has_money:
+        elif self.transaction_status.state.has_money:
             await self._record_money()
         elif self.payment.status.has_money:
             await self._record_reversal()
         else:
             await self._end_unpaid()
-        if self.answer.unreadable:
-            await self._escalate(PaymentIssue.UNREADABLE, self.answer.unreadable)
+        if self.transaction_status.unreadable:
+            await self._escalate(PaymentIssue.UNREADABLE, self.transaction_status.unreadable)
         if self.payment.unconfirmed is not None:
             await self._escalate_unconfirmed()
-        elif was_unconfirmed and self.answer.state.has_money:
+        elif was_unconfirmed and self.transaction_status.state.has_money:
             await resolve_ticket(self.uow, self.payment, PaymentIssue.UNCONFIRMED, at=self.at)
 
     async def _record_money(self) -> None:
-        state = self.answer.state
-        amount = self.answer.amount
-        if amount is not None and not self.payment.is_counted(self.answer.provider_id):
+        state = self.transaction_status.state
+        amount = self.transaction_status.amount
+        if amount is not None and not self.payment.is_counted(self.transaction_status.provider_id):
             await self._receive(amount)
-        if not self.payment.is_counted(self.answer.provider_id):
+        if not self.payment.is_counted(self.transaction_status.provider_id):
             # The provider has the money but reports no amount.
-            self.payment.report_settlement(self.answer.provider_id, at=self.at)
+            self.payment.report_settlement(self.transaction_status.provider_id, at=self.at)
             return
         if state is TransactionState.DISPUTED:
             await self._dispute()
@@ -94,23 +94,26 @@ class PaymentOutcome:
 
     @property
     def _ends_dispute(self) -> bool:
-        is_kept = self.answer.state in (TransactionState.PAID, TransactionState.PARTLY_REFUNDED)
-        return is_kept and not self.answer.refunds_unavailable
+        is_kept = self.transaction_status.state in (
+            TransactionState.PAID,
+            TransactionState.PARTLY_REFUNDED,
+        )
+        return is_kept and not self.transaction_status.refunds_unavailable
 
     async def _receive(self, money: Money) -> None:
         issue = find_payment_issue(self.order, money, self.payment.amount)
-        if self.answer.state is not TransactionState.PAID:
+        if self.transaction_status.state is not TransactionState.PAID:
             # Refunded or disputed before it was first seen, so it pays for nothing.
             issue = issue or PaymentIssue.REFUNDED_ELSEWHERE
         if issue is None and self.order.status is OrderStatus.EXPIRED:
             issue = await self._revive()
-        fee = self.answer.customer_fee
-        kept = self.answer.provider_fee
+        fee = self.transaction_status.customer_fee
+        kept = self.transaction_status.provider_fee
         self.payment.receive(
             money,
-            paid_id=self.answer.provider_id,
+            paid_id=self.transaction_status.provider_id,
             applied=issue is None,
-            method=self.answer.method,
+            method=self.transaction_status.method,
             customer_fee=fee.amount if fee else 0,
             provider_fee=kept.amount if kept else None,
             at=self.at,
@@ -141,13 +144,13 @@ class PaymentOutcome:
     async def _record_refunds(self) -> None:
         """Record what the provider has refunded since the last check."""
         payment = self.payment
-        refunded = self.answer.refunded
+        refunded = self.transaction_status.refunded
         total = refunded.amount if refunded is not None else 0
-        if self.answer.state is TransactionState.PARTLY_REFUNDED and not total:
+        if self.transaction_status.state is TransactionState.PARTLY_REFUNDED and not total:
             await self._escalate(PaymentIssue.REFUND_WITHOUT_AMOUNT)
         if payment.customer_fee:  # a refund may include the fee, which is not in the ledger
             total = min(total, payment.balance.captured)
-        if self.answer.state is TransactionState.REFUNDED:
+        if self.transaction_status.state is TransactionState.REFUNDED:
             total = max(total, payment.balance.captured - payment.by_hand)
         new = total - (payment.balance.refunded - payment.by_hand)
         more = min(new, payment.balance.left)
@@ -164,10 +167,13 @@ class PaymentOutcome:
 
         Any other status after settlement, such as expired, concerns only the page.
         """
-        reversal = self.answer.state in (TransactionState.FAILED, TransactionState.CANCELLED)
+        reversal = self.transaction_status.state in (
+            TransactionState.FAILED,
+            TransactionState.CANCELLED,
+        )
         if not reversal or not self.payment.status.can_become(PaymentStatus.REVERSED):
             return
-        if not self.payment.is_counted(self.answer.provider_id):
+        if not self.payment.is_counted(self.transaction_status.provider_id):
             return  # another attempt on the same page failed, not the one that paid
         await undo_repayments(self.uow, self.payment, actor="")
         applied = self.payment.applied
@@ -192,8 +198,11 @@ class PaymentOutcome:
         cancelled, or never had a link. A code allows no second attempt.
         """
         payment = self.payment
-        state = self.answer.state
-        if payment.unconfirmed and payment.unconfirmed.provider_id == self.answer.provider_id:
+        state = self.transaction_status.state
+        if (
+            payment.unconfirmed
+            and payment.unconfirmed.provider_id == self.transaction_status.provider_id
+        ):
             await self._dismiss_if_failed()
         if not payment.status.is_open or payment.awaits_confirmation(self.at):
             return
@@ -211,7 +220,7 @@ class PaymentOutcome:
 
     async def _dismiss_if_failed(self) -> None:
         """Stop waiting for a reported settlement whose own transaction has ended without money."""
-        if self.answer.state in (TransactionState.UNKNOWN, TransactionState.PENDING):
+        if self.transaction_status.state in (TransactionState.UNKNOWN, TransactionState.PENDING):
             return
         if self.payment.status is not PaymentStatus.REVERSED:  # that has a ticket of its own
             await self._escalate_unconfirmed()
@@ -219,12 +228,12 @@ class PaymentOutcome:
 
     async def _escalate_unconfirmed(self) -> None:
         assert self.payment.unconfirmed is not None
-        if self.answer.state is TransactionState.UNKNOWN:
+        if self.transaction_status.state is TransactionState.UNKNOWN:
             found = "The provider finds no transaction that belongs to this payment."
-        elif self.answer.state.has_money and self.answer.amount is None:
+        elif self.transaction_status.state.has_money and self.transaction_status.amount is None:
             found = "The provider's status names no readable amount."
         else:
-            found = f"The provider's status is: {self.answer.state.value}."
+            found = f"The provider's status is: {self.transaction_status.state.value}."
         transaction = self.payment.unconfirmed.provider_id or "without an id"
         await self._escalate(
             PaymentIssue.UNCONFIRMED, f"Reported transaction: {transaction}. {found}"

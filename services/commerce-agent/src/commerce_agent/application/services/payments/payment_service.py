@@ -132,9 +132,9 @@ class PaymentService:
             if is_live:
                 return payment
             synced = await self.checks.check(tenant_id, payment.id, effect=effect)
-            if synced.heard.refused is not None and payment.code_method is None:
-                raise synced.heard.refused
-            if synced.heard.page is not None:
+            if synced.check_result.refused is not None and payment.code_method is None:
+                raise synced.check_result.refused
+            if synced.check_result.page is not None:
                 return synced.payment
         raise PaymentConflict
 
@@ -297,8 +297,8 @@ class PaymentService:
                 latest.append(receipt)
                 continue
             synced = await self.checks.check(receipt.tenant_id, receipt.id)
-            if synced.heard.refused is not None:
-                raise synced.heard.refused
+            if synced.check_result.refused is not None:
+                raise synced.check_result.refused
             latest.append(synced.payment)
         return latest[0]
 

@@ -84,7 +84,7 @@ class PaymentProofService:
 
         Raises `OrderNotFound`, `NoProofWaiting`, `BadText`.
         """
-        reason = line(reason, field="reason", longest=limits.REASON)
+        reason = line(reason, field="reason", max_length=limits.REASON)
         return await self._close(tenant_id, order_id, ProofStatus.REJECTED, actor, reason)
 
     async def dismiss(self, tenant_id: TenantId, order_id: OrderId, *, actor: str) -> Order:

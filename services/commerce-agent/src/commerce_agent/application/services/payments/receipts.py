@@ -44,7 +44,7 @@ class ReceiptDetails:
         """Return the details as they are stored. Raises `BadReceipt`, `BadText`."""
         if self.paid_at is not None:
             check_paid_at(self.paid_at, await uow.now(), BadReceipt)
-        note = optional_line(self.note, field="note", longest=limits.PAYMENT_NOTE)
+        note = optional_line(self.note, field="note", max_length=limits.PAYMENT_NOTE)
         if self.is_simulated:
             return replace(self, note=note, paid_into=None)
         if self.courier_account_id is not None:  # its payout has checked the account

@@ -68,8 +68,8 @@ class ReconciliationService:
         except (ProviderUnavailable, ProviderRefused, AccountRefused) as error:
             raise Postpone(_RETRY_DELAY) from error
         difference = None
-        if synced.heard.answer is not None:
-            difference = difference_between(synced.before, synced.heard.answer)
+        if synced.check_result.transaction_status is not None:
+            difference = difference_between(synced.before, synced.check_result.transaction_status)
         if difference is not None:
             log.warning("books_differ", payment_id=str(payment_id), day=day.isoformat())
         async with self.uow(tenant_id) as uow:
@@ -77,7 +77,9 @@ class ReconciliationService:
             await uow.commit()
 
 
-def difference_between(payment: Payment, answer: TransactionStatus) -> Difference | None:
+def difference_between(
+    payment: Payment, transaction_status: TransactionStatus
+) -> Difference | None:
     """Compare a payment with its provider's status.
 
     Manual refunds are excluded, because the provider cannot know of them.
@@ -88,16 +90,26 @@ def difference_between(payment: Payment, answer: TransactionStatus) -> Differenc
         captured=balance.captured,
         refunded=balance.refunded - payment.by_hand,
     )
-    captured = answer.amount.amount if answer.state.has_money and answer.amount else 0
-    refunded = answer.refunded.amount if answer.refunded else 0
-    if answer.state is TransactionState.REFUNDED:
+    captured = (
+        transaction_status.amount.amount
+        if transaction_status.state.has_money and transaction_status.amount
+        else 0
+    )
+    refunded = transaction_status.refunded.amount if transaction_status.refunded else 0
+    if transaction_status.state is TransactionState.REFUNDED:
         refunded = captured
-    elif answer.refunds_unavailable:
+    elif transaction_status.refunds_unavailable:
         refunded = recorded.refunded
     elif payment.customer_fee:
         refunded = min(refunded, captured)
-    reported = PaymentSnapshot(status=answer.state.value, captured=captured, refunded=refunded)
-    known = payment.is_counted(answer.provider_id) if captured else not payment.status.has_money
+    reported = PaymentSnapshot(
+        status=transaction_status.state.value, captured=captured, refunded=refunded
+    )
+    known = (
+        payment.is_counted(transaction_status.provider_id)
+        if captured
+        else not payment.status.has_money
+    )
     if known and recorded.refunded == reported.refunded:
         return None
     return Difference(

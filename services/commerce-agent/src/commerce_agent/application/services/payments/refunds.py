@@ -71,7 +71,7 @@ class RefundRequest:
     """When staff sent their part, if not now."""
 
     def __post_init__(self) -> None:
-        reason = optional_line(self.reason, field="reason", longest=limits.REASON)
+        reason = optional_line(self.reason, field="reason", max_length=limits.REASON)
         object.__setattr__(self, "reason", reason)
 
 

@@ -72,7 +72,7 @@ class ProviderCheckResult:
 
     question: ProviderOperation
     page: Transaction | None = None
-    answer: TransactionStatus | None = None
+    transaction_status: TransactionStatus | None = None
     refused: DomainError | None = None
     is_page_cancelled: bool = False
 
@@ -84,7 +84,7 @@ class SyncedPayment:
     before: Payment
     """The payment as it was before the provider call."""
     payment: Payment
-    heard: ProviderCheckResult
+    check_result: ProviderCheckResult
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -171,7 +171,7 @@ class PaymentStatusSync:
                     snapshot, result, claim, effect, sells_again=False
                 )
             if payment is not None:
-                return SyncedPayment(before=snapshot.payment, payment=payment, heard=result)
+                return SyncedPayment(before=snapshot.payment, payment=payment, check_result=result)
         raise PaymentConflict
 
     async def is_answered(
@@ -245,20 +245,24 @@ class PaymentStatusSync:
             at = await uow.now()
             if result.page is not None:
                 _record_page(payment, result.page, at)
-            elif result.answer is not None:
-                answer = result.answer
-                if await _belongs_to_other_payment(uow, payment, answer):
-                    if answer.provider_id in payment.transaction_ids:
-                        payment.remove_transaction(answer.provider_id)
+            elif result.transaction_status is not None:
+                transaction_status = result.transaction_status
+                if await _belongs_to_other_payment(uow, payment, transaction_status):
+                    if transaction_status.provider_id in payment.transaction_ids:
+                        payment.remove_transaction(transaction_status.provider_id)
                         await uow.commit()
                         return None
-                    answer = replace(answer, reference=answer.provider_id)
-                await uow.payment_log.add(payment.id, result.question, answer, asked_at=snapshot.at)
+                    transaction_status = replace(
+                        transaction_status, reference=transaction_status.provider_id
+                    )
+                await uow.payment_log.add(
+                    payment.id, result.question, transaction_status, asked_at=snapshot.at
+                )
                 outcome = PaymentOutcome(
                     uow=uow,
                     order=order,
                     payment=payment,
-                    answer=answer,
+                    transaction_status=transaction_status,
                     at=at,
                     sells_again=sells_again,
                     is_page_cancelled=result.is_page_cancelled,
@@ -270,7 +274,10 @@ class PaymentStatusSync:
             elif result.refused is not None:
                 await _record_rejection(uow, order, payment, result.refused, at)
             payment.schedule_check(at)
-            if result.answer is not None and result.answer.refunds_unavailable:
+            if (
+                result.transaction_status is not None
+                and result.transaction_status.refunds_unavailable
+            ):
                 payment.retry_check(at)
             if claim is not None:
                 await _finish(uow, claim, payment)
@@ -284,11 +291,13 @@ def _change_marker(payment: Payment) -> tuple[object, ...]:
 
 
 async def _belongs_to_other_payment(
-    uow: UnitOfWork, payment: Payment, answer: TransactionStatus
+    uow: UnitOfWork, payment: Payment, transaction_status: TransactionStatus
 ) -> bool:
     """Check whether the transaction belongs to another payment: one never pays two orders."""
-    return bool(answer.provider_id) and await uow.payment_log.belongs_to_another(
-        answer.provider_id, payment.id, only_inferred=not answer.is_reference_inferred
+    return bool(transaction_status.provider_id) and await uow.payment_log.belongs_to_another(
+        transaction_status.provider_id,
+        payment.id,
+        only_inferred=not transaction_status.is_reference_inferred,
     )
 
 
@@ -307,25 +316,27 @@ async def _call_provider(gateway: PaymentGateway, snapshot: _Snapshot) -> Provid
                 assert payment.refund_due is not None
                 if payment.is_virtual_account:
                     raise VirtualAccountRefund
-                answer = await gateway.refund(
+                transaction_status = await gateway.refund(
                     payment.reference,
                     payment.refund_due,
                     key=payment.refund_key,
                     reason=payment.refund_reason,
                     provider_id=payment.paid_transaction_id or payment.provider_id,
                 )
-                answer = with_payment_reference(payment, answer)
+                transaction_status = with_payment_reference(payment, transaction_status)
             case ProviderOperation.STATUS:
-                answer = await find_status(gateway, payment)
+                transaction_status = await find_status(gateway, payment)
             case ProviderOperation.END:
-                answer, is_cancelled = await end_payment(gateway, payment)
+                transaction_status, is_cancelled = await end_payment(gateway, payment)
                 return ProviderCheckResult(
-                    question=question, answer=answer, is_page_cancelled=is_cancelled
+                    question=question,
+                    transaction_status=transaction_status,
+                    is_page_cancelled=is_cancelled,
                 )
     except ReferenceTaken:
         # The customer may be paying on a page whose link was lost: expire it and read its status.
         question = ProviderOperation.END
-        answer = await find_status(gateway, payment, expire=True)
+        transaction_status = await find_status(gateway, payment, expire=True)
     except ProviderUnavailable as error:
         if question is ProviderOperation.OPEN and _may_be_channel_outage(snapshot, error):
             return await _drop_code(gateway, payment, error)
@@ -334,7 +345,7 @@ async def _call_provider(gateway: PaymentGateway, snapshot: _Snapshot) -> Provid
         if question in (ProviderOperation.OPEN, ProviderOperation.REFUND):
             return ProviderCheckResult(question=question, refused=error)
         raise
-    return ProviderCheckResult(question=question, answer=answer)
+    return ProviderCheckResult(question=question, transaction_status=transaction_status)
 
 
 def _may_be_channel_outage(snapshot: _Snapshot, error: ProviderUnavailable) -> bool:
@@ -354,13 +365,15 @@ async def _drop_code(
     tells the two apart. Raises `ProviderUnavailable` if the provider itself is down.
     """
     try:
-        answer = await find_status(gateway, payment, expire=True)
+        transaction_status = await find_status(gateway, payment, expire=True)
     except (ProviderRefused, AccountRefused) as unanswered:
         raise error from unanswered
-    if answer.state is TransactionState.PENDING:
+    if transaction_status.state is TransactionState.PENDING:
         raise error
-    if answer.state.has_money:
-        return ProviderCheckResult(question=ProviderOperation.END, answer=answer)
+    if transaction_status.state.has_money:
+        return ProviderCheckResult(
+            question=ProviderOperation.END, transaction_status=transaction_status
+        )
     return ProviderCheckResult(question=ProviderOperation.OPEN, refused=error)
 
 

@@ -86,7 +86,7 @@ def expects_order(reading: Reading) -> bool:
     return has_order or reading.is_incomplete or reading.is_doubted
 
 
-async def tell_staff(uow: UnitOfWork, conversation: Conversation) -> None:
+async def notify_staff(uow: UnitOfWork, conversation: Conversation) -> None:
     """Make the chat open work, unless staff have dealt with it since the AI's last answer."""
     answered_at = conversation.unchecked_since
     if answered_at is None:

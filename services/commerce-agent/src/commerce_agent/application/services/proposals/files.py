@@ -38,7 +38,7 @@ async def record_files(uow: UnitOfWork, chat: ChatToRead, reading: Reading) -> N
     """Store for each file whether the model got it. A one-sided chat has no sale to miss."""
     conversation_id = chat.turn.conversation_id
     files = {
-        line.id: replace(file, problem=reading.unseen_pictures.get(line.id, file.problem))
+        line.id: replace(file, problem=reading.unread_images.get(line.id, file.problem))
         for line in chat.transcript
         if (file := line.file) and not line.is_earlier
     }

@@ -29,8 +29,8 @@ from commerce_agent.application.services.model_health.outage import (
 from commerce_agent.application.services.proposals.endings import (
     expects_order,
     find_ending,
+    notify_staff,
     start_ending_check,
-    tell_staff,
 )
 from commerce_agent.application.services.proposals.files import prepare_files, record_files
 from commerce_agent.application.services.proposals.recaps import (
@@ -182,7 +182,7 @@ class ReadingService:
         if conversation is None or conversation.reading_due_at is None:
             return
         if conversation.reads_ending and not await uow.proposals.of_conversation(conversation.id):
-            await tell_staff(uow, conversation)
+            await notify_staff(uow, conversation)
             conversation.finish_reading()
             return
         await record_failure(
@@ -301,7 +301,7 @@ class ReadingService:
                 stored = await uow.proposals.of_conversation(conversation.id)
                 if _ChatVersion.of(conversation, stored) == version:
                     if reading is not None and chat.ending and expects_order(reading):
-                        await tell_staff(uow, conversation)
+                        await notify_staff(uow, conversation)
                     await renew_proposals(uow, conversation, chat, stored, reading)
                     if reading is not None and not chat.ending:
                         await self._report_unread(uow, chat, reading)

@@ -117,8 +117,8 @@ class QuietChat:
     def _sold_out_variant(self) -> str:
         """Return the variant that the customer named last, if it had no stock."""
         seen = tuple(each for step in self.steps for each in step.known.products)
-        said = "\n".join(each.text for each in self.messages if each.by == "customer")
-        mentions = ProductIndex(TurnFacts(products=seen)).find(said, frozenset(seen))
+        customer_text = "\n".join(each.text for each in self.messages if each.by == "customer")
+        mentions = ProductIndex(TurnFacts(products=seen)).find(customer_text, frozenset(seen))
         last = mentions[-1].products if mentions else ()
         return "" if any(each.in_stock for each in last) else min(map(full_name, last), default="")
 

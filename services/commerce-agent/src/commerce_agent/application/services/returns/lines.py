@@ -68,7 +68,7 @@ async def request_lines(
             quantity=item.quantity,
             unit=line.unit,
             reason=item.reason,
-            note=paragraph(item.note, field="note", longest=limits.RETURN_NOTE),
+            note=paragraph(item.note, field="note", max_length=limits.RETURN_NOTE),
             wanted=wanted,
         )
     if not lines:

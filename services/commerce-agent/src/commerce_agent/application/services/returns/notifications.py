@@ -3,13 +3,16 @@
 from typing import Final
 from uuid import UUID
 
-from commerce_agent.application.ports.conversations.notice_store import (
-    NoticeSource,
-    NoticeSubject,
-    WaitingNotice,
+from commerce_agent.application.ports.conversations.notification_store import (
+    NotificationSource,
+    NotificationSubject,
+    WaitingNotification,
 )
 from commerce_agent.application.services.conversations.hand_over import language_for
-from commerce_agent.application.services.notifications.notice import Notice, queue_notice
+from commerce_agent.application.services.notifications.customer_notification import (
+    CustomerNotification,
+    queue_notification,
+)
 from commerce_agent.application.services.notifications.orders import find_fallback
 from commerce_agent.application.services.notifications.placeholders import order_values
 from commerce_agent.application.services.notifications.send import (
@@ -55,11 +58,11 @@ async def notify_customer(
 
     if replacement and replacement.amount_due.amount and _is_paid_by_link_now(replacement):
         await uow.tx.enqueue(instructions_task(replacement.id))
-    notice = await _write(
+    notification = await _write(
         uow, conversation, order_return, order, replacement, names_debt=names_debt
     )
-    if notice is not None:
-        await queue_notice(uow, conversation, notice, author=PLATFORM)
+    if notification is not None:
+        await queue_notification(uow, conversation, notification, author=PLATFORM)
 
 
 def _is_paid_by_link_now(replacement: Order) -> bool:
@@ -67,8 +70,8 @@ def _is_paid_by_link_now(replacement: Order) -> bool:
 
 
 async def rewrite_return(
-    uow: UnitOfWork, conversation: Conversation, waiting: WaitingNotice
-) -> Notice | None:
+    uow: UnitOfWork, conversation: Conversation, waiting: WaitingNotification
+) -> CustomerNotification | None:
     """Write the notice of a step again, unless a later step has followed."""
     source = waiting.record.source
     order, *others = [await uow.orders.get(order_id) for order_id in source.order_ids]
@@ -89,7 +92,7 @@ async def _write(
     replacement: Order | None,
     *,
     names_debt: bool,
-) -> Notice | None:
+) -> CustomerNotification | None:
     customer = await uow.customers.get(order.customer_id)
     if not customer.accepts_notifications:
         return None
@@ -114,7 +117,7 @@ async def _write(
     values |= {"return_step": step, "how_to_pay": instructions.text if instructions else None}
     custom = await find_custom_template(uow, kind, customer, language)
     template = custom.text if custom else DEFAULT_TEMPLATES[kind][language]
-    text = render_notification(template, values, language, longest=None)
+    text = render_notification(template, values, language, max_length=None)
     if not text or (custom is not None and not custom.is_sent):
         return None
     values |= customer_values(tenant, customer) | {"return_step": _one_line(step)}
@@ -128,8 +131,8 @@ async def _write(
         "status": order_return.status.value,
         "names_debt": names_debt,
     }
-    source = NoticeSource(NoticeSubject.RETURN, order_ids, details)
-    return Notice(source, parts, has_instructions=instructions is not None)
+    source = NotificationSource(NotificationSubject.RETURN, order_ids, details)
+    return CustomerNotification(source, parts, has_instructions=instructions is not None)
 
 
 def _one_line(step: str) -> str:

@@ -99,7 +99,7 @@ class TrackingService:
         Raises `OrderNotFound`, `BadText`, `BadCell`, `NotAParcel`, `AlreadyBooked`, `NotShipped`,
         and as `book_postage` does.
         """
-        words = line(tracking, field="tracking", longest=limits.TRACKING_NUMBER).split()
+        words = line(tracking, field="tracking", max_length=limits.TRACKING_NUMBER).split()
         tracking = " ".join(map(read_code, words))
         async with self.uow(tenant_id) as uow:
             order = await _lock_parcel(uow, order_id, tracking)

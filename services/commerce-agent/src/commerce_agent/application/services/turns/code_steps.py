@@ -71,7 +71,7 @@ def payment_step(last: view.Exchange | None) -> ModelResponseStep | None:
     # A corrected order need not be her latest.
     repriced = [done.details for done in last.done.values() if done.details.get(ASKS_PAYMENT)]
     which = {"order": str(repriced[-1][CORRECTED])} if repriced else {}
-    if not isinstance(reply, str) or last.heard or has_unread_results:
+    if not isinstance(reply, str) or last.customer_messages or has_unread_results:
         return _call("placed", PAY, **which)
     marks = (each.mark for each in placed.blocks if each.text)
     return _call("placed", PAY, reply="\n".join((strip_placeholders(reply), *marks)), **which)
@@ -177,7 +177,7 @@ def hand_over_step(steps: Sequence[JournalStep], reason: str) -> ModelResponseSt
 
 
 UNANSWERED: Final = "unanswered"
-_NO_SAFE_ANSWER: Final = {
+_NO_SAFE_REPLY: Final = {
     "id": "AI tidak punya jawaban yang pasti",
     "en": "The AI has no reliable answer",
 }
@@ -210,7 +210,7 @@ def no_answer_step(
     turn: Turn, steps: Sequence[JournalStep], fault: FallbackReason
 ) -> ModelResponseStep:
     """Build the hand-over of a turn that has nothing to send."""
-    reasons = _NO_ANSWER_REASONS.get(fault, _NO_SAFE_ANSWER)
+    reasons = _NO_ANSWER_REASONS.get(fault, _NO_SAFE_REPLY)
     return hand_over_step(steps, reasons.get(turn.shop.language, reasons["id"]))
 
 

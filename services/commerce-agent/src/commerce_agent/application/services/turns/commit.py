@@ -165,7 +165,7 @@ async def _queue_reply(
     conversation.reply(
         turn_id=context.turn_id,
         reply_id=reply_id,
-        bubbles=len(parts),
+        part_count=len(parts),
         lease_epoch=lease.epoch,
         real=draft.fault is None,
         at=commit_context.now,

@@ -62,8 +62,8 @@ class TurnJournal:
     def steps(self) -> Sequence[JournalStep]:
         return tuple(entry.body for entry in self.entries)
 
-    async def record_response(self, answer: ModelResponseStep) -> None:
-        await self._write(JournalEntry(step=self.next_step, call=0, body=answer))
+    async def record_response(self, response: ModelResponseStep) -> None:
+        await self._write(JournalEntry(step=self.next_step, call=0, body=response))
 
     async def record_result(self, done: ToolResultStep, *, call: int) -> None:
         await self._write(JournalEntry(step=self._tool_step, call=call, body=done))

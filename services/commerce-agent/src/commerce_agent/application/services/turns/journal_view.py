@@ -53,7 +53,7 @@ class Exchange:
     spoken: ModelResponseStep
     done: dict[str, ToolResultStep] = field(default_factory=dict)
     """Tool results by request id. Ids are unique only within one completion."""
-    heard: list[CustomerMessageStep] = field(default_factory=list)
+    customer_messages: list[CustomerMessageStep] = field(default_factory=list)
     """Customer messages that arrived after this completion and before the next."""
     checked: DraftRejectedStep | None = None
     discarded: bool = False
@@ -67,7 +67,11 @@ class Exchange:
     @property
     def is_superseded(self) -> bool:
         """True for a draft that was not sent because the customer wrote again first."""
-        return self.is_draft and self.checked is None and (self.discarded or bool(self.heard))
+        return (
+            self.is_draft
+            and self.checked is None
+            and (self.discarded or bool(self.customer_messages))
+        )
 
     @property
     def is_waiting_draft(self) -> bool:
@@ -231,7 +235,7 @@ def _asks_payment(done: ToolResultStep) -> bool:
 
 def are_told_by_blocks(later: Sequence[Exchange]) -> bool:
     """Check that each of their calls has a block, and the customer has not written since."""
-    return not any(each.heard or each.discarded for each in later) and all(
+    return not any(each.customer_messages or each.discarded for each in later) and all(
         each.done and all(blocks([done]) for done in each.done.values()) for each in later
     )
 
@@ -245,7 +249,7 @@ def prepared_reply(exchange: Exchange) -> str:
     sends the blocks that came in its place. An open line needs the model's question.
     """
     calls = exchange.spoken.tool_calls
-    is_open = not (exchange.heard or exchange.checked or exchange.discarded)
+    is_open = not (exchange.customer_messages or exchange.checked or exchange.discarded)
     reply = calls[-1].args.get(REPLY) if calls and is_open else None
     has_succeeded = all(
         (done.images or any(each.is_owed for each in done.blocks))
@@ -279,7 +283,7 @@ def _add_step(exchange: Exchange, step: JournalStep) -> None:
         case ToolResultStep():
             exchange.done[step.request.id] = step
         case CustomerMessageStep():
-            exchange.heard.append(step)
+            exchange.customer_messages.append(step)
         case DraftRejectedStep():
             exchange.checked = step
         case DraftDiscardedStep():

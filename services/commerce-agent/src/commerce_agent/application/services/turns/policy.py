@@ -116,7 +116,9 @@ def _take_chosen_region(now: Situation) -> Action | None:
     if now.last is None:
         return code_steps.region_step(now.turn.open_question, now.messages)
     result = now.last.done.get(code_steps.REGION_CALL)
-    is_answered = result and result.blocks and not (now.last.heard or now.last.discarded)
+    is_answered = (
+        result and result.blocks and not (now.last.customer_messages or now.last.discarded)
+    )
     return now.draft("") if is_answered else None
 
 
@@ -142,7 +144,7 @@ def _ask_staff_after_refusals(now: Situation) -> Action | None:
         return None
     if _has_asked_staff(now):
         return _without_draft(now)
-    if now.owed_blocks or now.answer_from_facts or code_steps.has_topic(now.steps):
+    if now.owed_blocks or now.reply_from_facts or code_steps.has_topic(now.steps):
         return code_steps.ask_staff_step(now.steps)
     return _give_up(now, FallbackReason.INVALID_DRAFT)
 
@@ -161,7 +163,7 @@ def _do_without_verdict(now: Situation) -> Action | None:
 
 
 def _say_that_staff_are_asked(now: Situation) -> Action | None:
-    if now.last is None or now.last.heard or now.last.discarded:
+    if now.last is None or now.last.customer_messages or now.last.discarded:
         return None
     if code_steps.UNANSWERED not in now.last.done:
         return None
@@ -208,16 +210,16 @@ def _search_for_named_goods(now: Situation) -> Action | None:
 
 
 def _stop_at_size_limit(now: Situation) -> Action | None:
-    return _tell_staff_of_limit(now) if now.is_too_long else None
+    return _notify_staff_of_limit(now) if now.is_too_long else None
 
 
 def _stop_at_call_limit(now: Situation) -> Action | None:
     has_model_calls = view.model_calls(now.steps) < MAX_MODEL_CALLS
     has_tool_calls = view.tool_calls(now.steps) <= MAX_TOOL_CALLS
-    return None if has_model_calls and has_tool_calls else _tell_staff_of_limit(now)
+    return None if has_model_calls and has_tool_calls else _notify_staff_of_limit(now)
 
 
-def _tell_staff_of_limit(now: Situation) -> Action:
+def _notify_staff_of_limit(now: Situation) -> Action:
     """Give staff the customer's words, and send what is ready. Hand over if that cannot be done."""
     question = code_steps.ask_staff_step(now.steps, "limit")
     if question not in now.steps and (now.owed_blocks or code_steps.has_topic(now.steps)):
@@ -235,7 +237,7 @@ def _without_draft(now: Situation) -> Draft:
     """Say that staff are asked, with the answer from the facts unless something else answers."""
     has_other_blocks = any(block.name != NEEDS_PERSON for block in now.owed_blocks)
     is_withheld = has_other_blocks or code_steps.asks_about_safety(now.turn, now.steps)
-    answer = None if is_withheld else now.answer_from_facts
+    answer = None if is_withheld else now.reply_from_facts
     return now.fallback(FallbackReason.INVALID_DRAFT, answer)
 
 

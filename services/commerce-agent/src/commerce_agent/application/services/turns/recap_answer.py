@@ -91,7 +91,7 @@ def _implies_yes(request: ToolRequest) -> bool:
 
 def _ends_with_recap(exchange: view.Exchange) -> bool:
     calls = exchange.spoken.tool_calls
-    is_current = not (exchange.heard or exchange.discarded or exchange.checked)
+    is_current = not (exchange.customer_messages or exchange.discarded or exchange.checked)
     if not (is_current and calls) or SHOW_RECAP in calls:
         return False
     return calls[-1].action in (CHANGE_BASKET, QUOTE_TOTAL)

@@ -36,7 +36,7 @@ async def stay_silent(context: AgentContext) -> ToolOutcome:
 
 def allowed_silence(now: Situation) -> Silence | None:
     """Return the outcome if silence was allowed, and the customer has not written since."""
-    if now.last is None or now.last.heard or now.last.discarded:
+    if now.last is None or now.last.customer_messages or now.last.discarded:
         return None
     for done in now.last.done.values():
         if done.action == STAY_SILENT and not done.error and not has_refused_order(now):
@@ -48,7 +48,7 @@ def _veto(context: AgentContext) -> str | None:
     asked = context.asked
     if context.open_question or (asked and not has_lapsed(asked, context.now)):
         return "A question to the customer is open."
-    if not all(map(is_plain, context.heard)):
+    if not all(map(is_plain, context.customer_messages)):
         return "They sent more than words, such as a file that may be a receipt."
     if context.requested_tools - _UNNOTICED_TOOLS:
         return "They must hear what your other calls did."

@@ -63,7 +63,7 @@ class Situation:
     @property
     def has_new_message(self) -> bool:
         """True if no completion or call of code has followed the customer's last message."""
-        return self.last is None or bool(self.last.heard)
+        return self.last is None or bool(self.last.customer_messages)
 
     @cached_property
     def messages(self) -> list[CustomerMessageStep]:
@@ -91,7 +91,7 @@ class Situation:
         if not have_staff_just_answered(self.turn.history):
             return False
         for exchange in reversed(view.exchanges(self.steps)):
-            if exchange.discarded and not exchange.heard:
+            if exchange.discarded and not exchange.customer_messages:
                 return True
             if any(each.name == NEEDS_PERSON for each in view.blocks([*exchange.done.values()])):
                 return False
@@ -115,12 +115,12 @@ class Situation:
     @property
     def refusal(self) -> DraftRejectedStep | None:
         """The refusal of the latest draft, unless the customer has written since."""
-        if self.last is None or self.last.heard or self.last.discarded:
+        if self.last is None or self.last.customer_messages or self.last.discarded:
             return None
         return self.last.checked
 
     @property
-    def answer_from_facts(self) -> str | None:
+    def reply_from_facts(self) -> str | None:
         """The reply built from the facts for the last refused draft."""
         refusals = [step for step in self.steps if isinstance(step, DraftRejectedStep)]
         return refusals[-1].answer if refusals else None
@@ -192,7 +192,7 @@ class Situation:
 
 def _keeps_draft(exchange: view.Exchange) -> bool:
     """Check that code only added a recap, or tried a change as a yes in vain."""
-    if exchange.heard or exchange.checked or exchange.discarded:
+    if exchange.customer_messages or exchange.checked or exchange.discarded:
         return False
     results = exchange.done.values()
     return any(

@@ -50,7 +50,7 @@ class PriceList(Aggregate):
                 raise BadPriceList("a price list must take off less than 100%")
             self.percent_off = percent_off
         if name is not None:
-            self.name = line(name, field="name", longest=limits.PRICE_LIST_NAME)
+            self.name = line(name, field="name", max_length=limits.PRICE_LIST_NAME)
 
 
 @dataclass(frozen=True, slots=True)

@@ -136,7 +136,7 @@ class Variant(Stocked):
         currency = self.price.currency
         return replace(
             self,
-            name=optional_line(self.name, field="variant name", longest=limits.VARIANT_NAME),
+            name=optional_line(self.name, field="variant name", max_length=limits.VARIANT_NAME),
             attributes=_attributes(self.attributes),
             weight_grams=_weight(self.weight_grams),
             low_stock_at=self.low_stock_at and validate_stock(self.low_stock_at),
@@ -270,8 +270,8 @@ def _attributes(given: Mapping[str, str]) -> dict[str, str]:
             Detail("a variant has at most %(limit)s attributes", limit=limits.ATTRIBUTES)
         )
     return {
-        line(name, field="attribute name", longest=limits.ATTRIBUTE_NAME): optional_line(
-            value, field="attribute", longest=limits.ATTRIBUTE_VALUE
+        line(name, field="attribute name", max_length=limits.ATTRIBUTE_NAME): optional_line(
+            value, field="attribute", max_length=limits.ATTRIBUTE_VALUE
         )
         for name, value in given.items()
     }

@@ -119,7 +119,7 @@ class Channel(ChannelSettings):
             id=channel_id,
             tenant_id=tenant_id,
             kind=kind,
-            name=line(name, field="name", longest=limits.CHANNEL_NAME),
+            name=line(name, field="name", max_length=limits.CHANNEL_NAME),
             session=parse_session_name(session),
             webhook_secret_ciphertext=webhook_secret_ciphertext,
             api_key_ciphertext=api_key_ciphertext,

@@ -115,7 +115,9 @@ class ChannelSettings(Aggregate):
         if self.deleted_at is not None:
             raise ChannelNotFound
         wanted = {
-            "name": None if name is None else line(name, field="name", longest=limits.CHANNEL_NAME),
+            "name": None
+            if name is None
+            else line(name, field="name", max_length=limits.CHANNEL_NAME),
             "session": None if session is None else parse_session_name(session),
             "base_url": None if base_url is None else parse_base_url(base_url),
             "api_key_ciphertext": api_key_ciphertext,

@@ -303,7 +303,9 @@ def fill_best(
 
 def _parameter(value: str | None) -> str:
     """Make a value one line: Meta refuses line breaks, tabs, runs of spaces and empty values."""
-    lines = (tidy_line(each, longest=limits.TEMPLATE_BODY) for each in (value or "").splitlines())
+    lines = (
+        tidy_line(each, max_length=limits.TEMPLATE_BODY) for each in (value or "").splitlines()
+    )
     return ", ".join(each for each in lines if each) or "-"
 
 

@@ -73,7 +73,7 @@ class InboxEntry(ChatBase):
 
     def assign(self, assignee: UserId | None, team: str, *, actor: str, at: datetime) -> None:
         """Set or clear the assignee and the team. Raises `BadText`."""
-        wanted = (assignee, optional_line(team, field="team", longest=limits.TEAM))
+        wanted = (assignee, optional_line(team, field="team", max_length=limits.TEAM))
         if wanted == (self.assignee, self.team):
             return
         self.assignee, self.team = wanted
@@ -114,14 +114,14 @@ class InboxEntry(ChatBase):
     def record_staff_message(self, written_at: datetime) -> None:
         self.staff_wrote_at = latest(self.staff_wrote_at, written_at)
 
-    def promise_answer(self, *, at: datetime) -> bool:
+    def start_reply_target(self, *, at: datetime) -> bool:
         """Record that staff owe the customer an answer. Returns False if they did already."""
         if self.promised_at and self.promised_at >= (self.attended_at or self.promised_at):
             return False
         self.promised_at = at
         return True
 
-    def move_promise(self, next_asked_at: datetime | None) -> None:
+    def move_reply_target(self, next_asked_at: datetime | None) -> None:
         """Count the promised answer from the next open question; ``None`` ends the promise."""
         self.promised_at = next_asked_at
 

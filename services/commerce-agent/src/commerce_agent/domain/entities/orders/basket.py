@@ -134,7 +134,7 @@ class Basket(OrderState):
         variant_id: VariantId,
         quantity: Exact,
         *,
-        most: int,
+        max_quantity: int,
         at: datetime,
         options: Sequence[OptionRequest] = (),
         note: str = "",
@@ -145,24 +145,25 @@ class Basket(OrderState):
 
         Raises:
             OrderNotOpen: the order is not a draft.
-            BadQuantity: the quantity is not positive, or the variant's lines would exceed ``most``.
+            BadQuantity: the quantity is not positive, or the variant's lines would exceed
+                ``max_quantity``.
             BadOrder, OrderTooLarge: it would exceed `MAX_LINES` or `MAX_AMOUNT`.
             CurrencyMismatch: the product is priced in another currency.
             And as `new_line` does.
         """
         self._require_open()
         added = new_line(product, variant_id, quantity, options=options, note=note)
-        return self.add_line(added, most=most, at=at)
+        return self.add_line(added, max_quantity=max_quantity, at=at)
 
-    def add_line(self, added: OrderLine, *, most: int, at: datetime) -> OrderLine:
+    def add_line(self, added: OrderLine, *, max_quantity: int, at: datetime) -> OrderLine:
         """Add a line, or its quantity to the line with the same id. Raises as `add` does."""
         self._require_open()
-        _validate_quantity(added, most, others=self.units_of(added.variant_id))
+        _validate_quantity(added, max_quantity, others=self.units_of(added.variant_id))
         self.require_currency(added.unit_price)
         existing = next((each for each in self.lines if each.id == added.id), None)
         if existing is not None:
             units = existing.quantity + added.quantity
-            return self.set_quantity(existing.id, units, most=most, at=at)
+            return self.set_quantity(existing.id, units, max_quantity=max_quantity, at=at)
         if len(self.lines) >= MAX_LINES:
             raise BadOrder(Detail("an order has at most %(limit)s lines", limit=MAX_LINES))
         self._set_lines((*self.lines, added))
@@ -171,14 +172,14 @@ class Basket(OrderState):
         return added
 
     def set_quantity(
-        self, variant_id: VariantId | LineId, quantity: Exact, *, most: int, at: datetime
+        self, variant_id: VariantId | LineId, quantity: Exact, *, max_quantity: int, at: datetime
     ) -> OrderLine:
         """Set the quantity of a line. Raises `OrderNotOpen`, `BadQuantity`, and as `line`."""
         self._require_open()
         existing = self.line(variant_id)
         others = self.units_of(existing.variant_id) - existing.quantity
         changed = replace(existing, quantity=exact(quantity))
-        _validate_quantity(changed, most, others=others)
+        _validate_quantity(changed, max_quantity, others=others)
         if changed != existing:
             self._set_lines(changed if each is existing else each for each in self.lines)
             self._record_units(existing.variant_id, at)
@@ -207,7 +208,7 @@ class Basket(OrderState):
     def set_note(self, note: str) -> None:
         """Set the customer's note to the shop. Raises `OrderNotOpen`, `BadText`."""
         self._require_open()
-        cleaned = optional_line(note, field="note", longest=limits.ORDER_NOTE)
+        cleaned = optional_line(note, field="note", max_length=limits.ORDER_NOTE)
         if cleaned != self.note:
             self.note = cleaned
             self._clear_recap()
@@ -373,7 +374,7 @@ class Basket(OrderState):
         self.take_yes(agreed, at=at, in_chat=in_chat, note=note, scheduled_for=scheduled_for)
         self._move_to(OrderStatus.CONFIRMED)
         self.open_lines = ()
-        self.number = line(number, field="number", longest=limits.ORDER_NUMBER)
+        self.number = line(number, field="number", max_length=limits.ORDER_NUMBER)
         deadline = self.reservation_start(at) + hold
         self.expires_at = deadline if self.kind.rules.expires else None
         self.confirmed_at = placed_at or at
@@ -412,7 +413,7 @@ class Basket(OrderState):
         if note.lower() not in self.note.lower():
             notes = "; ".join(filter(None, (self.note, note)))
             self.note = optional_line(
-                notes[: limits.ORDER_NOTE], field="note", longest=limits.ORDER_NOTE
+                notes[: limits.ORDER_NOTE], field="note", max_length=limits.ORDER_NOTE
             )
 
     def _add_agreed_time(self, time: datetime) -> None:

@@ -86,7 +86,9 @@ class Fulfilment(Settlement):
 
         Raises `IllegalOrderTransition`, `CorrectionWaiting`, `BadText`.
         """
-        cleaned_tracking = optional_line(tracking, field="tracking", longest=limits.TRACKING_NUMBER)
+        cleaned_tracking = optional_line(
+            tracking, field="tracking", max_length=limits.TRACKING_NUMBER
+        )
         self._fulfil(FulfilmentStatus.SHIPPED, has_left=has_left)
         self.tracking = cleaned_tracking or self.tracking
         self._record(
@@ -95,7 +97,7 @@ class Fulfilment(Settlement):
 
     def set_tracking(self, tracking: str, *, at: datetime) -> None:
         """Set or clear the tracking number, before or after shipping. Raises `BadText`."""
-        cleaned = optional_line(tracking, field="tracking", longest=limits.TRACKING_NUMBER)
+        cleaned = optional_line(tracking, field="tracking", max_length=limits.TRACKING_NUMBER)
         if cleaned != self.tracking:
             old = self.tracking
             self.tracking = cleaned

@@ -179,7 +179,7 @@ def new_line(
         name=f"{product.name} {variant.name}".strip(),
         unit_price=variant.price,
         quantity=quantity,
-        note=optional_line(note, field="note", longest=limits.LINE_NOTE),
+        note=optional_line(note, field="note", max_length=limits.LINE_NOTE),
         unit=variant.unit,
         pack=variant.pack,
     )

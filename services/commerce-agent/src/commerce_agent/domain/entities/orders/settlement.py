@@ -448,7 +448,7 @@ class Settlement(OrderState):
         self._require_settles(amount)
         if kind is WriteOffKind.WAIVED and self.outstanding.amount - amount < self.advanced:
             self.require_no_advance()
-        reason = optional_line(reason, field="reason", longest=limits.ORDER_REASON)
+        reason = optional_line(reason, field="reason", max_length=limits.ORDER_REASON)
         self.write_offs += (WriteOff(kind=kind, amount=amount, reason=reason, actor=actor, at=at),)
         self._record(
             OrderWrittenOff(

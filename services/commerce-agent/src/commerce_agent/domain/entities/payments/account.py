@@ -98,7 +98,7 @@ class PaymentAccount(Aggregate):
             id=account_id,
             tenant_id=tenant_id,
             provider=provider,
-            name=line(name, field="name", longest=limits.PAYMENT_ACCOUNT_NAME),
+            name=line(name, field="name", max_length=limits.PAYMENT_ACCOUNT_NAME),
             is_production=is_production,
             secret_key_ciphertext=secret_key_ciphertext,
             webhook_secret_ciphertext=webhook_secret_ciphertext,
@@ -157,7 +157,7 @@ class PaymentAccount(Aggregate):
         wanted = {
             "name": None
             if name is None
-            else line(name, field="name", longest=limits.PAYMENT_ACCOUNT_NAME),
+            else line(name, field="name", max_length=limits.PAYMENT_ACCOUNT_NAME),
             "secret_key_ciphertext": secret_key_ciphertext,
             "webhook_secret_ciphertext": webhook_secret_ciphertext,
             "active": active,

@@ -61,7 +61,7 @@ def validate_follow_up_text(kind: FollowUpKind, text: str) -> str:
     Raises:
         BadText, InvalidTemplate, UnknownPlaceholder: the text is invalid.
     """
-    cleaned = paragraph(text, field="text", longest=limits.FOLLOW_UP_TEXT)
+    cleaned = paragraph(text, field="text", max_length=limits.FOLLOW_UP_TEXT)
     require_known_placeholders(cleaned, PLACEHOLDERS[kind])
     return cleaned
 

@@ -300,7 +300,7 @@ def validate_notification_template(template: str) -> str:
         InvalidTemplate: a placeholder is malformed.
         UnknownPlaceholder: a placeholder is not in `PLACEHOLDERS`.
     """
-    cleaned = paragraph(template, field="text", longest=limits.NOTIFICATION_TEXT)
+    cleaned = paragraph(template, field="text", max_length=limits.NOTIFICATION_TEXT)
     require_known_placeholders(cleaned, PLACEHOLDERS)
     return cleaned
 
@@ -320,14 +320,14 @@ def render_notification(
     values: Mapping[str, str | None],
     language: str,
     *,
-    longest: int | None = MAX_PART_LENGTH,
+    max_length: int | None = MAX_PART_LENGTH,
 ) -> str:
     """Render a notification, dropping each line whose placeholders are all empty."""
     known = {name: values.get(name) or None for name in PLACEHOLDERS}
     known["name"] = name_or_default(known["name"], language)
     lines = [line for line in template.split("\n") if _has_content(line, known)]
     text = render("\n".join(lines), {name: value or "" for name, value in known.items()})
-    return text.strip()[:longest]
+    return text.strip()[:max_length]
 
 
 def name_or_default(name: str | None, language: str) -> str:

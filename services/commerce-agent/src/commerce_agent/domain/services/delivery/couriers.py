@@ -88,11 +88,11 @@ class CourierAccount:
         phone = self.contact_phone.strip()
         origin = {
             "contact_name": optional_line(
-                self.contact_name, field="contact_name", longest=limits.CONTACT_NAME
+                self.contact_name, field="contact_name", max_length=limits.CONTACT_NAME
             ),
             "contact_phone": phone and parse_phone(phone),
             "origin_address": paragraph(
-                self.origin_address, field="origin_address", longest=limits.ADDRESS
+                self.origin_address, field="origin_address", max_length=limits.ADDRESS
             ),
         }
         if any(origin.values()) and not all(origin.values()):

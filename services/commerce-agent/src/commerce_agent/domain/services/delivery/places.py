@@ -212,8 +212,8 @@ def _smaller_namesakes(path: AddressPath) -> list[Region]:
 
 def _best(paths: Sequence[AddressPath]) -> list[AddressPath]:
     """Return the paths that explain the most words. A city's name means the city."""
-    most = max((len(each.words) for each in paths), default=0)
-    best = [each for each in paths if len(each.words) == most]
+    max_words = max((len(each.words) for each in paths), default=0)
+    best = [each for each in paths if len(each.words) == max_words]
     large = [each.words for each in best if each.region.level <= Level.CITY]
     return [each for each in best if each.region.level <= Level.CITY or each.words not in large]
 

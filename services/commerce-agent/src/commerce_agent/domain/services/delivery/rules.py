@@ -62,7 +62,7 @@ class Area:
     def __post_init__(self) -> None:
         for name in ("cities", "districts", "postal_codes"):
             entries = lines(
-                getattr(self, name), field=name, most=MAX_ENTRIES, longest=limits.PLACE_NAME
+                getattr(self, name), field=name, max_count=MAX_ENTRIES, max_length=limits.PLACE_NAME
             )
             object.__setattr__(self, name, tuple(dict.fromkeys(entries)))
 
@@ -191,7 +191,7 @@ class Zone:
     """The subtotal from which shipping to the zone is free, in place of the shop's."""
 
     def __post_init__(self) -> None:
-        object.__setattr__(self, "name", line(self.name, field="name", longest=limits.ZONE_NAME))
+        object.__setattr__(self, "name", line(self.name, field="name", max_length=limits.ZONE_NAME))
         if not self.area:
             raise BadDeliveryRules("a zone needs at least one place")
         if not (0 <= self.fee <= MAX_FEE and 0 <= self.fee_per_kg <= MAX_FEE):

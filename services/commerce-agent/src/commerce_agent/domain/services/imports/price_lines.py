@@ -142,7 +142,7 @@ def find_decoration(notes_by_line: Sequence[Sequence[str]]) -> set[str]:
         if not any(_REFUSAL_NAME.search(unicodedata.name(sign, "")) for sign in note)
         if count > 1 and (count == lines or (note in _BULLET_SIGNS and count > lines / 2))
     }
-    pictures = [next(filter(_is_picture, notes), "") for notes in notes_by_line]
+    pictures = [next(filter(_is_image, notes), "") for notes in notes_by_line]
     kinds = set(pictures) - {""}
     is_varied = len(kinds) >= max(2, min(_MANY_KINDS, 0.7 * lines))
     remarks = [note for note in counts if "\t" in note]
@@ -152,7 +152,7 @@ def find_decoration(notes_by_line: Sequence[Sequence[str]]) -> set[str]:
     return usual | data | (kinds if is_varied else set())
 
 
-def _is_picture(note: str) -> bool:
+def _is_image(note: str) -> bool:
     """Check for an emoji of a thing. Unicode's name tells a cross or a circle from one."""
     return _symbols(note) == [note] and not _SIGN_NAME.search(unicodedata.name(note, ""))
 

@@ -66,7 +66,7 @@ def match_confirmed(text: str, confirmed: Sequence[str]) -> AutoReply | None:
 
 
 def _without_spaces(text: str) -> str:
-    return "".join(tidy_line(text, longest=len(text)).split())
+    return "".join(tidy_line(text, max_length=len(text)).split())
 
 
 def classify(

@@ -172,13 +172,15 @@ def plain_words(text: str) -> list[str]:
     return [_unstretched(word) for word in _WORD.findall(message)]
 
 
-def without_restated(said: str, delivery: str, address: str) -> str:
+def without_restated(customer_text: str, delivery: str, address: str) -> str:
     """Remove from lower-case text what only repeats the recap's delivery method and address."""
     if (restated := _RESTATED.get(delivery)) is not None:
-        said = restated.sub(" ", said)
-    if (place := _PLACE.search(said)) is not None and _is_in_address(place["place"], address):
-        said = f"{said[: place.start()]} {said[place.end() :]}"
-    return said
+        customer_text = restated.sub(" ", customer_text)
+    if (place := _PLACE.search(customer_text)) is not None and _is_in_address(
+        place["place"], address
+    ):
+        customer_text = f"{customer_text[: place.start()]} {customer_text[place.end() :]}"
+    return customer_text
 
 
 def unknown_words(text: str) -> list[str]:

@@ -70,7 +70,7 @@ def without_details(question: str) -> str:
     """Drop a question's amounts, links and numbers, which as a title would be the shop's facts."""
     found = scan(PERCENT.sub(" ", ORDER_NUMBER.sub(" ", question)), "IDR")
     text = mask(mask(found.text, found.amounts), found.long_numbers)
-    return tidy_line(text.replace(MASK, " "), longest=limits.KNOWLEDGE_TITLE)
+    return tidy_line(text.replace(MASK, " "), max_length=limits.KNOWLEDGE_TITLE)
 
 
 def without_names(text: str, names: Iterable[str]) -> str:

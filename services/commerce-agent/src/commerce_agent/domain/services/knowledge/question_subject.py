@@ -33,12 +33,12 @@ def topic_subject(topic: str, currency: str) -> str:
     return text if is_plain and text == question_subject(text, text, text, currency) else ""
 
 
-def question_subject(question: str, said: str, written: str, currency: str) -> str:
+def question_subject(question: str, customer_text: str, written: str, currency: str) -> str:
     """Return her words that are closest to ``question``; empty if she wrote none.
 
-    ``said`` is her unanswered messages, and ``written`` all that she wrote, oldest first.
+    ``customer_text`` is her unanswered messages, and ``written`` all that she wrote, oldest first.
     """
-    words = question if is_quote(question, written) else _closest(question, said, written)
+    words = question if is_quote(question, written) else _closest(question, customer_text, written)
     words = " ".join(_ATTACHMENT.sub(" ", words).split())[:_MAX_READ_LENGTH]
     # with a question mark, the reply would count as asking her something after a recap
     words = _QUESTION_MARKS.sub(",", words).strip(" ,.!")
@@ -52,13 +52,17 @@ def question_subject(question: str, said: str, written: str, currency: str) -> s
     return subject if is_clean and any(map(str.isalpha, subject)) else ""
 
 
-def _closest(question: str, said: str, written: str) -> str:
-    """Return the latest of her sentences that share most words with a question, or ``said``."""
+def _closest(question: str, customer_text: str, written: str) -> str:
+    """Return the latest of her sentences that share most words with a question, or all her text."""
     wanted = content_words(question)
-    for text in (said, written):
+    for text in (customer_text, written):
         sentences = reversed(_SENTENCE_END.split(text))
         closest = max(sentences, key=lambda each: len(wanted & content_words(each)))
         if wanted & content_words(closest):
             # an earlier sentence may only name the goods that she now asks about
-            return closest if text is said or not content_words(said) else f"{closest}, {said}"
-    return said
+            return (
+                closest
+                if text is customer_text or not content_words(customer_text)
+                else f"{closest}, {customer_text}"
+            )
+    return customer_text

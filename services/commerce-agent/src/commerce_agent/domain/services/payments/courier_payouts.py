@@ -166,13 +166,13 @@ def _completing_fees(
     The courier may or may not have deducted what it paid ahead.
     """
     parcels = list(dict.fromkeys((*named, *courier.parcels)))
-    most = total_of(parcels) - courier.paid_ahead - paid
+    max_amount = total_of(parcels) - courier.paid_ahead - paid
     totals = accumulate(parcel.amount.amount for parcel in parcels)
     return {
         fee: count
         for count, total in enumerate(totals, start=1)
         for fee in (total - paid, total - paid - courier.paid_ahead)
-        if count >= len(named) and 0 <= fee <= most
+        if count >= len(named) and 0 <= fee <= max_amount
     }
 
 

@@ -36,7 +36,7 @@ class ClaimKind(StrEnum):
 class ClaimMatch:
     """A claim found in a text."""
 
-    promise: ClaimKind
+    kind: ClaimKind
     text: str
 
 
@@ -128,7 +128,7 @@ def find_claims(text: str, *, currency: str = "IDR") -> Iterator[Claim]:
     found = scan(text, currency)
     yield from (_claim(FactKind.URL, link.value, link.text) for link in found.links)
     for phrase in find_claim_phrases(found.text):
-        yield _claim(FactKind.PROMISE, phrase.promise, phrase.text)
+        yield _claim(FactKind.PROMISE, phrase.kind, phrase.text)
     yield from (_claim(code.kind, code.value, code.text) for code in found.codes)
     for each in found.long_numbers:
         yield _claim(each.kind, each.value, each.text, FactKind.PHONE, FactKind.ACCOUNT)

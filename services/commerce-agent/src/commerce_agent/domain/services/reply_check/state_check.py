@@ -56,8 +56,8 @@ def check_state(reply: ParsedText, evidence: Evidence) -> Iterator[Problem]:
         contradicted = [
             claim.text
             for claim in claims
-            if not _holds(claim.promise, orders, evidence)
-            and not _states_part(claim.promise, reply, clause, orders)
+            if not _holds(claim.kind, orders, evidence)
+            and not _states_part(claim.kind, reply, clause, orders)
         ]
         is_paid = bool(orders) and all(each.status.is_paid for each in orders)
         if denial and is_paid and clause.is_factual(denial.start()):
@@ -85,10 +85,10 @@ def _stated(reply: ParsedText, clause: Clause, evidence: Evidence) -> Iterator[C
     # above a recap, "pesanannya sudah saya catat" is about the basket
     is_basket = _BASKET.search(clause.text) or (evidence.has_blocks and "catat" in clause.text)
     for each in find_states(clause, _as_order(clause, numbers)):
-        if not (each.promise is ClaimKind.ORDERED and is_basket):
+        if not (each.kind is ClaimKind.ORDERED and is_basket):
             yield each
     goods = find_states(clause, _as_order(clause, reply.mentions))  # "gamisnya sudah dikirim"
-    yield from (each for each in goods if each.promise is ClaimKind.SENT)
+    yield from (each for each in goods if each.kind is ClaimKind.SENT)
     match = _ARRIVED.search(clause.text)  # "sudah masuk" in answer to "sudah tf"
     if match and clause.asserts(match.end()) and not within(reply.mentions, clause):
         is_asked = any(map(MONEY.search, evidence.facts.customer[-2:]))

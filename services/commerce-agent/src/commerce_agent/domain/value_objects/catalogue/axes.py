@@ -66,9 +66,9 @@ def axis_positions(axes: Sequence[Axis], attributes: Mapping[str, str]) -> list[
 
 
 def _axis(axis: Axis, images: Collection[str]) -> Axis:
-    name = line(axis.name, field="attribute name", longest=limits.ATTRIBUTE_NAME)
+    name = line(axis.name, field="attribute name", max_length=limits.ATTRIBUTE_NAME)
     values = tuple(
-        line(each, field="attribute", longest=limits.ATTRIBUTE_VALUE) for each in axis.values
+        line(each, field="attribute", max_length=limits.ATTRIBUTE_VALUE) for each in axis.values
     )
     if not 1 <= len(values) <= MAX_AXIS_VALUES:
         raise BadAxes(

@@ -164,7 +164,7 @@ def options_text(options: Iterable[ChosenOption]) -> str:
 
 
 def _group(group: OptionGroup, currency: str) -> OptionGroup:
-    name = line(group.name, field="option group", longest=limits.OPTION_NAME)
+    name = line(group.name, field="option group", max_length=limits.OPTION_NAME)
     if not 1 <= len(group.choices) <= MAX_CHOICES:
         raise BadOptionGroup(
             Detail("%(name)s must have 1 to %(limit)s choices", name=name, limit=MAX_CHOICES)
@@ -186,7 +186,7 @@ def _choice(choice: OptionChoice, currency: str) -> OptionChoice:
         raise CurrencyMismatch(Detail("this shop's currency is %(currency)s", currency=currency))
     if not 0 <= choice.surcharge.amount <= MAX_SURCHARGE:
         raise BadOptionGroup("a surcharge must be between 0 and one billion")
-    return replace(choice, name=line(choice.name, field="choice", longest=limits.OPTION_NAME))
+    return replace(choice, name=line(choice.name, field="choice", max_length=limits.OPTION_NAME))
 
 
 def _require_unique(names: Iterable[str]) -> None:

@@ -62,7 +62,7 @@ class Unit:
 
     def validated(self) -> Unit:
         """Check and normalize the unit. Raises `BadUnit`, `BadText`."""
-        name = optional_line(self.name, field="unit", longest=limits.UNIT_NAME)
+        name = optional_line(self.name, field="unit", max_length=limits.UNIT_NAME)
         if any(steps < 1 or MAX_STEPS % steps for steps in (self.steps, self.orderable_steps)):
             raise BadUnit("the number of steps in a unit must divide 1000, as 4, 10 and 20 do")
         if self.is_divisible and not name:

@@ -71,7 +71,7 @@ class CorrectionRequest:
 
     def __post_init__(self) -> None:
         object.__setattr__(
-            self, "words", paragraph(self.words, field="words", longest=limits.CUSTOMER_REQUEST)
+            self, "words", paragraph(self.words, field="words", max_length=limits.CUSTOMER_REQUEST)
         )
 
     @property

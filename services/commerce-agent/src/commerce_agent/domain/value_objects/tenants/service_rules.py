@@ -250,5 +250,5 @@ class ServiceRules:
         pause = self.ai_returns_after
         if pause is not None and not timedelta(minutes=5) <= pause <= timedelta(days=30):
             raise BadServiceRules("the delay before the AI returns must be 5 minutes to 30 days")
-        away = paragraph(self.away, field="away", longest=limits.AWAY_MESSAGE)
+        away = paragraph(self.away, field="away", max_length=limits.AWAY_MESSAGE)
         object.__setattr__(self, "away", away)

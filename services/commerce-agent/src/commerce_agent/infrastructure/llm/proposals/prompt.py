@@ -38,7 +38,7 @@ from commerce_agent.infrastructure.llm.conversation_messages import (
     exchange_messages,
 )
 from commerce_agent.infrastructure.llm.prompts import instructions, knowledge_list, turn_data
-from commerce_agent.infrastructure.llm.proposals.pictures import picture_parts
+from commerce_agent.infrastructure.llm.proposals.images import image_parts
 from commerce_agent.infrastructure.llm.small_catalogue import product_lines
 from llm_worker.infrastructure.llm.prompts import system_message
 from shared.kernel.money import Money
@@ -129,7 +129,7 @@ def reading_messages(
     language: str,
     *,
     history: int,
-    pictures: ImageDataUrls = NO_IMAGES,
+    image_urls: ImageDataUrls = NO_IMAGES,
     overview: str = "",
 ) -> list[BaseMessage]:
     """Build the prompt. A reduced ``history`` asks for a shorter one, after an overflow."""
@@ -148,7 +148,7 @@ def reading_messages(
     text = "\n".join(
         ("<chat>", *lines, "</chat>", "<books>", *_books(chat), "</books>", data, task)
     )
-    images = list(picture_parts(chat.transcript, pictures))
+    images = list(image_parts(chat.transcript, image_urls))
     request = HumanMessage([{"type": "text", "text": text}, *images] if images else text)
 
     messages = [system_message(system, ""), request]

@@ -55,8 +55,8 @@ from commerce_agent.infrastructure.llm.proposals.arguments import (
     EndingArguments,
     ProposeArguments,
 )
-from commerce_agent.infrastructure.llm.proposals.pictures import (
-    PICTURES_HINT,
+from commerce_agent.infrastructure.llm.proposals.images import (
+    IMAGES_HINT,
     ProposeWithPictures,
     ReadingPictures,
 )
@@ -99,8 +99,8 @@ class _ReadingJournal:
 
     steps: list[JournalStep]
 
-    async def record_response(self, answer: ModelResponseStep) -> None:
-        self.steps.append(answer)
+    async def record_response(self, response: ModelResponseStep) -> None:
+        self.steps.append(response)
 
     async def record_result(self, done: ToolResultStep, *, call: int) -> None:
         self.steps.append(done)
@@ -223,22 +223,22 @@ class _ReadingRun:
                 return reading
             first = reading
             if self._has_refused_amount and self._pictures.has_shops:
-                problems.append(PICTURES_HINT)
+                problems.append(IMAGES_HINT)
             self._refuse(request, "\n".join((*problems, _REPAIR)))
         if first is None:
             raise ReadingFailed
         return first
 
     def _prompt(
-        self, *args: Any, history: int, overview: str, pictures: ImageDataUrls = NO_IMAGES
+        self, *args: Any, history: int, overview: str, images: ImageDataUrls = NO_IMAGES
     ) -> list[BaseMessage]:
         """Build the prompt. After an overflow or a refusal it has no pictures, a likely cause."""
         is_short = history < MAX_FULL_HISTORY_MESSAGES
-        shown = NO_IMAGES if is_short else pictures
+        shown = NO_IMAGES if is_short else images
         reason = UnreadReason.UNSUPPORTED if is_short else UnreadReason.NOT_LOADED
         self._pictures.mark_seen(shown, others=reason)
         return reading_messages(
-            self._chat, *args, history=history, overview=overview, pictures=shown
+            self._chat, *args, history=history, overview=overview, image_urls=shown
         )
 
     def _schemas(self) -> list[dict[str, Any]]:
@@ -274,7 +274,7 @@ class _ReadingRun:
         context = self._calls.context_for(PROPOSE)
         resolver = Resolver(chat, context, self._reader.products, self._has_refused_amount)
         reading = await resolver.resolve(arguments)
-        reading = replace(reading, unseen_pictures=self._pictures.unseen())
+        reading = replace(reading, unread_images=self._pictures.unseen())
         self._has_refused_amount = resolver.has_refused_amount
         if chat.ending and not reading.proposals:
             reading = replace(reading, is_doubted=await self._doubts_ending(response))

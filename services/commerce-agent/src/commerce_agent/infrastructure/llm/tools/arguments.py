@@ -38,9 +38,9 @@ class ToolArguments(BaseModel):
         return {name: getattr(self, name) for name in names}
 
 
-def text(description: str, longest: int) -> Any:
+def text(description: str, max_length: int) -> Any:
     """Describe a text argument for the model, and limit its length."""
-    return Field(description=description, max_length=longest)
+    return Field(description=description, max_length=max_length)
 
 
 class WithReply(ToolArguments):

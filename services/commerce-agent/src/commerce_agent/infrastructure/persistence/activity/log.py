@@ -56,7 +56,7 @@ _RECORDS: Final = text(
         ARRAY(SELECT id FROM sales ORDER BY id)
     """
 )
-_HAS_TOLD: Final = text(
+_HAS_NOTIFIED: Final = text(
     """
     SELECT EXISTS (
         SELECT FROM orders o
@@ -147,11 +147,11 @@ class SqlActivityLog(TenantStore):
         conversation_ids, order_ids = (await self._connection.execute(_RECORDS, values)).one()
         return conversation_ids, order_ids
 
-    async def has_told_customer(
+    async def has_notified_customer(
         self, order_ids: Collection[UUID], *, since: datetime | None = None
     ) -> bool:
         values = {"tenant": self._tenant_id, "ids": list(order_ids), "since": since}
-        return bool(await self._connection.scalar(_HAS_TOLD, values))
+        return bool(await self._connection.scalar(_HAS_NOTIFIED, values))
 
     async def _own_activity(self) -> UUID | None:
         """Store the request's activity, unless an earlier step has, and return its id."""

@@ -86,7 +86,7 @@ _NEW_EVENTS: Final = text(
         FROM alert_senders s JOIN domain_events e
             ON e.tenant_id = s.tenant_id AND (e.tx, e.id) > (s.seen_tx, s.seen_id)
         WHERE s.tenant_id = :tenant AND e.tx < pg_snapshot_xmin(pg_current_snapshot())
-        ORDER BY e.tx, e.id LIMIT :most
+        ORDER BY e.tx, e.id LIMIT :max_rows
     )
     SELECT e.id, CAST(e.tx AS text) AS tx, e.name, e.body,
            e.occurred_at > platform_now() - CAST(:max_age AS interval) AS is_recent,
@@ -133,7 +133,7 @@ class SqlAlertDispatcher:
 
 
 async def _dispatch(tx: Transaction, members: Collection[Recipient]) -> None:
-    values = {"tenant": tx.tenant_id, "most": _BATCH_SIZE, "max_age": MAX_ALERT_AGE}
+    values = {"tenant": tx.tenant_id, "max_rows": _BATCH_SIZE, "max_age": MAX_ALERT_AGE}
     values |= {"names": [*_KINDS, *_RECORDINGS, OrderCorrected.name]}
     events = (await tx.connection.execute(_NEW_EVENTS, values)).all()
     if not events:

@@ -130,7 +130,7 @@ class SqlAlertSettings:
                 "member_id": member_id,
                 "p256dh": subscription.p256dh,
                 "auth_ciphertext": cipher.encrypt(subscription.auth, **AUTH_SECRET, row=member_id),
-                "name": tidy_line(name, longest=limits.DEVICE_NAME),
+                "name": tidy_line(name, max_length=limits.DEVICE_NAME),
                 "session_digest": _digest(session_token),
             }
             saved = await tx.connection.execute(

@@ -13,7 +13,7 @@ from shared.persistence.unit_of_work import Transaction
 
 class Unit(Protocol):
     tx: Transaction
-    seen: VisibilityFilter
+    visibility: VisibilityFilter
     stores: dict[str, Any]
     """The stores created so far in this transaction, by attribute name."""
 
@@ -53,4 +53,4 @@ def viewer_store[S](
     kind: Callable[[AsyncConnection, TenantId, VisibilityFilter], S],
 ) -> LazyStore[S]:
     """Declare a lazy store that applies the unit of work's visibility filter."""
-    return LazyStore(lambda unit: kind(unit.tx.connection, unit.tx.tenant_id, unit.seen))
+    return LazyStore(lambda unit: kind(unit.tx.connection, unit.tx.tenant_id, unit.visibility))

@@ -63,9 +63,14 @@ class SqlSearchSynonyms:
         rows = [
             {
                 "tenant_id": tenant_id,
-                "word": line(word, field="word", longest=limits.SYNONYM).casefold(),
+                "word": line(word, field="word", max_length=limits.SYNONYM).casefold(),
                 "means": list(
-                    lines(meanings, field="means", most=limits.SYNONYMS, longest=limits.SYNONYM)
+                    lines(
+                        meanings,
+                        field="means",
+                        max_count=limits.SYNONYMS,
+                        max_length=limits.SYNONYM,
+                    )
                 ),
             }
             for word, meanings in synonyms.items()

@@ -141,7 +141,7 @@ class SqlSendStore:
     async def add(
         self,
         conversation: Conversation,
-        bubbles: Sequence[MessagePart],
+        parts: Sequence[MessagePart],
         *,
         kind: SendKind,
         reply_id: ReplyId,
@@ -164,7 +164,7 @@ class SqlSendStore:
                 "is_generated": part.is_generated,
                 "question": _question_json(part),
             }
-            for number, part in enumerate(bubbles)
+            for number, part in enumerate(parts)
         ]
         values = {
             "tenant": self._tenant_id,

@@ -207,10 +207,10 @@ FIRST_PAGE = {"at": datetime(9999, 1, 1, tzinfo=UTC), "id": UUID(int=2**128 - 1)
 class SqlConversationQueries(SqlQueries):
     """SQL implementation of `ConversationQueries`, limited by a visibility filter."""
 
-    def __init__(self, database: Database, seen: VisibilityFilter = EVERYTHING) -> None:
+    def __init__(self, database: Database, visibility: VisibilityFilter = EVERYTHING) -> None:
         super().__init__(database)
-        self._visibility = seen
-        self._one = seen.query(_ONE)
+        self._visibility = visibility
+        self._one = visibility.query(_ONE)
 
     async def get(self, tenant_id: TenantId, conversation_id: ConversationId) -> ConversationRow:
         values = {"tenant": tenant_id, "conversation": conversation_id}

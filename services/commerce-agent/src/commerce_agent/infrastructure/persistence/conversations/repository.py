@@ -188,11 +188,14 @@ class SqlConversationRepository:
     """
 
     def __init__(
-        self, connection: AsyncConnection, tenant_id: TenantId, seen: VisibilityFilter = EVERYTHING
+        self,
+        connection: AsyncConnection,
+        tenant_id: TenantId,
+        visibility: VisibilityFilter = EVERYTHING,
     ) -> None:
         self._connection = connection
         self._tenant_id = tenant_id
-        self._visibility = seen
+        self._visibility = visibility
         self._loaded: dict[ConversationId, tuple[Conversation, dict[str, Any]]] = {}
 
     async def get(self, conversation_id: ConversationId) -> Conversation:

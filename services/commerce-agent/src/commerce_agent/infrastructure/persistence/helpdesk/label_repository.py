@@ -44,10 +44,13 @@ _APPLY = """
 
 class SqlLabelRepository(OneRowRepository[Label]):
     def __init__(
-        self, connection: AsyncConnection, tenant_id: TenantId, seen: VisibilityFilter = EVERYTHING
+        self,
+        connection: AsyncConnection,
+        tenant_id: TenantId,
+        visibility: VisibilityFilter = EVERYTHING,
     ) -> None:
         super().__init__(connection, tenant_id, _LABELS)
-        self._visibility = seen
+        self._visibility = visibility
 
     async def usable(self) -> Sequence[Label]:
         found = await self._all(labels.c.active)

@@ -38,9 +38,9 @@ _APPLIED_LABELS = """
 class SqlHelpdeskQueries(SqlQueries):
     """Reads labels and quick replies. Hidden conversations are not found or counted."""
 
-    def __init__(self, database: Database, seen: VisibilityFilter = EVERYTHING) -> None:
+    def __init__(self, database: Database, visibility: VisibilityFilter = EVERYTHING) -> None:
         super().__init__(database)
-        self._visibility = seen
+        self._visibility = visibility
 
     async def label(self, tenant_id: TenantId, label_id: LabelId) -> Label:
         """Raises `LabelNotFound`."""

@@ -177,7 +177,7 @@ class SqlPaymentAuditLog(TenantStore):
         self,
         payment_id: PaymentId,
         question: ProviderOperation,
-        answer: TransactionStatus,
+        transaction_status: TransactionStatus,
         *,
         asked_at: datetime,
     ) -> None:
@@ -188,16 +188,18 @@ class SqlPaymentAuditLog(TenantStore):
                 payment_id=payment_id,
                 question=question.value,
                 asked_at=asked_at,
-                reference=answer.reference,
-                state=answer.state.value,
-                amount=answer.amount.amount if answer.amount else None,
-                currency=answer.amount.currency if answer.amount else None,
-                refunded=answer.refunded.amount if answer.refunded else None,
-                provider_id=answer.provider_id,
-                is_production=answer.is_production,
-                is_reference_inferred=answer.is_reference_inferred,
+                reference=transaction_status.reference,
+                state=transaction_status.state.value,
+                amount=transaction_status.amount.amount if transaction_status.amount else None,
+                currency=transaction_status.amount.currency if transaction_status.amount else None,
+                refunded=transaction_status.refunded.amount
+                if transaction_status.refunded
+                else None,
+                provider_id=transaction_status.provider_id,
+                is_production=transaction_status.is_production,
+                is_reference_inferred=transaction_status.is_reference_inferred,
                 # as text: JSONB would refuse characters that JSON may hold
-                raw=json.dumps(answer.raw, default=str, separators=(",", ":")),
+                raw=json.dumps(transaction_status.raw, default=str, separators=(",", ":")),
             )
         )
 

@@ -40,8 +40,8 @@ def attached_file(
     if content_type in _READ_AS_TEXT or transcript_of(content) or Cart.find(content):
         return None
     stored = content.get("file", {})
-    picture = image_of_message(content_type, {"file": stored})
-    if picture:
+    image = image_of_message(content_type, {"file": stored})
+    if image:
         problem = None
     elif content_type not in (ContentType.IMAGE, ContentType.VOICE):
         problem = UnreadReason.UNSUPPORTED
@@ -54,7 +54,7 @@ def attached_file(
     return LineFile(
         content_type=content_type,
         is_from_customer=is_from_customer,
-        picture=picture,
+        picture=image,
         problem=problem,
     )
 
@@ -62,9 +62,9 @@ def attached_file(
 def quoted_file(content: Mapping[str, Any], *, is_from_customer: bool) -> LineFile | None:
     """Return the picture or video of the shop's post or ad that a message quotes."""
     stored = {} if "media" in content else content.get("file", {})
-    picture = stored.get("path")
-    if "referral" in content and picture:
-        return LineFile(content_type=ContentType.IMAGE, is_from_customer=False, picture=picture)
+    image = stored.get("path")
+    if "referral" in content and image:
+        return LineFile(content_type=ContentType.IMAGE, is_from_customer=False, picture=image)
     content_type = content.get("quoted", {}).get("type")
     if content_type is None or own_post(content, is_from_customer=is_from_customer) is None:
         return None
@@ -72,10 +72,10 @@ def quoted_file(content: Mapping[str, Any], *, is_from_customer: bool) -> LineFi
     problem = None
     if content_type != ContentType.IMAGE:
         problem = UnreadReason.UNSUPPORTED
-    elif picture is None:
+    elif image is None:
         problem = UnreadReason.NOT_LOADED
     elif stored.get(IS_PREVIEW):
         problem = UnreadReason.ONLY_PREVIEW
     return LineFile(
-        content_type=content_type, is_from_customer=False, picture=picture, problem=problem
+        content_type=content_type, is_from_customer=False, picture=image, problem=problem
     )

@@ -53,7 +53,7 @@ class QuotedMessage:
     """The text of the shop's Status or group post that it quotes."""
     has_picture: bool
     has_audio: bool
-    is_picture_quoted: bool
+    is_image_quoted: bool
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -265,5 +265,5 @@ def _quoted_message(row: RowMapping) -> QuotedMessage:
         post=own_post(content, is_from_customer=row["is_from_customer"]),
         has_picture="path" in file and file.get("type") == "image",
         has_audio="path" in file and (bool(transcript) or file.get("type") == "voice"),
-        is_picture_quoted="quoted" in content and "media" not in content,
+        is_image_quoted="quoted" in content and "media" not in content,
     )

@@ -45,9 +45,9 @@ _IS_REAL = literal_column(not_test_customer("tickets"), Boolean)
 class SqlTicketQueries(SqlQueries):
     """Reads tickets, boards and templates. Tickets of hidden conversations are not found."""
 
-    def __init__(self, database: Database, seen: VisibilityFilter = EVERYTHING) -> None:
+    def __init__(self, database: Database, visibility: VisibilityFilter = EVERYTHING) -> None:
         super().__init__(database)
-        self._is_visible = seen.allows(tickets)
+        self._is_visible = visibility.allows(tickets)
 
     async def get(self, tenant_id: TenantId, ticket_id: TicketId) -> Ticket:
         """Raises `TicketNotFound`."""

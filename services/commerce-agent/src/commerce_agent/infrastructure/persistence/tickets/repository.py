@@ -79,11 +79,11 @@ _CLOCK_FIELDS = ("target", "due_at", "left", "warned_at", "breached_at")
 class SqlTicketRepository:
     """SQL repository for one tenant's tickets. Tickets of hidden conversations are not found."""
 
-    def __init__(self, tx: Transaction, seen: VisibilityFilter = EVERYTHING) -> None:
+    def __init__(self, tx: Transaction, visibility: VisibilityFilter = EVERYTHING) -> None:
         self._tx = tx
         self._connection = tx.connection
         self._tenant_id = tx.tenant_id
-        self._is_visible = seen.allows(tickets)
+        self._is_visible = visibility.allows(tickets)
         self._identity_map: IdentityMap[Ticket] = IdentityMap(_to_row)
 
     async def get(self, ticket_id: TicketId) -> Ticket:

@@ -50,7 +50,7 @@ _MERGED_HANDLES = """(
         FROM jsonb_array_elements(handles || :shown) WITH ORDINALITY AS every (each, place)
         WHERE place <= jsonb_array_length(handles)
            OR NOT handles @> jsonb_build_array(jsonb_build_object('code', each -> 'code'))
-        ORDER BY place DESC LIMIT :most) AS kept
+        ORDER BY place DESC LIMIT :max_rows) AS kept
 )"""
 _LOCK_CONVERSATION = """
     SELECT id FROM conversations
@@ -292,7 +292,7 @@ def _storing(
 
 
 def _handle_params(handles: Sequence[AnyHandle]) -> dict[str, Any]:
-    return {"shown": [handle_to_json(handle) for handle in handles], "most": MAX_HANDLES}
+    return {"shown": [handle_to_json(handle) for handle in handles], "max_rows": MAX_HANDLES}
 
 
 def _step(entry: JournalEntry) -> dict[str, Any]:

@@ -152,13 +152,13 @@ class SqlDeliveryRepository:
     database: Database
     keys: KeyRing
 
-    async def begin(self, claim: Claim, told: CallbackSubject) -> Callback | None:
-        params = {"tenant": claim.tenant_id, "job": told.job_id, "delivery": told.delivery_id}
+    async def begin(self, claim: Claim, subject: CallbackSubject) -> Callback | None:
+        params = {"tenant": claim.tenant_id, "job": subject.job_id, "delivery": subject.delivery_id}
         async with Transaction(self.database, claim.tenant_id) as tx:
-            if told.job_id is not None:
-                made = {"tenant": claim.tenant_id, "job": told.job_id, "id": new_id()}
+            if subject.job_id is not None:
+                made = {"tenant": claim.tenant_id, "job": subject.job_id, "id": new_id()}
                 await tx.connection.execute(_INSERT_JOB_DELIVERY, made)
-            endpoint = await _endpoint(tx, told)
+            endpoint = await _endpoint(tx, subject)
             if endpoint is not None and not endpoint.active:
                 await tx.connection.execute(_GIVE_UP, params | {"error": "Endpoint switched off"})
                 await _finish(tx, claim)

@@ -68,7 +68,7 @@ _NEW_EVENTS = text(
     FROM webhook_endpoints p JOIN domain_events e
         ON e.tenant_id = p.tenant_id AND (e.tx, e.id) > (p.seen_tx, p.seen_id)
     WHERE p.tenant_id = :tenant AND p.id = :id AND e.tx < {_HORIZON}
-    ORDER BY e.tx, e.id LIMIT :most
+    ORDER BY e.tx, e.id LIMIT :max_rows
     """  # noqa: S608 - only our own expression is put in
 ).bindparams(bindparam("id", type_=PG_UUID))
 _MISSED = text(
@@ -80,7 +80,7 @@ _MISSED = text(
       AND ARRAY['*', e.name, split_part(e.name, '.', 1) || '.*'] && p.events
       AND NOT EXISTS (SELECT FROM webhook_deliveries d WHERE d.tenant_id = p.tenant_id
                       AND d.endpoint_id = p.id AND d.event_id = e.id)
-    ORDER BY e.tx, e.id LIMIT :most
+    ORDER BY e.tx, e.id LIMIT :max_rows
     """
 ).bindparams(bindparam("id", type_=PG_UUID), bindparam("first", type_=PG_UUID))
 _ADVANCE_CURSOR = text(
@@ -251,7 +251,7 @@ class SqlWebhookEndpoints:
             due = (await tx.connection.execute(replay)).scalars().all()
             for delivery_id in sorted(due):
                 await tx.enqueue(delivery_task(delivery_id))
-            params = {"tenant": tenant_id, "id": endpoint_id, "most": _MAX_REPLAYED}
+            params = {"tenant": tenant_id, "id": endpoint_id, "max_rows": _MAX_REPLAYED}
             missed = await tx.connection.execute(_MISSED, params | {"first": _first_id(since)})
             missed_events = missed.all()
             await _create_deliveries(tx, endpoint_id, endpoint.url, missed_events)
@@ -281,7 +281,9 @@ class SqlEventFanOut:
             ).one_or_none()
             if endpoint is not None:
                 events = (
-                    await tx.connection.execute(_NEW_EVENTS, params | {"most": _EVENT_BATCH_SIZE})
+                    await tx.connection.execute(
+                        _NEW_EVENTS, params | {"max_rows": _EVENT_BATCH_SIZE}
+                    )
                 ).all()
                 await _create_deliveries(
                     tx, endpoint_id, endpoint.url, [e for e in events if e.wanted]

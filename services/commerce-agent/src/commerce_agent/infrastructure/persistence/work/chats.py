@@ -11,7 +11,7 @@ from commerce_agent.infrastructure.persistence.tables import (
     HAS_AGREED_SQL,
 )
 from shared.channels.attention import Attention
-from shared.channels.waiting_sql import HAS_WAITING_DEAL, IS_PROMISED_SQL, NEEDS_PERSON_SQL
+from shared.channels.waiting_sql import HAS_REPLY_TARGET_SQL, HAS_WAITING_DEAL, NEEDS_PERSON_SQL
 
 # ruff: noqa: S608 - the conditions are built from constants
 
@@ -19,7 +19,7 @@ from shared.channels.waiting_sql import HAS_WAITING_DEAL, IS_PROMISED_SQL, NEEDS
 AWAITS_REPLY: Final = f"""({NEEDS_PERSON_SQL} AND personal_since IS NULL
     AND (attention IS DISTINCT FROM ARRAY['{Attention.DEAL_WAITING}']
          OR waiting_since IS NOT NULL AND (owner <> 'ai' OR trouble IS NOT NULL)))"""
-AWAITS_ANSWER: Final = f"({IS_PROMISED_SQL})"
+AWAITS_ANSWER: Final = f"({HAS_REPLY_TARGET_SQL})"
 AGREED_ORDER_DUE_AT: Final = "agreed_at + interval '10 minutes'"
 IS_SHOP_ASSISTED: Final = f"""(CASE WHEN (
         SELECT bool_and(number.ai_mode IS NOT DISTINCT FROM '{AiMode.ASSIST}') FROM channels number

@@ -80,7 +80,7 @@ class ApiKeyService:
         """
         if expires_at is not None and expires_at <= utc_now():
             raise ExpiryInPast
-        name = line(name, field="name", longest=limits.API_KEY_NAME)
+        name = line(name, field="name", max_length=limits.API_KEY_NAME)
         granted = validate_scopes(scopes, operator=False)
         if by is not None:
             by.require_may_grant(granted)

@@ -140,7 +140,7 @@ class BalanceSummaries:
             phone = summary.customer.phone or ""
             chat = await self.conversations.open(tenant_id, channel_id, phone=phone)
             chat_id = chat.id
-        await self.conversations.send_notice(
+        await self.conversations.send_notification(
             tenant_id, chat_id, summary.text, actor=actor, image=summary.image
         )
         return chat_id

@@ -58,17 +58,22 @@ class LiveStream:
     poll: timedelta = POLL_INTERVAL
 
     async def stream_events(
-        self, tenant_id: TenantId, caller: Caller, *, seen: StreamCursor | None, lasting: timedelta
+        self,
+        tenant_id: TenantId,
+        caller: Caller,
+        *,
+        last_cursor: StreamCursor | None,
+        lasting: timedelta,
     ) -> AsyncIterator[StreamCursor | StreamEvent | TransientEvent]:
         """Yield the starting cursor, then each event that the caller may read, for ``lasting``.
 
-        The stream starts after ``seen``, or else now. Transient events are interleaved and never
-        replayed.
+        The stream starts after ``last_cursor``, or else now. Transient events are interleaved and
+        never replayed.
         """
         loop = asyncio.get_running_loop()
         deadline = loop.time() + lasting.total_seconds()
         async with self.cache.subscribe(shop_topic(tenant_id)) as subscription:
-            cursor = seen or await self.events.end(tenant_id)
+            cursor = last_cursor or await self.events.end(tenant_id)
             yield cursor
             while loop.time() < deadline and not self.stopping.is_set():
                 events = await self._next(tenant_id, cursor, caller.viewer)

@@ -113,7 +113,7 @@ class ReplyCorrections:
         rows, earlier = await self.read(tenant_id, chat, message_id)
         if not text.strip() and rows[0].is_staff_text:
             text = rows[0].text or ""
-        if not (text := paragraph(text, field="text", longest=limits.MESSAGE)):
+        if not (text := paragraph(text, field="text", max_length=limits.MESSAGE)):
             raise TextMissing(field="text")
         if earlier and earlier.text == text:
             return earlier
@@ -231,7 +231,7 @@ def _apply_judgement(
     """Give a correction its kind and title. Also returns the words that a search finds it by."""
     new = replace(new, kind=judgement.kind)
     if judgement.kind == "instruction":
-        title = tidy_line(judgement.title or new.text, longest=limits.KNOWLEDGE_TITLE)
+        title = tidy_line(judgement.title or new.text, max_length=limits.KNOWLEDGE_TITLE)
         return replace(new, title=title, is_judged=True), ""
 
     title = details.without_details(judgement.title or "")
@@ -284,7 +284,7 @@ async def _save(
         raise KnowledgeFull
     entry = entry or await entries.add_entry(uow, title=new.title, text=new.text, kind=EntryKind.QA)
     entry.edit(title=new.title, text=new.text, at=now)
-    questions = tidy_line(wordings, longest=limits.KNOWLEDGE_QUERY)
+    questions = tidy_line(wordings, max_length=limits.KNOWLEDGE_QUERY)
     entry.use_as_correction(questions, in_every_turn=new.is_judged)
     await entries.index_entry(uow, entry)
     return replace(new, kind="knowledge", entry_id=entry.id)

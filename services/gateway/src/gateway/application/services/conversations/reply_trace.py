@@ -15,7 +15,7 @@ from shared.kernel.ids import ConversationId, TenantId
 
 class ReplyTraceReader(Protocol):
     async def find(
-        self, tenant_id: TenantId, conversation_id: ConversationId, bubble: UUID
+        self, tenant_id: TenantId, conversation_id: ConversationId, part_id: UUID
     ) -> ReplyId | None: ...
 
 
@@ -25,14 +25,14 @@ class ReplyTraceService:
     conversations: ConversationQueries
 
     async def get_turn(
-        self, tenant_id: TenantId, conversation_id: ConversationId, bubble: UUID
+        self, tenant_id: TenantId, conversation_id: ConversationId, part_id: UUID
     ) -> TurnRow:
         """Return the turn that wrote an AI message, with its journal.
 
         Raises:
             ReplyNotFound: no turn wrote it, or it belongs to another conversation.
         """
-        reply = await self.replies.find(tenant_id, conversation_id, bubble)
+        reply = await self.replies.find(tenant_id, conversation_id, part_id)
         if reply is None:
             raise ReplyNotFound
         return await self.conversations.get_turn(tenant_id, reply)

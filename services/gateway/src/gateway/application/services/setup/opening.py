@@ -129,7 +129,7 @@ class ShopOpening:
         )
         if tenant.currency == "IDR":
             tenant.start_rounding_deposits(ROUNDING_STEP)
-        name = line(shop.owner_name, field="owner_name", longest=limits.MEMBER_NAME)
+        name = line(shop.owner_name, field="owner_name", max_length=limits.MEMBER_NAME)
         email = normalize_email(shop.email)
         hashed = await self.passwords.hash(check_password(shop.password))
         owner = Member.add(

@@ -60,7 +60,7 @@ class WhatsAppSender:
 
         Raises `ConversationNotFound`, `RecipientOptedOut`, `NothingToSend`.
         """
-        sent = await self.conversations.send_notice(
+        sent = await self.conversations.send_notification(
             tenant_id, conversation_id, text, actor=actor, choices=choices
         )
         return conversation_id, sent

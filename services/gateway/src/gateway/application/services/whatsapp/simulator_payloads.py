@@ -32,7 +32,7 @@ class MessageContent:
 
 
 def message_event(
-    said: MessageContent,
+    content: MessageContent,
     *,
     shop: SimulatedShop,
     address: str,
@@ -51,8 +51,8 @@ def message_event(
         "source": "app",
         "to": address if by_owner else _SHOP_ADDRESS,
         "participant": None,
-        "body": said.body,
-        "hasMedia": said.media is not None,
+        "body": content.body,
+        "hasMedia": content.media is not None,
         "media": None,
         "ack": 2,
         "ackName": "DEVICE",
@@ -60,16 +60,16 @@ def message_event(
         "replyTo": None,
         "_data": {"notifyName": shop.name if by_owner else name},
     }
-    if said.media is not None:
-        payload["media"] = {**asdict(said.media), "error": None}
-    if said.choice_id is not None:
-        payload["_data"]["selectedButtonId"] = said.choice_id
-    if said.location is not None:
-        payload["location"] = {"live": False, **said.location}
-    if said.cart is not None:
+    if content.media is not None:
+        payload["media"] = {**asdict(content.media), "error": None}
+    if content.choice_id is not None:
+        payload["_data"]["selectedButtonId"] = content.choice_id
+    if content.location is not None:
+        payload["location"] = {"live": False, **content.location}
+    if content.cart is not None:
         products = [
             {"retailerId": each.sku, "name": each.name, "quantity": each.quantity}
-            for each in said.cart.items
+            for each in content.cart.items
         ]
         payload["_data"] |= {"type": "order", "orderId": native_id, "products": products}
     return _envelope("message.any" if by_owner else "message", payload, shop, event_id, at)

@@ -37,7 +37,7 @@ async def ask_for_consent(view: CurrentView, conversation_id: ConversationId) ->
     text = invitation_text(
         language_of(customer.preferred_language, view.shop.language), shop=view.shop.name
     )
-    await view.helpdesk.conversations.send_notice(
+    await view.helpdesk.conversations.send_notification(
         tenant, conversation_id, text, actor=view.caller.name
     )
     return done(_("The question was sent."))

@@ -124,7 +124,7 @@ async def preview(view: CurrentView, form: Submitted) -> Response:
 @router.post("/poster/upload")
 async def upload_poster(view: CurrentView, poster_file: UploadFile) -> Response:
     with errors_on("poster_file", BadImage):
-        poster = await view.services.pictures.save(view.tenant_id, await poster_file.read())
+        poster = await view.services.product_images.save(view.tenant_id, await poster_file.read())
     return view.fragment("console/broadcasts/poster.html", poster=poster)
 
 
@@ -181,7 +181,7 @@ async def _editor(
 ) -> Response:
     tenant = view.tenant_id
     channel = await view.services.channel_queries.get(tenant, draft.channel_id)
-    labels = await view.helpdesk.desk_queries.labels(tenant)
+    labels = await view.helpdesk.helpdesk_queries.labels(tenant)
     spent = draft.audience.min_spent
     return await view.page(
         "console/broadcasts/editor.html",

@@ -144,7 +144,7 @@ def _writer(view: View) -> BroadcastService:
 
 async def _filter_names(view: View, broadcast: Broadcast) -> dict[str, list[str]]:
     audience = broadcast.draft.audience
-    labels = await view.helpdesk.desk_queries.labels(view.tenant_id)
+    labels = await view.helpdesk.helpdesk_queries.labels(view.tenant_id)
     products = await view.services.product_queries.get_many(view.tenant_id, audience.product_ids)
     return {
         "labels": [label.name for label, _uses in labels if label.id in audience.label_ids],

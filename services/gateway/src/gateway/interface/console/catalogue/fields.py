@@ -76,5 +76,7 @@ async def store_photos(
     if files and existing + len(files) > MAX_IMAGES:
         raise FieldError(field, _("A product can have %(count)s photos.", count=MAX_IMAGES))
     with errors_on(field, BadImage):
-        paths = [await view.services.pictures.save(view.tenant_id, await f.read()) for f in files]
+        paths = [
+            await view.services.product_images.save(view.tenant_id, await f.read()) for f in files
+        ]
     return list(dict.fromkeys(paths))

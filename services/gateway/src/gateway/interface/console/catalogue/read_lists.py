@@ -129,7 +129,7 @@ async def skip_model(run: Run, view: CurrentView) -> Response:
 
 
 @router.get("/pictures/{position}")
-async def list_picture(run: Run, position: int, view: CurrentView) -> Response:
+async def list_image(run: Run, position: int, view: CurrentView) -> Response:
     picture = await view.services.import_wizard.picture(run, position)
     headers = {"cache-control": "private, max-age=3600"}
     return Response(picture, media_type=image_type(picture), headers=headers)

@@ -107,13 +107,13 @@ async def send_file(
 
 @router.put("/{conversation_id}/draft")
 async def save_draft(
-    request: Request, conversation_id: ConversationId, desk: CurrentSession, view: CurrentView
+    request: Request, conversation_id: ConversationId, session: CurrentSession, view: CurrentView
 ) -> Response:
     """Save the member's reply draft."""
     text = (await read_form(request)).get("text", "")
-    me = desk.session.user_id
-    await view.helpdesk.inbox.keep_draft(desk.tenant_id, conversation_id, me, text)
-    await view.services.presence.notify_draft_saved(desk.tenant_id, conversation_id, me)
+    me = session.session.user_id
+    await view.helpdesk.inbox.keep_draft(session.tenant_id, conversation_id, me, text)
+    await view.services.presence.notify_draft_saved(session.tenant_id, conversation_id, me)
     return Response(status_code=204)
 
 

@@ -35,16 +35,16 @@ _VIEW: Final = Depends(get_view)
 class InboxPage:
     """Queries run one after another, so that one page never holds several connections."""
 
-    def __init__(self, desk: CurrentSession, wanted: CurrentFilter, view: View = _VIEW) -> None:
+    def __init__(self, session: CurrentSession, wanted: CurrentFilter, view: View = _VIEW) -> None:
         self.view = view
-        self.tenant_id = desk.tenant_id
-        self.member_id = desk.session.user_id
+        self.tenant_id = session.tenant_id
+        self.member_id = session.session.user_id
         self._filter = wanted
         self._conversations = view.helpdesk.conversation_queries
         self._customers = view.services.customer_queries
         self._orders = view.services.order_queries
         self._tickets = view.helpdesk.ticket_queries
-        self._helpdesk = view.helpdesk.desk_queries
+        self._helpdesk = view.helpdesk.helpdesk_queries
         self._channels = view.services.channel_queries
         self._staff = view.services.staff
         self._inbox = view.helpdesk.inbox_queries

@@ -121,8 +121,8 @@ async def open_ticket(
     read.view.require(Scope.TICKETS_WRITE)
     text = (await read_form(request)).get("text", "")
     draft = TicketDraft(
-        subject=tidy_line(text.strip().partition("\n")[0], longest=_MAX_SUBJECT_LENGTH),
-        description="\n".join(tidy_line(line, longest=len(text)) for line in text.splitlines()),
+        subject=tidy_line(text.strip().partition("\n")[0], max_length=_MAX_SUBJECT_LENGTH),
+        description="\n".join(tidy_line(line, max_length=len(text)) for line in text.splitlines()),
         links=TicketLinks(conversation_id=conversation_id),
         source_key=f"message {message_id}",
     )

@@ -18,12 +18,12 @@ router = console_router("/console/inbox", Scope.CONVERSATIONS_READ)
 
 @router.get("/{conversation_id}/presence")
 async def presence_fragment(
-    conversation_id: ConversationId, desk: CurrentSession, view: CurrentView
+    conversation_id: ConversationId, session: CurrentSession, view: CurrentView
 ) -> Response:
     """Render the other members who have the conversation open."""
-    await view.helpdesk.conversation_queries.get(desk.tenant_id, conversation_id)
-    present = await view.services.presence.at(desk.tenant_id, conversation_id)
-    others = [each for each in present if each.member_id != desk.session.user_id]
+    await view.helpdesk.conversation_queries.get(session.tenant_id, conversation_id)
+    present = await view.services.presence.at(session.tenant_id, conversation_id)
+    others = [each for each in present if each.member_id != session.session.user_id]
     return page("console/inbox/_presence.html", people=others)
 
 
@@ -31,14 +31,14 @@ async def presence_fragment(
 async def update_presence(
     conversation_id: ConversationId,
     doing: PresenceActivity,
-    desk: CurrentSession,
+    session: CurrentSession,
     view: CurrentView,
 ) -> Response:
     """Record that the member is viewing, is typing or has left."""
-    await view.helpdesk.conversation_queries.get(desk.tenant_id, conversation_id)
-    me = desk.session.user_id
-    name = desk.caller.name
-    await view.services.presence.note(desk.tenant_id, conversation_id, me, name, doing)
+    await view.helpdesk.conversation_queries.get(session.tenant_id, conversation_id)
+    me = session.session.user_id
+    name = session.caller.name
+    await view.services.presence.note(session.tenant_id, conversation_id, me, name, doing)
     return Response(status_code=204)
 
 

@@ -63,10 +63,10 @@ async def messages_fragment(
 
 @router.get("/{conversation_id}/messages/{message_id}/why")
 async def reply_trace_fragment(
-    conversation_id: ConversationId, message_id: UUID, desk: CurrentSession, view: CurrentView
+    conversation_id: ConversationId, message_id: UUID, session: CurrentSession, view: CurrentView
 ) -> Response:
     """Render the trace of an AI reply: its input, tool calls and tool results."""
-    turn = await view.helpdesk.explanations.get_turn(desk.tenant_id, conversation_id, message_id)
+    turn = await view.helpdesk.explanations.get_turn(session.tenant_id, conversation_id, message_id)
     return page("console/inbox/_why.html", turn=turn)
 
 
@@ -74,10 +74,10 @@ async def reply_trace_fragment(
 async def download_file(
     conversation_id: ConversationId,
     message_id: UUID,
-    desk: CurrentSession,
+    session: CurrentSession,
     view: CurrentView,
     range: Annotated[str | None, Header(max_length=limits.HEADER)] = None,
 ) -> Response:
     """Serve a message's attachment."""
-    attachment = await view.helpdesk.chat_files.get(desk.tenant_id, conversation_id, message_id)
+    attachment = await view.helpdesk.chat_files.get(session.tenant_id, conversation_id, message_id)
     return file_response(attachment.data, attachment.mimetype, attachment.filename, wanted=range)

@@ -55,7 +55,7 @@ async def send_reminder(
         raise FieldError("", _("What this customer owes has changed. Close this and look again."))
     # Unlike a reply, a notification leaves her waiting messages unanswered, and the chat its owner.
     with errors_on("text", NothingToSend):
-        await view.helpdesk.conversations.send_notice(
+        await view.helpdesk.conversations.send_notification(
             view.tenant_id, reminder.conversation_id, form.text, actor=view.caller.name
         )
     return done(_("The reminder is being sent."))

@@ -14,7 +14,7 @@ from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import N_, _
 from shared.kernel import limits
 
-router = console_router("/console/settings/labels", Scope.DESK_WRITE)
+router = console_router("/console/settings/labels", Scope.HELPDESK_WRITE)
 
 COLORS: Final = {
     "#1f9d6b": N_("Green"),
@@ -40,7 +40,7 @@ class LabelUpdateForm(LabelForm):
 
 @router.get("")
 async def labels_page(view: CurrentView) -> Response:
-    labels = await view.helpdesk.desk_queries.labels(view.tenant_id)
+    labels = await view.helpdesk.helpdesk_queries.labels(view.tenant_id)
     return await view.page("console/settings/labels.html", labels=labels)
 
 
@@ -58,7 +58,7 @@ async def create_label(view: CurrentView, form: Annotated[LabelForm, Form()]) ->
 
 @router.get("/{label_id}")
 async def label_dialog(view: CurrentView, label_id: LabelId) -> Response:
-    label = await view.helpdesk.desk_queries.label(view.tenant_id, label_id)
+    label = await view.helpdesk.helpdesk_queries.label(view.tenant_id, label_id)
     colors = COLORS | {label.color: COLORS.get(label.color, N_("Current colour"))}
     return view.fragment("console/settings/label.html", label=label, colors=colors)
 

@@ -105,11 +105,11 @@ async def notifications_page(view: CurrentView, language: Language | None = None
     templates = [
         (
             each,
-            view.services.notices.preview(
+            view.services.notification_templates.preview(
                 each.text, language, values | ordinary_order(each.occasion)
             ),
         )
-        for each in await view.services.notices.list(view.tenant_id)
+        for each in await view.services.notification_templates.list(view.tenant_id)
         if each.language == language
     ]
     return await view.page(
@@ -126,7 +126,7 @@ async def notification_dialog(
 ) -> Response:
     template = next(
         each
-        for each in await view.services.notices.list(view.tenant_id)
+        for each in await view.services.notification_templates.list(view.tenant_id)
         if (each.occasion, each.language) == (occasion, language)
     )
     return view.fragment(
@@ -164,14 +164,16 @@ async def save_notification(
     language: Language,
     form: Annotated[NotificationForm, Form()],
 ) -> Response:
-    notices = view.services.notices
+    notification_templates = view.services.notification_templates
     usual = editable(DEFAULT_TEMPLATES[occasion][language], LABELS)
     if form.is_sent and form.text.replace("\r\n", "\n") == usual:
-        await notices.reset(view.tenant_id, occasion, language)
+        await notification_templates.reset(view.tenant_id, occasion, language)
     else:
         with errors_on("text", Invalid):
             text = with_names(form.text, LABELS)
-            await notices.put(view.tenant_id, occasion, language, text=text, is_sent=form.is_sent)
+            await notification_templates.put(
+                view.tenant_id, occasion, language, text=text, is_sent=form.is_sent
+            )
     return done(_("Saved"))
 
 
@@ -179,7 +181,7 @@ async def save_notification(
 async def reset_notification(
     view: CurrentView, occasion: NotificationKind, language: Language
 ) -> Response:
-    await view.services.notices.reset(view.tenant_id, occasion, language)
+    await view.services.notification_templates.reset(view.tenant_id, occasion, language)
     return done(_("The standard text is back."))
 
 
@@ -197,6 +199,6 @@ async def examples(view: View) -> dict[str, str]:
 
 
 async def _preview(view: View, occasion: NotificationKind, text: str, language: Language) -> str:
-    return view.services.notices.preview(
+    return view.services.notification_templates.preview(
         text, language, await examples(view) | ordinary_order(occasion)
     )

@@ -16,7 +16,7 @@ from gateway.interface.i18n.translations import _
 from shared.kernel import limits
 from shared.kernel.errors import Invalid
 
-router = console_router("/console/settings/quick-replies", Scope.DESK_WRITE)
+router = console_router("/console/settings/quick-replies", Scope.HELPDESK_WRITE)
 
 PLACEHOLDERS: Final = STAFF_TEXTS
 
@@ -38,7 +38,7 @@ class QuickReplyUpdateForm(QuickReplyForm):
 async def quick_replies_page(
     view: CurrentView, q: Search = "", cursor: str | None = None
 ) -> Response:
-    queries = view.helpdesk.desk_queries
+    queries = view.helpdesk.helpdesk_queries
     search = q.replace("\0", "").strip()
     replies = await queries.quick_replies(view.tenant_id, cursor=cursor, search=search or None)
     return await view.page("console/settings/quick_replies.html", replies=replies, search=search)
@@ -60,7 +60,7 @@ async def create_quick_reply(
 
 @router.get("/{reply_id}")
 async def quick_reply_dialog(view: CurrentView, reply_id: QuickReplyId) -> Response:
-    reply = await view.helpdesk.desk_queries.quick_reply(view.tenant_id, reply_id)
+    reply = await view.helpdesk.helpdesk_queries.quick_reply(view.tenant_id, reply_id)
     return view.fragment(
         "console/settings/quick_reply.html", reply=reply, placeholders=PLACEHOLDERS
     )

@@ -344,7 +344,10 @@ async def write_in_playground(
 def _read_behaviour(form: BehaviourForm) -> AiBehaviour:
     words = form.hand_over_words.replace(",", "\n")
     instructions = read_lines(
-        "instructions", form.instructions, most=limits.INSTRUCTIONS, longest=limits.INSTRUCTION
+        "instructions",
+        form.instructions,
+        max_count=limits.INSTRUCTIONS,
+        max_length=limits.INSTRUCTION,
     )
     return AiBehaviour(
         persona=form.persona,
@@ -353,11 +356,14 @@ def _read_behaviour(form: BehaviourForm) -> AiBehaviour:
         hand_over_rules=read_lines(
             "hand_over_rules",
             form.hand_over_rules,
-            most=limits.HAND_OVER_RULES,
-            longest=limits.HAND_OVER_RULE,
+            max_count=limits.HAND_OVER_RULES,
+            max_length=limits.HAND_OVER_RULE,
         ),
         hand_over_words=read_lines(
-            "hand_over_words", words, most=limits.HAND_OVER_WORDS, longest=limits.HAND_OVER_WORD
+            "hand_over_words",
+            words,
+            max_count=limits.HAND_OVER_WORDS,
+            max_length=limits.HAND_OVER_WORD,
         ),
         returns_after=form.returns_after * _MINUTE or None,
         explains_lost_sales=form.explains_lost_sales,

@@ -23,7 +23,7 @@ from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _, current_language
 from shared.kernel.clock import utc_now
 
-router = console_router("/console/settings/hours", Scope.DESK_WRITE)
+router = console_router("/console/settings/hours", Scope.HELPDESK_WRITE)
 
 _DAYS: Final = 7
 _SUGGESTED: Final = (time(8), time(17))

@@ -169,7 +169,7 @@ async def _qris_image(view: View, form: MethodsForm) -> str:
         return (await view.services.payment_settings.get(view.tenant_id)).qris_image
     view.caller.require_confirmation()
     with errors_on("qris_image", BadImage):
-        return await view.services.pictures.save(view.tenant_id, await upload.read())
+        return await view.services.product_images.save(view.tenant_id, await upload.read())
 
 
 async def _deposit_scope(view: View, terms: DepositSettings) -> str:

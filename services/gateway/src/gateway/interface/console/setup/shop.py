@@ -53,7 +53,7 @@ async def shop_page(view: CurrentView) -> Response:
 async def save_shop(view: CurrentView, form: Annotated[ShopForm, Form()]) -> Response:
     """Save the profile and, if the form has a schedule, the hours."""
     max_length = limits.PROFILE_LINE - len("https://")
-    links = read_lines("links", form.links, most=limits.SHOP_LINKS, longest=max_length)
+    links = read_lines("links", form.links, max_count=limits.SHOP_LINKS, max_length=max_length)
     if wrong := next((link for link in links if not _WEB_ADDRESS.match(link)), None):
         message = _("“%(text)s” is not a link. Write it like instagram.com/yourshop.", text=wrong)
         raise FieldError("links", message)
@@ -61,7 +61,10 @@ async def save_shop(view: CurrentView, form: Annotated[ShopForm, Form()]) -> Res
         "about": form.about,
         "address": form.address,
         "policies": read_lines(
-            "policies", form.policies, most=limits.SHOP_POLICIES, longest=limits.PROFILE_LINE
+            "policies",
+            form.policies,
+            max_count=limits.SHOP_POLICIES,
+            max_length=limits.PROFILE_LINE,
         ),
         "links": tuple(link if "://" in link else f"https://{link}" for link in links),
     }
@@ -75,6 +78,6 @@ async def save_shop(view: CurrentView, form: Annotated[ShopForm, Form()]) -> Res
                 profile_changes=profile,
             )
         if (await view.request.form()).get("schedule"):
-            view.require(Scope.DESK_WRITE)
+            view.require(Scope.HELPDESK_WRITE)
             await save_hours(view)
     return step_done(view, _("Shop profile saved"))

@@ -68,14 +68,16 @@ def errors_by_field() -> Iterator[None]:
         raise FieldError(str(error.data["field"]), error_message(error)) from error
 
 
-def read_lines(field: str, text: str, *, most: int, longest: int) -> tuple[str, ...]:
+def read_lines(field: str, text: str, *, max_count: int, max_length: int) -> tuple[str, ...]:
     """Split a text area into its non-empty lines. Raises `FieldError`."""
     lines = tuple(line.strip() for line in text.splitlines() if line.strip())
-    if len(lines) > most:
-        raise FieldError(field, _("Write at most %(count)s entries.", count=most))
-    if too_long := next((line for line in lines if len(line) > longest), None):
+    if len(lines) > max_count:
+        raise FieldError(field, _("Write at most %(count)s entries.", count=max_count))
+    if too_long := next((line for line in lines if len(line) > max_length), None):
         message = _(
-            "“%(start)s…” is longer than %(count)s characters.", start=too_long[:30], count=longest
+            "“%(start)s…” is longer than %(count)s characters.",
+            start=too_long[:30],
+            count=max_length,
         )
         raise FieldError(field, message)
     return lines

@@ -109,16 +109,16 @@ async def sign_in(request: Request) -> Response:
 
 @router.post("/console/logout")
 async def sign_out(
-    request: Request, desk: console_session.CurrentSession, view: CurrentView
+    request: Request, session: console_session.CurrentSession, view: CurrentView
 ) -> Response:
     """Revoke the session, end this browser's alerts and delete its cookie."""
     token = request.cookies[console_session.cookie_name(request)]
     endpoint = (await read_form(request)).get("endpoint", "").replace("\0", "")
     await view.services.alert_settings.sign_out(
-        desk.session.tenant_id, desk.session.user_id, token, endpoint=endpoint
+        session.session.tenant_id, session.session.user_id, token, endpoint=endpoint
     )
     await get_container(request).login.sign_out(token)
-    slug = quote(desk.session.tenant_slug)
+    slug = quote(session.session.tenant_slug)
     login_page = f"{console_session.LOGIN}?shop={slug}"
     response = Response(status_code=204, headers={"hx-redirect": login_page})
     console_session.delete_session_cookie(request, response)

@@ -74,7 +74,7 @@ async def move_on_board(view: CurrentView, form: Annotated[MoveForm, Form()]) ->
 
 @router.post("")
 async def create_board(view: CurrentView, form: Annotated[BoardForm, Form()]) -> Response:
-    view.require(Scope.DESK_WRITE)
+    view.require(Scope.HELPDESK_WRITE)
     with errors_on("name", BoardNameTaken):
         board = await view.services.ticket_boards.create(view.tenant_id, name=form.name)
     return done(_("Board added."), go_to=f"{router.prefix}?board={board.id}")
@@ -85,7 +85,7 @@ async def change_board(
     view: CurrentView, board_id: BoardId, form: Annotated[BoardForm, Form()]
 ) -> Response:
     """Rename a board and its columns. A default name that is left alone stays translatable."""
-    view.require(Scope.DESK_WRITE)
+    view.require(Scope.HELPDESK_WRITE)
     board = await view.helpdesk.ticket_queries.board(view.tenant_id, board_id)
     columns = [
         Column(_renamed(column.name, name), column.statuses)
@@ -104,7 +104,7 @@ async def change_board(
 
 @router.post("/{board_id}/delete")
 async def delete_board(view: CurrentView, board_id: BoardId) -> Response:
-    view.require(Scope.DESK_WRITE)
+    view.require(Scope.HELPDESK_WRITE)
     await view.services.ticket_boards.remove(view.tenant_id, board_id)
     return done(_("Board deleted."), go_to=router.prefix)
 

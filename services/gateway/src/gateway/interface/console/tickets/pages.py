@@ -33,19 +33,19 @@ class TicketListView:
 
     def __init__(
         self,
-        desk: CurrentSession,
+        session: CurrentSession,
         done: bool = False,
         view: View = _VIEW,
         text: Search = "",
         mine: bool = False,
         cursor: Cursor = None,
     ) -> None:
-        desk.require(Scope.TICKETS_READ)
-        self.desk = desk
+        session.require(Scope.TICKETS_READ)
+        self.session = session
         self._view = view
         self._tickets = view.helpdesk.ticket_queries
         self._cursor = cursor
-        assignee = desk.session.user_id if mine else None
+        assignee = session.session.user_id if mine else None
         self._filter = TicketFilter(
             unsolved=not done,
             text=text.strip(),
@@ -59,7 +59,7 @@ class TicketListView:
         lists_all = bool(self._filter.text) or Feature.TEAM not in hidden
         which = replace(self._filter, include_duplicates=lists_all)
         tickets = await self._tickets.list(
-            self.desk.tenant_id, which, limit=_PAGE_SIZE, cursor=self._cursor
+            self.session.tenant_id, which, limit=_PAGE_SIZE, cursor=self._cursor
         )
         return await self._view.page(
             "console/tickets/list.html",
@@ -84,7 +84,7 @@ async def move_ticket_from_list(
     request: Request, ticket_id: TicketId, read: CurrentTicketListView, view: CurrentView
 ) -> Response:
     """Change a ticket's status."""
-    await _move(request, ticket_id, read.desk, view.helpdesk.tickets)
+    await _move(request, ticket_id, read.session, view.helpdesk.tickets)
     return forms.done()
 
 

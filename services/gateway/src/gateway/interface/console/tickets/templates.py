@@ -17,7 +17,7 @@ from gateway.interface.formatting.placeholders import with_names
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
 
-router = console_router("/console/tickets/templates", Scope.DESK_WRITE)
+router = console_router("/console/tickets/templates", Scope.HELPDESK_WRITE)
 
 
 class TemplateForm(FormModel):

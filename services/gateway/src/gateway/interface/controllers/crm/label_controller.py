@@ -30,8 +30,8 @@ from shared.kernel.ids import ConversationId, TenantId
 
 router = APIRouter(prefix="/v1/crm", tags=["labels"], route_class=ApiRoute)
 
-Reader = Annotated[TenantId, Depends(PathTenant(Scope.DESK_READ))]
-Writer = Annotated[TenantId, Depends(PathTenant(Scope.DESK_WRITE))]
+Reader = Annotated[TenantId, Depends(PathTenant(Scope.HELPDESK_READ))]
+Writer = Annotated[TenantId, Depends(PathTenant(Scope.HELPDESK_WRITE))]
 ConversationReader = Annotated[TenantId, Depends(CallerTenant(Scope.CONVERSATIONS_READ))]
 ConversationWriter = Annotated[TenantId, Depends(CallerTenant(Scope.CONVERSATIONS_WRITE))]
 
@@ -54,33 +54,35 @@ async def create_label(
 
 
 @router.get("/tenants/{tenant_id}/labels")
-async def list_labels(tenant: Reader, desk: Service[SqlHelpdeskQueries]) -> PageOf[LabelResponse]:
+async def list_labels(
+    tenant: Reader, helpdesk: Service[SqlHelpdeskQueries]
+) -> PageOf[LabelResponse]:
     """List all labels, sorted by name."""
     return PageOf(
-        data=[LabelResponse.model_validate(each) for each, _ in await desk.labels(tenant)]
+        data=[LabelResponse.model_validate(each) for each, _ in await helpdesk.labels(tenant)]
     )
 
 
 @router.get("/tenants/{tenant_id}/labels/with-counts")
 async def list_labels_with_counts(
-    tenant: Reader, desk: Service[SqlHelpdeskQueries]
+    tenant: Reader, helpdesk: Service[SqlHelpdeskQueries]
 ) -> PageOf[LabelWithCountResponse]:
     """List all labels with the number of conversations that have each."""
     counted = [
         LabelWithCountResponse(
             **LabelResponse.model_validate(label).model_dump(), conversations=conversations
         )
-        for label, conversations in await desk.labels(tenant)
+        for label, conversations in await helpdesk.labels(tenant)
     ]
     return PageOf(data=counted)
 
 
 @router.get("/tenants/{tenant_id}/labels/{label_id}", response_model=LabelResponse)
 async def get_label(
-    label_id: LabelId, tenant: Reader, desk: Service[SqlHelpdeskQueries], response: Response
+    label_id: LabelId, tenant: Reader, helpdesk: Service[SqlHelpdeskQueries], response: Response
 ) -> Label:
     """Get a label."""
-    label = await desk.label(tenant, label_id)
+    label = await helpdesk.label(tenant, label_id)
     set_etag(response, label.version)
     return label
 
@@ -110,10 +112,12 @@ async def update_label(
 
 @router.get("/conversations/{conversation_id}/labels")
 async def list_conversation_labels(
-    conversation_id: ConversationId, tenant: ConversationReader, desk: Service[SqlHelpdeskQueries]
+    conversation_id: ConversationId,
+    tenant: ConversationReader,
+    helpdesk: Service[SqlHelpdeskQueries],
 ) -> PageOf[AppliedLabelResponse]:
     """List a conversation's labels, with who applied each and why."""
-    applied = await desk.labels_on(tenant, conversation_id)
+    applied = await helpdesk.labels_on(tenant, conversation_id)
     return PageOf(data=[AppliedLabelResponse.model_validate(each) for each in applied])
 
 
@@ -124,14 +128,14 @@ async def label_conversation(
     tenant: ConversationWriter,
     caller: CurrentCaller,
     labels: Service[LabelService],
-    desk: Service[SqlHelpdeskQueries],
+    helpdesk: Service[SqlHelpdeskQueries],
 ) -> LabelsAppliedResponse:
     """Apply labels to a conversation.
 
     Returns 404 `label_not_found` for an unknown label and 409 `label_inactive` for a deactivated
     one.
     """
-    await desk.labels_on(tenant, conversation_id)
+    await helpdesk.labels_on(tenant, conversation_id)
     applied = await labels.apply(
         tenant, [conversation_id], body.label_ids, actor=caller.name, reason=body.reason
     )

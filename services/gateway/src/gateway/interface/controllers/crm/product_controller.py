@@ -210,7 +210,7 @@ async def add_product_image(
     product_id: ProductId,
     request: Request,
     tenant: Writer,
-    pictures: Service[ProductImageService],
+    product_images: Service[ProductImageService],
     response: Response,
 ) -> Product:
     """Add an image to a product.
@@ -221,7 +221,7 @@ async def add_product_image(
     The image is converted, and served under `/media/` without authentication. A product's `images`
     accept only the paths of this shop's uploads and of the demo's images.
     """
-    product = await pictures.add(tenant, product_id, await request.body())
+    product = await product_images.add(tenant, product_id, await request.body())
     set_etag(response, product.version)
     return product
 

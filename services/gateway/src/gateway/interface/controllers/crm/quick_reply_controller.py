@@ -101,8 +101,8 @@ router = APIRouter(
     prefix="/v1/crm/tenants/{tenant_id}/quick-replies", tags=["quick replies"], route_class=ApiRoute
 )
 
-Reader = Annotated[TenantId, Depends(PathTenant(Scope.DESK_READ))]
-Writer = Annotated[TenantId, Depends(PathTenant(Scope.DESK_WRITE))]
+Reader = Annotated[TenantId, Depends(PathTenant(Scope.HELPDESK_READ))]
+Writer = Annotated[TenantId, Depends(PathTenant(Scope.HELPDESK_WRITE))]
 
 
 @router.post("", status_code=201, responses=errors(409))
@@ -123,7 +123,7 @@ async def create_quick_reply(
 @router.get("")
 async def list_quick_replies(
     tenant: Reader,
-    desk: Service[SqlHelpdeskQueries],
+    helpdesk: Service[SqlHelpdeskQueries],
     limit: Limit = 50,
     cursor: Cursor = None,
     category: Annotated[str | None, Query(max_length=limits.QUICK_REPLY_CATEGORY)] = None,
@@ -137,7 +137,7 @@ async def list_quick_replies(
     search: Annotated[str | None, Query(max_length=limits.SEARCH)] = None,
 ) -> PageOf[QuickReplyResponse]:
     """List quick replies, sorted by shortcut."""
-    page = await desk.quick_replies(
+    page = await helpdesk.quick_replies(
         tenant, limit=limit, cursor=cursor, category=category, team=team, search=search
     )
     return page_of(page, QuickReplyResponse.of)
@@ -156,7 +156,7 @@ async def suggest_quick_replies(
     ] = "",
 ) -> PageOf[QuickReplyResponse]:
     """Suggest up to five quick replies, best match first."""
-    suggestions = await replies.suggest(tenant, heard=heard, typed=typed)
+    suggestions = await replies.suggest(tenant, customer_text=heard, typed=typed)
     return PageOf(data=[QuickReplyResponse.of(reply) for reply in suggestions])
 
 
@@ -184,10 +184,13 @@ async def get_quick_reply_by_shortcut(
 
 @router.get("/{reply_id}")
 async def get_quick_reply(
-    reply_id: QuickReplyId, tenant: Reader, desk: Service[SqlHelpdeskQueries], response: Response
+    reply_id: QuickReplyId,
+    tenant: Reader,
+    helpdesk: Service[SqlHelpdeskQueries],
+    response: Response,
 ) -> QuickReplyResponse:
     """Get a quick reply."""
-    reply = await desk.quick_reply(tenant, reply_id)
+    reply = await helpdesk.quick_reply(tenant, reply_id)
     set_etag(response, reply.version)
     return QuickReplyResponse.of(reply)
 

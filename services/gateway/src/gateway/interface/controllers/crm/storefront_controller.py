@@ -79,9 +79,9 @@ async def set_storefront_logo(
     request: Request,
     tenant: Writer,
     tenants: Service[TenantService],
-    pictures: Service[ProductImageService],
+    product_images: Service[ProductImageService],
     settings: Service[PlatformSettings],
 ) -> StorefrontResponse:
     """Store the logo. The request body is the file. Returns 422 `bad_picture` for a non-image."""
-    logo = await pictures.save(tenant, await request.body())
+    logo = await product_images.save(tenant, await request.body())
     return StorefrontResponse.of(await tenants.set_storefront(tenant, logo=logo), settings)

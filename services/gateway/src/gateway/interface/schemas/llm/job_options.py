@@ -100,7 +100,7 @@ class ChosenTool(StrictInput):
 
 
 class JobOptionsBody(RequestBody):
-    most_values: ClassVar[int] = 100_000
+    max_values: ClassVar[int] = 100_000
 
     response_format: ResponseFormat | None = Field(
         default=None,

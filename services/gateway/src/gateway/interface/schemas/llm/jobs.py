@@ -222,7 +222,7 @@ _HISTORY = TypeAdapter(dict[str, dict[str, dict[int, JobMessage]]])
 
 
 class BatchCreate(RequestBody):
-    most_values: ClassVar[int] = 200_000
+    max_values: ClassVar[int] = 200_000
 
     jobs: list[JobCreate] = Field(min_length=1, max_length=MAX_BATCH_SIZE)
     metadata: JsonObject = {}

@@ -12,7 +12,7 @@ from typing import Final, TypeAlias
 
 import httpx2
 
-from llm_worker.infrastructure.llm.response_validator import AnswerTooLarge
+from llm_worker.infrastructure.llm.response_validator import CompletionTooLarge
 from shared.kernel.json_codec import decode_json
 from shared.security.transport import CheckedTransport
 
@@ -38,7 +38,7 @@ class BoundedTransport(httpx2.AsyncBaseTransport):
     ``inner`` requests no compression, so the limits apply to the bytes on the wire.
 
     Raises:
-        AnswerTooLarge: while the body is read.
+        CompletionTooLarge: while the body is read.
     """
 
     def __init__(self, inner: CheckedTransport) -> None:
@@ -88,7 +88,7 @@ async def _read_document(chunks: AsyncIterable[bytes]) -> AsyncIterator[bytes]:
     async for chunk in chunks:
         document += chunk
         if len(document) > MAX_DOCUMENT_BYTES:
-            raise AnswerTooLarge
+            raise CompletionTooLarge
     yield _check_size(document)
 
 
@@ -105,7 +105,7 @@ async def _read_events(chunks: AsyncIterable[bytes]) -> AsyncIterator[bytes]:
             searched = 0
             await asyncio.sleep(0)  # yield to the loop: a chunk may hold thousands of events
         if len(buffer) > MAX_DOCUMENT_BYTES or size > MAX_STREAM_BYTES:
-            raise AnswerTooLarge
+            raise CompletionTooLarge
     yield _check_size(buffer)
 
 
@@ -116,5 +116,5 @@ def _check_size(document: bytes | bytearray) -> bytes:
             len(document) > MAX_DOCUMENT_BYTES
             or sum(map(frame.count, b",\r\n")) > MAX_DOCUMENT_PARTS
         ):
-            raise AnswerTooLarge
+            raise CompletionTooLarge
     return bytes(document)

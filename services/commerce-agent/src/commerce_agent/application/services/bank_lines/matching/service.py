@@ -282,7 +282,7 @@ class BankLineService:
         Raises `NothingToUndo`, `NothingToReverse`, `VersionConflict`, `BadText`, and as
         `reverse_booked` does.
         """
-        reason = optional_line(reason, field="reason", longest=limits.REASON)
+        reason = optional_line(reason, field="reason", max_length=limits.REASON)
         async with self.uow(tenant_id) as uow:  # orders are locked before the line and payments
             seen = await uow.bank_lines.get(line_id)
 

@@ -13,7 +13,7 @@ from shared.kernel.ids import TenantId
 _PROMPT_TOKENS: Final = 4000
 
 
-class PicturesNeedModel(Invalid):
+class ImagesNeedModel(Invalid):
     code = "pictures_need_model"
     message = (
         "Photos and scans are read by your shop's AI model, and none is connected yet. "
@@ -21,7 +21,7 @@ class PicturesNeedModel(Invalid):
     )
 
 
-class ModelSeesNoPictures(Invalid):
+class ModelReadsNoImages(Invalid):
     code = "model_sees_no_pictures"
     message = (
         "Your AI model is not set to see photos. "
@@ -37,15 +37,15 @@ class ReadingModels:
     for_text: tuple[LLMConfig, ...]
 
     @property
-    def for_pictures(self) -> tuple[LLMConfig, ...]:
+    def for_images(self) -> tuple[LLMConfig, ...]:
         return tuple(config for config in self.for_text if config.sees_images)
 
     def require_vision(self) -> None:
-        """Raises `PicturesNeedModel`, `ModelSeesNoPictures`."""
+        """Raises `ImagesNeedModel`, `ModelReadsNoImages`."""
         if not self.for_text:
-            raise PicturesNeedModel
-        if not self.for_pictures:
-            raise ModelSeesNoPictures
+            raise ImagesNeedModel
+        if not self.for_images:
+            raise ModelReadsNoImages
 
 
 @dataclass(frozen=True, slots=True)

@@ -164,7 +164,7 @@ def _split_by_options(rows: Sequence[ListRow]) -> Iterator[ListRow]:
             options[row.name].add(row.groups)
 
     for row in rows:
-        name = tidy_line(f"{row.name} {row.variant}", longest=limits.NAME)
+        name = tidy_line(f"{row.name} {row.variant}", max_length=limits.NAME)
         yield replace(row, name=name, variant="") if len(options[row.name]) > 1 else row
 
 
@@ -201,20 +201,20 @@ class _Check:
         price = self._price(proposed.price, price_line) if is_named else None
 
         return ListRow(
-            name=tidy_line(proposed.name, longest=limits.NAME),
-            variant=tidy_line(proposed.variant, longest=limits.VARIANT_NAME),
-            category=tidy_line(proposed.category, longest=limits.CATEGORY),
-            description=tidy_line(proposed.description, longest=limits.PARAGRAPH),
+            name=tidy_line(proposed.name, max_length=limits.NAME),
+            variant=tidy_line(proposed.variant, max_length=limits.VARIANT_NAME),
+            category=tidy_line(proposed.category, max_length=limits.CATEGORY),
+            description=tidy_line(proposed.description, max_length=limits.PARAGRAPH),
             price=price,
             has_unclear_price=price is None and bool(proposed.price),
-            unit=tidy_line(proposed.unit, longest=limits.UNIT_NAME),
+            unit=tidy_line(proposed.unit, max_length=limits.UNIT_NAME),
             is_weighed=proposed.weighed and bool(proposed.unit),
             stock=stock or None,  # a 0 would start counting
             is_sold_out=is_sold_out,
-            notes=tuple(tidy_line(note, longest=limits.NAME) for note in notes),
+            notes=tuple(tidy_line(note, max_length=limits.NAME) for note in notes),
             source=source[: limits.NAME],
             line=proposed.line,
-            heading=tidy_line(proposed.category, longest=limits.CATEGORY),
+            heading=tidy_line(proposed.category, max_length=limits.CATEGORY),
         )
 
     def group(self, proposed: ProposedGroup) -> ListGroup:
@@ -222,11 +222,11 @@ class _Check:
         for choice in proposed.choices:
             is_free = choice.price in ("", "0")
             price = Money(0, self._currency) if is_free else self._price(choice.price, choice.line)
-            choices.append(ListChoice(tidy_line(choice.name, longest=limits.OPTION_NAME), price))
+            choices.append(ListChoice(tidy_line(choice.name, max_length=limits.OPTION_NAME), price))
 
         exactly = proposed.exactly or 0
         return ListGroup(
-            name=tidy_line(proposed.name, longest=limits.OPTION_NAME),
+            name=tidy_line(proposed.name, max_length=limits.OPTION_NAME),
             choices=tuple(choices),
             required=proposed.required or exactly > 0,
             multiple=exactly > 1 if exactly else proposed.multiple,

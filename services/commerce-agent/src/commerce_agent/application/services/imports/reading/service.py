@@ -104,7 +104,7 @@ class ListReading:
         if reading.lines_read < reading.lines:
             return replace(run, reading=await self._read_part(reading, models, lines))
         if reading.pictures_read < reading.pictures:
-            return replace(run, reading=await self._read_picture(run, reading, models))
+            return replace(run, reading=await self._read_image(run, reading, models))
         if reading.found is None or not reading.found.rows:
             from_the_start = replace(reading, lines_read=0, pictures_read=0, found=None)
             return replace(run, reading=from_the_start).failed(NoProductsFound())
@@ -118,11 +118,11 @@ class ListReading:
         if not content.text and content.pages_skipped:
             detail = Detail(
                 "This PDF has more than %(limit)s scanned pages. Split it.",
-                limit=limits.LIST_PICTURES,
+                limit=limits.LIST_IMAGES,
             )
             raise UnreadableFile(detail)
 
-        pictures = content.pictures if models.for_pictures else ()
+        pictures = content.pictures if models.for_images else ()
         skipped = content.pages_skipped + len(content.pictures) - len(pictures)
         reading = ListProgress(stage=ListStage.ROWS, pictures=len(pictures), pages_skipped=skipped)
         run = replace(run, reading=reading)
@@ -177,13 +177,13 @@ class ListReading:
         reading = add_proposal(reading, replace(proposal, rows=own), models.tenant.currency, lines)
         return replace(reading, lines_read=part[-1])
 
-    async def _read_picture(
+    async def _read_image(
         self, run: ImportRun, reading: ListProgress, models: ReadingModels
     ) -> ListProgress:
         models.require_vision()
-        picture = await self.store.picture(run, reading.pictures_read)
+        image = await self.store.picture(run, reading.pictures_read)
         context = await self._context(reading, models)
-        proposal = await self.reader.read_picture(models, picture, context)
+        proposal = await self.reader.read_image(models, image, context)
         reading = add_proposal(reading, proposal, models.tenant.currency, None)
         return replace(reading, pictures_read=reading.pictures_read + 1)
 

@@ -49,7 +49,7 @@ def shortened(text: str, max_length: int) -> str:
 
 
 def tidy_lines(text: str) -> str:
-    return "\n".join(tidy_line(line, longest=len(text)) for line in text.splitlines())
+    return "\n".join(tidy_line(line, max_length=len(text)) for line in text.splitlines())
 
 
 def reject_date(cell: Cell) -> None:

@@ -12,7 +12,7 @@ from commerce_agent.application.services.imports.header import Header
 from commerce_agent.application.services.imports.layouts import PRODUCTS
 from commerce_agent.application.services.imports.suggestions.prices import suggest_prices
 from commerce_agent.application.services.imports.suggestions.samples import (
-    MOST,
+    MAJORITY,
     Sample,
     share,
     with_field,
@@ -85,7 +85,7 @@ def _find_name(samples: Sequence[Sample]) -> Sample | None:
         key=lambda sample: (
             not mentions(sample.title, "sku", "category"),
             mentions(sample.title, "name"),
-            variety[sample] >= MOST * max(variety.values()),
+            variety[sample] >= MAJORITY * max(variety.values()),
             sample.column.is_unread,
             any(" " in name for name in sample.words),
         ),
@@ -101,7 +101,7 @@ def _find_codes(samples: Sequence[Sample]) -> Sample | None:
         for sample in samples
         if sample.column.is_unread and not mentions(sample.title, "price", "cost", "on_hand")
         if len({str(cell) for cell in sample.cells.values() if looks_like_code(str(cell))})
-        >= max(MOST * rows, 1)
+        >= max(MAJORITY * rows, 1)
         if not (_holds_figures(sample, samples) or _holds_phones(sample))
     ]
     return max(columns, key=lambda sample: median(map(len, sample.texts)), default=None)
@@ -115,7 +115,7 @@ def _holds_phones(sample: Sample) -> bool:
     if names_phone(sample.title):
         return True
     are_barcodes = share(sample.texts, _is_barcode) > 1 / 2
-    return not are_barcodes and share(sample.texts, is_written_as_mobile) >= MOST
+    return not are_barcodes and share(sample.texts, is_written_as_mobile) >= MAJORITY
 
 
 def _is_barcode(text: str) -> bool:
@@ -133,17 +133,17 @@ def _holds_figures(sample: Sample, samples: Sequence[Sample]) -> bool:
         list(pairwise(end for end in ends if len(end) > 1 and not end[0].isdecimal())),
         lambda pair: int(pair[1][1]) == (int(pair[0][1]) + 1 if pair[0][0] == pair[1][0] else 1),
     )
-    if counts_up >= MOST or (sample.holds_numbers and sample.holds_money):
+    if counts_up >= MAJORITY or (sample.holds_numbers and sample.holds_money):
         return True
     digits = [text for text in sample.texts if text.isdecimal() and len(text) < _LONG_CODE]
-    if len(digits) < MOST * len(sample.texts):
+    if len(digits) < MAJORITY * len(sample.texts):
         return False
 
     spread = max(map(int, digits)) - min(map(int, digits))
     is_running = 0 < spread <= 2 * (max(sample.cells) - min(sample.cells))
-    is_even = max(Counter(map(len, digits)).values()) >= MOST * len(digits)
+    is_even = max(Counter(map(len, digits)).values()) >= MAJORITY * len(digits)
     follows_price = any(
-        share(sample.ratios_to(other), lambda ratio: 1 / 4 < ratio < 4) >= MOST
+        share(sample.ratios_to(other), lambda ratio: 1 / 4 < ratio < 4) >= MAJORITY
         for other in samples
         if other is not sample and other.holds_money
     )

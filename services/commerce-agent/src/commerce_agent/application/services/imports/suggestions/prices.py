@@ -7,7 +7,7 @@ from typing import Final
 
 from commerce_agent.application.services.imports.layouts import OTHER_PRICE, UNIT_PRICE
 from commerce_agent.application.services.imports.suggestions.samples import (
-    MOST,
+    MAJORITY,
     Sample,
     share,
     with_field,
@@ -67,7 +67,7 @@ def _may_be_price(sample: Sample, samples: Sequence[Sample]) -> bool:
         return False
 
     for cost in with_field(samples, "cost"):
-        if share(sample.ratios_to(cost), lambda ratio: ratio <= 1) >= MOST:
+        if share(sample.ratios_to(cost), lambda ratio: ratio <= 1) >= MAJORITY:
             return False
     if mentions(sample.title, "price") or sample.title.startswith("/"):
         return sample.currency != "IDR" or median(sample.amounts.values()) >= MIN_RUPIAH_PRICE
@@ -159,7 +159,7 @@ def _choose(candidates: Sequence[Sample]) -> Sample | None:
 
 def _is_below_another(sample: Sample, others: Sequence[Sample]) -> bool:
     return any(
-        share(sample.ratios_to(other), lambda ratio: ratio < 1) > 1 - MOST for other in others
+        share(sample.ratios_to(other), lambda ratio: ratio < 1) > 1 - MAJORITY for other in others
     )
 
 

@@ -15,7 +15,7 @@ from commerce_agent.domain.services.imports.price_lines import find_amount, look
 from commerce_agent.domain.services.imports.unit_cells import split_unit
 from shared.kernel import limits
 
-MOST: Final = 0.8
+MAJORITY: Final = 0.8
 """The share of cells that decides what a column holds. Real lists have notes and gaps."""
 _NO_WORDS: Final = re.compile(r"://|^[\[{<#]|^\S*[\d_@]\S*$|\.[a-z]{3,4}$|\d:\d\d")
 """Matches an address, markup, a code, a file's name or a time."""
@@ -78,7 +78,7 @@ class Sample:
     @property
     def holds_money(self) -> bool:
         cells = [_without_unit(self.cells[row]) for row in self.amounts]
-        return share(cells, lambda cell: looks_like_money(cell, self.currency)) >= MOST
+        return share(cells, lambda cell: looks_like_money(cell, self.currency)) >= MAJORITY
 
     @property
     def holds_ids(self) -> bool:
@@ -86,7 +86,7 @@ class Sample:
         if {"id", "no"} & set(header_words(self.title)):
             return True
         gaps = [later - earlier for earlier, later in pairwise(self.numbers.values())]
-        return len(gaps) > 1 and share(gaps, lambda gap: gap == 1) >= MOST
+        return len(gaps) > 1 and share(gaps, lambda gap: gap == 1) >= MAJORITY
 
     @cached_property
     def words(self) -> list[str]:

@@ -5,7 +5,7 @@ from typing import Final
 
 from commerce_agent.application.services.imports.columns import header_words
 from commerce_agent.application.services.imports.suggestions.samples import (
-    MOST,
+    MAJORITY,
     Sample,
     share,
     with_field,
@@ -85,7 +85,7 @@ def holds_units(sample: Sample) -> bool:
     # "M" and "L" alone are sizes of clothes
     known = share(sample.texts, lambda text: is_piece(text) or (is_measure(text) and text[1:]))
     short = share(sample.texts, lambda text: text.isalpha() and len(text) <= limits.UNIT_NAME)
-    return short >= MOST and (known >= _MIN_KNOWN_UNITS or mentions(sample.title, "unit"))
+    return short >= MAJORITY and (known >= _MIN_KNOWN_UNITS or mentions(sample.title, "unit"))
 
 
 def _measures_neighbour(sample: Sample, samples: Sequence[Sample]) -> bool:
@@ -94,7 +94,7 @@ def _measures_neighbour(sample: Sample, samples: Sequence[Sample]) -> bool:
         return False
     before = samples[sample.column.index - 1]
     if before.column.field == "on_hand":  # "Qty" can be either
-        return share(sample.texts, lambda text: text in ("g", "gr", "gram", "ml")) > 1 - MOST
+        return share(sample.texts, lambda text: text in ("g", "gr", "gram", "ml")) > 1 - MAJORITY
 
     is_size = before.column.field in ("", "weight_grams", "variant") and before.holds_numbers
     is_other = before.holds_ids or mentions(before.title, "price", "on_hand")

@@ -72,10 +72,10 @@ Writer = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]
 
 @router.get("")
 async def list_notification_templates(
-    tenant: Reader, notices: Service[NotificationTemplateService]
+    tenant: Reader, notification_templates: Service[NotificationTemplateService]
 ) -> NotificationTemplatesResponse:
     """List the order notification templates for each occasion and language."""
-    templates = await notices.list(tenant)
+    templates = await notification_templates.list(tenant)
     return NotificationTemplatesResponse(
         data=[NotificationTemplateResponse.model_validate(each) for each in templates]
     )
@@ -83,14 +83,16 @@ async def list_notification_templates(
 
 @router.post("/preview", response_model=PreviewResponse)
 async def preview_notification_template(
-    body: PreviewBody, _: Reader, notices: Service[NotificationTemplateService]
+    body: PreviewBody, _: Reader, notification_templates: Service[NotificationTemplateService]
 ) -> PreviewResponse:
     """Preview a notification template without saving or sending it.
 
     Returns 422 `invalid_template` for a syntax error and 422 `unknown_place` for an unknown
     placeholder.
     """
-    return PreviewResponse(text=notices.preview(body.text, body.language, body.values))
+    return PreviewResponse(
+        text=notification_templates.preview(body.text, body.language, body.values)
+    )
 
 
 @router.put("/{occasion}/{language}", response_model=NotificationTemplateResponse)
@@ -99,7 +101,7 @@ async def set_notification_template(
     language: Language,
     body: NotificationTemplateBody,
     tenant: Writer,
-    notices: Service[NotificationTemplateService],
+    notification_templates: Service[NotificationTemplateService],
 ) -> NotificationTemplate:
     """Customise or disable an order notification.
 
@@ -120,7 +122,9 @@ async def set_notification_template(
     - `reason`: why a proof was rejected or a correction declined.
     - `return_step`: the step of a return, with its items and amounts.
     """
-    return await notices.put(tenant, occasion, language, text=body.text, is_sent=body.is_sent)
+    return await notification_templates.put(
+        tenant, occasion, language, text=body.text, is_sent=body.is_sent
+    )
 
 
 @router.delete("/{occasion}/{language}", response_model=NotificationTemplateResponse)
@@ -128,7 +132,7 @@ async def reset_notification_template(
     occasion: NotificationKind,
     language: Language,
     tenant: Writer,
-    notices: Service[NotificationTemplateService],
+    notification_templates: Service[NotificationTemplateService],
 ) -> NotificationTemplate:
     """Reset an order notification to the default template."""
-    return await notices.reset(tenant, occasion, language)
+    return await notification_templates.reset(tenant, occasion, language)

@@ -181,7 +181,7 @@ async def set_payment_methods(
 
 @router.put("/payment-methods/qris-image", openapi_extra=file_body(*IMAGE_TYPES))
 async def set_qris_image(
-    tenant: Writer, pictures: Service[ProductImageService], request: Request
+    tenant: Writer, product_images: Service[ProductImageService], request: Request
 ) -> PaymentMethodsResponse:
     """Store the shop's static QRIS code. The request body is the file.
 
@@ -189,7 +189,7 @@ async def set_qris_image(
     `confirmation_required` to a session.
     """
     (await current_caller(request)).require_confirmation()
-    path = await pictures.save(tenant, await request.body())
+    path = await product_images.save(tenant, await request.body())
     service = get_container(request).payment_settings
     settings = replace(await service.get(tenant), qris_image=path)
     return _response(request, await service.save(tenant, settings))

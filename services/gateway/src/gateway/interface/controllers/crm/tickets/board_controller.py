@@ -40,7 +40,7 @@ router = APIRouter(prefix="/v1/crm", tags=["tickets"], route_class=ApiRoute)
 
 Reader = Annotated[TenantId, Depends(CallerTenant(Scope.TICKETS_READ))]
 TicketWriter = Annotated[TenantId, Depends(CallerTenant(Scope.TICKETS_WRITE))]
-Writer = Annotated[TenantId, Depends(CallerTenant(Scope.DESK_WRITE))]
+Writer = Annotated[TenantId, Depends(CallerTenant(Scope.HELPDESK_WRITE))]
 
 
 @router.post("/ticket-boards", status_code=201, response_model=BoardResponse, responses=errors(409))

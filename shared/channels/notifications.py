@@ -5,8 +5,8 @@ from typing import Final
 from shared.kernel.ids import ConversationId
 from shared.kernel.tasks import Queue, Task
 
-NOTICE_CHECK_TASK: Final = "notice.check"
+NOTIFICATION_CHECK_TASK: Final = "notice.check"
 
 
-def notice_check_task(conversation_id: ConversationId) -> Task:
-    return Task(queue=Queue.CRM_TASKS, kind=NOTICE_CHECK_TASK, key=str(conversation_id))
+def notification_check_task(conversation_id: ConversationId) -> Task:
+    return Task(queue=Queue.CRM_TASKS, kind=NOTIFICATION_CHECK_TASK, key=str(conversation_id))

@@ -11,7 +11,7 @@ from commerce_agent.domain.value_objects.ids import OrderId, ReplyId
 from shared.kernel.ids import ConversationId
 
 
-class NoticeSubject(StrEnum):
+class NotificationSubject(StrEnum):
     EVENT = "event"
     """One of the notifications that a shop can word itself, such as paid or shipped."""
     CONFIRMATION = "confirmation"
@@ -20,44 +20,44 @@ class NoticeSubject(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class NoticeSource:
+class NotificationSource:
     """The data needed, besides the orders' present state, to write a notice again."""
 
-    subject: NoticeSubject
+    subject: NotificationSubject
     order_ids: tuple[OrderId, ...]
     details: Mapping[str, Any] = field(default_factory=dict)
     """JSON that only the subject's writer reads."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class NoticeRecord:
+class NotificationRecord:
     """The data stored with each message of a notice."""
 
-    source: NoticeSource
+    source: NotificationSource
     digest: str
     """Of the messages as they were written. The messenger may since have put a template in."""
     has_instructions: bool
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class WaitingNotice:
+class WaitingNotification:
     """A notice of which at least one message has not left."""
 
     reply_id: ReplyId
     author: str | None
     queued_at: datetime
     activity_id: UUID | None
-    record: NoticeRecord
+    record: NotificationRecord
 
 
-class NoticeStore(Protocol):
+class NotificationStore(Protocol):
     """The order notices of one tenant. Callers hold the conversation's lock."""
 
-    async def record(self, reply_id: ReplyId, record: NoticeRecord) -> None:
+    async def record(self, reply_id: ReplyId, record: NotificationRecord) -> None:
         """Store that a reply's waiting messages match its orders as they are saved now."""
         ...
 
-    async def waiting(self, conversation_id: ConversationId) -> list[WaitingNotice]:
+    async def waiting(self, conversation_id: ConversationId) -> list[WaitingNotification]:
         """List a conversation's waiting notices in the order of their sending."""
         ...
 
@@ -65,11 +65,11 @@ class NoticeStore(Protocol):
         """Return the texts of the waiting AI replies that are no notice and ask for no choice."""
         ...
 
-    async def release(self, notice: WaitingNotice) -> None:
+    async def release(self, notification: WaitingNotification) -> None:
         """Let a notice that is still true leave now, whatever its age."""
         ...
 
-    async def drop(self, notice: WaitingNotice) -> bool:
+    async def drop(self, notification: WaitingNotification) -> bool:
         """Cancel a notice that is no longer true. `SendStore.has` then forgets it.
 
         Returns False if it no longer waits.

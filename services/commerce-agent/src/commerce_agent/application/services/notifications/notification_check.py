@@ -9,9 +9,9 @@ from dataclasses import dataclass
 from typing import TypeAlias
 from uuid import UUID
 
-from commerce_agent.application.ports.conversations.notice_store import (
-    NoticeSubject,
-    WaitingNotice,
+from commerce_agent.application.ports.conversations.notification_store import (
+    NotificationSubject,
+    WaitingNotification,
 )
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.services.deadlines.outages import (
@@ -19,7 +19,10 @@ from commerce_agent.application.services.deadlines.outages import (
     add_unannounced_time,
     is_waiting,
 )
-from commerce_agent.application.services.notifications.notice import Notice, queue_notice
+from commerce_agent.application.services.notifications.customer_notification import (
+    CustomerNotification,
+    queue_notification,
+)
 from commerce_agent.application.tasks import instructions_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
@@ -27,17 +30,19 @@ from shared.channels.attention import Attention
 from shared.kernel.ids import ConversationId
 from shared.kernel.tasks import Claim
 
-Writer: TypeAlias = Callable[[UnitOfWork, Conversation, WaitingNotice], Awaitable[Notice | None]]
+Writer: TypeAlias = Callable[
+    [UnitOfWork, Conversation, WaitingNotification], Awaitable[CustomerNotification | None]
+]
 """Writes a waiting notice as it would be now, or returns ``None`` if it is no longer due."""
 
 
 @dataclass(frozen=True, slots=True)
-class NoticeCheck:
+class NotificationCheck:
     """Handles ``notice.check``, which the messenger enqueues for a conversation."""
 
     uow: UnitOfWorkFactory
     announcements: ChangeNotifier
-    writers: Mapping[NoticeSubject, Writer]
+    writers: Mapping[NotificationSubject, Writer]
 
     async def handle(self, claim: Claim) -> None:
         """Release, replace or drop each waiting notice. Raises `ClaimLost`."""
@@ -52,40 +57,40 @@ class NoticeCheck:
     async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
         """Fail notices that cannot be checked, and call staff. The caller commits."""
         conversation = await uow.conversations.find(ConversationId(UUID(claim.key)))
-        if conversation is not None and await uow.order_notices.fail(conversation.id, code):
+        if conversation is not None and await uow.order_notifications.fail(conversation.id, code):
             conversation.need_attention(Attention.NOT_DELIVERED, at=await uow.now())
 
 
 async def _check_all(
-    uow: UnitOfWork, conversation: Conversation, writers: Mapping[NoticeSubject, Writer]
+    uow: UnitOfWork, conversation: Conversation, writers: Mapping[NotificationSubject, Writer]
 ) -> None:
-    notices = await uow.order_notices.waiting(conversation.id)
+    notices = await uow.order_notifications.waiting(conversation.id)
     channel = await uow.channels.get(conversation.channel_id)
     is_behind = is_waiting(channel.catch_up.heard_until, await uow.now())
     if is_behind and channel.unable_to_send_since is not None:
         return  # the messenger asks again
     await _move_deadlines(uow, notices, is_behind=is_behind)
 
-    kept: list[Notice] = []
+    kept: list[CustomerNotification] = []
     is_requeuing = False
     for waiting in notices:
         write = writers[waiting.record.source.subject]
-        notice = await write(uow, conversation, waiting)
-        await _renew_closed_link(uow, waiting, notice)
-        if notice is None or notice in kept:
-            await uow.order_notices.drop(waiting)
+        notification = await write(uow, conversation, waiting)
+        await _renew_closed_link(uow, waiting, notification)
+        if notification is None or notification in kept:
+            await uow.order_notifications.drop(waiting)
             continue
-        kept.append(notice)
+        kept.append(notification)
 
         # A replacement joins the end of the queue, so the later notices must follow it there.
-        is_requeuing = is_requeuing or notice.record != waiting.record
+        is_requeuing = is_requeuing or notification.record != waiting.record
         if not is_requeuing:
-            await uow.order_notices.release(waiting)
-        elif await uow.order_notices.drop(waiting):  # unless an undo was faster
-            await queue_notice(
+            await uow.order_notifications.release(waiting)
+        elif await uow.order_notifications.drop(waiting):  # unless an undo was faster
+            await queue_notification(
                 uow,
                 conversation,
-                notice,
+                notification,
                 reply_id=waiting.reply_id,
                 author=waiting.author,
                 activity_id=waiting.activity_id,
@@ -93,12 +98,14 @@ async def _check_all(
 
 
 async def _move_deadlines(
-    uow: UnitOfWork, notices: Sequence[WaitingNotice], *, is_behind: bool
+    uow: UnitOfWork, notices: Sequence[WaitingNotification], *, is_behind: bool
 ) -> None:
     """Add an outage's time now. To wait until the number has caught up would block the chat."""
     at = await uow.now()
-    sources = [notice.record.source for notice in notices]
-    confirmations = [source for source in sources if source.subject is NoticeSubject.CONFIRMATION]
+    sources = [notification.record.source for notification in notices]
+    confirmations = [
+        source for source in sources if source.subject is NotificationSubject.CONFIRMATION
+    ]
     for order_id in sorted({order_id for source in sources for order_id in source.order_ids}):
         order = await uow.orders.get(order_id)
         # Not at each check: in a long queue, every replacement would be outdated in its turn.
@@ -110,14 +117,14 @@ async def _move_deadlines(
 
 
 async def _renew_closed_link(
-    uow: UnitOfWork, waiting: WaitingNotice, notice: Notice | None
+    uow: UnitOfWork, waiting: WaitingNotification, notification: CustomerNotification | None
 ) -> None:
     """Ask for a new link or code if a notice has lost its own. That task checks the need."""
     source = waiting.record.source
-    if notice is None:
-        is_lost = source.subject is NoticeSubject.PAYMENT_LINK
+    if notification is None:
+        is_lost = source.subject is NotificationSubject.PAYMENT_LINK
     else:
-        is_lost = waiting.record.has_instructions and not notice.has_instructions
+        is_lost = waiting.record.has_instructions and not notification.has_instructions
     if not is_lost:
         return
 

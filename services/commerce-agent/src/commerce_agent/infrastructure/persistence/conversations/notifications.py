@@ -7,11 +7,11 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, Row, delete, func, literal, select, update
 from sqlalchemy.dialects.postgresql import aggregate_order_by
 
-from commerce_agent.application.ports.conversations.notice_store import (
-    NoticeRecord,
-    NoticeSource,
-    NoticeSubject,
-    WaitingNotice,
+from commerce_agent.application.ports.conversations.notification_store import (
+    NotificationRecord,
+    NotificationSource,
+    NotificationSubject,
+    WaitingNotification,
 )
 from commerce_agent.application.tasks import NOTIFICATION_TASK
 from commerce_agent.domain.entities.ticket import PLATFORM
@@ -28,27 +28,27 @@ from shared.persistence.tables import queue_messages, sends
 from shared.persistence.unit_of_work import Transaction
 
 
-class SqlNoticeStore:
-    """SQL implementation of `NoticeStore`."""
+class SqlNotificationStore:
+    """SQL implementation of `NotificationStore`."""
 
     def __init__(self, tx: Transaction) -> None:
         self._tx = tx
         self._is_waiting = (sends.c.tenant_id == tx.tenant_id) & (sends.c.state == "pending")
 
-    async def record(self, reply_id: ReplyId, record: NoticeRecord) -> None:
+    async def record(self, reply_id: ReplyId, record: NotificationRecord) -> None:
         stored = await self._to_json(record)
         statement = update(sends).where(self._is_waiting, sends.c.reply_id == reply_id)
         await self._tx.connection.execute(statement.values(notice=stored))
 
-    async def waiting(self, conversation_id: ConversationId) -> list[WaitingNotice]:
+    async def waiting(self, conversation_id: ConversationId) -> list[WaitingNotification]:
         query = (
             select(*sends.c["reply_id", "author", "created_at", "activity_id", "notice"])
-            .where(self._is_waiting, _is_notice_in(conversation_id))
+            .where(self._is_waiting, _is_notification_in(conversation_id))
             .order_by(sends.c.seq)
         )
         by_reply = {row.reply_id: row for row in await self._tx.connection.execute(query)}
         return [
-            WaitingNotice(
+            WaitingNotification(
                 reply_id=row.reply_id,
                 author=row.author,
                 queued_at=row.created_at,
@@ -69,15 +69,15 @@ class SqlNoticeStore:
         )
         return {row.reply_id: row.text for row in await self._tx.connection.execute(query)}
 
-    async def release(self, notice: WaitingNotice) -> None:
-        stored = await self._to_json(notice.record)
-        which = sends.c.reply_id == notice.reply_id
+    async def release(self, notification: WaitingNotification) -> None:
+        stored = await self._to_json(notification.record)
+        which = sends.c.reply_id == notification.reply_id
         await self._change(
             which, notice=stored, checked_at=func.platform_now(), released_by=PLATFORM
         )
 
-    async def drop(self, notice: WaitingNotice) -> bool:
-        which = sends.c.reply_id == notice.reply_id
+    async def drop(self, notification: WaitingNotification) -> bool:
+        which = sends.c.reply_id == notification.reply_id
         return await self._end(which, "cancelled", SendCancelled, OUTDATED)
 
     async def drop_caused_by(self, activity_id: UUID, *, except_for: Collection[OrderId]) -> None:
@@ -100,7 +100,7 @@ class SqlNoticeStore:
         await self._end(which, "cancelled", SendCancelled, OUTDATED)
 
     async def fail(self, conversation_id: ConversationId, code: str) -> bool:
-        return await self._end(_is_notice_in(conversation_id), "failed", SendFailed, code)
+        return await self._end(_is_notification_in(conversation_id), "failed", SendFailed, code)
 
     async def _end(
         self, which: ColumnElement[bool], state: str, event: type[SendEvent], code: str
@@ -131,7 +131,7 @@ class SqlNoticeStore:
             await self._tx.enqueue(send_task(row.id, row.conversation_id, row.seq))
         return changed
 
-    async def _to_json(self, record: NoticeRecord) -> dict[str, Any]:
+    async def _to_json(self, record: NotificationRecord) -> dict[str, Any]:
         source = record.source
         query = select(orders.c.id, orders.c.version).where(
             orders.c.tenant_id == self._tx.tenant_id, orders.c.id.in_(source.order_ids)
@@ -149,14 +149,16 @@ class SqlNoticeStore:
         }
 
 
-def _is_notice_in(conversation_id: ConversationId) -> ColumnElement[bool]:
+def _is_notification_in(conversation_id: ConversationId) -> ColumnElement[bool]:
     return (sends.c.conversation_id == conversation_id) & sends.c.notice.is_not(None)
 
 
-def _from_json(stored: Mapping[str, Any]) -> NoticeRecord:
+def _from_json(stored: Mapping[str, Any]) -> NotificationRecord:
     order_ids = tuple(OrderId(UUID(order["id"])) for order in stored["orders"])
-    return NoticeRecord(
-        source=NoticeSource(NoticeSubject(stored["subject"]), order_ids, stored["details"]),
+    return NotificationRecord(
+        source=NotificationSource(
+            NotificationSubject(stored["subject"]), order_ids, stored["details"]
+        ),
         digest=stored["digest"],
         has_instructions=stored["has_instructions"],
     )

@@ -14,8 +14,8 @@ from commerce_agent.infrastructure.llm.proposals.arguments import ProposeArgumen
 from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments
 from commerce_agent.infrastructure.llm.tools.knowledge_tools import Amount
 
-MAX_PICTURES: Final = 6
-PICTURES_HINT: Final = "If you read an amount in a picture of the shop, list it in `pictures`."
+MAX_IMAGES: Final = 6
+IMAGES_HINT: Final = "If you read an amount in a picture of the shop, list it in `pictures`."
 
 
 class PictureArguments(ToolArguments):
@@ -37,10 +37,10 @@ class ReadingPictures:
         files = [line.file for line in reversed(transcript) if line.file]
         shops = [file.picture for file in files if file.picture and not file.is_from_customer]
         customers = [file.picture for file in files if file.picture and file.is_from_customer]
-        shops = shops[: max(MAX_PICTURES // 2, MAX_PICTURES - len(customers))]
+        shops = shops[: max(MAX_IMAGES // 2, MAX_IMAGES - len(customers))]
         self._transcript = transcript
         self._shops = shops
-        self.paths = [*shops, *customers][:MAX_PICTURES]
+        self.paths = [*shops, *customers][:MAX_IMAGES]
         self._seen: Collection[str] = ()
         self._reason = UnreadReason.NO_VISION
 
@@ -74,7 +74,7 @@ class ReadingPictures:
         }
 
 
-def picture_parts(transcript: Lines, urls: ImageDataUrls) -> Iterator[dict[str, Any]]:
+def image_parts(transcript: Lines, urls: ImageDataUrls) -> Iterator[dict[str, Any]]:
     """Yield each picture once for the prompt, after the number of its latest message."""
     files = {
         line.file.picture: (number, line.file)

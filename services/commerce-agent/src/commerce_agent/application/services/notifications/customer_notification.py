@@ -6,7 +6,10 @@ from dataclasses import asdict, dataclass
 from hashlib import sha256
 from uuid import UUID
 
-from commerce_agent.application.ports.conversations.notice_store import NoticeRecord, NoticeSource
+from commerce_agent.application.ports.conversations.notification_store import (
+    NotificationRecord,
+    NotificationSource,
+)
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
@@ -15,27 +18,27 @@ from shared.kernel.ids import new_id
 
 
 @dataclass(frozen=True, slots=True)
-class Notice:
+class CustomerNotification:
     """The messages of a notice, written from the current state of its orders."""
 
-    source: NoticeSource
+    source: NotificationSource
     parts: Sequence[MessagePart]
     has_instructions: bool
     """It says how to pay."""
 
     @property
-    def record(self) -> NoticeRecord:
+    def record(self) -> NotificationRecord:
         content = json.dumps([asdict(part) for part in self.parts], sort_keys=True)
         digest = sha256(content.encode()).hexdigest()
-        return NoticeRecord(
+        return NotificationRecord(
             source=self.source, digest=digest, has_instructions=self.has_instructions
         )
 
 
-async def queue_notice(
+async def queue_notification(
     uow: UnitOfWork,
     conversation: Conversation,
-    notice: Notice,
+    notification: CustomerNotification,
     *,
     reply_id: ReplyId | None = None,
     author: str | None = None,
@@ -45,10 +48,10 @@ async def queue_notice(
     reply_id = reply_id or ReplyId(new_id())
     await uow.sends.add(
         conversation,
-        notice.parts,
+        notification.parts,
         kind=SendKind.NOTICE,
         reply_id=reply_id,
         author=author,
         activity_id=activity_id,
     )
-    await uow.order_notices.record(reply_id, notice.record)
+    await uow.order_notifications.record(reply_id, notification.record)
