@@ -7,7 +7,7 @@ from tests.support.gateway.app import a_member, is_problem
 from tests.support.gateway.console import console_member, text_of
 from tests.support.gateway.orders import orders_api as orders_api
 
-NEW_TERMS = {"made_to_order_only": False, "round_to": 0}
+NEW_TERMS = {"made_to_order_only": False, "round_to": 0, "due_by_ready_day": False}
 
 
 async def test_a_deposit_is_taken_listed_and_kept(orders_api):
@@ -34,17 +34,17 @@ async def test_a_deposit_is_taken_listed_and_kept(orders_api):
     assert (await orders_api.must("GET", "/receivables"))["count"] == 0
 
 
-async def test_the_terms_are_replaced_whole(orders_api):
+async def test_a_client_keeps_the_terms_that_it_does_not_name(orders_api):
     async def saved(terms):
         await orders_api.must("PUT", "/deposit-settings", terms)
         read = await orders_api.must("GET", "/deposit-settings")
         return tuple(read[name] for name in ("due_days", *NEW_TERMS))
 
     untouched = await orders_api.must("GET", "/deposit-settings")
-    assert await saved(untouched) == (None, False, 0)
-    assert await saved(untouched | {"due_days": 3}) == (3, False, 0)
-    assert await saved({"round_to": 1000, "made_to_order_only": True}) == (None, True, 1000)
-    assert await saved({"rule": {"percent": 50}, "due_days": 7}) == (7, False, 0)
+    assert await saved(untouched) == (7, False, 0, True)
+    assert await saved(untouched | {"due_days": 3}) == (3, False, 0, False)
+    assert await saved({"round_to": 1000, "made_to_order_only": True}) == (7, True, 1000, True)
+    assert await saved({"rule": {"percent": 50}, "due_days": 7}) == (7, True, 1000, False)
     refused = await orders_api.ask("PUT", "/deposit-settings", {"round_to": 7})
     is_problem(refused, 422, "bad_deposit")
 

@@ -31,7 +31,7 @@ async def test_the_limit_is_suggested_saved_and_does_not_hold_staff(http, work, 
 
     await http.post(f"{SETTINGS}/upload", data=form | {"approval_above": "1000"}, headers=owner)
 
-    assert (await work.must("GET", "/deposit-settings"))["approval_above"] == 1000
+    assert (await work.must("PUT", "/deposit-settings", {}))["approval_above"] == 1000
     assert (await work.placed(method="cash"))["status"] == "confirmed"
     await http.post(f"{SETTINGS}/upload", data=form, headers=owner)
     assert (await work.must("GET", "/deposit-settings"))["approval_above"] is None

@@ -102,7 +102,7 @@ async def test_the_form_proposes_made_to_order_products_and_sets_no_days(http, o
     await http.post(f"{url}/upload", data=form | {"rounds_deposit": "true"}, headers=owner)
 
     terms = await orders_api.must("GET", "/deposit-settings")
-    assert (terms["made_to_order_only"], terms["due_days"]) == (True, None)
+    assert (terms["made_to_order_only"], terms["due_by_ready_day"]) == (True, True)
     assert terms["round_to"] == 1000
 
 

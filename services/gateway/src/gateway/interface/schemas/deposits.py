@@ -1,5 +1,6 @@
 """Schemas of deposit rules, the rest of an order, and who owes what."""
 
+from dataclasses import replace
 from datetime import datetime
 from typing import Annotated
 
@@ -7,6 +8,7 @@ from pydantic import AliasChoices, ConfigDict, Field
 
 from commerce_agent.application.queries.receivables import Receivables
 from commerce_agent.domain.value_objects.deposits import (
+    DEFAULT_DUE_DAYS,
     MAX_DEPOSIT,
     MAX_DUE_DAYS,
     DepositRule,
@@ -46,24 +48,30 @@ class DepositSettingsBody(RequestBody):
     )
     made_to_order_only: bool = Field(
         default=False,
-        description="`rule` covers only products with `lead_days`.",
+        description="`rule` covers only products with `lead_days`. Unchanged if left out.",
     )
     round_to: MinorUnitsInput = Field(
         default=0,
-        description="1000 rounds a computed deposit to the nearest Rp1.000, and 0 does not.",
+        description="1000 rounds a computed deposit to the nearest Rp1.000, and 0 does not."
+        " Unchanged if left out.",
     )
-    due_days: int | None = Field(
-        default=None,
+    due_days: int = Field(
+        default=DEFAULT_DUE_DAYS,
         strict=True,
         ge=1,
         le=MAX_DUE_DAYS,
-        description="Days until the rest is due, for an order without an agreed time. With"
-        " null, the rest is due by the ready day, or after 7 days if the order has none.",
+        description="Days until the rest is due, for an order without an agreed time. If left"
+        " out, the rest is due by the ready day, or after 7 days if the order has none.",
     )
     approval_above: MinorUnitsInput | None = Field(
         default=None,
         description="A cash or COD order from a chat waits for approval above this amount, in"
-        " minor units. Null for no limit.",
+        " minor units. Null for no limit. Unchanged if left out.",
+    )
+    due_by_ready_day: bool = Field(
+        default=False,
+        description="True while the shop has not set `due_days`, which then reads 7. Sent back"
+        " with that 7, it leaves them unset.",
     )
 
     @classmethod
@@ -74,17 +82,23 @@ class DepositSettingsBody(RequestBody):
             made_to_order_only=settings.made_to_order_only,
             approval_above=settings.approval_above,
             round_to=settings.round_to,
-            due_days=settings.due_days,
+            due_days=settings.due_days or DEFAULT_DUE_DAYS,
+            due_by_ready_day=settings.due_days is None,
         )
 
-    def settings(self) -> DepositSettings:
-        return DepositSettings(
+    def settings(self, current: DepositSettings) -> DepositSettings:
+        """Return the new terms. The fields that say so keep their value if they are left out."""
+        given = self.model_dump(
+            include={"made_to_order_only", "round_to", "approval_above"}, exclude_unset=True
+        )
+        is_sent_back = self.due_by_ready_day and self.due_days == DEFAULT_DUE_DAYS
+        has_days = "due_days" in self.model_fields_set and not is_sent_back
+        return replace(
+            current,
             rule=self.rule.rule() if self.rule else None,
             min_total=self.min_total,
-            made_to_order_only=self.made_to_order_only,
-            approval_above=self.approval_above,
-            round_to=self.round_to,
-            due_days=self.due_days,
+            due_days=self.due_days if has_days else None,
+            **given,
         )
 
 

@@ -44,7 +44,8 @@ async def set_deposit_settings(
     body: DepositSettingsBody, tenant: ShopWriter, deposits: Service[DepositService]
 ) -> DepositSettingsBody:
     """Replace the shop's deposit terms. Placed orders keep their deposits."""
-    return DepositSettingsBody.of(await deposits.save_settings(tenant, body.settings()))
+    terms = body.settings(await deposits.settings(tenant))
+    return DepositSettingsBody.of(await deposits.save_settings(tenant, terms))
 
 
 @router.post("/orders/{order_id}/request-rest", responses=errors(409))
