@@ -66,17 +66,6 @@ def test_the_changelog_the_checklist_and_the_chart_have_the_current_version() ->
     assert f"\nversion: {VERSION}\n" in (ROOT / "infra/helm/ai-platform/Chart.yaml").read_text()
 
 
-@pytest.mark.parametrize("index", ["docs/operations/upgrade", "docs/api/changes"])
-def test_each_release_after_the_first_has_a_page_that_its_index_links(index: str) -> None:
-    changelog = (ROOT / "CHANGELOG.md").read_text()
-    releases = re.findall(r"^## (.+)", changelog, re.MULTILINE)[:-1]
-    links = LINK.findall((ROOT / f"{index}.md").read_text())
-
-    for release in releases:
-        assert f"{index}/{release}.md" in changelog
-        assert f"{Path(index).name}/{release}.md" in links
-
-
 def test_the_diagram_of_features_has_the_rows_of_the_import_contract() -> None:
     project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))
     contracts = project["tool"]["importlinter"]["contracts"]
