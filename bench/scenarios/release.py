@@ -69,6 +69,8 @@ def unpack(commit: str, folder: Path) -> Path:
         raise SystemExit(f"Commit {commit} is not in this clone. Run: git fetch --unshallow")
     folder.mkdir()
     subprocess.run(["tar", "-x", "-C", folder], input=archive.stdout, check=True)
+    # Releases up to 0.8.0 import orjson, which can need a compiler. LangSmith installs its fork.
+    (folder / "orjson.py").write_text("from meteorjson import *\n")
     return folder
 
 
