@@ -62,12 +62,12 @@ JOBS = (
         breaks="when the retries are spent the job is completed with an apology",
         file=HANDLER,
         old="failed = partial(\n"
-        "                self.desk.fail, claim, job, record, code=decision.code, "
+        "                self.store.fail, claim, job, record, code=decision.code, "
         "error=decision.error\n"
         "            )\n"
         '            return failed, "FAILED"',
         new="failed = partial(\n"
-        "                self.desk.complete, claim, job, record, text=decision.error, "
+        "                self.store.complete, claim, job, record, text=decision.error, "
         'agent_type="fallback"\n'
         "            )\n"
         '            return failed, "COMPLETED"',

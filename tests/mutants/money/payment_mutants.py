@@ -32,10 +32,10 @@ MONEY = (
         name="webhook-believed",
         breaks="a signed webhook alone marks an order as paid",
         file=f"{SERVICES}/payments/status_sync.py",
-        old="                answer = await find_status(gateway, payment)\n",
+        old="                transaction_status = await find_status(gateway, payment)\n",
         new="""                from commerce_agent.application.ports.payments import gateway as port
 
-                answer = TransactionStatus(
+                transaction_status = TransactionStatus(
                     reference=payment.reference,
                     state=port.TransactionState.PAID,
                     amount=payment.amount,
@@ -50,8 +50,8 @@ MONEY = (
         name="sandbox-accepted",
         breaks="play money pays a real order",
         file=f"{SERVICES}/payments/outcomes.py",
-        old="if self.answer.is_production != self.payment.is_production:",
-        new="if self.answer.reference is None:",
+        old="if self.transaction_status.is_production != self.payment.is_production:",
+        new="if self.transaction_status.reference is None:",
         tests=(f"{OUTCOMES}::test_sandbox_payment_does_not_pay_a_real_order",),
         says='assert await payment_env.standing(order) == ("confirmed", 10, 2)',
     ),
@@ -113,8 +113,8 @@ MONEY = (
         name="transaction-pays-twice",
         breaks="one DANA transaction pays two orders",
         file=f"{SERVICES}/payments/status_sync.py",
-        old="if await _belongs_to_other_payment(uow, payment, answer):",
-        new="if answer.reference is None:",
+        old="if await _belongs_to_other_payment(uow, payment, transaction_status):",
+        new="if transaction_status.reference is None:",
         tests=(f"{MIDTRANS}::test_of_two_payments_that_race_for_a_transaction_one_gets_it",),
         says="assert await payment_env.money() ==",
     ),

@@ -7,7 +7,6 @@ import pickle
 import pytest
 from pydantic import TypeAdapter
 
-from ai_platform.catalog.display import report_as_json
 from commerce_agent.application.ports.imports.import_store import ImportFailure
 from commerce_agent.application.ports.imports.sheets import SheetRow, UnreadableFile
 from commerce_agent.application.services.imports.report import RowError
@@ -100,7 +99,7 @@ def test_a_detail_that_a_subclass_assigns_becomes_a_row_error():
 
 def test_the_command_prints_a_row_error_as_rest_does():
     report = ImportReport(applied=False, faults=[RowError.of(2, BadCell(Detail(TWICE, name="5%")))])
-    assert report_as_json(report)["faults"] == [
+    assert report.as_json()["faults"] == [
         {"row": 2, "column": "", "code": "bad_cell", "detail": "5% appears twice"}
     ]
 

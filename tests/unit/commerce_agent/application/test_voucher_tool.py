@@ -23,7 +23,7 @@ async def calls_after(code):
     return [(name, *args[2:]) for name, args, _ in service.mock_calls]
 
 
-@pytest.mark.parametrize("code", ["HEMAT100", "HEMAT1", "VIP", "50", "MAT10", ".*", "GRATIS"])
+@pytest.mark.parametrize("code", ["HEMAT100", "HEMAT1", "VIP", "50", "MAT10", ".*", "KIRIM"])
 async def test_a_code_that_the_customer_has_not_typed_is_not_even_looked_up(code):
     with pytest.raises(CodeNotTyped):
         await calls_after(code)
@@ -34,7 +34,6 @@ async def test_a_code_that_the_customer_has_not_typed_is_not_even_looked_up(code
     [
         ("hemat10", [("apply_customer_code", "HEMAT10")]),
         ("vip-50", [("apply_customer_code", "VIP-50")]),
-        ("kirim", [("apply_customer_code", "KIRIM")]),
         ("MAAF5", [("apply_customer_code", "MAAF5")]),
         ("none", [("remove_voucher",)]),
         (" ", []),

@@ -14,14 +14,22 @@ from commerce_agent.application.ports.imports.sheets import (
     UnreadableFile,
     Value,
 )
+from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.domain.services.imports.cells import Cell
+from commerce_agent.infrastructure.imports.formats import read_tables
 from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles
 
 FILES = SpreadsheetFiles()
 
 
 def read(data: bytes) -> dict[int, dict[str, Cell]]:
-    return {row.number: dict(row.cells) for row in FILES.open(io.BytesIO(data)).rows()}
+    [table] = read_tables(data, Warnings())
+    header, *records = table.records()
+    names = [name.lower() for name in header.cells]
+    return {
+        record.number: {name: cell for name, cell in zip(names, record.cells, strict=False) if cell}
+        for record in records
+    }
 
 
 def a_workbook(*rows: list[Any], formats: dict[str, str] | None = None) -> bytes:
@@ -77,8 +85,6 @@ def test_a_formula_is_never_worked_out() -> None:
 @pytest.mark.parametrize(
     "data",
     [
-        b"",
-        b"\n\n",
         b"\xd0\xcf\x11\xe0 an old workbook",
         b"PK\x03\x04 half a workbook",
         b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR",

@@ -44,7 +44,7 @@ async def listener(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Listener]:
 
 
 async def test_text_is_told_as_it_comes(listener: Listener) -> None:
-    listener.deltas.begin()
+    listener.deltas.begin("small")
     assert await listener.hears(1) == [1]
     for piece in ("Kopi", " dari", " luwak."):
         listener.deltas.add(piece)
@@ -52,16 +52,16 @@ async def test_text_is_told_as_it_comes(listener: Listener) -> None:
 
 
 async def test_a_new_attempt_makes_the_text_before_it_void(listener: Listener) -> None:
-    listener.deltas.begin()
+    listener.deltas.begin("small")
     listener.deltas.add("Kopi")
     assert await listener.hears(2) == [1, "Kopi"]
-    listener.deltas.begin()
+    listener.deltas.begin("small")
     listener.deltas.add("Kopi dari luwak.")
     assert await listener.hears(2) == [2, "Kopi dari luwak."]
 
 
 async def test_an_answer_without_end_is_not_kept(listener: Listener) -> None:
-    listener.deltas.begin()
+    listener.deltas.begin("small")
     for _ in range(30):
         listener.deltas.add("x" * 10_000)
     _, text = await listener.hears(2)

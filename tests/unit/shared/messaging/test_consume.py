@@ -31,9 +31,8 @@ QUICK = QueueSettings(
 
 
 class OutOfBeans(Conflict):
-    """There are no beans."""
-
     code = "out_of_beans"
+    message = "There are no beans."
 
 
 class Shop:

@@ -16,6 +16,7 @@ from starlette.requests import HTTPConnection
 from commerce_agent.application.queries.conversation_queries import ConversationQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.services.orders.order_service import OrderService
+from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.repositories.customer_repository import CustomerRepository
 from commerce_agent.domain.repositories.order_repository import OrderRepository
@@ -223,6 +224,7 @@ async def get_payment_repository(uow: _RequestWork) -> PaymentRepository:
 
 
 get_order_service = provider(OrderService)
+get_payment_service = provider(PaymentService)
 
 
 async def get_unfiltered_conversation_queries(request: Request) -> ConversationQueries:

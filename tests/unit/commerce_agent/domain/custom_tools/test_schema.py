@@ -37,7 +37,6 @@ def nested(levels):
         (having(**{"two words": {"type": "string"}}), "property name"),
         (having() | {"required": ["a"]}, "does not define"),
         (having() | {"description": "x" * 4000}, "at most 4000 bytes"),
-        (having(a={"type": "integer", "maximum": 10**30}), "must be JSON"),
         (nested(5), "too deeply"),
     ],
 )

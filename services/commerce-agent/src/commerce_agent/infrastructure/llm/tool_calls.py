@@ -70,8 +70,9 @@ _OUTAGE_NOTE: Final = (
 
 
 class WrongState(UnknownTool):
+    """The model called a tool that may not run in this conversation state."""
+
     code = "wrong_state"
-    message = "The model called a tool that may not run in this conversation state."
 
 
 class BadArguments(Invalid):
