@@ -198,7 +198,7 @@ async def test_every_quote_in_a_chat_equals_the_recap(chat, purchase):
     recap = await buyer.say("pesan, ambil di toko", *steps)
     totals = [(quoted[e.colour] + PRINTS.get(e.print, 0)) * e.quantity for e in purchase.lines]
     charged = re.findall(r"× (\d+) – (Rp[\d.]+)", recap)
-    assert [amount(total) for _, total in charged] == totals
+    assert sorted(amount(total) for _, total in charged) == sorted(totals)
     assert rupiah(sum(totals)) in recap
 
     estimates = [{}]

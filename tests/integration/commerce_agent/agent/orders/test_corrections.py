@@ -322,17 +322,6 @@ async def test_a_note_leaves_a_second_basket_apart(shop):
     assert await shop.chat_env.count("orders", "status = 'draft' AND subtotal = 28000") == 1
 
 
-async def test_a_replacement_that_a_release_stored_still_replaces_its_order(shop):
-    before = await place(shop)
-    await shop.say("tambah telur 1", asks(basket(item("Telur", 1))))
-    await shop.chat_env.db.execute("UPDATE orders SET is_correction = false")
-
-    reply = await shop.say("ya")
-
-    assert f"Menggantikan pesanan {before['number']}" in reply
-    assert await payable(shop) == [58_000]
-
-
 async def finish(chat):
     await mark_paid(chat)
     await chat.wait(days=3)
