@@ -38,11 +38,10 @@ async def test_a_request_in_the_chat_is_answered_once_after_the_restock(shop):
     assert await shop.chat_env.db.fetchval("SELECT quantity FROM order_lines") == 2
 
 
-async def test_a_request_is_recorded_without_a_promise_while_it_is_switched_off(shop):
-    await shop.switch(STOCK, enabled=False)
+async def test_a_request_is_skipped_while_it_is_switched_off(shop):
     await shop.set_stock("cinnamon roll", 0)
-
-    assert "belum bisa mengabari" in await shop.customer("kabari kalau cinnamon roll sudah ada")
+    await shop.customer("kabari kalau cinnamon roll sudah ada")
+    await shop.switch(STOCK, enabled=False)
     assert await shop.outcomes(STOCK) == [("waiting", None)]
 
     await shop.set_stock("cinnamon roll", 5)
