@@ -6,6 +6,7 @@ from commerce_agent.infrastructure.persistence.tenants.repository import to_sell
 from shared.persistence.migrate import migrate
 from tests.support import rows
 
+BY_DISTANCE = {"tiers": [[5, 10_000]], "origin": [-6.9, 107.6]}
 FEES = [
     ({"free_by_choice": True}, 0),
     ({"free_by_choice": False, "service_fee": 1_000}, None),
@@ -14,6 +15,11 @@ FEES = [
     ({"service_fee": 1_000}, 0),
     ({"pick_up": False}, 0),
     ({"pick_up": False, "free_from": 200_000}, None),
+    ({"free_by_choice": True, "free_from": 100_000}, None),
+    ({"free_by_choice": True, "free_from": 0}, 0),
+    ({"free_by_choice": True, "delivers": False}, None),
+    ({"service_fee": 1_000} | BY_DISTANCE, None),
+    ({"free_by_choice": True} | BY_DISTANCE, None),
 ]
 
 
