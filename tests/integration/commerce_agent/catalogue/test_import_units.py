@@ -141,6 +141,17 @@ async def test_a_written_zero_is_sold_out_unless_she_does_not_count(lists, optio
     assert (ready.products, ready.orderable, ready.obstacles["no_price"]) == (5, orderable, 1)
 
 
+@pytest.mark.parametrize(("first_list", "sellable"), [("Air,3000,5", 7), ("Air,3000,", None)])
+async def test_an_answer_is_kept_only_in_a_shop_that_has_never_counted(lists, first_list, sellable):
+    await lists.take(f"Nama,Harga,Stok\n{first_list}")
+    await lists.take("Nama,Harga,Stok\nSoto,9000,0", options=ImportOptions(counts_stock=False))
+
+    await lists.take("Kode,Nama,Harga,Stok\nTEH,Teh,4000,7")
+
+    async with lists.editing("TEH") as (_, tea):
+        assert tea.sellable == sellable
+
+
 async def test_a_zero_for_a_dish_without_a_count_is_reported(lists):
     await lists.take("Nama,Harga\nSoto,9000")
 

@@ -224,12 +224,11 @@ class StockService:
             await commit_edits(uow)
 
     async def counts_stock(self, tenant_id: TenantId) -> bool | None:
-        """Return the shop's answer, or ``None`` to ask. A shop that has counted is not asked."""
+        """Return the shop's answer, or ``None`` to ask."""
         async with self.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
-            if tenant.selling.counts_stock is None and await uow.products.has_counted_stock():
-                return True
-            return tenant.selling.counts_stock
+            has_counts = await uow.products.has_counted_stock()
+        return tenant.selling.effective_counts_stock(has_counted_stock=has_counts)
 
     async def set_counts_stock(self, tenant_id: TenantId, counts: bool) -> None:
         """Store whether the console counts new products. Existing ones stay as they are."""

@@ -91,7 +91,11 @@ class CatalogueSheets:
         async with self.imports.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
             today = (await uow.now()).astimezone(ZoneInfo(tenant.timezone)).date()
+            has_counts = await uow.products.has_counted_stock()
         options = options or ImportOptions()
+        shop_counts = tenant.selling.effective_counts_stock(has_counted_stock=has_counts)
+        counting = CountingRules(options.counts_stock, shop_counts)
+        keeps_counts = bool(has_counts or shop_counts or options.counts_stock)
         request = ParseRequest(ListKind.PRODUCTS, options, tenant.currency)
         repairs = Repairs(options.repairs)
         warnings = Warnings()
@@ -100,8 +104,9 @@ class CatalogueSheets:
 
         async with AsyncExitStack() as stack:
             source, parsed = await self._read(stack, file, request)
-            plan = await self._plan(tenant, source, parsed, options, repairs)
-            writer = self._writer(tenant, today, options, plan, parsed, repairs, warnings)
+            plan_options = replace(options, counts_stock=keeps_counts)
+            plan = await self._plan(tenant, source, parsed, plan_options, repairs)
+            writer = self._writer(tenant, today, options, plan, parsed, repairs, warnings, counting)
             writer.import_id = import_id or writer.import_id
             report = await self.imports.run(
                 tenant_id,
@@ -122,7 +127,7 @@ class CatalogueSheets:
             options,
             unpriced=plan.unpriced,
             doubtful_prices=writer.doubtful_prices,
-            shop_counts=tenant.selling.counts_stock,
+            shop_counts=shop_counts,
         )
         if report.applied:
             await self._store_answers(plan, writer, options)
@@ -138,7 +143,7 @@ class CatalogueSheets:
             await uow.import_changes.forget_others(writer.import_id, only_earlier=True)
             await uow.import_changes.add_answers(writer.import_id, answers)
             tenant = await uow.tenants.get(writer.tenant_id)
-            if options.counts_stock is not None and tenant.selling.counts_stock is None:
+            if writer.counting.is_first_answer and tenant.selling.counts_stock is None:
                 rules = replace(tenant.selling, counts_stock=options.counts_stock)
                 tenant.set_selling_rules(rules, at=self.now())
             await uow.commit()
@@ -152,6 +157,7 @@ class CatalogueSheets:
         parsed: FileReport,
         repairs: Repairs,
         warnings: Warnings,
+        counting: CountingRules,
     ) -> CatalogueWriter:
         is_export = is_own_export(sheet.columns)
         prices = PriceRules(
@@ -170,7 +176,7 @@ class CatalogueSheets:
             is_export=is_export,
             prices=prices,
             confirms_prices=bool(options.confirms_prices),
-            counting=CountingRules(options.counts_stock, tenant.selling.counts_stock),
+            counting=counting,
             renames=all(column.field not in ("name", "sku") for column in parsed.suggestions),
         )
 
@@ -229,9 +235,7 @@ class CatalogueSheets:
     ) -> ListUpdate:
         async with self.imports.uow(tenant.id) as uow:
             answers = await uow.import_changes.answers()
-            has_counts = await uow.products.has_counted_stock()
-        counts = bool(has_counts or tenant.selling.counts_stock or options.counts_stock)
-        options = replace(options, answers=answers | dict(options.answers), counts_stock=counts)
+        options = replace(options, answers=answers | dict(options.answers))
         variants = await self.variants(tenant.id)
         has_codes = any(column.field == "sku" for column in parsed.suggestions)
         return await asyncio.to_thread(

@@ -71,6 +71,12 @@ class SellingRules:
                 "the reminder must be at most one day before the reservation ends"
             )
 
+    def effective_counts_stock(self, *, has_counted_stock: bool) -> bool | None:
+        """Return the shop's answer, or ``None`` to ask. A shop that has counted is not asked."""
+        if self.counts_stock is None and has_counted_stock:
+            return True
+        return self.counts_stock
+
     def max_units_of(self, product: _Product) -> int:
         """Return `max_units` for a product, in whole units."""
         prices = (

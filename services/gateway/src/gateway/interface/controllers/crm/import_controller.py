@@ -124,7 +124,8 @@ class ImportQuestionResponse(ResponseBody):
     - `name:…`: whether a name means the shop's similar one. The answer holds for later lists.
     - `price:SKU`: the price of a line such as "Bayam 5-6rb", written as `5500`.
     - `doubtful_prices`: whether to import prices that may be typing errors.
-    - `counts_stock`: whether this list's stock is counted. A shop's first answer is kept.
+    - `counts_stock`: whether this list's stock is counted. A shop that has never counted keeps
+      its first answer.
     - `unlisted`: whether the uncounted goods that the list lacks are sold out.
     """
 

@@ -16,7 +16,12 @@ class CountingRules:
     answer: bool | None = None
     """The owner's answer for this file to "Do you count stock?"."""
     shop_counts: bool | None = None
-    """Her earlier answer."""
+    """`SellingRules.effective_counts_stock` from before this file."""
+
+    @property
+    def is_first_answer(self) -> bool:
+        """Whether the answer becomes the shop's setting. Any other is for this file only."""
+        return self.answer is not None and self.shop_counts is None
 
     def mode(self, values: Mapping[str, Any], old: Variant | None, *, is_export: bool) -> StockMode:
         written = _written_mode(values, old)
