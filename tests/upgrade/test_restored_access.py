@@ -1,8 +1,12 @@
 """A restored file gives back no access that was taken away after it."""
 
+from datetime import timedelta
+
+from ai_platform.backup.access import read_access, withdraw_access
 from ai_platform.backup.create import Source
 from ai_platform.backup.folder import DAILY, BackupFolder
 from ai_platform.backup.schedule import BackupSchedule
+from shared.persistence.connect import connect
 from tests.support.backups import run
 from tests.support.gateway.app import MASTER_KEY, PEPPER, a_key, a_shop, running, settings_for
 from tests.support.gateway.staff import PASSWORD, add_member
@@ -55,3 +59,30 @@ async def test_members_keys_and_passwords_stay_removed(test_database, postgres, 
     assert statuses == [200, 401, 401]
     assert signs_in == {"kept", "demoted", "promoted"}
     assert [roles[members[name]["email"]] for name in ("demoted", "promoted")] == ["agent"] * 2
+
+
+async def test_a_shop_that_changed_hands_keeps_an_owner(test_database):
+    db = test_database
+    shops = {name: await a_shop(db) for name in ("promoted", "returned", "joined")}
+    await a_shop(db)  # only programs use it, so it lacks no owner
+    async with running(settings_for(db)) as http:
+        for name, shop in shops.items():
+            await add_member(http, db, shop, f"{name}@toko.example", role="owner")
+            await add_member(http, db, shop, f"former-{name}@toko.example", role="admin")
+    later = await read_access(db.owner_url)
+    await db.execute("""
+        UPDATE memberships SET role = CASE role WHEN 'owner' THEN 'agent' ELSE 'owner' END,
+                               active = email <> 'returned@toko.example'
+    """)
+    await db.execute("UPDATE memberships SET id = gen_random_uuid() WHERE email LIKE 'joined@%'")
+
+    connection = await connect(db.owner_url)
+    try:
+        report = await withdraw_access(connection, [later], since=later.at - timedelta(hours=1))
+    finally:
+        await connection.close()
+
+    owners = await db.fetch("SELECT email FROM memberships WHERE active AND role = 'owner'")
+    assert {row["email"] for row in owners} == {"promoted@toko.example", "returned@toko.example"}
+    assert report[-2].endswith(": promoted@toko.example, returned@toko.example.")
+    assert report[-1].endswith(f"--role owner`: {shops['joined'].slug}.")

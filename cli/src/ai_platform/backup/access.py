@@ -79,6 +79,23 @@ _CHANGE_RIGHTS: Final = f"""
       AND (m.role, m.preset, m.rights, m.sees, m.team) IS DISTINCT FROM {_LATER_RIGHTS}
     RETURNING m.email
     """
+_LATER_OWNERS_OF_OWNERLESS_SHOPS: Final = f"""
+    SELECT * FROM ({_LATER_MEMBERS}) later
+    WHERE active AND role = 'owner'
+      AND tenant_id NOT IN (SELECT tenant_id FROM memberships WHERE active AND role = 'owner')
+    """
+# The exception: the steps before have taken away every owner that the backup had.
+_PROMOTE_OWNERS: Final = f"""
+    UPDATE memberships m
+    SET (role, preset, rights, sees, team) = {_LATER_RIGHTS}, active = true, version = version + 1
+    FROM ({_LATER_OWNERS_OF_OWNERLESS_SHOPS}) later
+    WHERE (m.tenant_id, m.id) = (later.tenant_id, later.id)
+    RETURNING m.email
+    """
+_OWNERLESS_SHOPS: Final = f"""
+    SELECT slug FROM tenants
+    WHERE id IN (SELECT tenant_id FROM ({_LATER_OWNERS_OF_OWNERLESS_SHOPS}) owners)
+    """
 _DROP_PASSWORDS: Final = f"""
     UPDATE memberships m SET password_hash = NULL, version = version + 1
     FROM ({_LATER_MEMBERS}) later
@@ -91,6 +108,12 @@ _STEPS: Final = (
     (_DEACTIVATE, "Members who stay deactivated"),
     (_CHANGE_RIGHTS, "Members who keep their later rights"),
     (_DROP_PASSWORDS, "Changed passwords, to set again with `ai-platform users set-password`"),
+    (_PROMOTE_OWNERS, "Members who stay owners, because their shop would have none"),
+    (
+        _OWNERLESS_SHOPS,
+        "Shops whose owner joined after the backup, to add again with"
+        " `ai-platform users add EMAIL --tenant SLUG --name NAME --role owner`",
+    ),
 )
 
 
