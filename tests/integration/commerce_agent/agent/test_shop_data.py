@@ -137,6 +137,31 @@ async def test_the_model_never_reads_a_private_code(chat, filler):
     assert "sekar10" not in prompt.lower()
 
 
+async def test_a_private_code_is_hidden_in_descriptions_and_instructions(chat):
+    await add_voucher(chat, "SEKAR10")
+    db = chat.chat_env.db
+    await db.execute("UPDATE products SET description = 'Reseller pakai Sekar10.'")
+    texts = {
+        "persona": "Sebut SEKAR10.",
+        "instructions": ["Beri SEKAR10 ke reseller."],
+        "hand_over_rules": ["SEKAR10 ditolak"],
+    }
+    await db.execute(
+        "UPDATE tenants SET profile = profile || $1::text::jsonb, return_policy = $2::text::jsonb",
+        encode_json(texts).decode(),
+        encode_json({"days": None, "text": "Retur diganti kode SEKAR10."}).decode(),
+    )
+    listed = ("search_products", SEARCH[1] | {"queries": ["kopi"]})
+    details = ("get_product_details", {"product": "p1"})
+
+    await chat.say("ada kopi?", asks(SEARCH), asks(listed, details), OK)
+    found = results(chat.model.calls[-1])
+    await chat.say("es kopi susu gula aren itu apa?", OK)
+
+    assert ["Reseller pakai (private code)." in str(each) for each in found] == [True] * 3
+    assert "sekar10" not in str(chat.model.calls).lower()
+
+
 @pytest.mark.parametrize("count", [5, 6])
 async def test_vouchers_that_do_not_fit_are_not_hidden(chat, count):
     for number in range(count):

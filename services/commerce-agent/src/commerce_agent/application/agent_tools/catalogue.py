@@ -44,6 +44,7 @@ from commerce_agent.application.queries.product_queries import (
 from commerce_agent.application.services.follow_ups.stock_requests import StockRequestService
 from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.domain.entities.customer import RecipientOptedOut
+from commerce_agent.domain.services.text.voucher_codes import hide_codes
 from commerce_agent.domain.value_objects.catalogue.axes import image_of
 from commerce_agent.domain.value_objects.catalogue.stock import StockMode
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
@@ -98,7 +99,7 @@ class CatalogueTools:
         limit = MAX_MATCHES if query.strip() or category else MAX_PRODUCTS
         found = await self.search.search(context.tenant_id, query, category=category, limit=limit)
         listed = found.products[: MAX_PRODUCTS if found.near else limit]
-        rows = await with_customer_prices(context, self.price_lists, listed)
+        rows = await for_customer(context, self.price_lists, listed)
         best = rows[:MAX_PRODUCTS]
         interest = Interest.of(query, context.customer_text)
         data: dict[str, Any] = {
@@ -123,7 +124,7 @@ class CatalogueTools:
             whole = for_sale(await self.products.get_many(context.tenant_id, [r.id for r in rows]))
             if sum(len(each.variants) for each in whole) > sum(len(r.variants) for r in rows):
                 data["left_out"] = "variants outside the budget; get_product_details has all"
-                rows = await with_customer_prices(context, self.price_lists, whole)
+                rows = await for_customer(context, self.price_lists, whole)
         outcome = _search_outcome(context, data, rows, described={row.id for row in best})
         return replace(outcome, kind=CallOutcome.done_if(rows))
 
@@ -225,7 +226,7 @@ class CatalogueTools:
         # read again, because a line with a budget finds only some of a product's variants
         ids = list(dict.fromkeys(row.id for line in lines for row in (*line.shown, *line.others)))
         whole = for_sale(await self.products.get_many(context.tenant_id, ids))
-        priced = await with_customer_prices(context, self.price_lists, whole)
+        priced = await for_customer(context, self.price_lists, whole)
         rows = {row.id: replace(row, description=_cut(row, _MAX_SUMMARY_LENGTH)) for row in priced}
         described = {row.id for line in lines for row in line.shown}
         data = list_data(context, lines, rows)
@@ -237,15 +238,17 @@ class CatalogueTools:
     async def _row(self, context: AgentContext, product: str) -> ProductRow:
         handle = context.handles.get(product)
         rows = await self.products.get_many(context.tenant_id, [handle.product_id])
-        if not (offered := await with_customer_prices(context, self.price_lists, for_sale(rows))):
+        if not (offered := await for_customer(context, self.price_lists, for_sale(rows))):
             raise NotForSale
         return offered[0]
 
 
-async def with_customer_prices(
+async def for_customer(
     context: AgentContext, price_lists: PriceListService | None, rows: Sequence[ProductRow]
 ) -> Sequence[ProductRow]:
-    """Return products at the prices of the conversation's customer."""
+    """Return products at the prices of the conversation's customer, and without private codes."""
+    if codes := context.background.private_codes:
+        rows = [replace(row, description=hide_codes(row.description, codes)) for row in rows]
     if price_lists is None or not context.has_price_list:
         return rows
     return await price_lists.priced_for(context.tenant_id, context.customer_id, rows)

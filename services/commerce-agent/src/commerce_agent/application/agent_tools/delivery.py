@@ -15,7 +15,7 @@ from commerce_agent.application.agent_tools.addresses.regions import (
     with_region,
 )
 from commerce_agent.application.agent_tools.basket_lines import variant_required
-from commerce_agent.application.agent_tools.catalogue import with_customer_prices
+from commerce_agent.application.agent_tools.catalogue import for_customer
 from commerce_agent.application.agent_tools.context import (
     AgentContext,
     ToolOutcome,
@@ -418,7 +418,7 @@ class DeliveryTools:
             return list(basket.lines), None
         handle = context.handles.get(code)
         found = await self.products.get_many(context.tenant_id, [handle.product_id])
-        rows = await with_customer_prices(context, self.price_lists, found)
+        rows = await for_customer(context, self.price_lists, found)
         variants = [
             v for r in for_sale(rows) for v in r.variants if handle.variant_id in (None, v.id)
         ]

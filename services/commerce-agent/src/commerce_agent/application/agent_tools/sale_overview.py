@@ -14,7 +14,7 @@ from commerce_agent.application.agent_tools.background import (
 from commerce_agent.application.agent_tools.catalogue import (
     by_interest,
     describe_products,
-    with_customer_prices,
+    for_customer,
 )
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
@@ -152,7 +152,7 @@ class SaleOverview:
         ranked = sorted(by_interest(rows, interest), key=lambda row: row.id not in choices)
         kept = {row.id for row in ranked[:MAX_EARLIER_PRODUCTS]}
         rows = [row for row in rows if row.id in kept]
-        offered = await with_customer_prices(context, self.price_lists, rows)
+        offered = await for_customer(context, self.price_lists, rows)
         return describe_products(context, offered, interest)
 
 

@@ -18,6 +18,7 @@ from commerce_agent.application.services.orders.deals import DealService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.customer_texts.deals import waiting_line
 from commerce_agent.domain.services.customer_texts.orders import basket_text
+from commerce_agent.domain.services.text.voucher_codes import hide_codes
 from commerce_agent.domain.value_objects.deposits import MAX_DUE_DAYS, DepositRule
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.deals import NO_DEAL, BadDeal, DealStatus, DealTerms
@@ -120,11 +121,12 @@ class DealTools:
 
         ids = {*context.handles.product_ids, *(line.product_id for line in basket.lines)}
         products = await self.products.get_many(context.tenant_id, sorted(ids))
+        codes = context.background.private_codes
         texts = (
             *context.background.corrections,
             *context.shop_texts,
             *(text for lookup in context.background.lookups for text in lookup.known.knowledge),
-            *(f"{product.name}\n{product.description}" for product in products),
+            *(f"{product.name}\n{hide_codes(product.description, codes)}" for product in products),
         )
         return next((text for text in texts if f" {words} " in f" {_words(text)} "), None)
 

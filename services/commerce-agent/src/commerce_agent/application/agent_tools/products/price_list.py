@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any, Final
 
-from commerce_agent.application.agent_tools.catalogue import product_fact, with_customer_prices
+from commerce_agent.application.agent_tools.catalogue import for_customer, product_fact
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
 from commerce_agent.application.agent_tools.prices import offered_price
 from commerce_agent.application.agent_tools.products.quantities import pack_content
@@ -50,7 +50,7 @@ class PriceListTool:
             result = as_result({"listed": 0, "categories": categories, "note": _NOTHING_NOTE})
             return ToolOutcome(result=result, kind=CallOutcome.NOTHING)
 
-        rows = await with_customer_prices(context, self.price_lists, found.products)
+        rows = await for_customer(context, self.price_lists, found.products)
         count, text = _fitting_list(context, rows, found.total)
         if count < found.total and category is None:
             categories = await self.search.categories(context.tenant_id)

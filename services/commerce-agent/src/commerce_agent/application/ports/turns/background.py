@@ -62,7 +62,10 @@ class Background:
     vouchers: tuple[PublicVoucher, ...] = ()
     has_more_vouchers: bool = False
     private_codes: frozenset[str] = frozenset()
-    """Hidden in every text of the shop that the model gets, so that it cannot give them out."""
+    """Hidden in the shop's texts that the model gets, so that it cannot give them out.
+
+    Names, the address, hours and links stay whole, because customers get them as they are.
+    """
     lookups: tuple[Lookup, ...] = ()
     blocks: tuple[str, ...] = ()
     """The blocks of earlier turns, and notifications. An optional block may not have been sent."""

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
+from functools import partial
 from typing import Final
 
 from commerce_agent.application.ports.conversations.message_store import PendingMessage
@@ -319,24 +320,24 @@ def shop_info(
     delivery = delivery_terms(tenant.selling.shipping, tenant.currency, language, tenant.delivery)
     payment = payment_terms(tenant.payment_settings, tenant.currency, language)
     returns = return_terms(tenant.return_policy, language)
-    policies = (hide_codes(text, private_codes) for text in profile.policies)
+    hide = partial(hide_codes, codes=private_codes)
     has_page = tenant.storefront_enabled and public_url
     return ShopInfo(
         name=tenant.name,
         currency=tenant.currency,
         timezone=tenant.timezone,
         language=language,
-        about=hide_codes(profile.about, private_codes),
+        about=hide(profile.about),
         address=profile.address,
         hours=tenant.hours_text(at),
-        policies=(*policies, *delivery, *payment, *returns),
+        policies=(*map(hide, profile.policies), *delivery, *payment, *map(hide, returns)),
         links=profile.links,
         storefront_url=public_url + storefront_path(tenant.slug) if has_page else "",
-        persona=profile.persona,
-        instructions=profile.instructions,
+        persona=hide(profile.persona),
+        instructions=tuple(map(hide, profile.instructions)),
         tone=profile.tone.value,
         gives_advice=profile.gives_advice,
-        hand_over_rules=profile.hand_over_rules,
+        hand_over_rules=tuple(map(hide, profile.hand_over_rules)),
         hand_over_words=profile.hand_over_words,
         shipping=tenant.selling.shipping,
         delivery=tenant.delivery,
