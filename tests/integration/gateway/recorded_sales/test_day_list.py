@@ -66,6 +66,16 @@ async def test_programs_get_unpaid_sales_too(stall):
     assert [each["id"] for each in listed["data"]] == [sale["id"]]
 
 
+async def test_all_that_are_ready_are_those_of_the_list(stall):
+    delivery = Delivery(method=DeliveryMethod.SHIPPING, address="Jl. Braga 10, Bandung")
+    sale = await stall.recorded(delivery=delivery)
+
+    listed = await stall.must("GET", "/shipments/ready")
+    picks = await stall.must("GET", "/shipments/pick-list")
+
+    assert picks["order_ids"] == [each["id"] for each in listed["data"]] == [sale["id"]]
+
+
 async def test_a_sale_without_a_day_stays_on_the_day_on_which_it_was_agreed(http, stall, owner):
     now = await stall.move_to_hour(12)
     unpaid = await stall.recorded(agreed_at=now - 2 * DAY)

@@ -21,8 +21,6 @@ class PackingFilter:
     """Due on a day after today."""
     due_day: date | None = None
     """As in `OrderFilter`."""
-    with_unpaid_sales: bool = False
-    """Adds the recorded sales that wait for their first money. They never expire."""
 
 
 class PackingGroup(StrEnum):
@@ -43,6 +41,7 @@ TODAYS_ORDERS: Final = PackingFilter(is_later=False)
 class PackingQueries(Protocol):
     """The orders that are still in the shop and are paid, cash, COD or on credit.
 
+    Recorded sales never expire, so they are included before their first payment too.
     Test orders and those that await their deposit are left out. An order with another
     `packing_blocker` is included, and so is one that is marked shipped although its booking came to
     nothing, until another courier has it.
@@ -64,7 +63,7 @@ class PackingQueries(Protocol):
         ...
 
     async def count(self, tenant_id: TenantId) -> Mapping[PackingGroup, int]:
-        """Count each group's orders with the unpaid recorded sales, up to `MAX_COUNT`."""
+        """Count each group's orders, up to `MAX_COUNT`."""
         ...
 
     async def find_by_numbers(

@@ -1,7 +1,6 @@
 """SQL read queries for the orders that wait to be packed."""
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -85,7 +84,7 @@ class SqlPackingQueries(SqlQueries):
             return await overview_page(tx.connection, tenant_id, page)
 
     async def count(self, tenant_id: TenantId) -> Mapping[PackingGroup, int]:
-        filters = (replace(each, with_unpaid_sales=True) for each in PACKING_GROUPS.values())
+        filters = PACKING_GROUPS.values()
         capped = (waiting_orders(tenant_id, each).limit(MAX_COUNT) for each in filters)
         query = select(
             *(
@@ -118,9 +117,7 @@ def waiting_orders(tenant_id: TenantId | ColumnElement[Any], which: PackingFilte
         orders.c.fulfilment_status == FulfilmentStatus.SHIPPED,
         (orders.c.tracking == "") | is_booked,
     )
-    parts = [of_shop.where(TO_SEND), not_sent]
-    if which.with_unpaid_sales:
-        parts.append(of_shop.where(_IS_UNPAID_SALE))
+    parts = (of_shop.where(TO_SEND), of_shop.where(_IS_UNPAID_SALE), not_sent)
     query = _orders_among(tenant_id, *parts)
     if which.is_pick_up is not None:
         query = query.where(_IS_PICK_UP if which.is_pick_up else ~_IS_PICK_UP)

@@ -52,7 +52,7 @@ async def packing_page(
 ) -> Response:
     tabs = packing_tabs(view.shop)
     group = group if group in tabs else PackingGroup.READY
-    which = replace(tabs[group], due_day=due, with_unpaid_sales=True)
+    which = replace(tabs[group], due_day=due)
     orders = await view.services.packing_queries.list(
         view.tenant_id, which, limit=_PAGE_SIZE, cursor=cursor
     )

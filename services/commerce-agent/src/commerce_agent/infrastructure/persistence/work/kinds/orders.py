@@ -1,6 +1,5 @@
 """The kinds of open work about an order's goods."""
 
-from dataclasses import replace
 from datetime import timedelta
 from typing import Any, Final
 
@@ -256,7 +255,7 @@ RETURNS: Final = WorkKind(
 
 LATER_ORDERS: Final = WorkKind(
     name="later_orders",
-    items=_to_pack(replace(PACKING_GROUPS[PackingGroup.LATER], with_unpaid_sales=True)),
+    items=_to_pack(PACKING_GROUPS[PackingGroup.LATER]),
     english=Wording("Orders for a later day", "Made to order, or agreed for after today."),
     indonesian=Wording("Pesanan untuk hari lain", "Pre-order, atau dijanjikan setelah hari ini."),
     icon="orders",

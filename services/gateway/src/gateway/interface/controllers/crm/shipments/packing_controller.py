@@ -1,6 +1,5 @@
 """Routes for packing: the orders that are ready, their pick list, labels and common steps."""
 
-from dataclasses import replace
 from typing import Annotated, Self
 
 from fastapi import APIRouter, Depends, Query
@@ -156,8 +155,7 @@ async def list_orders_to_pack(
     The group `later` has the orders that are due after today, and `pick_up` today's pick-ups.
     Recorded sales are listed before their first payment too.
     """
-    which = replace(PACKING_GROUPS[group], with_unpaid_sales=True)
-    page = await queries.list(tenant, which, limit=limit, cursor=cursor)
+    page = await queries.list(tenant, PACKING_GROUPS[group], limit=limit, cursor=cursor)
     checked = [(row.order, packing_blocker(row.order, row.payments)) for row in page.data]
     return PackingPage(
         data=await responses.many([order for order, blocker in checked if not blocker]),
