@@ -42,6 +42,14 @@ def nearest_count(number: Exact) -> int:
     return max(nearest(number), 1) if number > 0 else nearest(number)
 
 
+def rounds_to(number: Exact, whole: Exact | None, *, least: int = 0) -> bool:
+    """Check whether a rounded field, which is never below ``least``, shows a number as ``whole``.
+
+    A program that sends that field back means the number itself: 25 keeps 24.76, and 24 is 24.
+    """
+    return max(nearest(number), least) == whole
+
+
 def with_decimals(number: Exact) -> Decimal | None:
     """Return the number if it is not whole."""
     value = exact(number)

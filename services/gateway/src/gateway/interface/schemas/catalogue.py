@@ -46,7 +46,7 @@ from gateway.interface.schemas.units import (
     unrounded,
 )
 from shared.kernel import limits
-from shared.kernel.exact import Exact
+from shared.kernel.exact import Exact, rounds_to
 
 Name = Annotated[str, Field(max_length=limits.NAME)]
 OnHand = Annotated[int, Field(strict=True, ge=0, le=10**9)]
@@ -94,9 +94,7 @@ class QuantityPriceBody(RequestBody):
 
     def step(self, stored: Sequence[QuantityPrice] = ()) -> QuantityPrice:
         shown_alike = (
-            step
-            for step in stored
-            if unrounded(self.min_quantity, step.min_quantity, least=2) == step.min_quantity
+            step for step in stored if rounds_to(step.min_quantity, self.min_quantity, least=2)
         )
         earlier = next(shown_alike, None)
         min_quantity = exact_beside(

@@ -23,7 +23,7 @@ from commerce_agent.domain.value_objects.catalogue.units import MAX_STEPS, Pack,
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
 from gateway.interface.schemas.money import MoneyInput
 from shared.kernel import limits
-from shared.kernel.exact import Exact, exact, nearest, nearest_count, with_decimals
+from shared.kernel.exact import Exact, exact, nearest, nearest_count, rounds_to, with_decimals
 from shared.kernel.money import Price
 
 
@@ -84,16 +84,16 @@ def exact_or[R: Exact | None](given: float | None, released: R) -> Exact | R:
     return released if given is None else exact(given)
 
 
-def unrounded(sent: int, stored: Exact | None, *, least: int = 0) -> Exact:
-    """Return the stored number if a response shows it as ``sent``: 25 keeps 24.76, and 24 is 24."""
-    return stored if stored and max(nearest(stored), least) == sent else sent
+def unrounded(sent: Exact, stored: Exact | None, *, least: int = 0) -> Exact:
+    """Return the stored number if it `rounds_to` the one that was sent, or else that one."""
+    return stored if stored and rounds_to(stored, sent, least=least) else sent
 
 
 def exact_beside(
     given: float | None, released: int, *, least: int = 0, stored: Exact | None = None
 ) -> Exact:
     """Use a number only if it rounds to its released field, which a program may have changed."""
-    if given is not None and max(nearest(exact(given)), least) == released:
+    if given is not None and rounds_to(exact(given), released, least=least):
         return exact(given)
     return unrounded(released, stored, least=least)
 
@@ -159,7 +159,7 @@ def capped_steps(quantity: Exact, left: Exact) -> Exact:
 
     Of 24.76 steps, a quantity of 25 takes all and 24 takes 24. Of 24.4 steps, both take all.
     """
-    return left if left < quantity < left + 1 or quantity == nearest_count(left) else quantity
+    return left if left < quantity < left + 1 else unrounded(quantity, left, least=1)
 
 
 class LineQuantity(Protocol):

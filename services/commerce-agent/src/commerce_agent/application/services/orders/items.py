@@ -41,7 +41,7 @@ from commerce_agent.domain.value_objects.orders.corrections import ItemChange
 from commerce_agent.domain.value_objects.pricing import Refunds
 from shared.kernel.cart import Cart, CartItem, CartOrigin
 from shared.kernel.errors import Detail
-from shared.kernel.exact import Exact, nearest_count
+from shared.kernel.exact import Exact, rounds_to
 from shared.kernel.money import Price
 
 _NO_VARIANT = VariantId(CUSTOM_PRODUCT)
@@ -135,7 +135,7 @@ async def _changed_item(uow: UnitOfWork, line: OrderLine, change: ItemChange) ->
     Raises `ProductNotFound`, `VariantNotFound`, `QuantityNotInSteps`.
     """
     item = OrderItem.of(line).changed(change)
-    is_sent_back = change.is_rounded and change.quantity == nearest_count(line.quantity)
+    is_sent_back = change.is_rounded and rounds_to(line.quantity, change.quantity, least=1)
     if item.is_custom or not (change.quantity is None or is_sent_back):
         return item
     if change.variant_id is None:
