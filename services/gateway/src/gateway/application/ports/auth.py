@@ -232,7 +232,7 @@ class ApiKeyStore(Protocol):
     ) -> None:
         """Revoke a key and the keys that it created. Raises `NotFound`.
 
-        ``successor`` stays if it descends from the key, and passes to the key's own creator.
+        ``successor`` must descend from the key. It stays, and passes to the key's own creator.
         """
         ...
 

@@ -43,14 +43,9 @@ _LOCK_CREATOR = text(
 # The successor passes to the revoked key's creator, so that the trigger does not reach it.
 _KEEP_SUCCESSOR = text(
     """
-    WITH RECURSIVE ancestors AS (
-        SELECT k.id, k.prefix, k.created_by FROM api_keys s JOIN api_keys k ON k.id = s.created_by
-        WHERE s.id = :successor AND s.revoked_at IS NULL
-        UNION
-        SELECT k.id, k.prefix, k.created_by FROM api_keys k JOIN ancestors a ON k.id = a.created_by
-    )
-    UPDATE api_keys k SET created_by = ancestors.created_by FROM ancestors
-    WHERE ancestors.prefix = :prefix AND k.id = :successor
+    UPDATE api_keys k SET created_by = ended.created_by FROM api_keys ended
+    WHERE ended.prefix = :prefix AND ended.revoked_at IS NULL
+      AND k.id = :successor AND k.revoked_at IS NULL
     """
 )
 

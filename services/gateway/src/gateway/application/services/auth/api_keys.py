@@ -121,12 +121,14 @@ class ApiKeyService:
         keys = await self.store.list(tenant_id)
         named = {name: key for key in keys for name in (str(key.id), key.prefix)}
         key = named.get(prefix)
-        kept = by.key_id if by else None
-        if key is not None and successor is not None:
-            heir = named.get(successor)
-            if heir is None or not heir.active or key not in _ancestors(heir, named):
-                raise BadSuccessor(field="successor")
+        caller_key = named.get(str(by.key_id)) if by else None
+        heir = caller_key if successor is None else named.get(successor)
+
+        kept = None
+        if key and heir and heir.active and key in _ancestors(heir, named):
             kept = heir.id
+        elif key and successor is not None:
+            raise BadSuccessor(field="successor")
         await self.store.revoke(tenant_id, key.prefix if key else prefix, successor=kept)
 
 
