@@ -209,8 +209,8 @@ class Tenant(Aggregate):
     storefront: StorefrontSettings = field(default_factory=StorefrontSettings)
     return_policy: ReturnPolicy = field(default_factory=ReturnPolicy)
     cost_rates: Mapping[str, str] = field(default_factory=dict)
-    earlier_cost_rates: EarlierRates = field(default_factory=dict)
     """The stored form of `rates`."""
+    earlier_cost_rates: EarlierRates = field(default_factory=dict)
     restore: RestoreReview | None = None
 
     @classmethod
