@@ -4,6 +4,7 @@ from datetime import UTC, datetime
 
 import pytest
 
+from commerce_agent.application.queries.customer_queries import CustomerFilter
 from commerce_agent.application.queries.page import BadCursor, BadLimit, encode_cursor
 from commerce_agent.domain.entities.catalogue.errors import ProductNotFound
 from commerce_agent.domain.entities.catalogue.variant import VariantDraft
@@ -205,7 +206,7 @@ async def test_customers_are_found_by_part_of_name_or_number(
     await sql_shop.customers.create(tenant.id, name="Siti Aminah", phone="081234567890")
     await sql_shop.customers.create(tenant.id, name="100% Kopi")
 
-    page = await SqlCustomerQueries(database).list(tenant.id, search=search)
+    page = await SqlCustomerQueries(database).list(tenant.id, CustomerFilter(search=search))
 
     assert [row.name for row in page.data] == expected
 

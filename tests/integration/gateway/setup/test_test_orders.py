@@ -63,6 +63,16 @@ async def test_a_program_lists_it_only_if_it_asks(gateway_db, orders_api, chat):
         assert len((await orders_api.must("GET", f"{path}?include_tests=true"))["data"]) == 1
 
 
+async def test_a_search_finds_it(orders_api, chat):
+    number = (await orders_api.confirmed())["number"]
+    customer = await orders_api.must("GET", f"/customers/{chat.customer_id}")
+
+    for query in (f"number={number}", f"search={number}", f"customer_id={chat.customer_id}"):
+        assert len((await orders_api.must("GET", f"/orders?{query}"))["data"]) == 1
+    for search, count in ((customer["name"], 1), ("%20", 0)):
+        assert len((await orders_api.must("GET", f"/customers?search={search}"))["data"]) == count
+
+
 async def test_its_tickets_take_no_real_number(orders_api, chat):
     numbers = []
     for links in ({}, {"conversation_id": str(chat.id)}) * 2:

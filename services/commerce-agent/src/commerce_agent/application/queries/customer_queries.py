@@ -1,10 +1,10 @@
 """Read models of customers and their timelines."""
 
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from enum import StrEnum
-from typing import Protocol
+from typing import Final, Protocol
 from uuid import UUID
 
 from commerce_agent.application.queries.page import Page
@@ -48,6 +48,24 @@ class CustomerRow:
         return self.language or self.written_language
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CustomerFilter:
+    """Filters for a list of customers. Only ``search`` and ``ai_mode`` find private contacts."""
+
+    search: str | None = None
+    """Part of a name or number."""
+    ai_mode: AiMode | None = None
+    include_tests: bool = True
+
+    def with_tests_if_searching(self) -> CustomerFilter:
+        """Let a search by text, or for the private contacts, find test customers too."""
+        is_search = (self.search or "").strip() or self.ai_mode is AiMode.PRIVATE
+        return replace(self, include_tests=True) if is_search else self
+
+
+ALL_CUSTOMERS: Final = CustomerFilter()
+
+
 class CustomerQueries(Protocol):
     """Read-only queries on a tenant's customers."""
 
@@ -64,16 +82,13 @@ class CustomerQueries(Protocol):
     async def list(
         self,
         tenant_id: TenantId,
+        which: CustomerFilter = ALL_CUSTOMERS,
         *,
         limit: int = 50,
         cursor: str | None = None,
-        search: str | None = None,
-        include_tests: bool = True,
-        ai_mode: AiMode | None = None,
     ) -> Page[CustomerRow]:
-        """List customers, newest first. ``search`` matches part of a name or number.
+        """List customers, newest first, without the walk-in customer.
 
-        The walk-in customer is left out. Only ``search`` and ``ai_mode`` find private contacts.
         Raises `BadCursor`, `BadLimit`.
         """
         ...

@@ -1,7 +1,7 @@
 """Read models of orders: lists, timelines and open money questions."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime
 from enum import StrEnum
 from typing import Any, Final, Protocol
@@ -55,6 +55,7 @@ class OrderFilter:
 
     An amount finds the orders that total or await it.
     """
+    number: str | None = None
     tab: OrderTab | None = None
     customer_id: CustomerId | None = None
     include_tests: bool = True
@@ -78,6 +79,11 @@ class OrderFilter:
     def __post_init__(self) -> None:
         if self.first_day and self.last_day and self.first_day > self.last_day:
             raise BadPeriod
+
+    def with_tests_if_searching(self) -> OrderFilter:
+        """Let a search by text, number or customer find test orders too."""
+        is_search = self.search.strip() or self.number or self.customer_id
+        return replace(self, include_tests=True) if is_search else self
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -249,7 +255,6 @@ class OrderQueries(Protocol):
         cursor: str | None = None,
         status: OrderStatus | None = None,
         customer_id: CustomerId | None = None,
-        number: str | None = None,
         matching: OrderFilter | None = None,
     ) -> Page[Order]:
         """List orders, newest first. Raises `BadCursor`, `BadLimit`."""

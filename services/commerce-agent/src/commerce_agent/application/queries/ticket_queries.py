@@ -1,7 +1,7 @@
 """Ticket queries for the console and the REST API."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any
 from uuid import UUID
@@ -32,6 +32,12 @@ class TicketFilter:
     include_tests: bool = True
     include_duplicates: bool = True
     """False leaves out the unsolved tickets that stand for open work of another kind."""
+
+    def with_tests_if_searching(self) -> TicketFilter:
+        """Let a search by text, chat, customer or order find test tickets too."""
+        text = (self.text or "").strip()
+        is_search = text or self.conversation_id or self.customer_id or self.order_id
+        return replace(self, include_tests=True) if is_search else self
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -7,6 +7,7 @@ from fastapi import Form, Response
 from fastapi.responses import RedirectResponse
 
 from commerce_agent.application.ports.imports.sheets import SheetFormat
+from commerce_agent.application.queries.customer_queries import CustomerFilter
 from commerce_agent.application.queries.order_queries import OrderFilter
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.domain.entities.customer import PhoneRequired, PhoneTaken, RecipientOptedOut
@@ -62,16 +63,16 @@ async def customers_page(
     view: CurrentView, q: Search = "", cursor: str | None = None, private: bool = False
 ) -> Response:
     queries = view.services.customer_queries
-    first_private = await queries.list(view.tenant_id, limit=1, ai_mode=AiMode.PRIVATE)
+    first_private = await queries.list(
+        view.tenant_id, CustomerFilter(ai_mode=AiMode.PRIVATE), limit=1
+    )
+    which = CustomerFilter(
+        search=q, ai_mode=AiMode.PRIVATE if private else None, include_tests=False
+    )
     return await view.page(
         "console/customers/list.html",
         customers=await queries.list(
-            view.tenant_id,
-            limit=_PAGE_SIZE,
-            cursor=cursor,
-            search=q,
-            include_tests=private,
-            ai_mode=AiMode.PRIVATE if private else None,
+            view.tenant_id, which.with_tests_if_searching(), limit=_PAGE_SIZE, cursor=cursor
         ),
         shows_private=private,
         has_private=bool(first_private.data),
@@ -279,6 +280,6 @@ async def _reject_known_number(view: View, text: str) -> None:
     if not text:
         return
     phone = parse_phone(text)
-    found = await view.services.customer_queries.list(view.tenant_id, search=phone)
+    found = await view.services.customer_queries.list(view.tenant_id, CustomerFilter(search=phone))
     if any(customer.phone == phone for customer in found.data):
         raise FieldError("phone", _("A customer with this number exists already."))

@@ -4,6 +4,7 @@ from typing import Any, Final
 
 from fastapi import Response
 
+from commerce_agent.application.queries.customer_queries import CustomerFilter
 from commerce_agent.application.queries.order_queries import OrderFilter
 from commerce_agent.domain.value_objects.tenants.locale import Language
 from gateway.domain.entities.api_key import Caller, Scope
@@ -41,7 +42,7 @@ async def search_page(view: CurrentView, q: str = "", unused: bool = False) -> R
         ).data
     if text and may(Scope.CUSTOMERS_READ):
         customers = await view.services.customer_queries.list(
-            tenant_id, limit=_HITS, search=text, include_tests=False
+            tenant_id, CustomerFilter(search=text), limit=_HITS
         )
         found["customers"] = customers.data
     if text and may(Scope.PRODUCTS_READ):

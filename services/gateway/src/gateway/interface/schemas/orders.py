@@ -511,7 +511,7 @@ async def order_filter(
         fulfilment_status=fulfilment_status,
         payment_method=payment_method,
         include_opening_balances=include_opening_balances,
-        include_tests=include_tests or bool(customer_id or search.strip()),
+        include_tests=include_tests,
     )
 
 

@@ -11,7 +11,11 @@ from commerce_agent.application.ports.imports.sheets import (
     SheetFormat,
     Value,
 )
-from commerce_agent.application.queries.customer_queries import CustomerQueries, CustomerRow
+from commerce_agent.application.queries.customer_queries import (
+    CustomerFilter,
+    CustomerQueries,
+    CustomerRow,
+)
 from commerce_agent.application.queries.page import all_pages
 from commerce_agent.application.services.imports.customer_writer import CustomerWriter
 from commerce_agent.application.services.imports.fields import CUSTOMER_FIELDS
@@ -79,7 +83,7 @@ class CustomerSheets:
         return self.files.write(form, (*_COLUMNS, *_EXPORT_ONLY_COLUMNS), self._pages(tenant_id))
 
     async def _pages(self, tenant_id: TenantId) -> RowBatches:
-        read = partial(self.customers.list, tenant_id, include_tests=False)
+        read = partial(self.customers.list, tenant_id, CustomerFilter(include_tests=False))
         async for customers in all_pages(read):
             yield [
                 [*(getattr(row, name) for name in _COLUMNS), *_export_only_values(row)]

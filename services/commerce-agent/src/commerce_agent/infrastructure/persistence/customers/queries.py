@@ -18,6 +18,8 @@ from sqlalchemy import (
 )
 
 from commerce_agent.application.queries.customer_queries import (
+    ALL_CUSTOMERS,
+    CustomerFilter,
     CustomerRow,
     TimelineEntry,
     TimelineKind,
@@ -72,22 +74,20 @@ class SqlCustomerQueries(SqlQueries):
     async def list(
         self,
         tenant_id: TenantId,
+        which: CustomerFilter = ALL_CUSTOMERS,
         *,
         limit: int = 50,
         cursor: str | None = None,
-        search: str | None = None,
-        include_tests: bool = True,
-        ai_mode: AiMode | None = None,
     ) -> Page[CustomerRow]:
         where: list[ColumnElement[bool]] = [customers.c.id != WALK_IN]
-        if not include_tests:
+        if not which.include_tests:
             where.append(_IS_REAL)
-        if search is not None and (part := search.replace("\0", "").strip()):
+        if part := (which.search or "").replace("\0", "").strip():
             where.append(_contains(part))
-        elif ai_mode is None:
+        elif which.ai_mode is None:
             where.append(customers.c.ai_mode.is_distinct_from(AiMode.PRIVATE.value))
-        if ai_mode is not None:
-            where.append(customers.c.ai_mode == ai_mode.value)
+        if which.ai_mode is not None:
+            where.append(customers.c.ai_mode == which.ai_mode.value)
         query = _query(tenant_id, *where)
         page = await self._select_page(tenant_id, query, limit, cursor, id=customers.c.id.desc())
         return Page(_to_rows(page.data), page.next_cursor)

@@ -115,6 +115,8 @@ async def order_conditions(
         conditions.append(orders.c.payment_method == which.payment_method.value)
     if which.awaits_cash:
         conditions.append(orders.c.awaits_cash)
+    if which.number is not None:
+        conditions.append(orders.c.number == which.number)
     if which.customer_id is not None:
         conditions.append(orders.c.customer_id == which.customer_id)
     if which.placed_before is not None:
@@ -223,7 +225,6 @@ class SqlOrderQueries(SqlQueries):
         cursor: str | None = None,
         status: OrderStatus | None = None,
         customer_id: CustomerId | None = None,
-        number: str | None = None,
         matching: OrderFilter | None = None,
     ) -> Page[Order]:
         # The basket of a correction that was made or dropped is no order of its own.
@@ -233,8 +234,6 @@ class SqlOrderQueries(SqlQueries):
             where.append(orders.c.status == status.value)
         if customer_id is not None:
             where.append(orders.c.customer_id == customer_id)
-        if number is not None:
-            where.append(orders.c.number == number)
         if matching is not None:
             async with Transaction(self._database, tenant_id) as tx:
                 where += await order_conditions(tx.connection, tenant_id, matching)

@@ -7,7 +7,7 @@ from typing import Annotated, Any, Final
 from fastapi import Form
 from starlette.responses import Response
 
-from commerce_agent.application.queries.customer_queries import CustomerRow
+from commerce_agent.application.queries.customer_queries import CustomerFilter, CustomerRow
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.orders.shortages import Shortage
@@ -181,7 +181,7 @@ async def new_order_page(
             tenant_id, conversation
         )
     customers = await view.services.customer_queries.list(
-        tenant_id, limit=_MAX_CUSTOMERS, search=customer_search, include_tests=False
+        tenant_id, CustomerFilter(search=customer_search, include_tests=False), limit=_MAX_CUSTOMERS
     )
     last_sale = await _find_order(view, sold)
     credit = None if opening.replaced else await usable_credit(view, customer)
@@ -305,7 +305,9 @@ async def add_customer(view: CurrentView, form: Annotated[CustomerForm, Form()])
     with errors_on("phone", BadPhone):
         phone = parse_phone(form.phone) if form.phone else None
     if phone is not None:
-        similar = await view.services.customer_queries.list(view.tenant_id, search=phone)
+        similar = await view.services.customer_queries.list(
+            view.tenant_id, CustomerFilter(search=phone)
+        )
         if known := next((each for each in similar.data if each.phone == phone), None):
             message = _("This number belongs to a customer that you already have.")
             return done(message, go_to=form.url_for(known.id))

@@ -96,10 +96,10 @@ async def _order_filter(
         awaits_cash=cash,
         recorded_today=recorded_today,
         cash_in_statuses=True,
-        include_tests=tests or bool(customer or search.strip()),
+        include_tests=tests,
         only_tests=tests,
         include_opening_balances=bool(customer or search.strip()),
-    )
+    ).with_tests_if_searching()
 
 
 Filter = Annotated[OrderFilter, Depends(_order_filter)]

@@ -7,6 +7,7 @@ from urllib.parse import urlencode
 from fastapi import Query, Response
 from pydantic import Field
 
+from commerce_agent.application.queries.customer_queries import CustomerFilter
 from commerce_agent.application.queries.order_queries import OrderFilter
 from commerce_agent.application.services.proposals.targets import PaymentTarget
 from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId, OrderId, ProposalId
@@ -71,7 +72,7 @@ async def payers_dialog(
     found = []
     if search:
         page = await view.services.customer_queries.list(
-            view.tenant_id, search=search, include_tests=False, limit=_MAX_CHOICES
+            view.tenant_id, CustomerFilter(search=search, include_tests=False), limit=_MAX_CHOICES
         )
         found = list(page.data)
     else:

@@ -50,8 +50,8 @@ class TicketListView:
             unsolved=not done,
             text=text.strip(),
             assignee=assignee,
-            include_tests=bool(text.strip()),
-        )
+            include_tests=False,
+        ).with_tests_if_searching()
 
     async def page(self) -> Response:
         """Render the unsolved tickets, or with ``done`` the solved ones, newest first."""

@@ -6,6 +6,7 @@ from fastapi import APIRouter, Depends, Query, Request, Response
 from pydantic import Field, field_validator
 
 from commerce_agent.application.queries.customer_queries import (
+    CustomerFilter,
     CustomerQueries,
     CustomerRow,
     TimelineEntry,
@@ -116,15 +117,12 @@ async def list_customers(
     ai_mode: Annotated[AiMode | None, Query(description="The contact's own mode.")] = None,
     include_tests: common.IncludeTests = False,
 ) -> common.PageOf[CustomerResponse]:
-    """List customers, newest first. Only `search` and `ai_mode` find private contacts."""
-    page = await customers.list(
-        tenant,
-        limit=limit,
-        cursor=cursor,
-        search=search,
-        ai_mode=ai_mode,
-        include_tests=include_tests or ai_mode is AiMode.PRIVATE,
-    )
+    """List customers, newest first. Only `search` and `ai_mode` find private contacts.
+
+    A search also finds test customers.
+    """
+    which = CustomerFilter(search=search, ai_mode=ai_mode, include_tests=include_tests)
+    page = await customers.list(tenant, which.with_tests_if_searching(), limit=limit, cursor=cursor)
     return common.page_of(page, CustomerResponse.model_validate)
 
 

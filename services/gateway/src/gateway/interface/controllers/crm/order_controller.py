@@ -84,9 +84,8 @@ async def list_orders(
     number: Annotated[str | None, Query(max_length=limits.ORDER_NUMBER)] = None,
 ) -> PageOf[OrderResponse]:
     """List orders, newest first. `number`, `customer_id` and `search` also find test orders."""
-    if number:
-        which = replace(which, include_tests=True)
-    page = await orders.list(tenant, limit=limit, cursor=cursor, number=number, matching=which)
+    which = replace(which, number=number).with_tests_if_searching()
+    page = await orders.list(tenant, limit=limit, cursor=cursor, matching=which)
     return PageOf(data=await responses.many(page.data), next_cursor=page.next_cursor)
 
 

@@ -96,8 +96,8 @@ async def list_tickets(
         unsolved=unsolved,
         breached=breached,
         text=search,
-        include_tests=include_tests or bool(search or conversation_id or customer_id or order_id),
-    )
+        include_tests=include_tests,
+    ).with_tests_if_searching()
     page = await tickets.list(tenant, filters, limit=limit, cursor=cursor)
     return page_of(page, TicketResponse.model_validate)
 
