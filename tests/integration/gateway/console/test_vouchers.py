@@ -7,6 +7,7 @@ import pytest
 from shared.kernel.ids import new_id
 from tests.support.gateway.console import INDONESIAN, field_errors, text_of
 from tests.support.gateway.orders import orders_api as orders_api
+from tests.support.money.debts import hidden
 
 
 @pytest.mark.quick
@@ -89,6 +90,8 @@ async def test_a_placed_order_gets_a_discount_through_the_order_form(
 
     assert (await place(agent, order_id=first, total="123000")).status_code == 204
     change = {"order_id": second, "replaces": first, "is_agreed": "true", "discount": "7rb"}
+    page = await text_of(http, f"/console/orders/new?replaces={first}", agent)
+    change["version"] = hidden(page)["version"]
     assert (await place(agent, **change, reason="Maaf")).status_code == 403
     assert (await place(owner, **change, reason="Maaf")).status_code == 204
 

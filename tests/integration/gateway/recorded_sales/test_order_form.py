@@ -168,6 +168,54 @@ async def test_a_proposed_change_and_a_proposed_recap_can_be_edited(stall, owner
     assert (changed["lines"][0]["quantity"], await stall.news()) == (2, [])
 
 
+async def place_one_dress(stall, owner):
+    proposal = await stall.propose(stall.sale(stall.dress(1)))
+    return await saved(stall, owner, await opened(stall, owner, f"proposal={proposal}"))
+
+
+async def correct_quantity(stall, order, quantity):
+    line = {"line_id": order["lines"][0]["id"], "quantity": quantity}
+    await stall.api.must("POST", f"/orders/{order['id']}/corrections", {"items": [line]})
+
+
+async def test_a_stale_change_form_keeps_a_later_correction(stall, owner):
+    order = await place_one_dress(stall, owner)
+    form = await opened(stall, owner, f"replaces={order['id']}")
+    await correct_quantity(stall, order, 3)
+
+    change = form | {"is_agreed": "true", "note": "pita"}
+    response = await stall.api.http.post(NEW, data=change, headers=owner)
+
+    assert response.status_code == 409
+    assert (await stall.order(order))["lines"][0]["quantity"] == 3
+
+
+async def test_the_form_does_not_start_from_a_change_that_a_correction_has_overtaken(stall, owner):
+    order = await place_one_dress(stall, owner)
+    draft = await stall.api.must("POST", f"/orders/{order['id']}/change")
+    discount = {"percent_off": 10, "reason": "Langganan"}
+    await stall.api.must("PUT", f"/orders/{draft['id']}/discount", discount)
+    await correct_quantity(stall, order, 3)
+
+    form = await opened(stall, owner, f"customer={stall.customer}")
+
+    assert form["quantity"] == ["3"]
+    change = form | {"is_agreed": "true"}
+    assert (await stall.api.http.post(NEW, data=change, headers=owner)).status_code == 204
+    assert (await stall.order(order))["total"] == rupiah(300_000)
+
+
+async def test_a_change_cannot_be_paid_at_the_counter(stall, owner):
+    order = await place_one_dress(stall, owner)
+    form = await opened(stall, owner, f"replaces={order['id']}")
+
+    change = form | {"is_agreed": "true", "paid_now": "cash"}
+    response = await stall.api.http.post(NEW, data=change, headers=owner)
+
+    assert "replaces no order" in response.text
+    assert await stall.order(order) == order
+
+
 @pytest.mark.parametrize(("mode", "is_silent"), [(None, False), ("assist", True)])
 async def test_an_order_typed_for_an_assisted_chat_starts_silent(stall, owner, mode, is_silent):
     query = "UPDATE channels SET ai_mode = $1 WHERE id = $2"

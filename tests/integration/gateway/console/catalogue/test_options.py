@@ -15,6 +15,7 @@ from tests.support.gateway.orders import orders_api as orders_api
 from tests.support.gateway.packing import packing_api as packing_api
 from tests.support.gateway.refunds import store as store
 from tests.support.gateway.served import served
+from tests.support.money.debts import hidden
 
 BOBA = {"group": "Topping", "choice": "Boba"}
 
@@ -114,11 +115,13 @@ async def test_staff_change_an_order_once_with_options_and_notes(http, orders_ap
     order = await orders_api.confirmed(2)
     start = f"/console/orders/new?replaces={order['id']}"
     assert start in await text_of(http, f"/console/orders/{order['id']}/correct", agent)
-    assert "Boba +Rp5.000" in await text_of(http, start, agent)
+    page = await text_of(http, start, agent)
+    assert "Boba +Rp5.000" in page
     form = {
         "order_id": str(new_id()),
         "customer": orders_api.customer,
         "replaces": order["id"],
+        "version": hidden(page)["version"],
         "product": [item["product_id"]] * 2,
         "variant": [item["variant_id"]] * 2,
         "quantity": ["2", "1"],
@@ -129,11 +132,11 @@ async def test_staff_change_an_order_once_with_options_and_notes(http, orders_ap
 
     unasked = await http.post("/console/orders/new", data=form, headers=agent)
     assert "is_agreed" in field_errors(unasked)
-    for _ in range(2):
+    for status in (204, 409):
         placed = await http.post(
             "/console/orders/new", data=form | {"is_agreed": "true"}, headers=agent
         )
-        assert placed.status_code == 204, placed.text
+        assert placed.status_code == status, placed.text
 
     new = await orders_api.must("GET", f"/orders/{order['id']}")
     assert [(each["note"], each["amount"]["amount"]) for each in new["lines"]] == [

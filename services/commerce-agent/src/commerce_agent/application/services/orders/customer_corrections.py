@@ -44,6 +44,7 @@ from commerce_agent.domain.services.orders.changes import (
     has_lapsed,
     has_own_adjustments,
     is_changeable,
+    is_outdated,
     needs_yes,
     require_not_void,
     require_unpaid,
@@ -203,12 +204,12 @@ def request_from(basket: Order, order: Order, *, words: str) -> CorrectionReques
     assert old is not None
     assert new is not None
     changed = changed_parts(order, basket)
-    is_outdated = order.corrected_at is not None and order.corrected_at > basket.created_at
     is_other_kind = shipping_basis(basket) != shipping_basis(order)
     is_other_kind |= has_own_adjustments(basket, order)
     deal = order.adjustments.deposit_deal  # its deposit may have made the order cash or COD
     methods = (order.payment_method, (deal and deal.deposit_method) or order.payment_method)
-    if is_outdated or is_other_kind or "sender" in changed or basket.payment_method not in methods:
+    is_other_kind |= "sender" in changed or basket.payment_method not in methods
+    if is_other_kind or is_outdated(basket, order):
         return None
     values: dict[str, dict[str, Any]] = {
         "recipient": {"recipient_name": new.recipient_name, "recipient_phone": new.recipient_phone},

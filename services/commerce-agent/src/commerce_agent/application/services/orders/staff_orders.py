@@ -42,9 +42,11 @@ from commerce_agent.domain.entities.orders.errors import BadOrder, OrderNotFound
 from commerce_agent.domain.services.ai_modes import chat_mode
 from commerce_agent.domain.services.catalogue.price_sheets import agreed_on, with_agreed
 from commerce_agent.domain.services.delivery.limits import Warnings
+from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.services.orders.agreed_prices import agree_prices
 from commerce_agent.domain.services.orders.changes import (
     is_abandoned,
+    is_outdated,
     link_change,
 )
 from commerce_agent.domain.services.payments.rules import for_delivery
@@ -81,6 +83,8 @@ class NewOrder:
     note: str = ""
     replaces: OrderId | None = None
     """The unpaid order that this one corrects in place, unless it has expired."""
+    expected_version: int | None = None
+    """The version of that order which staff saw."""
     from_basket: bool = False
     """Start with the voucher, discount and shipping fee of the customer's basket."""
     voucher_code: str | None = None
@@ -165,6 +169,7 @@ class StaffOrderService:
             BadShippingRule, LocationNeeded, TooFar: it cannot be delivered there.
             VoucherNotFound, VoucherRefused, DiscountTooLarge, NotShipped: an adjustment is refused.
             DealWaiting: the basket's deal is undecided, and staff have not priced all its parts.
+            VersionConflict: the order to change is no longer at ``expected_version``.
         """
         async with self.uow(tenant_id) as uow:
             basket = await uow.orders.find_draft(new.customer_id) if new.from_basket else None
@@ -194,8 +199,9 @@ class StaffOrderService:
         """Confirm a new order, or correct the one that it changes. The customer's basket ends.
 
         A sale at the counter or a recorded one leaves a basket that is another purchase.
-        With ``order_id``, a repeated call returns the order that the first one placed. With
-        ``notify``, the customer is told of a change.
+        With ``order_id``, a repeated call returns the order that the first one placed. A
+        repeated change is refused by its ``expected_version``. With ``notify``, the customer is
+        told of a change.
 
         Raises:
             RecapOutdated: the total is not ``expected_total``, because a price or fee changed.
@@ -381,6 +387,8 @@ async def _fill(
         order.become_recorded(agreed_at=new.recorded.agreed_at or at)
     if new.leaves_now:
         order.note_goods_left(by=at if new.delivery.scheduled_for else order.created_at)
+    if basket and original and is_outdated(basket, original):
+        basket = None
     basket = agreed_basket or basket
     if basket is not None and basket.replaces == new.replaces:
         order.carry_delivery(basket.delivery)  # a new address then ends the fee that staff set
@@ -416,6 +424,7 @@ async def _link_original(uow: UnitOfWork, order: Order, new: NewOrder) -> Order 
         return None
     await require_open_to_change(uow, original)
     original.require_not_blocked(BlockableStep.CHANGE)
+    expect_version(original.version, new.expected_version)
     return original
 
 

@@ -48,9 +48,13 @@ def is_void(change: Order, original: Order) -> bool:
     is_being_cancelled = original.called_off and original.status is OrderStatus.CONFIRMED
     if not (is_changeable(original) or has_lapsed(original) or is_being_cancelled):
         return True
-    is_outdated = (original.corrected_at or change.created_at) > change.created_at
     needs_staff = original.paid > 0 and is_changeable(original) and not change.is_staff_change
-    return needs_staff or (change.is_correction and is_outdated)
+    return needs_staff or (change.is_correction and is_outdated(change, original))
+
+
+def is_outdated(change: Order, original: Order) -> bool:
+    """Check whether an order has been corrected since a change copied it."""
+    return original.corrected_at is not None and original.corrected_at > change.created_at
 
 
 def require_unpaid(order: Order) -> None:

@@ -21,7 +21,11 @@ from commerce_agent.domain.entities.proposals.proposal import ProposalNotFound
 from commerce_agent.domain.services.catalogue.line_prices import Quantities
 from commerce_agent.domain.services.catalogue.stock_use import Goods, sellable_beside
 from commerce_agent.domain.services.delivery.limits import Warnings
-from commerce_agent.domain.services.orders.changes import is_changeable, require_changeable
+from commerce_agent.domain.services.orders.changes import (
+    is_changeable,
+    is_outdated,
+    require_changeable,
+)
 from commerce_agent.domain.services.orders.tender import likely_tenders
 from commerce_agent.domain.value_objects.catalogue.prices import Offer
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
@@ -174,6 +178,8 @@ async def new_order_page(
             view, customer, replaced=replaced, repeated=repeated, entered=entered
         )
 
+    if opening.replaced:
+        opening.form.version = opening.replaced.version
     if buyer and not conversation:
         conversation = await view.services.order_overviews.latest_chat(tenant_id, customer)
     if conversation and not (edited or opening.replaced):
@@ -240,6 +246,8 @@ async def _opening(
     source = replaced or repeated or (None if entered else basket)
     if basket and source is basket and (original := await _find_order(view, basket.replaces)):
         replaced = original if is_changeable(original) else None
+        if replaced and is_outdated(basket, replaced):
+            source = replaced
     shipping = (await view.services.tenants.selling(view.tenant_id)).shipping
     payment = await view.services.payment_settings.get(view.tenant_id)
 

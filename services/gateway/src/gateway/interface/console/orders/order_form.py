@@ -179,6 +179,8 @@ class OrderForm(EnteredForm, DeliveryDetailsForm, SaleFields):
     customer: CustomerId = WALK_IN
     conversation: ConversationId | None = None
     replaces: OrderId | None = None
+    version: int = 0
+    """That order's version when the form was drawn."""
     drops_basket: bool = False
     """The form did not start from the customer's basket, so that one's discount does not apply."""
     is_agreed: bool = False
@@ -247,6 +249,7 @@ class OrderForm(EnteredForm, DeliveryDetailsForm, SaleFields):
             delivery=PICK_UP,
             note=self.note,
             replaces=self.replaces,
+            expected_version=self.version,
             from_basket=not (self.drops_basket or self.proposal),
             at_counter=self.at_counter,
             recorded=self.recorded_sale(view) if self.records_sale else None,
