@@ -41,6 +41,7 @@ def build_payments(resources: Resources, checks: PaymentStatusSync) -> PaymentSe
     receivables = SqlReceivableQueries(database)
     debt_queries = SqlDebtQueries(database)
     debts = DebtService(overviews, debt_queries)
+    payment_checks = SqlPaymentCheckQueries(database)
 
     return PaymentServices(
         payments=PaymentService(uow, gateways, checks, random.Random()),
@@ -48,14 +49,14 @@ def build_payments(resources: Resources, checks: PaymentStatusSync) -> PaymentSe
         manual_payments=manual_payments,
         payment_settings=PaymentSettingsService(uow),
         payment_proofs=PaymentProofService(uow, manual_payments),
-        payment_checks=SqlPaymentCheckQueries(database),
+        payment_checks=payment_checks,
         payment_questions=PaymentQuestionService(uow),
         cash_orders=CashOrderService(uow, manual_payments),
         deposits=DepositService(uow),
         receivables=receivables,
         debt_queries=debt_queries,
         debts=debts,
-        receipts=ReceiptService(manual_payments, debts),
+        receipts=ReceiptService(manual_payments, debts, payment_checks),
         debt_reminders=DebtReminderService(uow, debt_queries, overviews),
         opening_balances=OpeningBalanceService(uow),
         payment_accounts=gateways.accounts,

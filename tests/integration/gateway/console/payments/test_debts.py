@@ -244,11 +244,33 @@ async def test_a_proofs_surplus_is_offered_to_her_other_debts(shirts, owner, gat
     assert await owed(shirts) == {debt["id"]: 7_000}
 
 
+@pytest.mark.parametrize("is_rest", [False, True])
+async def test_cash_for_a_whole_bill_gets_the_held_money_as_change(shirts, owner, is_rest):
+    order = await tab(shirts)
+    path = f"/orders/{order['id']}/record-payment"
+    await shirts.must("POST", path, {"method": "cash", "amount": 20_000, "as_unapplied": True})
+
+    if is_rest:
+        body = {"method": "cash", "amount": 100_000}
+        asked = await shirts.ask("POST", path, body)
+        assert asked.json().get("data", {}).get("answers") == ["change", "keep"]
+        await shirts.must("POST", path, body | {"answer": "change"})
+    else:
+        url = f"/console{path}"
+        form = await form_of(shirts, url, owner, method="cash", amount="100.000")
+        form |= hidden((await shirts.http.post(url, data=form, headers=owner)).text)
+        await shirts.http.post(url, data=form | {"answer": "change"}, headers=owner)
+
+    assert await owed(shirts) == {}
+    assert await shirts.total("sales", "net_cash") == (100_000,)
+
+
+@pytest.mark.parametrize("is_rest", [False, True])
 @pytest.mark.parametrize(
     ("digest", "status", "left"), [("first", "approved", 7_000), ("second", "waiting", 22_000)]
 )
 async def test_a_surplus_approves_no_proof_of_another_transfer(
-    shirts, owner, gateway_db, digest, status, left
+    shirts, owner, gateway_db, digest, status, left, is_rest
 ):
     debt = await old_debt(shirts, 22_000)
     await old_debt(shirts, 30_000)
@@ -256,10 +278,14 @@ async def test_a_surplus_approves_no_proof_of_another_transfer(
     await add_proof(gateway_db, order, "first")
     await add_proof(gateway_db, debt, digest)
 
-    url = f"/console/orders/{order['id']}/approve-proof"
-    form = {"amount": "115.000"}
-    form |= hidden((await shirts.http.post(url, data=form, headers=owner)).text)
-    await shirts.http.post(url, data=form | {"answer": "debts"}, headers=owner)
+    path = f"/orders/{order['id']}/approve-proof"
+    if is_rest:
+        await shirts.must("POST", path, {"amount": 115_000, "answer": "debts"})
+    else:
+        url = f"/console{path}"
+        form = {"amount": "115.000"}
+        form |= hidden((await shirts.http.post(url, data=form, headers=owner)).text)
+        await shirts.http.post(url, data=form | {"answer": "debts"}, headers=owner)
 
     query = "SELECT status FROM payment_proofs WHERE order_id = $1"
     assert await gateway_db.fetchval(query, debt["id"]) == status

@@ -4,12 +4,14 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
+from typing import Protocol
 
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payments.proof import PaymentProof, UnmatchedProof
 from commerce_agent.domain.services.payments.proof_matching import total_read
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
+from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 
 
@@ -65,3 +67,9 @@ class UnpaidCounts:
     """Cash and COD orders."""
     credit: Mapping[FulfilmentStatus, int] = field(default_factory=Counter)
     """Other orders that are part-paid or collected later."""
+
+
+class PaymentCheckQueries(Protocol):
+    async def of_order(self, tenant_id: TenantId, order_id: OrderId) -> Sequence[ProofOverview]:
+        """List an order's proofs, oldest first."""
+        ...

@@ -14,13 +14,13 @@ from starlette.responses import Response
 
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.queries.order_queries import OrderFilter, OrderOverviews
+from commerce_agent.application.services.orders.receipts import NewReceipt
 from commerce_agent.application.services.payments.booking import AlreadyPaid, ReceiptOptions
 from commerce_agent.application.services.payments.payment_service import NothingToPay
 from commerce_agent.application.services.payments.receipts import BadReceipt
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.errors import OrderNotFound
 from commerce_agent.domain.entities.payments.courier_payout import FeeUnclear
-from commerce_agent.domain.entities.payments.proof import ProofStatus
 from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.entities.voucher import VoucherRefused
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
@@ -29,7 +29,7 @@ from commerce_agent.domain.services.payments.differences import (
     Answer,
     MoneyDifference,
 )
-from commerce_agent.domain.services.payments.receipt_plan import ReceiptPlan, plan_receipt
+from commerce_agent.domain.services.payments.receipt_plan import ReceiptPlan
 from commerce_agent.domain.services.payments.receipt_shares import AmountTooHigh, AmountTooLow
 from commerce_agent.domain.value_objects.bank_readings import UNKNOWN_TIME
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
@@ -282,20 +282,6 @@ async def first_question(
     return await _question(view, form, entry, None) if entry.plan.difference else None
 
 
-async def other_debts(view: View, orders: Sequence[Order]) -> list[Order]:
-    """Return the debts that a surplus on these orders can pay, if the member may see them.
-
-    A debt with a waiting proof of another transfer is left out: any transfer would approve that.
-    """
-    if not view.caller.has_right(Right.MANAGE_ORDERS):
-        return []
-    debts = await view.services.debts.beside(orders)
-    proofs = await view.services.payment_checks.of_order(view.tenant_id, orders[0].id)
-    waiting = [row for row in proofs if row.proof.status is ProofStatus.WAITING]
-    same_transfer = {order_id for row in waiting for order_id in row.also_sent_for}
-    return [debt for debt in debts if debt.proof_at is None or debt.id in same_transfer]
-
-
 async def _read_entry(
     view: View,
     form: RecordForm,
@@ -306,28 +292,23 @@ async def _read_entry(
     first = orders[0]
     amount = parse_positive("amount", form.amount, first.currency)
     fee = parse_money("fee", form.fee or "0", first.currency)
-    came = Money(amount + fee.amount, first.currency)
-    held = await view.services.manual_payments.held_for(orders)
-    plan_with = partial(
-        plan_receipt,
-        orders,
-        came,
-        form.method,
-        held,
+    new = NewReceipt(
+        orders=orders,
+        method=form.method,
+        amount=Money(amount, first.currency),
         in_turn=pays_in_turn,
         may_lower_bill=view.caller.may(Scope.PAYMENTS_RECORD),
-        is_net=pays_in_turn or form.method is ManualMethod.CASH,
+        may_pay_other_debts=view.caller.has_right(Right.MANAGE_ORDERS),
     )
-    plan = plan_with()
+    plan = await view.services.receipts.plan(new, fee=fee)
     due = plan.owed.amount
     subject = f"{form.method} {amount} {fee.amount} {due} {first.id} {len(plan.open_orders)}"
     answers = set(form.answer if form.asked == subject else ())
 
-    if came.amount > due:
-        others = await other_debts(view, orders)
-        plan = plan_with(other_debts=others, pays_other_debts=Answer.DEBTS in answers)
+    if Answer.DEBTS in answers:
+        plan = await view.services.receipts.plan(new, fee=fee, pays_other_debts=True)
     return _Entry(
-        amount=Money(amount, first.currency),
+        amount=new.amount,
         fee=fee,
         plan=plan,
         subject=subject,

@@ -11,6 +11,7 @@ from fastapi import APIRouter, Depends, Query, Request
 from commerce_agent.application.queries.bank_line_queries import BankLineFilter, BankLineQueries
 from commerce_agent.application.services.bank_lines.matching.private_lines import PrivateLineService
 from commerce_agent.application.services.bank_lines.matching.service import BankLineService
+from commerce_agent.application.services.orders.receipts import ReceiptService
 from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, current_caller
@@ -131,6 +132,7 @@ async def apply_bank_line(
     tenant: BankRecorder,
     caller: CurrentCaller,
     service: Service[BankLineService],
+    receipts: Service[ReceiptService],
     recording: CurrentRecording,
 ) -> BankLineResponse:
     """Pay orders with a line, link it to recorded entries, or accept one of its candidates.
@@ -147,9 +149,8 @@ async def apply_bank_line(
         line.require_unexplained()
         book = partial(service.pay_orders, tenant, line_id, actor=caller.name)
         transfer = ManualMethod.BANK_TRANSFER
-        line = await recording.record(
-            tenant, body.claims(), transfer, line.money, book, body.options()
-        )
+        new = await recording.new_receipt(tenant, body.claims(), transfer, line.money)
+        line = await receipts.record_with(new, book, **body.options())
     else:
         line = await service.link(
             tenant, line_id, body.entry_ids, actor=caller.name, accept_near=body.accept_near

@@ -9,6 +9,7 @@ from pydantic import Field
 
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.payment_checks import ProofOverview, UnmatchedOverview
+from commerce_agent.application.services.orders.receipts import ReceiptService
 from commerce_agent.application.services.payments.booking import ReceiptOptions
 from commerce_agent.application.services.payments.proofs import PaymentProofService
 from commerce_agent.domain.entities.order import Order
@@ -171,6 +172,7 @@ async def approve_payment_proof(
     tenant: Checker,
     caller: CurrentCaller,
     proofs: Service[PaymentProofService],
+    receipts: Service[ReceiptService],
     recording: CurrentRecording,
     responses: Responses,
     body: ProofApproval | None = None,
@@ -194,8 +196,8 @@ async def approve_payment_proof(
             tenant, order_id, actor=caller.name, amount=amount, other_debts=debts, **options
         )
 
-    method = proof_method(order)
-    order = await recording.record(tenant, {order_id: None}, method, amount, book, body.options())
+    new = await recording.new_receipt(tenant, {order_id: None}, proof_method(order), amount)
+    order = await receipts.record_with(new, book, **body.options())
     return await responses.one(order)
 
 

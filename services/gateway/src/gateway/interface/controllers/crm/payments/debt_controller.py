@@ -1,7 +1,5 @@
 """Routes for customers' debts: their list, opening balances, and a payment for the oldest first."""
 
-from functools import partial
-
 from fastapi import APIRouter
 
 from commerce_agent.application.queries.customer_queries import CustomerQueries
@@ -9,7 +7,6 @@ from commerce_agent.application.queries.debts import DebtQueries
 from commerce_agent.application.services.orders.debts import DebtService
 from commerce_agent.application.services.orders.opening_balances import OpeningBalanceService
 from commerce_agent.application.services.orders.receipts import NewReceipt, ReceiptService
-from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from gateway.crm.dependencies import CurrentCaller, Service
 from gateway.domain.entities.api_key import Right
@@ -110,7 +107,6 @@ async def record_debt_payment(
     caller: CurrentCaller,
     customers: Service[CustomerQueries],
     debts: Service[DebtService],
-    payments: Service[ManualPaymentService],
     receipts: Service[ReceiptService],
 ) -> PaymentResponse:
     """Record one payment that settles a customer's debts, the oldest first.
@@ -122,9 +118,6 @@ async def record_debt_payment(
     customer = await customers.get(tenant, customer_id)
     owed = await debts.of_customer(tenant, customer.id)
     amount = body.amount.money()
-    book = partial(
-        payments.record_many, tenant, method=body.method, amount=amount, actor=caller.name
-    )
     new = NewReceipt(orders=owed, method=body.method, amount=amount, in_turn=True)
-    [payment] = await receipts.record(new, book, **body.options())
+    [payment] = await receipts.record(new, actor=caller.name, **body.options())
     return PaymentResponse.of(payment)

@@ -1,11 +1,10 @@
 """Routes for payments taken outside a provider: cash, bank transfer and static QRIS."""
 
-from functools import partial
 from typing import Annotated
 
 from fastapi import APIRouter, Depends, Request
 
-from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
+from commerce_agent.application.services.orders.receipts import ReceiptService
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from gateway.crm.dependencies import Collector, CurrentCaller, PathTenant, Service, get_container
 from gateway.domain.entities.api_key import Right, Scope
@@ -37,7 +36,7 @@ async def record_payment(
     body: PaymentRecord,
     tenant: Cashier,
     caller: CurrentCaller,
-    payments: Service[ManualPaymentService],
+    receipts: Service[ReceiptService],
     recording: CurrentRecording,
 ) -> PaymentResponse:
     """Record a payment taken outside a provider. It pays the order and closes its payment link.
@@ -60,13 +59,8 @@ async def record_payment(
     """
     if not body.method.is_taken_at_counter or body.paid_into or body.fee or body.honour_voucher:
         caller.require(Scope.PAYMENTS_RECORD)
-    amount = body.amount.money()
-    book = partial(
-        payments.record_many, tenant, method=body.method, amount=amount, actor=caller.name
-    )
-    [payment] = await recording.record(
-        tenant, {order_id: None}, body.method, amount, book, body.options()
-    )
+    new = await recording.new_receipt(tenant, {order_id: None}, body.method, body.amount.money())
+    [payment] = await receipts.record(new, actor=caller.name, **body.options())
     return PaymentResponse.of(payment)
 
 
@@ -119,7 +113,7 @@ async def record_shared_payment(
     body: SharedPaymentRecord,
     tenant: Recorder,
     caller: CurrentCaller,
-    payments: Service[ManualPaymentService],
+    receipts: Service[ReceiptService],
     recording: CurrentRecording,
 ) -> PageOf[PaymentResponse]:
     """Record one transfer or courier's remittance for several orders.
@@ -130,13 +124,8 @@ async def record_shared_payment(
     With `allow_partial` the last order gets less. A fee is shared in proportion. A remittance for
     several customers cannot be overpaid.
     """
-    amount = body.amount.money()
-    book = partial(
-        payments.record_many, tenant, method=body.method, amount=amount, actor=caller.name
-    )
-    recorded = await recording.record(
-        tenant, body.claims(), body.method, amount, book, body.options()
-    )
+    new = await recording.new_receipt(tenant, body.claims(), body.method, body.amount.money())
+    recorded = await receipts.record(new, actor=caller.name, **body.options())
     return PageOf(data=[PaymentResponse.of(each) for each in recorded], next_cursor=None)
 
 

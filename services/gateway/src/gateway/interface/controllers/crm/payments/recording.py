@@ -1,14 +1,13 @@
-"""How the routes that record money reach `ReceiptService`."""
+"""What the routes that record money give to `ReceiptService`."""
 
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Annotated
 
 from fastapi import Depends
 
 from commerce_agent.application.queries.order_queries import OrderOverviews
-from commerce_agent.application.services.orders.receipts import NewReceipt, ReceiptService
-from commerce_agent.application.services.payments.booking import ReceiptOptions
+from commerce_agent.application.services.orders.receipts import NewReceipt
 from commerce_agent.domain.entities.orders.errors import OrderNotFound
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.payments import ManualMethod
@@ -22,32 +21,26 @@ from shared.kernel.money import Money
 class Recording:
     caller: CurrentCaller
     overviews: Service[OrderOverviews]
-    receipts: Service[ReceiptService]
 
-    async def record[T](
+    async def new_receipt(
         self,
         tenant: TenantId,
         claims: Mapping[OrderId, Money | None],
         method: ManualMethod,
         amount: Money,
-        book: Callable[..., Awaitable[T]],
-        options: ReceiptOptions,
-    ) -> T:
-        """Record money with the caller's rights. Sums that are named for orders need no plan."""
-        if any(claim is not None for claim in claims.values()):
-            return await book(claims, **options)
-
+    ) -> NewReceipt:
+        """Load the orders, and add the caller's rights. Raises `OrderNotFound`."""
         found = await self.overviews.get_many(tenant, list(claims))
         if found.keys() != claims.keys():
             raise OrderNotFound
-        new = NewReceipt(
+        return NewReceipt(
             orders=[found[order_id].order for order_id in claims],
             method=method,
             amount=amount,
+            sums={order_id: part for order_id, part in claims.items() if part is not None},
             may_lower_bill=self.caller.may(Scope.PAYMENTS_RECORD),
             may_pay_other_debts=self.caller.has_right(Right.MANAGE_ORDERS),
         )
-        return await self.receipts.record(new, book, **options)
 
 
 CurrentRecording = Annotated[Recording, Depends()]
