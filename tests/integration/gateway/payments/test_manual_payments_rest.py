@@ -2,6 +2,7 @@
 
 from tests.support.gateway.app import a_key, is_problem
 from tests.support.gateway.orders import orders_api as orders_api
+from tests.support.gateway.payments import ACCOUNT
 
 TOTAL = {"amount": 143_000, "currency": "IDR"}
 
@@ -40,6 +41,25 @@ async def test_a_transfer_is_recorded_with_its_own_scope_and_closes_the_link(
     is_problem(await orders_api.ask("POST", url, {"reason": " "}), 422, "bad_text")
     assert (await orders_api.must("POST", url, {"reason": "salah pesanan"}))["status"] == "reversed"
     assert (await orders_api.must("GET", f"/orders/{order['id']}"))["status"] == "confirmed"
+
+
+async def test_a_transfer_names_one_of_several_accounts(orders_api):
+    accounts = [ACCOUNT, ACCOUNT | {"bank": "Mandiri", "number": "987654"}]
+    settings = {"methods": ["link"], "bank_accounts": accounts}
+    await orders_api.must("PUT", "/payment-methods", settings)
+    url = f"/orders/{(await orders_api.confirmed())['id']}/record-payment"
+    body = {"method": "bank_transfer", "amount": TOTAL}
+
+    asked = await orders_api.ask("POST", url, body)
+    is_problem(asked, 422, "bad_receipt")
+    [_, second] = asked.json()["data"]["choices"]
+    payment = await orders_api.must("POST", url, body | {"paid_into": second})
+    assert payment["paid_into"] == "Mandiri 987654"
+
+    cash = await orders_api.must("POST", f"/payments/{payment['id']}/correct", {"method": "cash"})
+    back = {"method": "bank_transfer"}
+    unnamed = await orders_api.ask("POST", f"/payments/{cash['id']}/correct", back)
+    is_problem(unnamed, 422, "bad_receipt")
 
 
 async def test_parts_and_stray_money_are_booked_once_moved_corrected_and_waived(orders_api):

@@ -296,6 +296,9 @@ async def test_a_proof_names_the_account_that_it_came_into(http, orders_api, sho
     url = f"/console/orders/{order['id']}/approve-proof"
 
     assert 'value="Mandiri 987654"' in await text_of(http, url, owner)
+    assert "paid_into" in field_errors(await http.post(url, data={"paid_into": ""}, headers=owner))
+    unnamed = await orders_api.ask("POST", f"/orders/{order['id']}/approve-proof", {})
+    is_problem(unnamed, 422, "bad_receipt")
     await http.post(url, data={"paid_into": "Mandiri 987654"}, headers=owner)
 
     [entry] = (await orders_api.must("GET", "/reports/cash-book"))["data"]

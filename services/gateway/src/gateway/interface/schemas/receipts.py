@@ -14,7 +14,10 @@ from shared.kernel import limits
 from shared.kernel.money import Money
 
 _PAID_AT = "The date on the bank's statement. The books count the day on which it is recorded."
-_PAID_INTO = "The number or the bank of one of the shop's accounts."
+_PAID_INTO = (
+    "The number or the bank of one of the shop's accounts. If it has several, a transfer without"
+    " this returns 422 `bad_receipt`, with them in `data.choices`."
+)
 _OVERPAYMENT = "Accept more than is due, and keep the rest for the customer."
 _NEAR = (
     "Let anything from what is due without its unique code up to the next Rp1.000 settle it. The"
@@ -47,11 +50,7 @@ class _Receipt(RequestBody):
     )
     fee_includes_shipping: bool | None = Field(default=None, description=_SHIPPING)
     paid_at: Moment | None = Field(default=None, description=_PAID_AT)
-    paid_into: str | None = Field(
-        default=None,
-        max_length=limits.PAID_INTO,
-        description=f"{_PAID_INTO} A transfer implies the only one.",
-    )
+    paid_into: str | None = Field(default=None, max_length=limits.PAID_INTO, description=_PAID_INTO)
     honour_voucher: bool = Field(default=False, description=_HONOUR)
 
     def options(self) -> ReceiptOptions:

@@ -30,6 +30,7 @@ from commerce_agent.application.services.payments.receipts import (
     BadReceipt,
     ReceiptDetails,
     enter_receipt,
+    require_account,
 )
 from commerce_agent.application.services.payments.returns import drop_paid_credits
 from commerce_agent.application.services.vouchers import retake_voucher_use
@@ -233,6 +234,7 @@ async def _receipt_details(
     line = options.get("bank_line") or await _find_bank_line(uow, orders, amount, details, options)
     if line is not None:
         details = replace(details, paid_into=await bank_links.account_name_of(uow, line))
+    await require_account(uow, details)
     return details, line
 
 

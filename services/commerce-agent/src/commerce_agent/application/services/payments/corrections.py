@@ -31,6 +31,7 @@ from commerce_agent.application.services.payments.receipts import (
     ReceiptDetails,
     enter_receipt,
     log_statement,
+    require_account,
 )
 from commerce_agent.application.tasks import reversal_task
 from commerce_agent.application.unit_of_work import UnitOfWork
@@ -192,6 +193,8 @@ async def correct_receipt(
     ).checked(uow)
     if not paid_into and details.method == wrong.method:  # the shop may have closed it since
         details = replace(details, paid_into=wrong.paid_into)
+    else:
+        await require_account(uow, details)
 
     order = await uow.orders.get(wrong.order_id)
     order.require_currency(amount)

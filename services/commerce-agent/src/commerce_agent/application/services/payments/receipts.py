@@ -76,6 +76,17 @@ async def find_account(
     return found.pop()
 
 
+async def require_account(uow: UnitOfWork, details: ReceiptDetails) -> None:
+    """Raise `BadReceipt`, with the ``choices``, if a transfer names none of several accounts."""
+    is_banked = details.method is ManualMethod.BANK_TRANSFER and not details.is_simulated
+    if details.paid_into or not is_banked:
+        return
+    accounts = (await uow.tenants.get(uow.tx.tenant_id)).payment_settings.bank_accounts
+    if len(accounts) > 1:
+        message = "Choose the account that the money came into."
+        raise BadReceipt(message, field="paid_into", choices=[each.name for each in accounts])
+
+
 async def enter_receipt(
     uow: UnitOfWork,
     order: Order,

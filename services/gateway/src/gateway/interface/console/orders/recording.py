@@ -244,14 +244,14 @@ async def record_receipt(
 ) -> Response:
     """Book a receipt, or ask what to do with its money.
 
-    The caller of a given ``record`` has checked the account. ``paid_at`` is the time of the money
-    unless the member has chosen another day.
+    The caller of a given ``record`` has checked the member's rights. ``paid_at`` is the time of the
+    money unless the member has chosen another day.
     """
     entry = await _read_entry(view, form, orders, pays_in_turn=pays_in_turn)
     if entry.fee.amount or "honour" in entry.answers:
         view.require(Scope.PAYMENTS_RECORD)
     if record is None:
-        await require_account(view, form)
+        require_may_record(view, form.method)
         record = partial(view.services.manual_payments.record_many, view.tenant_id)
 
     options = _receipt_options(view, form, entry, paid_at)
@@ -317,16 +317,10 @@ async def _read_entry(
     )
 
 
-async def require_account(view: View, form: RecordForm) -> None:
-    """Check that the member may book into the money's account, and has said which it is.
-
-    Raises `ScopeMissing`, `FieldError`.
-    """
-    if not form.method.is_taken_at_counter:
+def require_may_record(view: View, method: ManualMethod) -> None:
+    """Check that the member may book money that came this way. Raises `ScopeMissing`."""
+    if not method.is_taken_at_counter:
         view.require(Scope.PAYMENTS_RECORD)
-    is_transfer = form.method is ManualMethod.BANK_TRANSFER
-    if is_transfer and not form.account and len(await account_names(view)) > 1:
-        raise FieldError("paid_into", _("Choose the account that the money came into."))
 
 
 def _receipt_options(

@@ -34,7 +34,7 @@ from gateway.interface.console.orders.recording import (
     account_names,
     record_receipt,
     render_record_dialog,
-    require_account,
+    require_may_record,
 )
 from gateway.interface.console.orders.shortages import (
     ShortageFields,
@@ -243,7 +243,7 @@ async def record_edited_payment(
     order = _order_to_pay(review)
     proposed = review.proposal.content
     assert isinstance(proposed, ProposedPayment)
-    await require_account(view, form)
+    require_may_record(view, form.method)
     record = partial(
         view.helpdesk.proposals.record_edited, view.tenant_id, proposal_id, notify=form.notify
     )
