@@ -19,7 +19,7 @@ RETURNS = (
     Mutant(
         name="tab-sends-messages",
         breaks="a regular gets messages about a sale on a tab",
-        file=f"{AGENT}/application/services/orders/staff_orders.py",
+        file=f"{AGENT}/application/services/orders/new_order.py",
         old="is_silent=True,",
         new="is_silent=False,",
         tests=(f"{COUNTER}::test_a_return_lowers_a_tab_first",),

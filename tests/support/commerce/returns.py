@@ -4,7 +4,8 @@ import pytest
 
 from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.orders.items import OrderItem
-from commerce_agent.application.services.orders.staff_orders import NewOrder, StaffOrderService
+from commerce_agent.application.services.orders.new_order import NewOrder
+from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.application.services.returns.lines import ReturnItem
 from commerce_agent.application.services.returns.return_service import ReturnService
 from commerce_agent.domain.entities.catalogue.variant import VariantDraft

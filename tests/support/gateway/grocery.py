@@ -7,7 +7,8 @@ from uuid import UUID
 import pytest_asyncio
 
 from commerce_agent.application.services.orders.items import OrderItem
-from commerce_agent.application.services.orders.staff_orders import NewOrder, StaffOrderService
+from commerce_agent.application.services.orders.new_order import NewOrder
+from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.domain.entities.catalogue.variant import VariantDraft
 from commerce_agent.domain.entities.product import Product, ProductDraft
 from commerce_agent.domain.value_objects.catalogue.units import Pack, Unit

@@ -12,8 +12,9 @@ from commerce_agent.application.services.orders.cash_orders import CashOrderServ
 from commerce_agent.application.services.orders.changes import CUSTOMER
 from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.application.services.orders.items import OrderItem
+from commerce_agent.application.services.orders.new_order import NewOrder
 from commerce_agent.application.services.orders.order_service import OrderService
-from commerce_agent.application.services.orders.staff_orders import NewOrder, StaffOrderService
+from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.proofs import PaymentProofService
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync

@@ -6,7 +6,8 @@ from datetime import timedelta
 import pytest
 
 from commerce_agent.application.services.orders.items import OrderItem
-from commerce_agent.application.services.orders.staff_orders import NewOrder, StaffOrderService
+from commerce_agent.application.services.orders.new_order import NewOrder
+from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.application.services.payments.payment_service import NothingToPay
 from commerce_agent.domain.entities.orders.errors import IllegalOrderTransition, OrderNotChangeable
 from commerce_agent.domain.value_objects.delivery import PICK_UP

@@ -7,7 +7,8 @@ import pytest
 from commerce_agent.application.services.customers.merge import merge_customers
 from commerce_agent.application.services.orders.changes import OrderChanges
 from commerce_agent.application.services.orders.items import OrderItem
-from commerce_agent.application.services.orders.staff_orders import NewOrder, StaffOrderService
+from commerce_agent.application.services.orders.new_order import NewOrder
+from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.entities.payments.proof import WrongOrderForProof
 from commerce_agent.domain.services.customer_texts.orders import placed_text

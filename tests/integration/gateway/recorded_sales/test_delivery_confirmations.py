@@ -9,7 +9,8 @@ from playwright.async_api import expect
 from sqlalchemy import select
 
 from commerce_agent.application.services.orders.items import OrderItem
-from commerce_agent.application.services.orders.staff_orders import NewOrder, StaffOrderService
+from commerce_agent.application.services.orders.new_order import NewOrder
+from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
 from commerce_agent.domain.value_objects.payments import PaymentMethod

@@ -11,8 +11,9 @@ import pytest_asyncio
 
 from commerce_agent.application.services.orders.delivery_confirmations import DeliveryConfirmations
 from commerce_agent.application.services.orders.items import OrderItem
+from commerce_agent.application.services.orders.new_order import NewOrder
 from commerce_agent.application.services.orders.recorded_sales import RecordedSale
-from commerce_agent.application.services.orders.staff_orders import NewOrder, StaffOrderService
+from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.application.services.reports.financial_summary import FinancialSummary
 from commerce_agent.domain.entities.expense import ExpenseCategory
 from commerce_agent.domain.entities.supplier_debt import SupplierEntry

@@ -36,13 +36,13 @@ from commerce_agent.application.agent_tools.products.quantities import (
 )
 from commerce_agent.application.ports.turns.shop_agent import Effect, journal_step_for
 from commerce_agent.application.queries.product_queries import ProductQueries
-from commerce_agent.application.services.orders.changes import CUSTOMER
-from commerce_agent.application.services.orders.correction_pricing import unpriced_order
-from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
-from commerce_agent.application.services.orders.customer_corrections import (
+from commerce_agent.application.services.orders.basket_corrections import (
     correct_details,
     request_from,
 )
+from commerce_agent.application.services.orders.changes import CUSTOMER
+from commerce_agent.application.services.orders.correction_pricing import unpriced_order
+from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.customer_texts import order_requests as texts

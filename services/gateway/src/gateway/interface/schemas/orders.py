@@ -17,8 +17,8 @@ from pydantic import (
 
 from commerce_agent.application.queries.order_queries import OrderFilter
 from commerce_agent.application.services.orders.items import OrderItem
+from commerce_agent.application.services.orders.new_order import NewOrder
 from commerce_agent.application.services.orders.order_service import OrderPreview
-from commerce_agent.application.services.orders.staff_orders import NewOrder
 from commerce_agent.domain.entities.orders.basket import MAX_LINE_STEPS, MAX_LINES
 from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest

@@ -6,7 +6,8 @@ from dataclasses import dataclass
 from commerce_agent.application.services.conversations.hand_over import language_for
 from commerce_agent.application.services.notifications.confirmations import send_confirmation
 from commerce_agent.application.services.notifications.orders import send_notification
-from commerce_agent.application.services.orders import customer_corrections
+from commerce_agent.application.services.orders import basket_corrections
+from commerce_agent.application.services.orders.changes import CUSTOMER
 from commerce_agent.application.services.orders.transitions import confirm_order
 from commerce_agent.application.services.payments.methods import prepaid_methods
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -46,10 +47,10 @@ class OrderApprovalService:
             if check is not None:
                 check(order)
             at = await uow.now()
-            original = await customer_corrections.find_corrected(uow, order)
+            original = await basket_corrections.find_corrected(uow, order)
             order.approve(actor=actor, at=at)
             if original is not None:
-                await customer_corrections.correct(uow, order, original, notify=True)
+                await basket_corrections.correct(uow, order, original, notify=True, actor=CUSTOMER)
                 await uow.commit()
                 return original
             await confirm_order(uow, order, order.recap, at=at)

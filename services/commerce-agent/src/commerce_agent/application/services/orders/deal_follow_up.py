@@ -19,12 +19,12 @@ from commerce_agent.application.services.conversations.hand_over import (
 )
 from commerce_agent.application.services.notifications.message_parts import text_parts
 from commerce_agent.application.services.notifications.orders import send_notification
-from commerce_agent.application.services.orders.changes import PLATFORM, find_basket
-from commerce_agent.application.services.orders.correction_requests import file_request
-from commerce_agent.application.services.orders.customer_corrections import (
+from commerce_agent.application.services.orders.basket_corrections import (
     correct_unasked,
     request_from,
 )
+from commerce_agent.application.services.orders.changes import PLATFORM, find_basket
+from commerce_agent.application.services.orders.correction_requests import file_request
 from commerce_agent.application.services.orders.order_service import preview_order
 from commerce_agent.application.tasks import instructions_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory

@@ -6,7 +6,7 @@ from datetime import datetime
 
 from commerce_agent.application.ports.turns.shop_agent import Effect, EffectKey, journal_step_for
 from commerce_agent.application.services.delivery.terms import require_current_delivery
-from commerce_agent.application.services.orders import customer_corrections, items
+from commerce_agent.application.services.orders import basket_corrections, items
 from commerce_agent.application.services.orders.changes import (
     CUSTOMER,
     PLATFORM,
@@ -366,9 +366,7 @@ class OrderService:
             if order.open_lines:
                 raise LineOpen
             preview = await preview_order(uow, order)
-            corrected = await customer_corrections.correct_unasked(
-                uow, preview.order, chosen=chosen
-            )
+            corrected = await basket_corrections.correct_unasked(uow, preview.order, chosen=chosen)
             preview = replace(preview, corrected=corrected)
             await uow.commit(journal_step_for(effect, preview))
         return preview
@@ -427,9 +425,9 @@ class OrderService:
         async with self.uow(tenant_id, effect) as uow:
             order = await uow.orders.get(order_id)
             at = await uow.now()
-            original = await customer_corrections.find_corrected(uow, order)
+            original = await basket_corrections.find_corrected(uow, order)
             if original is not None:
-                await customer_corrections.require_current(uow, order, original)
+                await basket_corrections.require_current(uow, order, original)
             elif order.is_open:  # a price change invalidates the recap
                 await items.reprice(uow, order, at=at)
                 await require_current_terms(uow, order, at=at)
@@ -446,10 +444,10 @@ class OrderService:
                     agreed, at=at, in_chat=in_chat, note=note, scheduled_for=scheduled_for
                 )
                 if in_chat:
-                    is_made = await customer_corrections.correct_or_wait(uow, order, original)
+                    is_made = await basket_corrections.correct_or_wait(uow, order, original)
                     order = original if is_made else order
                 else:
-                    await customer_corrections.correct(
+                    await basket_corrections.correct(
                         uow, order, original, notify=tells, actor=actor
                     )
                     order = original
@@ -465,7 +463,7 @@ class OrderService:
                 scheduled_for=scheduled_for,
             )
             if order.replaces and tells:
-                await customer_corrections.tell_of_new_order(uow, order)
+                await basket_corrections.tell_of_new_order(uow, order)
             if effect is not None:
                 await uow.tx.enqueue(follow_up_task(effect.key.conversation_id))
             await uow.commit(journal_step_for(effect, order))
@@ -616,8 +614,8 @@ async def preview_order(uow: UnitOfWork, order: Order) -> OrderPreview:
     at = await uow.now()
     wanted = order.payment_method
     changes: tuple[PriceChange, ...] = ()
-    if original := await customer_corrections.find_corrected(uow, order):
-        await customer_corrections.price(uow, order, original)
+    if original := await basket_corrections.find_corrected(uow, order):
+        await basket_corrections.price(uow, order, original)
         recap = order.mark_shown(at=at)
     else:
         changes = await items.reprice(uow, order, at=at)

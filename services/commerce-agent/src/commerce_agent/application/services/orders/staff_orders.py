@@ -1,143 +1,51 @@
 """Orders that staff make for a customer."""
 
 import random
-from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
-from enum import Enum, auto
 
-from commerce_agent.application.services.orders import customer_corrections
-from commerce_agent.application.services.orders.changes import require_open_to_change
+from commerce_agent.application.services.orders import basket_corrections
+from commerce_agent.application.services.orders.checkout import check_out
 from commerce_agent.application.services.orders.counter_sales import (
     add_walk_in_customer,
-    deliver_in_person,
-    pay_at_counter,
     tab_method,
 )
-from commerce_agent.application.services.orders.items import OrderItem, add_to, reprice
+from commerce_agent.application.services.orders.items import add_to, reprice
+from commerce_agent.application.services.orders.new_order import Checkout, NewOrder
 from commerce_agent.application.services.orders.recaps import show_counter_sale, show_order
 from commerce_agent.application.services.orders.recorded_sales import (
-    RecordedSale,
     find_agreed_basket,
     keep_earlier_prices,
     show_recorded_sale,
 )
 from commerce_agent.application.services.orders.shortages import Shortage, find_shortages
-from commerce_agent.application.services.orders.steps import noting
+from commerce_agent.application.services.orders.staff_changes import correct_original, link_original
 from commerce_agent.application.services.orders.transitions import confirm_order
-from commerce_agent.application.services.payments.applications import complete_sale
-from commerce_agent.application.services.payments.held_money import use_held_money
 from commerce_agent.application.services.payments.methods import require_method
-from commerce_agent.application.services.payments.proof_placement import take_waiting_proofs
 from commerce_agent.application.services.pricing.order_terms import products_in, terms_of
 from commerce_agent.application.services.vouchers import apply_voucher
-from commerce_agent.application.tasks import expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from commerce_agent.domain.entities.activity.orders import GoodsDelivered, PaydaySet
 from commerce_agent.domain.entities.customer import require_real_customer
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.basket import MAX_QUANTITY
-from commerce_agent.domain.entities.orders.decisions import BlockableStep
-from commerce_agent.domain.entities.orders.errors import BadOrder, OrderNotFound, RecapOutdated
+from commerce_agent.domain.entities.orders.errors import BadOrder, RecapOutdated
 from commerce_agent.domain.services.ai_modes import chat_mode
 from commerce_agent.domain.services.catalogue.price_sheets import agreed_on, with_agreed
 from commerce_agent.domain.services.delivery.limits import Warnings
-from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.services.orders.agreed_prices import agree_prices
 from commerce_agent.domain.services.orders.changes import (
-    is_abandoned,
     is_outdated,
-    link_change,
 )
 from commerce_agent.domain.services.payments.rules import for_delivery
 from commerce_agent.domain.services.staff_adjustments import give_discount, set_shipping_fee
 from commerce_agent.domain.value_objects.ai_mode import AiMode
-from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
-from commerce_agent.domain.value_objects.deposits import BadDeposit, DepositRule
-from commerce_agent.domain.value_objects.ids import WALK_IN, CustomerId, OrderId
+from commerce_agent.domain.value_objects.delivery import PICK_UP, DeliveryMethod
+from commerce_agent.domain.value_objects.deposits import BadDeposit
+from commerce_agent.domain.value_objects.ids import WALK_IN, OrderId
 from commerce_agent.domain.value_objects.orders.deals import DealWaiting
 from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
 from commerce_agent.domain.value_objects.payments import PaymentMethod
-from commerce_agent.domain.value_objects.pricing import StaffDiscount, StaffShippingFee
 from shared.kernel.ids import ConversationId, TenantId
-
-
-class Checkout(Enum):
-    """The steps that follow an order's confirmation in the same transaction."""
-
-    LATER = auto()
-    """It waits for its payment."""
-    COUNTER = auto()
-    """It is paid and handed over."""
-    TAB = auto()
-    """It is handed over, and paid later."""
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class NewOrder:
-    """An order as staff entered it for a customer."""
-
-    customer_id: CustomerId
-    items: Sequence[OrderItem]
-    delivery: Delivery
-    note: str = ""
-    replaces: OrderId | None = None
-    """The unpaid order that this one corrects in place, unless it has expired."""
-    expected_version: int | None = None
-    """The version of that order which staff saw."""
-    from_basket: bool = False
-    """Start with the voucher, discount and shipping fee of the customer's basket."""
-    voucher_code: str | None = None
-    """Empty for no voucher; ``None`` keeps that of the basket or the changed order."""
-    discount: StaffDiscount | None = None
-    shipping_fee: StaffShippingFee | None = None
-    payment_method: PaymentMethod | None = None
-    """Without one, the order has no payment fee and must be paid before it is prepared."""
-    deposit: DepositRule | None = None
-    """In place of the shop's and the products' rules. 100 percent asks for the total."""
-    at_counter: bool = False
-    """The customer, who may be `WALK_IN`, takes the goods now, and pays unless ``on_credit``."""
-    paid_into: str | None = None
-    """The bank account of a transfer at the counter."""
-    recorded: RecordedSale | None = None
-    is_silent: bool | None = None
-    """For a new order. With ``None``, it is silent only if the order that it changes was."""
-    on_credit: bool = False
-    """The goods may leave before they are paid."""
-    pay_by: datetime | None = None
-    is_handed_over: bool = False
-    """The customer has the goods, and owes the total until a payment is recorded."""
-    corrects_stock: bool = False
-    """Staff were warned of a `Shortage`, and have the goods. A count that is too low is raised."""
-    uses_held: bool = False
-    """The money that the shop holds for the customer pays her debts, and then this order."""
-
-    @property
-    def checkout(self) -> Checkout:
-        if not self.at_counter:
-            return Checkout.LATER
-        return Checkout.TAB if self.on_credit else Checkout.COUNTER
-
-    @property
-    def kind(self) -> SaleKind:
-        """The kind whose terms price it."""
-        return SaleKind.RECORDED if self.recorded else SaleKind.STAFF
-
-    @property
-    def leaves_now(self) -> bool:
-        """True if the order is delivered as it is placed."""
-        return self.is_handed_over or self.checkout is Checkout.COUNTER
-
-    def on_tab(self) -> NewOrder:
-        """Return it as a sale at the counter, which the customer pays later in any way."""
-        return replace(
-            self,
-            at_counter=True,
-            on_credit=True,
-            is_handed_over=True,
-            is_silent=True,
-            payment_method=None,
-        )
 
 
 @dataclass(frozen=True, slots=True)
@@ -228,7 +136,9 @@ class StaffOrderService:
             basket_id = basket.id if basket else None
             notify = notify and not new.is_silent
             if original is not None:
-                await _correct(uow, original, order, new, basket_id, actor=actor, notify=notify)
+                await correct_original(
+                    uow, original, order, new, basket_id, actor=actor, notify=notify, rng=self.rng
+                )
                 await uow.commit()
                 return original
 
@@ -243,82 +153,11 @@ class StaffOrderService:
                 placed_at=order.created_at,
                 corrects_stock=new.corrects_stock,
             )
-            await self._check_out(uow, order, new, basket_id, actor=actor, at=at)
+            await check_out(uow, order, new, basket_id, actor=actor, at=at, rng=self.rng)
             if new.replaces and notify:
-                await customer_corrections.tell_of_new_order(uow, order)
+                await basket_corrections.tell_of_new_order(uow, order)
             await uow.commit()
         return order
-
-    async def _check_out(
-        self,
-        uow: UnitOfWork,
-        order: Order,
-        new: NewOrder,
-        basket_id: OrderId | None,
-        *,
-        actor: str,
-        at: datetime,
-    ) -> None:
-        """Take a confirmed order's money or set its time to pay, and hand over what leaves now."""
-        if new.uses_held and new.checkout is Checkout.COUNTER:
-            await use_held_money(uow, order.customer_id, actor=actor, sale=order)
-        match new.checkout:
-            case Checkout.COUNTER:
-                if order.needs_proof and (basket_id or new.recorded):  # its payment approves them
-                    await take_waiting_proofs(uow, order, basket_id=basket_id or order.id, at=at)
-                await pay_at_counter(
-                    uow, order, paid_into=new.paid_into, actor=actor, at=at, rng=self.rng
-                )
-            case Checkout.TAB if not (order.total.amount or order.status.is_paid):
-                await complete_sale(uow, order, at=at)
-            case _:
-                await _set_time_to_pay(uow, order, new, actor=actor, at=at)
-                if new.uses_held:  # after the day to pay is set, which its money would start
-                    await use_held_money(uow, order.customer_id, actor=actor, sale=order)
-
-        if new.leaves_now:
-            await deliver_in_person(uow, order)
-
-
-async def _correct(
-    uow: UnitOfWork,
-    order: Order,
-    change: Order,
-    new: NewOrder,
-    basket_id: OrderId | None,
-    *,
-    actor: str,
-    notify: bool,
-) -> None:
-    """Correct an order to a priced change, and note each further step so that it can be undone."""
-    await customer_corrections.correct(
-        uow, change, order, notify=notify, actor=actor, corrects_stock=new.corrects_stock
-    )
-    at = await uow.now()
-    if basket_id is not None:
-        await take_waiting_proofs(uow, order, basket_id=basket_id, at=at)
-    async with noting(uow, order, PaydaySet):
-        await _set_time_to_pay(uow, order, new, actor=actor, at=at)
-    if new.uses_held:
-        await use_held_money(uow, order.customer_id, actor=actor, sale=order)
-    if new.leaves_now:
-        async with noting(uow, order, GoodsDelivered):
-            await deliver_in_person(uow, order, notify=notify)
-
-
-async def _set_time_to_pay(
-    uow: UnitOfWork, order: Order, new: NewOrder, *, actor: str, at: datetime
-) -> None:
-    if order.status.is_paid:
-        return
-    if new.on_credit or new.is_handed_over:
-        term = (await uow.tenants.get(order.tenant_id)).payment_settings.deposits.term
-        order.allow_collect_later(at=at, due_at=new.pay_by, term=term, actor=actor)
-    elif new.pay_by is not None:
-        order.keep_payment_deadline(new.pay_by)
-    else:
-        return
-    await uow.tx.enqueue(expiry_task(order))  # it follows the due date
 
 
 def _replaced_basket(basket: Order | None, new: NewOrder) -> Order | None:
@@ -380,7 +219,7 @@ async def _fill(
     at = order.created_at
     # A basket is locked before the order that it changes.
     agreed_basket = await find_agreed_basket(uow, order, new.recorded) if new.recorded else None
-    original = await _link_original(uow, order, new)
+    original = await link_original(uow, order, new)
     if new.is_silent is not None:
         order.set_silent(new.is_silent)
     if new.recorded:
@@ -400,7 +239,7 @@ async def _fill(
     earlier_method = (agreed_basket or order).payment_method
     order.set_payment_method(await _payment_method(uow, new, earlier_method))
     if original and not new.recorded:
-        await customer_corrections.price(uow, order, original, warnings=warnings)
+        await basket_corrections.price(uow, order, original, warnings=warnings)
     else:
         await _show(uow, order, new, at=at, warnings=warnings)
 
@@ -409,22 +248,6 @@ async def _fill(
         raise BadDeposit("The deposit cannot be more than the order's total.", field="deposit")
     if new.payment_method is not None and order.takes_charges:
         await require_method(uow, order, new.payment_method)
-    return original
-
-
-async def _link_original(uow: UnitOfWork, order: Order, new: NewOrder) -> Order | None:
-    """Make the draft a change, and return its order unless that has expired."""
-    if new.replaces is None:
-        return None
-    original = await uow.orders.get(new.replaces)
-    if original.customer_id != order.customer_id:
-        raise OrderNotFound
-    link_change(order, original)
-    if new.recorded and is_abandoned(original):  # the sale in the chat still stands
-        return None
-    await require_open_to_change(uow, original)
-    original.require_not_blocked(BlockableStep.CHANGE)
-    expect_version(original.version, new.expected_version)
     return original
 
 

@@ -6,8 +6,8 @@ from datetime import datetime
 from enum import StrEnum
 
 from commerce_agent.application.services.orders.items import OrderItem
+from commerce_agent.application.services.orders.new_order import NewOrder
 from commerce_agent.application.services.orders.recorded_sales import RecordedSale
-from commerce_agent.application.services.orders.staff_orders import NewOrder
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.proposals.content import ProposedLine, ProposedOrder
 from commerce_agent.domain.services.orders.agreed_prices import is_usual_price, specially_priced

@@ -8,7 +8,7 @@ from fastapi import Response
 from pydantic import Field, NaiveDatetime
 
 from commerce_agent.application.ports.delivery import NotTrackable
-from commerce_agent.application.services.orders.staff_orders import NewOrder
+from commerce_agent.application.services.orders.new_order import NewOrder
 from commerce_agent.domain.services.delivery.couriers import ShippingOffer
 from commerce_agent.domain.value_objects.customers.phone import BadPhone
 from commerce_agent.domain.value_objects.delivery import BadDelivery, Delivery, DeliveryMethod

@@ -10,8 +10,8 @@ from starlette.responses import Response
 from commerce_agent.application.queries.customer_queries import CustomerFilter, CustomerRow
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.application.services.orders.items import OrderItem
+from commerce_agent.application.services.orders.new_order import NewOrder
 from commerce_agent.application.services.orders.shortages import Shortage
-from commerce_agent.application.services.orders.staff_orders import NewOrder
 from commerce_agent.application.services.pricing.order_terms import Item
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.decisions import BlockableStep

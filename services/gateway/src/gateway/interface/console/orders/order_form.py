@@ -10,7 +10,7 @@ from urllib.parse import urlencode
 from pydantic import Field, ValidationError
 
 from commerce_agent.application.services.orders.items import OrderItem
-from commerce_agent.application.services.orders.staff_orders import NewOrder
+from commerce_agent.application.services.orders.new_order import NewOrder
 from commerce_agent.domain.entities.orders.basket import MAX_LINES
 from commerce_agent.domain.entities.orders.errors import BadOrder
 from commerce_agent.domain.services.delivery.couriers import ShippingOffer

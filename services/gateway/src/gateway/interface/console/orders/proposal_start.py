@@ -4,7 +4,7 @@ from dataclasses import dataclass, replace
 
 from commerce_agent.application.queries.product_queries import ProductRow
 from commerce_agent.application.services.orders.items import OrderItem
-from commerce_agent.application.services.orders.staff_orders import NewOrder
+from commerce_agent.application.services.orders.new_order import NewOrder
 from commerce_agent.application.services.proposals.orders import new_order, usual_fee
 from commerce_agent.application.services.proposals.review import OtherTerms
 from commerce_agent.domain.entities.order import Order

@@ -7,8 +7,8 @@ from typing import Annotated, Final, TypeAlias
 from fastapi import Query
 from pydantic import Field, NaiveDatetime
 
+from commerce_agent.application.services.orders.new_order import NewOrder
 from commerce_agent.application.services.orders.recorded_sales import RecordedSale
-from commerce_agent.application.services.orders.staff_orders import NewOrder
 from commerce_agent.domain.value_objects.deposits import DUE_TIME
 from commerce_agent.domain.value_objects.ids import OrderId, ProposalId
 from commerce_agent.domain.value_objects.orders.deals import NO_DEAL, BadDeal, DealTerms

@@ -5,7 +5,7 @@ from decimal import Decimal, InvalidOperation
 
 from pydantic import Field
 
-from commerce_agent.application.services.orders.staff_orders import NewOrder
+from commerce_agent.application.services.orders.new_order import NewOrder
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.pricing import (
     BadDiscount,

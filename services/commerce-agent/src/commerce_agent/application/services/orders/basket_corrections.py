@@ -133,7 +133,7 @@ async def correct_or_wait(
         if order.waiting_request and order.waiting_request.cancels:
             await resolve_request_ticket(uow, order, actor=CUSTOMER, at=await uow.now())
             order.drop_request()
-        return await correct(uow, basket, order, notify=notify)
+        return await correct(uow, basket, order, notify=notify, actor=CUSTOMER)
     if not basket.awaits_approval:
         basket.await_approval(at=await uow.now())
     return None
@@ -145,7 +145,7 @@ async def correct(
     order: Order,
     *,
     notify: bool,
-    actor: str = CUSTOMER,
+    actor: str,
     corrects_stock: bool = False,
 ) -> CorrectedOrder:
     """Give the order the content of its shown basket, which ends.
