@@ -1,4 +1,4 @@
-"""Make no more Xendit invoices: mark the existing ones, and the accounts that relied on them."""
+"""Make no more Xendit invoices: mark the accounts that relied on them."""
 
 from alembic import op
 
@@ -15,14 +15,8 @@ FOR EACH ROW EXECUTE FUNCTION audit_row(
 
 
 def upgrade() -> None:
-    op.execute("ALTER TABLE payments ADD is_invoice boolean DEFAULT false NOT NULL")
     op.execute("ALTER TABLE payment_accounts ADD needs_setup boolean DEFAULT false NOT NULL")
     op.execute(_AUDIT.format("", " uses_invoices needs_setup"))
-    op.execute("""
-        UPDATE payments p SET is_invoice = true FROM payment_accounts a
-        WHERE a.tenant_id = p.tenant_id AND a.id = p.account_id AND a.provider = 'xendit'
-          AND p.provider_id <> '' AND p.provider_id !~ '^p[sr]-'
-    """)
     op.execute("""
         UPDATE payment_accounts SET needs_setup = true
         WHERE provider = 'xendit' AND (uses_invoices OR invoice_fallback_at IS NOT NULL)
@@ -34,4 +28,3 @@ def upgrade() -> None:
 def downgrade() -> None:
     op.execute(_AUDIT.format(" uses_invoices", ""))
     op.execute("ALTER TABLE payment_accounts DROP needs_setup")
-    op.execute("ALTER TABLE payments DROP is_invoice")

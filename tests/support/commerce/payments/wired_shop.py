@@ -54,9 +54,7 @@ class WiredShop[F: FakeProvider]:
         del self.fake.sessions[payment.provider_id]
         invoice = self.fake.add_invoice(payment.reference, payment.amount.amount)
         await self.payment_env.db.execute(
-            "UPDATE payments SET provider_id = $1, is_invoice = true WHERE id = $2",
-            invoice.id,
-            payment.id,
+            "UPDATE payments SET provider_id = $1 WHERE id = $2", invoice.id, payment.id
         )
         return order, await self.payment_env.payment(payment)
 

@@ -32,6 +32,15 @@ _TEST_KEYS = {
 _LIVE_KEYS = {PaymentProvider.XENDIT: ("xnd_production_",)}
 """Some Midtrans test keys share the production prefix, so only its server can tell."""
 
+XENDIT_SESSION_PREFIX: Final = "ps-"
+_XENDIT_REQUEST_PREFIX: Final = "pr-"
+
+
+def is_xendit_invoice(provider_id: str) -> bool:
+    """Check whether an id of Xendit's is that of an invoice of its old API, which has no prefix."""
+    prefixes = (XENDIT_SESSION_PREFIX, _XENDIT_REQUEST_PREFIX)
+    return bool(provider_id) and not provider_id.startswith(prefixes)
+
 
 class PaymentStatus(StrEnum):
     """A payment attempt's status, as stored in the database and returned by the API."""

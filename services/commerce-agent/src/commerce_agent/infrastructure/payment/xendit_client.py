@@ -15,6 +15,7 @@ from commerce_agent.application.ports.payments.gateway import (
     TransactionState,
     TransactionStatus,
 )
+from commerce_agent.domain.value_objects.payments import XENDIT_SESSION_PREFIX, is_xendit_invoice
 from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
 from commerce_agent.infrastructure.payment.wire import (
     read_event,
@@ -45,12 +46,9 @@ from commerce_agent.infrastructure.payment.xendit_payments_wire import (
 from commerce_agent.infrastructure.payment.xendit_refunds import XenditRefunds
 from shared.kernel.money import Money
 
-_SESSION = "ps-"
-_REQUEST = "pr-"
-"""How Xendit's ids begin. An invoice's id has no prefix."""
 _REQUESTS: Final = "/v3/payment_requests"
 _VERSION: Final = {"api-version": "2024-11-11"}
-_NO_SESSION: Final = _SESSION + "0" * 24
+_NO_SESSION: Final = XENDIT_SESSION_PREFIX + "0" * 24
 _STATES: Final[Mapping[str, TransactionState]] = {
     "ACTIVE": TransactionState.PENDING,
     "PENDING": TransactionState.PENDING,
@@ -102,7 +100,7 @@ class XenditClient:
     async def check_transaction_status(
         self, reference: str, provider_id: str = ""
     ) -> TransactionStatus:
-        if _is_invoice(provider_id):
+        if is_xendit_invoice(provider_id):
             status = await self._invoices.status(reference)
         else:
             status = await self._status(reference, provider_id)
@@ -147,7 +145,7 @@ class XenditClient:
 
     async def expire(self, reference: str, provider_id: str = "") -> TransactionStatus:
         """Cancel the session and its payment request, because neither can be expired early."""
-        if _is_invoice(provider_id):
+        if is_xendit_invoice(provider_id):
             await self._invoices.expire(reference)
             return await self.check_transaction_status(reference, provider_id)
         session, request = await self._load(provider_id or _NO_SESSION)
@@ -170,7 +168,7 @@ class XenditClient:
     async def refund(
         self, reference: str, amount: Money, *, key: str, reason: str, provider_id: str = ""
     ) -> TransactionStatus:
-        if _is_invoice(provider_id):
+        if is_xendit_invoice(provider_id):
             await self._invoices.refund(reference, amount, key=key, reason=reason)
             return await self.check_transaction_status(reference, provider_id)
         _, request = await self._load(provider_id or _NO_SESSION)
@@ -228,7 +226,7 @@ class XenditClient:
         """Fetch a session and its latest payment request, or a request alone. Empty if unknown."""
         session = {}
         request_id = provider_id
-        if provider_id.startswith(_SESSION):
+        if provider_id.startswith(XENDIT_SESSION_PREFIX):
             session = await self._get(f"/sessions/{quote(provider_id)}")
             request_id = read_id(session, "payment_request_id")
         if not request_id:
@@ -245,10 +243,6 @@ class XenditClient:
 
     def _refunds(self, request_id: str, reference: str) -> XenditRefunds:
         return XenditRefunds(self._api, "payment_request_id", request_id, reference)
-
-
-def _is_invoice(provider_id: str) -> bool:
-    return bool(provider_id) and not provider_id.startswith((_SESSION, _REQUEST))
 
 
 def _state(found: dict[str, Any]) -> TransactionState:

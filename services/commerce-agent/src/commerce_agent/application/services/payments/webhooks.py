@@ -23,6 +23,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactor
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.payments.rules import PaymentIssue
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
+from commerce_agent.domain.value_objects.payments import PaymentProvider, is_xendit_invoice
 from shared.kernel.ids import InboxId
 from shared.kernel.tasks import Claim
 
@@ -168,9 +169,16 @@ async def _record_notification(
 ) -> None:
     """Store what the next check needs: the transaction to ask about, and what it must confirm."""
     transaction_id = notification.transaction_id
-    if transaction_id and payment.is_invoice:
+    if transaction_id and await _is_invoice(uow, payment):
         return  # the payment request behind an invoice would count as a second payment
     if transaction_id and not await uow.payment_log.belongs_to_another(transaction_id, payment.id):
         payment.add_transaction(transaction_id)
     if notification.reports_settlement:
         payment.report_settlement(notification.provider_id, at=await uow.now())
+
+
+async def _is_invoice(uow: UnitOfWork, payment: Payment) -> bool:
+    if payment.account_id is None:
+        return False
+    account = await uow.payment_accounts.get(payment.account_id)
+    return account.provider is PaymentProvider.XENDIT and is_xendit_invoice(payment.provider_id)

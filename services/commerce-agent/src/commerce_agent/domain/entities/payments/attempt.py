@@ -88,8 +88,6 @@ class PaymentAttempt(Aggregate):
     code_method: PaymentMethod | None = None
     """The kind of code that the provider is asked for; ``None`` for a checkout page."""
     code: PaymentCode | None = None
-    is_invoice: bool = False
-    """The page is an invoice of Xendit's old API. No new one is made."""
 
     @property
     def is_issued(self) -> bool:

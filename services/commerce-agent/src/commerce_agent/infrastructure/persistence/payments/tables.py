@@ -88,7 +88,6 @@ payments = Table(
     Column("refund_reason", Text, nullable=False, server_default=""),
     Column("refunds_dropped", Integer, nullable=False, server_default="0"),
     Column("page_token", Text, nullable=False, server_default=""),
-    Column("is_invoice", Boolean, nullable=False, server_default=text("false")),
     Column("code_method", Text),
     Column("code", Text, nullable=False, server_default=""),
     Column("biller_code", Text, nullable=False, server_default=""),
