@@ -72,7 +72,7 @@ async def _set_time_to_pay(
         term = (await uow.tenants.get(order.tenant_id)).payment_settings.deposits.term
         order.allow_collect_later(at=at, due_at=new.pay_by, term=term, actor=actor)
     elif new.pay_by is not None:
-        order.keep_payment_deadline(new.pay_by)
+        order.set_agreed_payday(new.pay_by)
     else:
         return
     await uow.tx.enqueue(expiry_task(order))  # it follows the due date

@@ -119,7 +119,7 @@ async def move_payday(
             if order.collect_later:
                 order.allow_collect_later(at=at, due_at=pay_by, actor=actor)
             else:
-                order.keep_payment_deadline(pay_by)
+                order.set_agreed_payday(pay_by)
         await process_rest(uow, order, at=at)
 
 

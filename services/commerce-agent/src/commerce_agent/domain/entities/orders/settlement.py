@@ -596,8 +596,8 @@ class Settlement(OrderState):
             )
         )
 
-    def keep_payment_deadline(self, due_at: datetime | None) -> None:
-        """Take over an agreed day to pay, such as that of the replaced order's balance."""
+    def set_agreed_payday(self, due_at: datetime) -> None:
+        """Set the day to pay that was agreed without credit. It lets no goods leave unpaid."""
         self.due_at = self.agreed_due_at = due_at
 
     def assign_courier_account(self, account_id: MoneyAccountId) -> None:
