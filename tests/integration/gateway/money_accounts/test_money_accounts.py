@@ -133,9 +133,10 @@ async def test_a_top_up_in_the_expense_form_is_a_move(http, books, owner):
 async def test_a_transfer_without_an_account_is_shown_as_such_until_it_is_corrected(books):
     other = ACCOUNT | {"bank": "BRI", "number": "000555666"}
     order = await books.store.placed()
-    await books.set_banks(ACCOUNT, other)
+    await books.set_banks()
     receipt = {"method": "bank_transfer", "amount": TOTAL}
     payment = await books.must("POST", f"/orders/{order['id']}/record-payment", receipt)
+    await books.set_banks(ACCOUNT, other)
 
     listed = await books.must("GET", "/money-accounts")
     assert listed["without_account"]["amount"] == listed["total"]["amount"] == TOTAL
