@@ -71,7 +71,7 @@ async def test_it_is_undone_after_the_money_that_followed(shirts, parcel, money)
         body = {"order_id": parcel.order["id"]}
         payment = await parcel.post(f"/payments/{surplus_id}/apply", body)
     else:
-        payment = await parcel.pay(200_000)
+        payment = await parcel.pay(170_000)  # her held money pays the rest
     if money == "corrected":
         await parcel.post(f"/payments/{await parcel.last_payment_id()}/correct", {"method": "qris"})
 

@@ -51,20 +51,27 @@ async def test_the_parts_add_up_and_one_tap_sets_the_opening_balance(bank):
     assert await bank.holds("bank") == 2_450_000 + 112_000 + 212_000 + 312_000 + 1_250
 
 
-async def test_the_page_says_whether_every_recorded_payment_has_arrived(bank):
+async def record_without_account(bank, order, amount, **more):
+    """Record a transfer while the shop lists no account, and then list two."""
+    await bank.must("PUT", "/payment-methods", {"methods": ["cash"], "bank_accounts": []})
+    payment = await bank.record(order, amount, **more)
     accounts = [ACCOUNT, ACCOUNT | {"bank": "BRI", "number": "303030303"}]
     settings = {"methods": ["bank_transfer"], "bank_accounts": accounts}
-    await bank.must("PUT", "/payment-methods", settings)  # receipts then name no account
+    await bank.must("PUT", "/payment-methods", settings)
+    return payment
+
+
+async def test_the_page_says_whether_every_recorded_payment_has_arrived(bank):
     await bank.reports(-100_000, ago=3)
     await bank.reports(-50_000, ago=1)
     assert "Yes. The bank shows" in await bank.page()
 
-    await bank.record(await bank.placed(), 112_000)
+    await record_without_account(bank, await bank.placed(), 112_000)
     page = await bank.page()
     assert ("Yes. The bank" in page, "not checked yet: 1." in page) == (False, True)
 
     forged = await bank.placed(("GAMIS-M", 2))
-    await bank.record(forged, 212_000, paid_at=noon(2))
+    await record_without_account(bank, forged, 212_000, paid_at=noon(2))
     page = await bank.page()
     assert ("does not show: 1." in page, forged["number"] in page) == (True, True)
     compared = await bank.compared()
@@ -143,11 +150,8 @@ Tanggal,Keterangan,Cabang,Jumlah,,Saldo
 
 
 async def test_entries_that_name_no_account_count_in_that_of_their_lines(bank):
-    accounts = [ACCOUNT, ACCOUNT | {"bank": "BRI", "number": "303030303"}]
-    settings = {"methods": ["bank_transfer"], "bank_accounts": accounts}
-    await bank.must("PUT", "/payment-methods", settings)
-    payment = await bank.record(await bank.placed(), 112_000)
-    await bank.record(await bank.placed(("GAMIS-M", 2)), 212_000)
+    payment = await record_without_account(bank, await bank.placed(), 112_000)
+    await record_without_account(bank, await bank.placed(("GAMIS-M", 2)), 212_000)
     await bank.post(f"/payments/{payment['id']}/refund", amount=rupiah(20_000))
     rent = {"amount": 30_000, "category": "rent", "method": "bank_transfer"}
     await bank.must("POST", "/expenses", rent)

@@ -110,7 +110,7 @@ async def test_what_is_a_customers_debt_and_what_is_not(shirts, http, owner, gat
     page = await text_of(http, OWED, owner)
     assert "Rp150.000 not handed over" in page
 
-    body = {"method": "cash", "amount": idr(435_000)}
+    body = {"method": "cash", "amount": idr(405_000)}
     await shirts.must("POST", f"/customers/{shirts.customer}/record-payment", body)
     assert await sums_shown(http, owner, shirts.customer) == {None, "Rp0"}
     receivables = await shirts.must("GET", "/receivables")
