@@ -104,7 +104,7 @@ async def test_no_tool_has_an_effect(chat):
         False,
         True,
         True,
-        False,
+        True,
         True,
     ]
     for table in ("sends", "orders", "follow_ups"):

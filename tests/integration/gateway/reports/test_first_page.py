@@ -9,6 +9,7 @@ from shared.kernel.clock import utc_now
 from tests.support.gateway.console import console_member, text_of
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.shirt_shop import shirts as shirts
+from tests.support.gateway.surplus import surplus_gets_a_ticket
 
 
 async def work(shop, member):
@@ -35,7 +36,8 @@ async def test_an_empty_first_page_reads_no_other_report(http, owner, monkeypatc
 
 async def test_home_leaves_out_the_tickets_of_its_other_lines(shirts, owner, gateway_db, shop):
     await shirts.request(await shirts.shipped(M=1), "M")
-    await shirts.pay(await shirts.paid(M=1), 50_000, "bank_transfer", as_unapplied=True)
+    with surplus_gets_a_ticket():
+        await shirts.pay(await shirts.paid(M=1), 50_000, "bank_transfer", as_unapplied=True)
     tickets = (await shirts.http.get("/v1/crm/tickets", headers=shirts.key)).json()["data"]
     assert len(tickets) == 2
     once = {"print": "1", "returns": "1", "payments": "1"}

@@ -16,6 +16,7 @@ from tests.support.gateway.console import INDONESIAN, console_member, field_erro
 from tests.support.gateway.orders import SELLING
 from tests.support.gateway.orders import orders_api as orders_api
 from tests.support.gateway.payments import ACCOUNT
+from tests.support.gateway.surplus import surplus_gets_a_ticket
 
 
 @pytest.mark.quick
@@ -249,7 +250,8 @@ async def overpaid(orders_api, gateway_db, sale):
         "amount": {"amount": 66_000, "currency": "IDR"},
         "as_unapplied": True,
     }
-    await orders_api.must("POST", f"/orders/{sale['id']}/record-payment", extra)
+    with surplus_gets_a_ticket():
+        await orders_api.must("POST", f"/orders/{sale['id']}/record-payment", extra)
     payment = "SELECT id FROM payments WHERE order_id = $1 AND method = 'qris'"
     ticket = "SELECT id FROM tickets WHERE order_id = $1"
     return [await gateway_db.fetchval(query, sale["id"]) for query in (payment, ticket)]

@@ -69,7 +69,7 @@ class ChatModel:
 
         ``images`` are the paths of the images to show, instead of the customer's latest.
         """
-        self._pictures = images
+        self._image_paths = images
         self._build = build
         self._turn = turn
         self._journal = journal
@@ -134,9 +134,9 @@ class ChatModel:
         return NoCompletion(fault)
 
     async def _load_images(self) -> dict[str, str]:
-        if self._pictures is None:
+        if self._image_paths is None:
             return await self._images.load(self._turn.history, self._journal.steps)
-        return await self._images.load_paths(self._pictures)
+        return await self._images.load_paths(self._image_paths)
 
     async def _call(
         self, overview: str, tools: list[dict[str, Any]], attempts: list[Attempt], history: int
@@ -153,7 +153,7 @@ class ChatModel:
             chain = tuple(config for config in chain if not config.provider.is_offline)
         sees = any(config.sees_images for config in chain)
         if sees and (images := await self._load_images()):
-            messages = build(pictures=images)
+            messages = build(images=images)
         return await self._caller.call_recorded(
             chain,
             messages,
