@@ -30,7 +30,7 @@ UNFILTERED = (
     "count_1 FROM (SELECT open_proofs.id",  # how many payments need attention
     "SELECT bool_and(channels.kind",
     "AS chat FROM customers",
-    "SELECT bool_and(via.is_test)",  # whether a customer is a test customer
+    "SELECT bool_and(via.is_test",  # whether a customer is a test customer
     "conversations.customer_id = (SELECT orders.customer_id",  # whether the buyer has a chat
     "tickets.source_key = ",  # whether an order seems to be called off
     # The customer of a card that the agent decided on, and the chats that an undo locks.

@@ -20,7 +20,7 @@ async def test_a_few_taps_make_the_books_match_the_bank(bank, gateway_db, owner)
     searched = await bank.placed(("GAMIS-M", 3))
     fee = await bank.reports(-17_000, "BIAYA ADM", ago=2)
     banked = await bank.reports(500_000, "SETORAN TUNAI", ago=1)
-    await bank.reports("111215.50", QRIS_SETTLEMENT)
+    await bank.reports("111215.50", QRIS_SETTLEMENT)  # it books itself
     by_amount = await bank.reports(
         212_000, "TRSF E-BANKING CR 2511/FTSCY/WS95031 212000.00SITI AMINAH"
     )
@@ -39,15 +39,12 @@ async def test_a_few_taps_make_the_books_match_the_bank(bank, gateway_db, owner)
         await page.goto(f"{url}/console/payments?tab=received")
         await page.get_by_role("link", name="Bank", exact=True).click()
         await expect(page).to_have_url(url + PAGE)
-        await expect(page.locator("[data-part=total]")).to_have_text("+Rp3.406.215,85")
+        await expect(page.locator("[data-part=total]")).to_have_text("+Rp3.294.999,85")
         assert await page_problems(page) == []
 
         await press("Use the bank's opening balance")
         await press("Choose what it is", f"#line-{by_amount}")
         await press(f"Pays {suggested['number']}", "#modal")
-        await press("From QRIS, fee Rp784")
-        await press("Undo", "#toast")
-        await press("From QRIS, fee Rp784")
 
         await press("Find the order", f"#line-{part}")
         await page.get_by_role("searchbox", name="Number, name").fill("312rb")
