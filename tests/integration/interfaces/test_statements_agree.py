@@ -124,3 +124,51 @@ async def test_both_ask_the_same_and_store_the_same(api, owner, gateway_db, shop
 
     assert await stored(gateway_db, shop) == from_rest
     assert [line[0] for line in from_rest] == case.amounts
+
+
+SPENT = "Tanggal;Jam;Keterangan;Nominal\n03/11/2026;10:00;Token;88954\n03/11/2026;10:05;Pulsa;51000"
+
+
+@pytest.mark.parametrize("heading", ["", f"No. Rekening;{BCA}\n"])
+async def test_a_statement_is_not_stored_with_both_signs(api, owner, gateway_db, shop, heading):
+    file = heading + SPENT
+    await by_program(api, file, direction="out")
+    first = await stored(gateway_db, shop)
+
+    refused = await by_program(api, file, direction="in")
+    preview = await in_console(api, owner, file, direction="in")
+    saved = await in_console(api, owner, file, direction="in", save="true")
+
+    is_problem(refused, 422, "opposite_direction")
+    assert refused.json()["data"]["count"] == 2
+    assert "undo it first" in refused.text
+    assert "undo it first" in saved.text
+    assert "undo it first" in preview.text
+    assert "Import anyway" in preview.text
+    assert await stored(gateway_db, shop) == first
+
+    newest = (await api.must("GET", "/activity"))["data"][0]
+    await api.must("POST", f"/activity/{newest['id']}/undo")
+    assert (await by_program(api, file, direction="in")).json()["added"] == 2
+    assert (await by_program(api, file, direction="out", import_anyway=True)).json()["added"] == 2
+    assert (await by_program(api, file, direction="out")).json()["known"] == 2
+
+
+async def test_the_other_sign_is_noticed_in_another_account_and_a_fuller_file(api):
+    await by_program(api, SPENT, direction="out")
+    fuller = "Tanggal;Keterangan;Nominal;Saldo\n03/11/2026;Token;+88954;100000"
+
+    is_problem(await by_program(api, SPENT, BNI, direction="in"), 422, "in_other_account")
+    is_problem(await by_program(api, fuller), 422, "opposite_direction")
+
+
+async def test_money_that_came_back_or_was_moved_is_not_asked_about(api):
+    header = "Tanggal;Jam;Keterangan;Nominal\n"
+    sent = "03/11/2026;;Sari;-50000\n04/11/2026;09:00;Budi;-70000\n"
+    await by_program(api, header + sent)
+
+    moved = await by_program(api, header + "04/11/2026;09:00;Budi;+70000", BNI)
+    returned = await by_program(api, header + sent + "03/11/2026;;Sari;50000")
+    later = await by_program(api, header + "04/11/2026;15:00;Budi;+70000")
+
+    assert [each.json().get("added") for each in (moved, returned, later)] == [1, 1, 1]

@@ -52,8 +52,8 @@ class BankLineStore(Protocol):
         """Return the latest `created_at` and `listed_until` of the account's lines and reports."""
         ...
 
-    async def in_other_accounts(self, lines: Sequence[BankLine]) -> list[BankLine]:
-        """Return copies of other accounts' lines with these lines' amounts and days."""
+    async def alike(self, lines: Sequence[BankLine]) -> list[BankLine]:
+        """Return copies of all accounts' lines with these lines' days and amounts, in or out."""
         ...
 
     async def start_reading(

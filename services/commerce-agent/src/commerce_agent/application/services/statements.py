@@ -24,12 +24,18 @@ from commerce_agent.application.services.imports.statements.accounts import choo
 from commerce_agent.application.services.imports.statements.errors import (
     BadStatement,
     InOtherAccount,
+    OppositeDirection,
 )
 from commerce_agent.application.services.imports.statements.reader import read_account_number
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.entities.money_account import AccountKind, MoneyAccount
-from commerce_agent.domain.services.bank_lines.counting import find_copies
+from commerce_agent.domain.services.bank_lines.counting import (
+    find_copies,
+    find_known,
+    find_opposites,
+)
+from commerce_agent.domain.services.bank_lines.dating import read_lines
 from commerce_agent.domain.value_objects.bank_readings import (
     BankReading,
     IncomingLine,
@@ -55,6 +61,8 @@ class StatementImport:
     report: FileReport
     also_in: MoneyAccount | None = None
     """Another account that has some of the same lines, with ``import_anyway``."""
+    opposites: int = 0
+    """The lines that the account already has with the other sign, with ``import_anyway``."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,6 +94,7 @@ class StatementService:
         Raises:
             BadStatement: a row cannot be read, or the balances do not follow from the lines.
             DirectionRequired: nothing shows whether the lines are money in or out.
+            OppositeDirection: the account has some with the other sign, unless ``import_anyway``.
             InOtherAccount: another account has some of the lines, unless ``import_anyway``.
             OtherAccount, AccountRequired: see `choose_account`.
             PasswordRequired, WrongFilePassword: the file is locked.
@@ -126,31 +135,45 @@ class StatementService:
             chosen_number=account_number,
         )
         reading = _to_reading(account, lines, report, zone=zone, today=today)
-        result = None
+        new, others = await self._compare(tenant_id, reading, account)
+        opposites = find_opposites(new, [line for line in others if line.account_id == account.id])
+        if opposites and not import_anyway:
+            raise OppositeDirection(account_id=str(account.id), count=len(opposites))
+
         also_in = None
         if not report.details["account_number"]:  # so the caller may have chosen the wrong one
-            result = await self.bank_lines.add(tenant_id, reading, dry_run=True)
-            also_in, count = await self._find_copies(
-                tenant_id, result.lines if result.added else []
-            )
-            if also_in is not None and not import_anyway:
-                raise InOtherAccount(account_id=str(also_in.id), count=count)
-        if result is None or not dry_run:
-            result = await self.bank_lines.add(tenant_id, reading, dry_run=dry_run)
+            elsewhere = [line for line in others if line.account_id != account.id]
+            copies = find_copies(new, elsewhere)
+            if options.directions:  # where the bank gave the signs, an opposite line is a move
+                copies += find_opposites(new, elsewhere)
+            for other_id, count in Counter(line.account_id for line in copies).most_common(1):
+                if not import_anyway:
+                    raise InOtherAccount(account_id=str(other_id), count=count)
+                async with self.uow(tenant_id) as uow:
+                    also_in = await uow.money_accounts.get(MoneyAccountId(other_id))
+
         return StatementImport(
-            applied=not dry_run, account=account, result=result, report=report, also_in=also_in
+            applied=not dry_run,
+            account=account,
+            result=await self.bank_lines.add(tenant_id, reading, dry_run=dry_run),
+            report=report,
+            also_in=also_in,
+            opposites=len(opposites),
         )
 
-    async def _find_copies(
-        self, tenant_id: TenantId, lines: Sequence[BankLine]
-    ) -> tuple[MoneyAccount | None, int]:
-        """Return the other account that has the most of these lines, and how many it has."""
+    async def _compare(
+        self, tenant_id: TenantId, reading: BankReading, account: MoneyAccount
+    ) -> tuple[list[BankLine], list[BankLine]]:
+        """Return the reading's new lines, and the similar stored lines that it does not repeat."""
         async with self.uow(tenant_id) as uow:
-            copies = find_copies(lines, await uow.bank_lines.in_other_accounts(lines))
-            if not copies:
-                return None, 0
-            [(account_id, count)] = Counter(line.account_id for line in copies).most_common(1)
-            return await uow.money_accounts.get(MoneyAccountId(account_id)), count
+            tenant = await uow.tenants.get(tenant_id)
+            lines = read_lines(reading, tenant, account.id, at=await uow.now())
+            stored = await uow.bank_lines.alike(lines)
+
+        known = find_known(lines, [line for line in stored if line.account_id == account.id])
+        repeated = {line.id for line in known.values()}
+        new = [line for line in lines if line.id not in known]
+        return new, [line for line in stored if line.id not in repeated]
 
 
 def _to_line(row: SheetRow, currency: str, zone: ZoneInfo) -> IncomingLine:

@@ -62,6 +62,18 @@ def find_copies(lines: Sequence[BankLine], others: Sequence[BankLine]) -> list[B
     return [each for each in others if (each.amount, each.day, each.text, each.balance) in printed]
 
 
+def find_opposites(lines: Sequence[BankLine], others: Sequence[BankLine]) -> list[BankLine]:
+    """Return those of ``others`` that are one of the lines, read with the other sign."""
+    by_amount: defaultdict[tuple[Decimal, date | None], list[BankLine]] = defaultdict(list)
+    for line in lines:
+        by_amount[-line.amount, line.day].append(line)
+    return [
+        other
+        for other in others
+        if any(_is_same_row(line, other) for line in by_amount.get((other.amount, other.day), ()))
+    ]
+
+
 def closing_balance(lines: Sequence[BankLine]) -> Decimal | None:
     """Return the balance after one day's lines, which may have been read in any order."""
     listed = [(line.balance, line.amount) for line in lines if line.balance is not None]
@@ -182,6 +194,14 @@ def _may_be_same_posted(new: BankLine, new_day: date, old: BankLine, old_day: da
     if new.booked_at and old.booked_at and abs(new.booked_at - old.booked_at) > CLOCK_SKEW:
         return _has_same_balance(new, old) and not is_same_source
     return not _has_other_balance(new, old)
+
+
+def _is_same_row(one: BankLine, other: BankLine) -> bool:
+    """Check that two lines share their time, balance or text, and differ in no time or balance."""
+    has_times = one.booked_at is not None and other.booked_at is not None
+    if (has_times and one.booked_at != other.booked_at) or _has_other_balance(one, other):
+        return False
+    return has_times or _has_same_balance(one, other) or one.text == other.text
 
 
 def _has_same_balance(one: BankLine, other: BankLine) -> bool:

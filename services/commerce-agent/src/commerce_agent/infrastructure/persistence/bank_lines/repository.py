@@ -100,11 +100,11 @@ class SqlBankLineStore(TenantStore):
         read_at, listed_until = (await self._connection.execute(_LAST_REPORTED, key)).one()
         return read_at, listed_until
 
-    async def in_other_accounts(self, lines: Sequence[BankLine]) -> list[BankLine]:
+    async def alike(self, lines: Sequence[BankLine]) -> list[BankLine]:
         columns = bank_lines.c
+        amounts = {sign * line.whole_amount for line in lines for sign in (1, -1)}
         query = lines_of(self._tenant_id).where(
-            ~is_among(columns.account_id, {line.account_id for line in lines}),
-            is_among(columns.whole_amount, {line.whole_amount for line in lines}),
+            is_among(columns.whole_amount, amounts),
             is_among(columns.day, {line.day for line in lines}) | columns.day.is_(None),
         )
         rows = await self._connection.execute(query)

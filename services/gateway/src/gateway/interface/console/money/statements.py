@@ -22,6 +22,7 @@ from commerce_agent.application.services.imports.statements.errors import (
     BadStatement,
     DirectionRequired,
     InOtherAccount,
+    OppositeDirection,
     OtherAccount,
     PasswordRequired,
     WrongFilePassword,
@@ -102,6 +103,7 @@ async def upload_statement(view: CurrentView, form: Annotated[StatementForm, For
     try:
         with (
             errors_on("account", AccountRequired, OtherAccount, InOtherAccount),
+            errors_on("file", OppositeDirection),
             errors_on("password", WrongFilePassword),
         ):
             imported = await view.services.statements.import_file(

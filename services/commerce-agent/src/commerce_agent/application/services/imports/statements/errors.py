@@ -29,6 +29,16 @@ class InOtherAccount(Invalid):
     )
 
 
+class OppositeDirection(Invalid):
+    """``data['account_id']`` is the file's account, and ``data['count']`` the lines that it has."""
+
+    code = "opposite_direction"
+    message = (
+        "Lines of this file are already in this account, with money in and out swapped."
+        " If the earlier import was wrong, undo it first."
+    )
+
+
 class OtherAccount(Invalid):
     code = "other_account"
     message = "This statement is of another account."

@@ -81,7 +81,8 @@ async def import_bank_lines(
     ] = None,
     dry_run: DryRun = False,
     import_anyway: Annotated[
-        bool, Query(description="Import lines although another account has the same ones.")
+        bool,
+        Query(description="Import despite `in_other_account` and `opposite_direction`."),
     ] = False,
 ) -> StatementImportResponse:
     """Add and match the lines of a PDF, CSV or Excel statement. Known lines are not added again.
@@ -94,6 +95,7 @@ async def import_bank_lines(
     `unreadable_file`, `missing_column` or `bad_import_option`. `direction_required` needs
     `direction`, and so does a `bad_statement` that lists words in `unknown_directions`.
     `in_other_account` means that the file names no account, and another one has some of its lines.
+    `opposite_direction` means that the account has some with the other sign: undo that import.
     """
     async with spooled_body(request) as file:
         imported = await statements.import_file(
