@@ -22,6 +22,10 @@ TYPED = (
     "03/11/2026;Sari;Terima Uang;90000\n04/11/2026;Kopi;Kirim Uang;52500"
 )
 SIGNED = "Tanggal;Keterangan;Nominal\n03/11/2026;Sari;90000\n04/11/2026;Kopi;-52500"
+BALANCES = (
+    "Tanggal;Keterangan;Nominal;Saldo\n03/11/2026;Gas;77000;1000000\n03/11/2026;Air;33000;967000"
+)
+ONE_MINUS = "Tanggal;Keterangan;Jenis;Nominal\n03/11/2026;Token;Kirim Uang;88954\n03/11/2026;Adm;Biaya;-2500"
 
 
 @dataclass
@@ -54,6 +58,20 @@ CASES = {
         {"direction": ["Kirim Uang=out", "Terima Uang=in"]},
         {"direction_column": "Tipe", "words": ["Kirim Uang", "Terima Uang"]}
         | {"word-0": "out", "word-1": "in"},
+    ),
+    "balances that prove all lines but the first": Case(
+        BALANCES,
+        [-77_000, -33_000],
+        "direction_required",
+        {"direction": "2: Gas=out"},
+        {"words": ["2: Gas"], "word-0": "out"},
+    ),
+    "spending without a sign beside a negative amount": Case(
+        ONE_MINUS,
+        [-88_954, -2_500],
+        "direction_required",
+        {"direction": "Kirim Uang=out"},
+        {"direction_column": "Jenis", "words": ["Kirim Uang"], "word-0": "out"},
     ),
     "in another account": Case(
         SIGNED,

@@ -143,6 +143,7 @@ _WARNINGS: Final = {
     "not_a_mobile_number": N_("Some numbers are not mobile numbers and may not have WhatsApp."),
     "phone_rounded": N_("The spreadsheet may have rounded some phone numbers. Check them."),
     "year_assumed": N_("The file's dates have no year. Check the year below."),
+    "direction_not_used": N_("The file shows another direction than you chose. Check the lines."),
     "no_balances": N_("The file has no balances, so a missing line would not be noticed."),
     "other_accounts": N_("The file has several accounts or pockets. Only this one is read."),
     "no_rows": N_("The file has no rows below its column names."),

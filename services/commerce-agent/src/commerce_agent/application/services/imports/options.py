@@ -71,7 +71,7 @@ class ImportOptions:
     """The owner's answer to "Do you count stock?" for this file."""
     directions: Mapping[str, int] = field(default_factory=dict)
     """For a statement: 1 for each word of its type column that means money in, -1 for out.
-    The key `ALL_LINES` gives the direction of a file that has none of its own."""
+    The key `ALL_LINES` gives the direction of the amounts that have no sign."""
     answers: Mapping[str, Answer] = field(default_factory=dict)
     """By the key of each `Question`. They are stored for later lists."""
     sells_out_unlisted: bool | None = None

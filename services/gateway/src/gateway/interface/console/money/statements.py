@@ -58,7 +58,7 @@ class StatementForm(FormModel):
     words: list[Annotated[str, Field(max_length=limits.NAME)]] = Field(
         default=[], max_length=2 * limits.DIRECTION_WORDS
     )
-    """The words of a type column that the page has asked about."""
+    """The words of a type column, or the single lines, that the page has asked about."""
     direction_column: str = Field(default="", max_length=limits.RAW_TEXT)
     direction: Literal["", "in", "out"] = ""
     """That of all lines, if the file gives none."""
@@ -88,7 +88,7 @@ async def upload_statement(view: CurrentView, form: Annotated[StatementForm, For
     mapping = import_texts.chosen_mapping(shown, fields, {})
     asked = form.direction_column if is_checked else ""
     is_declined = mapping.get(FileColumn(asked, "").key, "direction") != "direction"
-    words = form.words if asked and not is_declined else []
+    words = form.words if is_checked and not is_declined else []
     meanings = {word: str(fields.get(f"word-{number}", "")) for number, word in enumerate(words)}
     directions = {word: SIGNS[meaning] for word, meaning in meanings.items() if meaning in SIGNS}
     direction = form.direction if is_checked else ""
@@ -127,14 +127,14 @@ async def upload_statement(view: CurrentView, form: Annotated[StatementForm, For
         return step(import_texts.unclear_columns(error.data), asks=True)
     except BadStatement as error:
         columns = import_texts.unclear_columns(error.data)
-        name = error.data.get("direction_column")  # empty for a column without a name
+        name = error.data.get("direction_column", "")  # empty if single lines are asked about
+        unknown = dict.fromkeys(error.data.get("unknown_directions", ()), "")
         if isinstance(error, DirectionRequired) and (
-            name is None or (is_declined and name == asked)
+            not unknown or (is_declined and name == asked)
         ):
             return step(columns, asks_direction=True)
-        if name is None:
+        if not unknown:
             return step(columns, problem=error_message(error))
-        unknown = dict.fromkeys(error.data["unknown_directions"], "")
         columns = [replace(c, field="direction") if c.name == name else c for c in columns]
         return step(columns, meanings=meanings | unknown, direction_column=name)
 

@@ -45,6 +45,10 @@ def is_marked(cell: Cell | None, currency: str) -> bool:
     return text.startswith("+") or _MARKED.fullmatch(text) is not None
 
 
+def has_sign(cell: Cell | None, currency: str) -> bool:
+    return is_negative(cell, currency) or is_marked(cell, currency)
+
+
 def is_amount(cell: Cell | None, currency: str) -> bool:
     return cell is not None and bool(possible_values(_split(cell, currency)[1]))
 

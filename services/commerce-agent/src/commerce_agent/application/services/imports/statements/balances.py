@@ -46,17 +46,24 @@ def in_checked_order(
 
     A file may run either way, or list the days newest first and each day oldest first. Lines
     have no time or the same one, so only the balances tell. They also give a line the sign that
-    it lacks. A balance may be off by ``slack``.
+    it lacks, if every order that fits gives the same. A balance may be off by ``slack``.
     """
     orders = [lines, lines[::-1]]
     if lines and _moment(lines[0]) > _moment(lines[-1]):
         orders.reverse()
     orders += [sorted(order, key=_moment) for order in orders]
-    orders = [list(_with_signs(order, figures, slack)) for order in orders]
-    best = min(orders, key=lambda order: sum(1 for _ in _breaks(order, figures, slack)))
+    signed = [list(_with_signs(order, figures, slack)) for order in orders]
+    best = min(signed, key=lambda order: sum(1 for _ in _breaks(order, figures, slack)))
     for error in _breaks(best, figures, slack):
         raise error
-    _check_totals(best, figures, slack)
+
+    if not all(line.is_signed for line in lines):
+        dated = (order for order in signed if order == sorted(order, key=_moment))
+        fitting = [order for order in dated if not any(_breaks(order, figures, slack))]
+        agreed = set(best).intersection(*fitting)
+        best = [line if line in agreed else replace(line, is_signed=False) for line in best]
+    if all(line.is_signed for line in best):
+        _check_totals(best, figures, slack)
     return best
 
 
@@ -72,6 +79,8 @@ def _with_signs(
     start = opening.amount if opening else None
     run: list[Line] = []
     for line in lines:
+        if line.balance_before is not None and not run:
+            start = line.balance_before
         run.append(line)
         if line.balance is not None:
             yield from run if start is None else _adding_up(run, line.balance - start, slack)

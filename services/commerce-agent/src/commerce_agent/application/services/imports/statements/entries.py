@@ -2,7 +2,7 @@
 
 import re
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import time
 from typing import Final
@@ -12,6 +12,7 @@ from commerce_agent.application.services.imports.header import Header
 from commerce_agent.application.services.imports.options import ParseRequest
 from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.application.services.imports.statements.amounts import (
+    has_sign,
     is_amount,
     is_negative,
 )
@@ -25,6 +26,7 @@ from commerce_agent.application.services.imports.statements.dates import (
 from commerce_agent.application.services.imports.statements.directions import (
     Directions,
     count_words,
+    may_name_spending,
 )
 from commerce_agent.application.services.imports.statements.labels import (
     Label,
@@ -99,7 +101,29 @@ class Entries:
 
     def unknown_directions(self, column: Column) -> list[str]:
         """List the column's words that the caller must explain if it gives the directions."""
-        return self._directions.unknown_words(_cell(record, column) for record in self._movements)
+        return self._directions.unknown_words(
+            _cell(record, column)
+            for record, entry in zip(self._movements, self.entries, strict=True)
+            if not is_negative(entry.cells.get("amount"), self._currency)
+        )
+
+    def type_cells(self) -> Iterator[Cell | None]:
+        """Yield the cells whose words may give a direction."""
+        columns = [column for column in self.columns if column.field in ("", "direction")]
+        return (_cell(record, column) for column in columns for record in self._movements)
+
+    def find_spending_column(self) -> Column | None:
+        """Find an unread column that seems to name spending beside an amount without a sign."""
+        amount = next((column for column in self.columns if column.field == "amount"), None)
+        if amount is None or "direction" in self.fields:
+            return None
+        for column in self.columns:
+            if not column.field and self.unknown_directions(column):
+                cells = _beside_unsigned(column, amount, self._movements, self._currency)
+                unknown = (cell for cell in cells if not self._directions.read(cell))
+                if any(may_name_spending(cell, column.title) for cell in unknown):
+                    return column
+        return None
 
     def find_type_column(self) -> Column | None:
         """Find the unread column that most likely gives the directions in words of its own.
@@ -245,11 +269,29 @@ def _with_direction(
         if not column.field and _cell(record, column) != "-"
         if directions.read(_cell(record, column))
     )
-    has_signs = any(is_negative(_cell(record, amount), currency) for record in rows)
     for index, count in marks.most_common(1):
-        cells = [_cell(record, columns[index]) for record in rows]
+        cells = _beside_unsigned(columns[index], amount, rows, currency)
         # without that column, the spending that it names would be read as income
         names_spending = any(directions.read(cell) == -1 for cell in cells if cell != "-")
-        if 2 * count >= len(rows) or not columns[index].title or (names_spending and not has_signs):
+        if 2 * count >= len(rows) or not columns[index].title or names_spending:
             columns[index] = replace(columns[index], field="direction")
     return columns
+
+
+def _beside_unsigned(
+    column: Column, amount: Column, rows: Sequence[Record], currency: str
+) -> list[Cell | None]:
+    """List a column's cells beside the amounts that have no sign.
+
+    A reversal is left out: it has the word and the digits of a negative amount.
+    """
+
+    def word_and_digits(record: Record) -> tuple[Cell | None, str]:
+        return _cell(record, column), re.sub(r"\D", "", str(_cell(record, amount)))
+
+    spent = {word_and_digits(row) for row in rows if is_negative(_cell(row, amount), currency)}
+    return [
+        _cell(record, column)
+        for record in rows
+        if not has_sign(_cell(record, amount), currency) and word_and_digits(record) not in spent
+    ]

@@ -14,7 +14,10 @@ class BrokenBalance(BadStatement):
 
 
 class DirectionRequired(BadStatement):
-    """``data['unknown_directions']`` has the words of any column that may say it."""
+    """``data['unknown_directions']`` has the words of ``data['direction_column']``.
+
+    Without such a column, it has the `line_word` of each line that the balances leave open.
+    """
 
     code = "direction_required"
     message = "This statement does not say whether its lines are money in or money out."

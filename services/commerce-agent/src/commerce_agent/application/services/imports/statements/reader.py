@@ -2,7 +2,8 @@
 
 import re
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
+from dataclasses import replace
 from datetime import date, time, timedelta
 from decimal import Decimal
 from typing import Final
@@ -15,9 +16,11 @@ from commerce_agent.application.services.imports.options import ParseRequest
 from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.application.services.imports.statements.amounts import (
     AmountReader,
+    has_sign,
     is_amount,
     is_marked,
     is_negative,
+    read_direction,
 )
 from commerce_agent.application.services.imports.statements.balances import (
     Figure,
@@ -29,7 +32,7 @@ from commerce_agent.application.services.imports.statements.dates import (
     read_days,
     read_period,
 )
-from commerce_agent.application.services.imports.statements.directions import ALL_LINES, Directions
+from commerce_agent.application.services.imports.statements.directions import Directions, line_word
 from commerce_agent.application.services.imports.statements.entries import (
     AMOUNT_FIELDS,
     Contents,
@@ -55,15 +58,25 @@ _ACCOUNT_NUMBER: Final = re.compile(
 
 
 class StatementReader:
-    """Reads one statement whole. Raises `BadStatement`, because a part of one proves nothing."""
+    """Reads one statement whole. Raises `BadStatement`, because a part of one proves nothing.
 
-    def __init__(self, contents: Contents, request: ParseRequest, warnings: Warnings) -> None:
+    ``default_sign`` is for the amounts that have none. If it is ``None``, the balances give the
+    signs that they prove, and the other lines are in `unsigned`.
+    """
+
+    def __init__(
+        self,
+        contents: Contents,
+        request: ParseRequest,
+        warnings: Warnings,
+        *,
+        default_sign: int | None = 1,
+    ) -> None:
         self._contents = contents
         self._request = request
         self._warnings = warnings
         self._directions = Directions(request.options.directions)
-        sign = self._directions.of_all_lines
-        self._sign_of_all = sign if sign and not _has_signs(contents, request.currency) else 1
+        self._default_sign = default_sign
         self._stated_figures = [
             stated
             for stated in self._contents.stated
@@ -78,13 +91,14 @@ class StatementReader:
         self._check_currency()
         number = self._read_account_number()
         self._figures = self._read_figures()
-        self._lines = self._checked(self._read_lines())
+        self.lines = self._checked(self._read_lines())
+        self.unsigned = [line for line in self.lines if not line.is_signed]
         self.details = {"account_number": number, "complete_from": str(self._complete_from() or "")}
         self._warn_of_doubts()
 
     def __iter__(self) -> Iterator[SheetRow]:
         """Yield the lines that move money, oldest first."""
-        for line in self._lines:
+        for line in self.lines:
             values = {
                 "date": line.day,
                 "time": line.time_of_day,
@@ -161,7 +175,7 @@ class StatementReader:
             raise BadCell(Detail("%(text)s is not a date", text=repr(str(date_cell)[:40])))
         # a bank that has no time for a line writes midnight
         has_time = entry.time_of_day and entry.time_of_day.replace(tzinfo=None) != time.min
-        return Line(
+        line = Line(
             row=entry.row,
             day=day,
             time_of_day=entry.time_of_day if has_time and day else None,
@@ -170,6 +184,16 @@ class StatementReader:
             balance=self._read_money(entry, "balance"),
             balance_before=self._read_money(entry, "balance_before"),
         )
+        if self._has_direction(entry) or not line.amount:
+            return line
+
+        sign = self._directions.read(line_word(line.row, line.text)) or self._default_sign
+        return replace(line, amount=line.amount * (sign or 1), is_signed=sign is not None)
+
+    def _has_direction(self, entry: Entry) -> bool:
+        if self._contents.has_directions or entry.cells.keys() & {"money_in", "money_out"}:
+            return True
+        return has_sign(entry.cells.get("amount"), self._request.currency)
 
     def _read_amount(self, entry: Entry) -> Decimal:
         money_in = self._read_money(entry, "money_in")
@@ -182,9 +206,11 @@ class StatementReader:
         amount = self._read_money(entry, "amount")
         if amount is None:
             raise BadCell("it has no amount")
-        if not self._contents.has_directions:
-            return amount * self._sign_of_all
-        sign = self._directions.read(entry.cells.get("direction"))
+        word = entry.cells.get("direction")
+        # only the bank's own mark outweighs a minus
+        if not self._contents.has_directions or (amount < 0 and read_direction(word) != 1):
+            return amount
+        sign = self._directions.read(word)
         if sign is None:
             raise BadCell("it does not say whether the money came in or went out")
         return sign * abs(amount)
@@ -195,11 +221,11 @@ class StatementReader:
     @property
     def _has_balances(self) -> bool:
         has_both_ends = self._figures.keys() >= {Label.OPENING, Label.CLOSING}
-        return has_both_ends or any(line.balance is not None for line in self._lines)
+        return has_both_ends or any(line.balance is not None for line in self.lines)
 
     def _complete_from(self) -> date | None:
         """Return the day from whose start the balances prove that no line is missing."""
-        first_day = min((line.day for line in self._lines if line.day), default=None)
+        first_day = min((line.day for line in self.lines if line.day), default=None)
         if first_day is None or not self._has_balances:
             return None
         if Label.OPENING not in self._figures:  # the file may start in the middle of that day
@@ -210,19 +236,10 @@ class StatementReader:
         dates = [entry.written_date for entry in self._contents.entries if entry.written_date]
         if not self._period and not all(written.year for written in dates):
             self._warnings.add("year_assumed", "the dates have no year, so the latest is used")
-        if self._lines and not self._has_balances:
+        if self.lines and not self._has_balances:
             self._warnings.add(
                 "no_balances", "the file has no balances, so a missing line would not be noticed"
             )
-
-    @property
-    def has_proven_signs(self) -> bool:
-        """True if the balances confirm every line's sign. The first needs the balance before it."""
-        if all(
-            line.balance_before is not None and line.balance is not None for line in self._lines
-        ):
-            return True
-        return self._has_balances and Label.OPENING in self._figures
 
 
 def read_statement(
@@ -230,13 +247,24 @@ def read_statement(
 ) -> StatementReader:
     """Read the statement in a CSV file or a workbook. Raises `BadStatement`."""
     contents = Contents(table.entries, table.stated, "direction" in table.fields)
-    is_clear = ALL_LINES in request.options.directions or _has_signs(contents, request.currency)
-    type_column = None if is_clear else table.find_type_column()
+    directions = Directions(request.options.directions)
+    has_signs = _has_signs(contents, request.currency)
+    type_column = table.find_spending_column() if has_signs else table.find_type_column()
+    is_clear = has_signs and type_column is None
+    if directions.of_all_lines:
+        type_column = None
+
+    def read() -> StatementReader:
+        if sign := directions.of_all_lines:
+            with suppress(BrokenBalance):  # the balances may show that it holds for only some
+                return StatementReader(contents, request, warnings, default_sign=sign)
+        return StatementReader(contents, request, warnings, default_sign=1 if is_clear else None)
+
     try:
-        reader = StatementReader(contents, request, warnings)
+        reader = read()
     except BadStatement as error:
         if type_column and isinstance(error, BrokenBalance):
-            raise _question_about(type_column, table, header) from error
+            raise DirectionRequired(**header.describe(), **_words_of(type_column, table)) from error
         # the cause may be a column that was misunderstood
         if header.layout is STATEMENT or request.options.columns:
             error.data |= header.describe()
@@ -244,9 +272,23 @@ def read_statement(
             if column.field == "direction" and table.unknown_directions(column):
                 error.data |= _words_of(column, table)
         raise
-    if not (is_clear or reader.has_proven_signs):
-        raise _question_about(type_column, table, header)
+    if reader.unsigned:
+        words = _words_of(type_column, table) if type_column else _words_of_lines(reader)
+        raise DirectionRequired(**header.describe(), **words)
+
+    if request.options.directions and not _are_used(directions, reader, table):
+        warnings.add(
+            "direction_not_used", "a direction fits no word, or not all lines, of the file"
+        )
     return reader
+
+
+def _are_used(directions: Directions, reader: StatementReader, table: Entries) -> bool:
+    sign = directions.of_all_lines
+    if sign and any(sign * line.amount < 0 for line in reader.lines):
+        return False
+    of_lines = (line_word(line.row, line.text) for line in reader.lines)
+    return directions.explains_only((*table.type_cells(), *of_lines))
 
 
 def _has_signs(contents: Contents, currency: str) -> bool:
@@ -256,9 +298,12 @@ def _has_signs(contents: Contents, currency: str) -> bool:
     return contents.has_directions or has_spending or are_marked or None in amounts
 
 
-def _question_about(column: Column | None, table: Entries, header: Header) -> DirectionRequired:
-    words = _words_of(column, table) if column else {}
-    return DirectionRequired(**header.describe(), **words)
+def _words_of_lines(reader: StatementReader) -> dict[str, object]:
+    """Ask about single lines if the balances have proved the others, and else about all at once."""
+    has_proved = any(line.is_signed and line.amount for line in reader.lines)
+    if not has_proved or len(reader.unsigned) > limits.DIRECTION_WORDS:
+        return {}
+    return {"unknown_directions": [line_word(line.row, line.text) for line in reader.unsigned]}
 
 
 def _words_of(column: Column, table: Entries) -> dict[str, object]:

@@ -74,9 +74,10 @@ async def import_bank_lines(
         list[str] | None,
         Query(
             max_length=limits.DIRECTION_WORDS,
-            description="Explain a word of the file's type column as `WORD=in` or `WORD=out`, "
+            description="Explain a word of `unknown_directions` as `WORD=in` or `WORD=out`, "
             "such as `Kirim Uang=out`. Repeat it for each word. `in` or `out` alone is the "
-            "direction of all lines in a file that has none of its own.",
+            "direction of all amounts without a sign. One that does not fit the file gives the "
+            "warning `direction_not_used`.",
         ),
     ] = None,
     dry_run: DryRun = False,
