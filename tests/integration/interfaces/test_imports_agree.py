@@ -148,7 +148,7 @@ def _tap(key, answer, page):
             assert f'value="{code}"' in page
             return "repairs", {"repair": code, "accept": answer == "yes"}
         case ["price", sku]:
-            row = re.search(r'(?s)id="import-unclear-prices".*?/(rows/\d+)', page)[1]
+            row = re.search(r"(?s)/(rows/\d+)(?:(?!/rows/).)*?Enter the price", page)[1]
             return row, {"name": sku.title(), "price": answer}
         case ["counts_stock"]:
             return "stock", {"counts_stock": answer == "yes"}
@@ -208,6 +208,16 @@ async def test_a_daily_list_asks_the_same_and_takes_the_same_answers(shops):
     answers = {"note:❌": "sold_out", twin: "same", "price:BAYAM": "5500"}
     await shops.send(Step(tuesday, answers | {"doubtful_prices": "yes", "unlisted": "sold_out"}))
     assert await shops.on_sale() == {"Bayam": 5_500, "Cabai Rawit": 62_000, "Tomat": 140_000}
+
+
+async def test_a_new_products_unclear_price_is_asked_and_answered(shops):
+    text = "Kangkung 4-5rb\nKopi Sachet 2000"
+
+    await shops.send(Step(text, waiting=("price:KANGKUNG",)))
+    assert await shops.on_sale() == {"Kopi Sachet": 2_000}
+
+    await shops.send(Step(text, {"price:KANGKUNG": "4500"}))
+    assert await shops.on_sale() == {"Kangkung": 4_500, "Kopi Sachet": 2_000}
 
 
 async def test_a_price_of_0_or_a_few_coins_is_not_stored_unasked(shops):

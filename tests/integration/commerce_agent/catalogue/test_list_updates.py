@@ -6,7 +6,12 @@ from datetime import UTC, datetime
 import pytest
 import pytest_asyncio
 
-from commerce_agent.application.services.imports.options import ImportOptions, Repair
+from commerce_agent.application.services.imports.options import (
+    BadImportOption,
+    ImportOptions,
+    Repair,
+)
+from commerce_agent.application.services.imports.questions import with_answers
 from commerce_agent.domain.services.imports.updates import Answer
 from tests.support.commerce.catalogue import NOW
 from tests.support.commerce.import_files import a_workbook
@@ -419,3 +424,56 @@ async def test_a_row_that_is_sold_out_anyway_asks_nothing(lists, line):
 
     assert (report.update.questions, report.update.unclear_prices) == ([], {})
     assert changes(report) == {"sold_out": ["Bayam"]}
+
+
+async def answer(lists, text, *pairs):
+    return await lists.report(text, options=with_answers(ImportOptions(), pairs))
+
+
+def prices_asked(report):
+    return {asked.key: asked.waits for asked in report.questions if asked.key.startswith("price:")}
+
+
+def unused_answers(report):
+    return [warning.detail for warning in report.warnings if warning.code == "answer_not_used"]
+
+
+async def test_each_new_line_without_a_clear_price_can_be_answered(lists):
+    text = (
+        "Kopi 2000\nTeh 3000\nSawi 4-5rb/ikat\nSawi 20-24rb/kg\nBeras 5 kg Rp60.000 - Rp65.000\n"
+        "Pare Rp135\nTahu\nSalak habis"
+    )
+    prices = {"SAWI:3": 4500, "SAWI:4": 22_000, "BERAS-5-KG": 62_000, "PARE": 6000, "TAHU": 1000}
+
+    asked = await answer(lists, text)
+    assert prices_asked(asked) == {f"price:{key}": key != "TAHU" for key in prices}
+
+    for _ in range(2):
+        report = await answer(lists, text, *(f"price:{key}={each}" for key, each in prices.items()))
+        assert unused_answers(report) == []
+        assert sorted((await offered(lists)).values()) == sorted([2000, 3000, *prices.values()])
+    assert (await offered(lists)).keys() >= {"Sawi ikat", "Sawi kg", "Beras 5 kg", "Pare", "Tahu"}
+
+
+async def test_a_new_line_with_an_answered_price_still_asks_about_its_twin_and_mark(lists):
+    await update(lists, "Kopi 2000\nCabai Rawit 40.000")
+    text = "Kopi 2000\nCabe Rawit 40-45rb\nDuku 8-9rb besok"
+
+    report = await answer(lists, text, "price:CABE-RAWIT=42000", "price:DUKU=8500")
+
+    waiting = [asked.key for asked in report.questions if asked.waits]
+    assert waiting == ["name:caberawit:CABAI-RAWIT", "note:besok"]
+    assert await offered(lists) == {"Kopi": 2000, "Cabai Rawit": 40_000}
+
+
+async def test_an_answer_that_matches_no_question_is_reported(lists):
+    keys = ["price:KANGKUNK", "price:KOPI", "note:❌", "name:a:B", "repair:long_text"]
+    keys += ["doubtful_prices"]
+    pairs = map("=".join, zip(keys, ["4500", "3000", "sold_out", "new", "no", "yes"], strict=True))
+
+    report = await answer(lists, "Kangkung 4-5rb\nKopi 2000", *pairs)
+
+    assert [detail.split("'")[1] for detail in unused_answers(report)] == keys
+    assert await offered(lists) == {"Kopi": 2000}
+    with pytest.raises(BadImportOption):
+        await answer(lists, "Kangkung 4-5rb\nKopi 2000", "price:KANGKUNG=4500.50")

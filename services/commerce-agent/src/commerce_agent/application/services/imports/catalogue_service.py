@@ -36,7 +36,10 @@ from commerce_agent.application.services.imports.options import (
     ListKind,
     ParseRequest,
 )
-from commerce_agent.application.services.imports.questions import list_questions
+from commerce_agent.application.services.imports.questions import (
+    list_questions,
+    warn_of_unused_answers,
+)
 from commerce_agent.application.services.imports.reading.prices import read_without_model
 from commerce_agent.application.services.imports.reading.rows import ReadList
 from commerce_agent.application.services.imports.repairs.consent import Repairs
@@ -125,10 +128,11 @@ class CatalogueSheets:
         report.questions = list_questions(
             report,
             options,
-            unpriced=plan.unpriced,
+            prices=plan.price_questions,
             doubtful_prices=writer.doubtful_prices,
             shop_counts=shop_counts,
         )
+        report.warnings += warn_of_unused_answers(options, report.questions)
         if report.applied:
             await self._store_answers(plan, writer, options)
         return report
@@ -239,7 +243,13 @@ class CatalogueSheets:
         variants = await self.variants(tenant.id)
         has_codes = any(column.field == "sku" for column in parsed.suggestions)
         return await asyncio.to_thread(
-            ListUpdate, source, variants, options, repairs, has_suggested_codes=has_codes
+            ListUpdate,
+            source,
+            variants,
+            options,
+            repairs,
+            currency=tenant.currency,
+            has_suggested_codes=has_codes,
         )
 
     async def last_import(self, tenant_id: TenantId) -> LastImport | None:

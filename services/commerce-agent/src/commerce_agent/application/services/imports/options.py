@@ -77,9 +77,11 @@ class ImportOptions:
     sells_out_unlisted: bool | None = None
     """Mark the uncounted variants that the file lacks as sold out."""
     prices: Mapping[str, str] = field(default_factory=dict)
-    """By SKU, the price in major units of a variant that a list names without a clear one."""
+    """By `PriceQuestion.key`, the price in major units of a line that has no clear one."""
     confirms_prices: bool | None = None
     """Import the prices that may be typing errors. Their rows wait otherwise."""
+    answered_keys: Sequence[str] = ()
+    """The keys of a program's answers, so that the report can name those that were not used."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,12 +12,14 @@ from commerce_agent.application.services.imports.options import (
 )
 from commerce_agent.application.services.imports.report import (
     MAX_WARNING_ROWS,
+    FileWarning,
     ImportQuestion,
     RepairOffer,
+    Warnings,
 )
 from commerce_agent.application.services.imports.runner import ImportReport
 from commerce_agent.application.services.imports.table import PLAIN_TEXT
-from commerce_agent.application.services.imports.updates.shop import KnownVariant
+from commerce_agent.application.services.imports.updates.prices import PriceQuestion
 from commerce_agent.domain.services.imports.readiness import Obstacle
 from commerce_agent.domain.services.imports.updates import Answer, ChangeKind, Question
 from shared.kernel.errors import Detail
@@ -35,7 +37,24 @@ def with_answers(options: ImportOptions, pairs: Iterable[str]) -> ImportOptions:
     for pair in pairs:
         key, _, answer = pair.rpartition("=")
         options = _with_answer(options, key, answer)
+        options = replace(options, answered_keys=(*options.answered_keys, key))
     return options
+
+
+def warn_of_unused_answers(
+    options: ImportOptions, questions: Iterable[ImportQuestion]
+) -> list[FileWarning]:
+    """Report a program's answers to questions that the file does not raise.
+
+    They are not refused, because a request that is sent again has settled some of its questions.
+    """
+    asked = {question.key for question in questions}
+    warnings = Warnings()
+    for key in options.answered_keys:
+        if key not in asked:
+            detail = f"the answer to {key[:80]!r} was not used: this file raises no such question"
+            warnings.add("answer_not_used", detail)
+    return warnings.summary()
 
 
 def _with_answer(options: ImportOptions, key: str, answer: str) -> ImportOptions:
@@ -70,7 +89,7 @@ def list_questions(
     report: ImportReport,
     options: ImportOptions,
     *,
-    unpriced: Mapping[int, KnownVariant],
+    prices: Mapping[int, PriceQuestion],
     doubtful_prices: Collection[int],
     shop_counts: bool | None,
 ) -> list[ImportQuestion]:
@@ -79,7 +98,7 @@ def list_questions(
     questions = [
         *(_repair_question(offer, options) for offer in report.repairs),
         *map(_row_question, asked),
-        *_price_questions(report, options, unpriced),
+        *_price_questions(prices, options),
     ]
     if doubtful_prices:
         questions.append(
@@ -173,18 +192,17 @@ def _row_question(question: Question) -> ImportQuestion:
 
 
 def _price_questions(
-    report: ImportReport, options: ImportOptions, unpriced: Mapping[int, KnownVariant]
+    questions: Mapping[int, PriceQuestion], options: ImportOptions
 ) -> Iterator[ImportQuestion]:
-    unclear = report.update.unclear_prices if report.update else {}
-    for number, known in unpriced.items():
-        price = options.prices.get(known.row.sku)
-        if price or number in unclear:
-            yield ImportQuestion(
-                key=f"price:{known.row.sku}",
-                detail=f"What is the price of {str(known.name)!r}?",
-                choices=(),
-                answer=price or Answer.OPEN,
-                text=known.name.text,
-                rows=[number],
-                waits=not price,
-            )
+    for number, question in sorted(questions.items()):
+        price = options.prices.get(question.key)
+        detail = f"What is the price of {str(question.name)!r}?"
+        yield ImportQuestion(
+            key=f"price:{question.key}",
+            detail=detail if question.has_figure else f"{detail} Answer only if it is a product.",
+            choices=(),
+            answer=price or Answer.OPEN,
+            text=question.name.text,
+            rows=[number],
+            waits=question.has_figure and not price,
+        )

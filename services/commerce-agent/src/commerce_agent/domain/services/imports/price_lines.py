@@ -44,6 +44,7 @@ _STRUCK_OUT: Final = re.compile(r"~[^~\s][^~]*~")
 _PHONE_END: Final = re.compile(r"(?:\+\d|\b0\d)[\d .()-]{8,}$|\d{3,}[ -]\d{3,}[ -]\d{3,}$")
 _RANGE_START: Final = re.compile(r"\b(\d+)(?:[.,]\d+)?( ?)(?:[-/~\u2013]|s/?d) ?$")
 _UNIT: Final = r"(?:[.,]?-+)?(?: ?(?:/|per\b) ?((?:\d[\d.,/]* ?)?[a-z]{1,20}))?"
+_RANGE_SIGN: Final = r" ?(?:[-/~\u2013\u2014]|s/?d|sampai|atau|to|or) ?"
 _IN_BRACKETS: Final = re.compile(r" ?[(\[]([^\d()\[\]]+)[)\]]")
 _SOLD_OUT_WORD: Final = re.compile(rf"\b(?:{'|'.join(sorted(SOLD_OUT))})\b", re.IGNORECASE)
 _BETWEEN_NAMES: Final = re.compile(r"[:;&]|,(?!\d)| dan | and ", re.IGNORECASE)
@@ -104,6 +105,25 @@ def read_price_lines(text: str, currency: str) -> list[ProposedRow]:
             notes = (*line.notes, *_symbols(line.text))
             result.append(replace(line, category=category, notes=notes))
     return result
+
+
+def read_around_price(line: str, currency: str) -> ProposedRow | None:
+    """Read the name, unit and notes of a line whose price is unclear, as in "Bayam 4-5rb/ikat".
+
+    The first figure that may be a price ends the name. Returns ``None`` if there is none.
+    """
+    price = _price_pattern(currency)
+    figures = re.finditer(rf"({price}(?:{_RANGE_SIGN}{price})*){_UNIT}", line, re.IGNORECASE)
+    for match in () if _PHONE_END.search(line) else figures:
+        figure, unit = match.groups("")
+        name = line[: match.start()].rstrip(_EDGES + "~")
+        after = line[match.end() :].strip(_EDGES + "!)]")
+        ends_line = not after and (unit or re.fullmatch(rf"[1-9]\d*{_RANGE_SIGN}\d+", figure))
+        if any(map(str.isalpha, name)) and (ends_line or _has_price(figure, currency)):
+            notes = tuple(filter(None, (_note_in(name), after)))
+            name, unit = _with_unit(name, unit)
+            return ProposedRow(name=name, unit=unit, notes=notes)
+    return None
 
 
 def without_notes(name: str) -> str:
@@ -222,12 +242,15 @@ def _read_line(number: int, text: str, currency: str) -> ProposedRow:
         signs = _stray_signs(text)
         name = name.lstrip("".join(signs) + " ")
         notes = tuple(filter(None, (_note_in(name), after, *signs)))
-        unit = re.sub(r"^1 ?(?=[A-Za-z])", "", unit)
-        if unit[:1].isdigit():  # "/250 gr" is the size of one piece
-            name = f"{name} {unit}"
-            unit = ""
+        name, unit = _with_unit(name, unit)
         return ProposedRow(line=number, text=text, name=name, price=price, unit=unit, notes=notes)
     return _unread(number, text)
+
+
+def _with_unit(name: str, unit: str) -> tuple[str, str]:
+    """Return a line's name and unit. "/250 gr" is the size of one piece, and so part of the name."""
+    unit = re.sub(r"^1 ?(?=[A-Za-z])", "", unit)
+    return (f"{name} {unit}", "") if unit[:1].isdigit() else (name, unit)
 
 
 def _with_bare_prices(lines: list[ProposedRow]) -> list[ProposedRow]:

@@ -73,6 +73,7 @@ class ImportWarningResponse(ResponseBody):
     - Cells that were left out: `pictures_not_imported`, `weight_not_imported`, `cost_not_imported`,
       `term_not_imported`, `status_not_read`.
     - Contacts: `phones_not_imported`, `not_a_mobile_number`, `phone_rounded`.
+    - Answers: `answer_not_used` (the file raises no question with its key).
 
     A repair that was made adds a warning with its own code.
     """
@@ -122,7 +123,8 @@ class ImportQuestionResponse(ResponseBody):
     - `repair:CODE`: whether to make one of the `repairs`.
     - `note:…`: what a mark, note or heading means. The answer holds for later lists.
     - `name:…`: whether a name means the shop's similar one. The answer holds for later lists.
-    - `price:SKU`: the price of a line such as "Bayam 5-6rb", written as `5500`.
+    - `price:SKU`: the price of a line such as "Bayam 5-6rb", written as `5500`. A new product is
+      created under the name in `text`.
     - `doubtful_prices`: whether to import prices that may be typing errors.
     - `counts_stock`: whether this list's stock is counted. A shop that has never counted keeps
       its first answer.

@@ -22,6 +22,7 @@ from commerce_agent.application.services.imports.report import RowError
 from commerce_agent.application.services.imports.rows import RowWaits, UnreadLine
 from commerce_agent.application.services.imports.suggestions.titles import mentions
 from commerce_agent.application.services.imports.updates.codes import FOUND, GUESS, ListCodes
+from commerce_agent.application.services.imports.updates.prices import NewPrices, PriceQuestion
 from commerce_agent.application.services.imports.updates.shop import (
     KnownVariant,
     ShopNames,
@@ -68,18 +69,29 @@ class ListUpdate:
         options: ImportOptions,
         repairs: Repairs,
         *,
+        currency: str,
         has_suggested_codes: bool = False,
     ) -> None:
+        self._shop = ShopNames(variants)
+        self._new_goods: dict[int, PriceQuestion] = {}
+        if isinstance(source, ReadList):
+            new_prices = NewPrices(source, self._shop, options.prices, currency)
+            self._new_goods = new_prices.questions
+            source = new_prices.answered
+
         self._list = source if isinstance(source, ReadList) else None
         self._source = source.sheet_rows if isinstance(source, ReadList) else source.rows
         self._repairs = repairs
-        self._shop = ShopNames(variants)
         self._options = options
         self._questions: dict[str, Question] = {}
         self._asked: defaultdict[int, set[str]] = defaultdict(set)
         """By `SheetRow.key`, the keys of the questions about notes that matter to the row."""
-        self.unpriced: dict[int, KnownVariant] = {}
-        """By row number, the variants that a line names without a clear price."""
+        self.price_questions = {
+            number: asked
+            for number, asked in self._new_goods.items()
+            if asked.key in options.prices
+        }
+        """By row number, those of the lines without a clear price, both open and answered."""
         self._unclear_prices: dict[int, str] = {}
         self._left_out: dict[int, str] = {}
         """By row number, the keys under which lines that name no product are remembered."""
@@ -270,10 +282,13 @@ class ListUpdate:
             rest = line.replace(without_notes(line), "").strip(" -:()[]")
         if known is None or known.row.sku in self._named:
             self._leave_out(row)
+            if row.number in self._new_goods:
+                self.price_questions[row.number] = self._new_goods[row.number]
             raise UnreadLine
 
-        self.unpriced[row.number] = known
+        price_question = PriceQuestion(known.row.sku, known.name)
         if price := self._options.prices.get(known.row.sku):
+            self.price_questions[row.number] = price_question
             cells |= {"name": known.product, "variant": known.row.name, "unit": known.name.unit}
             cells["price"] = Decimal(price)
             if not known.name.unit:
@@ -283,6 +298,7 @@ class ListUpdate:
         # no answer about a note can make "35-40rb" a price
         if self._read(row).has_unclear_price or any(map(str.isdigit, rest)):
             self._unclear_prices[row.number] = known.name.text
+            self.price_questions[row.number] = price_question
             meaning = self._meaning(row, notes)
             return known, Answer.OPEN if meaning is Answer.ON_SALE else meaning
         if rest or is_marked:
@@ -305,7 +321,8 @@ class ListUpdate:
     def _withdraw_questions(self, row: SheetRow) -> None:
         """Ask nothing for a row that is not offered, whatever its notes or its price may be."""
         self._asked.pop(row.key, None)
-        self._unclear_prices.pop(row.number, None)
+        if self._unclear_prices.pop(row.number, None):
+            del self.price_questions[row.number]
 
     def _meaning(self, row: SheetRow, notes: Sequence[str]) -> Answer:
         answers = {row.cells.get(AVAILABILITY, Answer.ON_SALE)}
