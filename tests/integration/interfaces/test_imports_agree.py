@@ -148,7 +148,7 @@ def _tap(key, answer, page):
             assert f'value="{code}"' in page
             return "repairs", {"repair": code, "accept": answer == "yes"}
         case ["price", sku]:
-            row = re.search(r"(?s)/(rows/\d+)(?:(?!/rows/).)*?Enter the price", page)[1]
+            row = re.search(r"(?s)/(rows/\d+)(?:(?!/rows/).)*?(?:Enter the price|tap it)", page)[1]
             return row, {"name": sku.title(), "price": answer}
         case ["counts_stock"]:
             return "stock", {"counts_stock": answer == "yes"}

@@ -25,7 +25,10 @@ SIGNED = "Tanggal;Keterangan;Nominal\n03/11/2026;Sari;90000\n04/11/2026;Kopi;-52
 BALANCES = (
     "Tanggal;Keterangan;Nominal;Saldo\n03/11/2026;Gas;77000;1000000\n03/11/2026;Air;33000;967000"
 )
-ONE_MINUS = "Tanggal;Keterangan;Jenis;Nominal\n03/11/2026;Token;Kirim Uang;88954\n03/11/2026;Adm;Biaya;-2500"
+ONE_MINUS = (
+    "Tanggal;Keterangan;Jenis;Nominal\n03/11/2026;Token;Kirim Uang;88954\n"
+    "03/11/2026;Adm;Biaya;-2500"
+)
 
 
 @dataclass
@@ -183,10 +186,11 @@ async def test_the_other_sign_is_noticed_in_another_account_and_a_fuller_file(ap
 async def test_money_that_came_back_or_was_moved_is_not_asked_about(api):
     header = "Tanggal;Jam;Keterangan;Nominal\n"
     sent = "03/11/2026;;Sari;-50000\n04/11/2026;09:00;Budi;-70000\n"
+    sent += "05/11/2026;09:00;Pindah;-90000\n"
     await by_program(api, header + sent)
 
-    moved = await by_program(api, header + "04/11/2026;09:00;Budi;+70000", BNI)
     returned = await by_program(api, header + sent + "03/11/2026;;Sari;50000")
     later = await by_program(api, header + "04/11/2026;15:00;Budi;+70000")
+    moved = await by_program(api, header + "05/11/2026;09:00;Pindah;+90000", BNI)
 
     assert [each.json().get("added") for each in (moved, returned, later)] == [1, 1, 1]

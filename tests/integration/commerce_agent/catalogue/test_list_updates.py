@@ -477,3 +477,18 @@ async def test_an_answer_that_matches_no_question_is_reported(lists):
     assert await offered(lists) == {"Kopi": 2000}
     with pytest.raises(BadImportOption):
         await answer(lists, "Kangkung 4-5rb\nKopi 2000", "price:KANGKUNG=4500.50")
+
+
+async def test_a_longer_name_does_not_take_the_price_of_the_shops_product(lists):
+    await update(lists, "Kopi 2000\nBayam 4000")
+    text = "Kopi 2000\nBayam 4-5rb\nBayam Merah 7-8rb\nAqua 1500 ml 5-6rb"
+
+    asked = await answer(lists, text, "price:BAYAM=4500")
+
+    waiting = [key for key, waits in prices_asked(asked).items() if waits]
+    assert waiting == ["price:BAYAM-MERAH", "price:AQUA-1500-ML"]
+
+    await answer(
+        lists, text, "price:BAYAM=4500", "price:BAYAM-MERAH=7500", "name:bayammerah:BAYAM=new"
+    )
+    assert await offered(lists) == {"Kopi": 2000, "Bayam": 4500, "Bayam Merah": 7500}

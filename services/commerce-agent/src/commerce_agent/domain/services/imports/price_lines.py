@@ -119,7 +119,9 @@ def read_around_price(line: str, currency: str) -> ProposedRow | None:
         name = line[: match.start()].rstrip(_EDGES + "~")
         after = line[match.end() :].strip(_EDGES + "!)]")
         ends_line = not after and (unit or re.fullmatch(rf"[1-9]\d*{_RANGE_SIGN}\d+", figure))
-        if any(map(str.isalpha, name)) and (ends_line or _has_price(figure, currency)):
+        next_word = re.sub(r"[^a-z].*", "", after.lower())  # "1500 ml" is a size
+        is_price = ends_line or _has_price(f"{figure} {next_word}", currency)
+        if is_price and any(map(str.isalpha, name)):
             notes = tuple(filter(None, (_note_in(name), after)))
             name, unit = _with_unit(name, unit)
             return ProposedRow(name=name, unit=unit, notes=notes)
@@ -248,7 +250,7 @@ def _read_line(number: int, text: str, currency: str) -> ProposedRow:
 
 
 def _with_unit(name: str, unit: str) -> tuple[str, str]:
-    """Return a line's name and unit. "/250 gr" is the size of one piece, and so part of the name."""
+    """Return a line's name and unit. A size, as in "/250 gr", is part of the name."""
     unit = re.sub(r"^1 ?(?=[A-Za-z])", "", unit)
     return (f"{name} {unit}", "") if unit[:1].isdigit() else (name, unit)
 

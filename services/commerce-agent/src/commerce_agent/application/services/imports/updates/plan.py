@@ -286,8 +286,11 @@ class ListUpdate:
                 self.price_questions[row.number] = self._new_goods[row.number]
             raise UnreadLine
 
-        price_question = PriceQuestion(known.row.sku, known.name)
-        if price := self._options.prices.get(known.row.sku):
+        # "Bayam Merah 5-6rb" may be other goods than the shop's Bayam
+        price_question = self._new_goods.get(row.number)
+        if price_question is None or not price_question.has_figure:
+            price_question = PriceQuestion(known.row.sku, known.name)
+        if price := self._options.prices.get(price_question.key):
             self.price_questions[row.number] = price_question
             cells |= {"name": known.product, "variant": known.row.name, "unit": known.name.unit}
             cells["price"] = Decimal(price)

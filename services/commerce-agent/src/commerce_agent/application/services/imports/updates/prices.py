@@ -45,8 +45,8 @@ class NewPrices:
         rows = dict(found.rows)
         for number, row in unpriced.items():
             sku = skus[number]
-            known, _ = shop.find_at_start(row.name)
-            if known and known.row.sku == sku:
+            known, rest = shop.find_at_start(row.name)
+            if known and (not rest or known.row.sku == sku):
                 continue
 
             key = sku if uses[sku] == 1 else f"{sku}:{number}"
