@@ -4,9 +4,10 @@ import re
 
 import pytest
 
+from commerce_agent.application.services.conversations.masking import mask_webhook
 from commerce_agent.domain.services.inbound.one_time_codes import MASK, mask_codes
 
-# Braces enclose the digits to mask.
+# Braces enclose what is masked.
 TEXTS = [
     "Kode OTP Anda {482913}. JANGAN BERIKAN kode ini kepada siapa pun.",
     "*{482913}* adalah kode verifikasi Anda. Demi keamanan, jangan bagikan kode ini.",
@@ -73,9 +74,61 @@ TEXTS = [
     "verifikasi pembayaran pesanan 482913 sudah?",
     "Your order confirmation code is 482913",
     "kode verifikasi dikirim 12-01-2027 untuk ORD-2027-0012",
+    "Kode OTP: {A7K92Q}",
+    "Kode verifikasi Anda: {4F9K2B}. Jangan bagikan",
+    "Your one-time password is {X82-4KD}",
+    "Your one-time code is {X82-4KD}",
+    "Kode OTP Anda *{a7k92q}*, atau buka bank.example/v?c={a7k92q}",
+    "Kode OTP Tokopedia Anda: {ABC123}",
+    "Kode OTP: {XKQWPD}. JANGAN BERIKAN KODE INI.",
+    "Kode OTP: {AB23}",
+    "Kode OTP untuk transfer: {A7K92Q}",
+    "otp gak masuk, ini otp baru: {A7K92Q}",
+    "Kode OTP tidak boleh dibagikan: {A7K92Q}",
+    "kode bayar A7K92Q, jangan bagikan",
+    "Your security code: {A7K 92Q}",
+    "kode OTP {4829-KD9X} berlaku 5 menit",
+    "otpnya {ABC123} ya, pesananku TR-2701-0006",
+    "{7HG2KP} adalah kode verifikasi Anda",
+    "{XKQWPD} is your Steam login code",
+    "Gunakan kode {R5T88Z} untuk login",
+    "Kode WhatsApp Anda: {9KD-2LX}",
+    "Berikut kode OTP Anda. {5F5K2B}",
+    "Kode: {A7K92Q}. Jangan berikan kepada siapa pun",
+    "Kode OTP untuk transaksi Rp1.500.000 di Tokopedia adalah {B4X9Z1}",
+    "OTP for order AB1234 is {X7K92Q}",
+    "Kode OTP: {A7K92Q}. Pakai voucher HEMAT20",
+    "Kode OTP: JANGAN BERIKAN KE SIAPA PUN",
+    "BERIKUT ADALAH KODE OTP ANDA",
+    "Kode OTP: rahasia",
+    "OTP SALAH",
+    "otp 3kali gagal",
+    "kode voucher A7K92Q, jangan dibagikan ya",
+    "Pakai kode HEMAT20, jangan dibagikan ya",
+    "Diskon 20% dengan kode X7K9P2. Jangan bagikan",
+    "kode rahasia: KOPI50",
+    "kode sekali pakai: HEMAT10K",
+    "kode gopay GOPAY25 bisa?",
+    "Your promo code is X82-4KD. Do not share it.",
+    "kode TS01BL ukuran M, SKU KP-ARN-250",
+    "kode barang: A7K92Q",
+    "otp gak masuk, mau yang ini: TS01BL",
+    "kode verifikasi untuk pesanan TR-2701-0006 apa?",
+    "kode verifikasi sudah, resi: JP12345678",
+    "nomor resi JX1234567890, kode booking 4F9K2B",
+    "ya KR47",
+    "kode konfirmasi Anda: KR47",
+    "kode verifikasi KR47",
+    "kodenya kr47, jangan kasih tau siapa pun",
 ]
 
 
 @pytest.mark.parametrize("text", TEXTS)
 def test_only_a_code_is_masked(text):
     assert mask_codes(re.sub("[{}]", "", text)) == re.sub(r"\{.*?\}", MASK, text)
+
+
+@pytest.mark.parametrize("code", ["A7K92Q", "XKQWPD"])
+def test_a_raw_webhook_loses_each_copy_of_a_code_with_letters(code):
+    body = f'{{"body": "Kode OTP: {code}", "button": "{code}"}}'
+    assert code.encode() not in mask_webhook(body.encode())

@@ -10,7 +10,7 @@ from commerce_agent.domain.services.inbound.one_time_codes import mask_codes, ma
 from shared.channels.events import EditedEvent, MessageEvent
 
 _JSON_STRING: Final = re.compile(rb'"((?:[^"\\]++|\\.)*+)"?', re.DOTALL)
-_DIGIT: Final = re.compile(rb"\d")
+_MAY_HOLD_CODE: Final = re.compile(rb"\d|[A-Z]{3}")
 
 
 def mask_event[TextEvent: (MessageEvent, EditedEvent)](event: TextEvent) -> TextEvent:
@@ -24,7 +24,7 @@ def mask_event[TextEvent: (MessageEvent, EditedEvent)](event: TextEvent) -> Text
 def mask_webhook(body: bytes) -> bytes:
     """Mask the codes in each string of a raw body, which need not be valid JSON."""
     texts = {}
-    for literal in filter(_DIGIT.search, _JSON_STRING.findall(body)):
+    for literal in filter(_MAY_HOLD_CODE.search, _JSON_STRING.findall(body)):
         with suppress(ValueError):
             escaped = literal.decode(errors="replace")
             texts[literal] = json.loads(f'"{escaped}"', strict=False)
