@@ -118,6 +118,7 @@ async def test_an_official_number_reaches_new_customers_only_with_a_template(sho
 
     assert await count(shop, channel_id=cloud) == (3, 0, 2, 1)
     assert await count(shop, **message) == (3, 0, 1, 2)  # never the simulated customer
+    assert (await count(shop, channel_id=simulator))[0] == 1  # and only her
     with pytest.raises(TemplateVariablesMissing):
         await shop.start(**message)
     await shop.start(**message, template_values={"code": "HEMAT"})

@@ -2,6 +2,7 @@
 
 import pytest
 
+from tests.support import rows
 from tests.support.commerce.own_number.private_contacts import SECRET, tables_with
 from tests.support.fakes.waha_webhooks import CUSTOMER, SHOP, Webhooks, as_waha_names, signed
 
@@ -136,3 +137,17 @@ async def test_a_message_that_whatsapp_withholds_is_no_work(chat_env):
     withheld = {"Message": {"placeholderMessage": {"type": 0}}}
     await receive(chat_env, HOOKS.message(None, _data=withheld))
     assert await chat_env.count("conversations") == 0
+
+
+async def test_a_simulator_cannot_write_as_a_real_customer(own_number):
+    await own_number.hears("halo")
+    real = await rows.a_channel(own_number.db, own_number.tenant, session="real")
+    chat = await own_number.conversation()
+    await rows.a_conversation(own_number.db, own_number.tenant, real, chat["customer_id"])
+    await own_number.db.execute(
+        "UPDATE channels SET kind = 'simulator', base_url = NULL WHERE id <> $1", real
+    )
+
+    await receive(own_number, HOOKS.message(SECRET), HOOKS.own(SECRET))
+
+    assert await tables_with(own_number.db, SECRET) == []

@@ -9,6 +9,8 @@ from sqlalchemy import text
 
 from commerce_agent.infrastructure.persistence.conversations.trial import not_test_customer
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from shared.kernel.clock import utc_now
+from shared.kernel.ids import new_id
 from shared.persistence.database import open_database
 from shared.persistence.unit_of_work import Transaction
 from tests.support import rows
@@ -191,3 +193,29 @@ async def test_a_real_customer_never_becomes_a_test_customer(
     assert "Ani" in await page("customers")
     orders_api.customer = real
     assert not (await orders_api.confirmed(1))["is_test"]
+
+
+async def test_an_orders_messages_go_to_the_real_chat_though_a_simulator_chat_is_newer(
+    gateway_db, shop, orders_api
+):
+    customer = UUID(orders_api.customer)
+    order_id = UUID((await orders_api.confirmed(1))["id"])
+    number = await rows.a_channel(gateway_db, shop.id, session="real")
+    real = await rows.a_conversation(gateway_db, shop.id, number, customer)
+    now = utc_now()
+    simulated = await rows.a_conversation(
+        gateway_db, shop.id, shop.channel_id, customer, last_message_at=now
+    )
+    planned = {"tenant_id": shop.id, "id": new_id(), "conversation_id": simulated.id}
+    planned |= {"kind": "order_rating", "state": "scheduled", "order_id": order_id}
+    await rows.insert(gateway_db, "follow_ups", planned | {"planned_at": now, "due_at": now})
+
+    async with (
+        open_database(gateway_db.settings) as database,
+        SqlUnitOfWork(database, shop.id) as uow,
+    ):
+        await uow.follow_ups.move_to_real_chat(planned["id"])
+
+        assert (await uow.conversations.find_by_order(order_id)).id == real.id
+        assert await uow.follow_ups.latest_conversation(customer) == real.id
+        assert await uow.follow_ups.find_conversation(planned["id"]) == real.id

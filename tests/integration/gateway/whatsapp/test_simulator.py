@@ -10,6 +10,7 @@ from shared.channels.events import AckEvent, ContentType, MessageEvent
 from shared.kernel.ids import new_id
 from shared.kernel.json_codec import encode_json
 from shared.waha.parsing import parse_event
+from tests.support import rows
 from tests.support.gateway.app import Shop, a_key, a_shop, is_problem, running, settings_for
 from tests.support.servers.postgres import TestDatabase
 
@@ -524,3 +525,38 @@ async def test_the_switch_leaves_a_private_contact_private(
     assert (refused.status_code, refused.json()["code"]) == (409, "not_only_simulated")
     modes = await gateway_db.fetch("SELECT ai_mode FROM customers WHERE tenant_id = $1", shop.id)
     assert [row["ai_mode"] for row in modes] == ["private"]
+
+
+async def test_it_refuses_a_customer_who_has_written_to_a_real_number(
+    http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
+) -> None:
+    phone = await a_phone(http, shop)
+    number = await rows.a_channel(gateway_db, shop.id, session="real")
+    await rows.a_conversation(gateway_db, shop.id, number, address="6281234567890@c.us")
+    first = {"phone": "081234567890", "text": "Halo", "channel_id": str(shop.channel_id)}
+    key = await a_key(gateway_db, shop, "conversations:write")
+
+    responses = [
+        await http.post(customers(shop), json={"phone": "081234567890"}),
+        await http.post(f"{phone}/messages", json={"text": "batal"}),
+        await http.post(f"{phone}/owner", json={"answers": True}),
+        await http.post(f"/v1/crm/tenants/{shop.slug}/conversations", json=first, headers=key),
+    ]
+
+    assert {(each.status_code, each.json()["code"]) for each in responses} == {
+        (409, "not_only_simulated")
+    }
+    assert await inbox(gateway_db, shop) == []
+    assert (await http.post(customers(shop), json={"phone": "081234567891"})).status_code == 201
+
+
+async def test_a_customer_whom_staff_entered_is_real_once_the_shop_has_a_real_number(
+    http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
+) -> None:
+    entered = {"tenant_id": shop.id, "id": new_id(), "phone": "+6281234567890"}
+    await rows.insert(gateway_db, "customers", entered)
+    await a_phone(http, shop)
+
+    await rows.a_channel(gateway_db, shop.id, session="real")
+
+    assert (await http.post(customers(shop), json={"phone": "081234567890"})).status_code == 409

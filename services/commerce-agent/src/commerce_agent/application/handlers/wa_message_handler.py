@@ -21,6 +21,7 @@ from commerce_agent.application.services.channels.secrets import (
     ChannelSecrets,
 )
 from commerce_agent.application.services.conversations.masking import mask_event
+from commerce_agent.application.services.customers.addresses import simulates_real_customer
 from commerce_agent.application.services.inbound.address_changes import follow_address_change
 from commerce_agent.application.services.inbound.broadcast_lists import (
     file_with_recipient,
@@ -58,6 +59,7 @@ from commerce_agent.application.services.inbound.stop_requests import apply_mark
 from commerce_agent.application.tasks import repair_task, template_sync_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.channels.channel import Channel
+from commerce_agent.domain.entities.customer import NotOnlySimulated
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.inbound.alias_rules import (
     addresses_of,
@@ -260,6 +262,8 @@ class WAMessageHandler:
 
         if channel.is_own(addresses):
             return ignored(OWN_CHAT)
+        if await simulates_real_customer(uow, channel, addresses):
+            return ignored(NotOnlySimulated.code)
         if arrival.may_be_private and await is_private_event(uow, arrival, event, addresses):
             return ignored(PRIVATE)
         if batch.lookup is not None and batch.lookup.failed:

@@ -57,6 +57,11 @@ class MergeWithTestCustomer(Conflict):
     message = "A test customer cannot be merged with a real one."
 
 
+class NotOnlySimulated(Conflict):
+    code = "not_only_simulated"
+    message = "This contact is private, or a real customer. Use another number in the simulator."
+
+
 class CustomerBusy(Conflict):
     code = "customer_busy"
     message = (

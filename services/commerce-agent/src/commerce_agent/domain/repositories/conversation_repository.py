@@ -61,7 +61,7 @@ class ConversationRepository(Protocol):
         ...
 
     async def find_by_order(self, order_id: OrderId) -> Conversation | None:
-        """Lock and return the conversation in which the order's customer last wrote."""
+        """Lock and return the latest of the conversations that reach the order's customer."""
         ...
 
     async def of_customers(self, customer_ids: Sequence[CustomerId]) -> list[Conversation]:
@@ -107,6 +107,10 @@ class ConversationRepository(Protocol):
 
     async def is_test_customer(self, customer_id: CustomerId) -> bool:
         """Check that the customer has written, and through test channels only. Takes no lock."""
+        ...
+
+    async def names_real_customer(self, addresses: Sequence[str]) -> bool:
+        """Check whether these are a real customer's, whom no simulator may use. Takes no lock."""
         ...
 
     async def open(

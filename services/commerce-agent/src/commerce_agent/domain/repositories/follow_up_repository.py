@@ -27,6 +27,10 @@ class FollowUpRepository(Protocol):
         """List the conversation's waiting and scheduled follow-ups."""
         ...
 
+    async def move_to_real_chat(self, follow_up_id: FollowUpId) -> None:
+        """Move an order's open follow-up out of a simulator chat that its customer never sees."""
+        ...
+
     async def find_conversation(self, follow_up_id: FollowUpId) -> ConversationId | None:
         """Find a follow-up's conversation, without loading either."""
         ...

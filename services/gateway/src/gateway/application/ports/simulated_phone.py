@@ -125,6 +125,10 @@ class SimulatedPhones(Protocol):
 
     async def name_of(self, shop: SimulatedShop, address: str) -> str | None: ...
 
+    async def is_real_customer(self, shop: SimulatedShop, address: str) -> bool:
+        """Check whether the address is a real customer's, whom no simulator may use."""
+        ...
+
     async def find_customer_id(self, shop: SimulatedShop, address: str) -> CustomerId | None:
         """Return the shop's customer behind a phone that has written."""
         ...

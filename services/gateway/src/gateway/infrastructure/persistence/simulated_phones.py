@@ -1,7 +1,7 @@
 """SQL storage for the simulator's phones and their messages.
 
 Besides its own two tables it reads, but never writes, the shop's tables to report a message's
-state. It uses plain SQL to avoid depending on their code.
+state and to keep out real customers.
 """
 
 import base64
@@ -16,6 +16,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.services.customer_texts.storefront import storefront_path
 from commerce_agent.domain.value_objects.ids import CustomerId
+from commerce_agent.infrastructure.persistence.conversations.trial import names_real_customer
 from gateway.application.ports.simulated_phone import (
     Chat,
     PhoneMessage,
@@ -187,6 +188,10 @@ class SqlSimulatedPhones:
     async def add_customer(self, shop: SimulatedShop, address: str, name: str) -> None:
         async with self._connection(shop) as connection:
             await connection.execute(ADD_CUSTOMER, _parameters(shop, address=address, name=name))
+
+    async def is_real_customer(self, shop: SimulatedShop, address: str) -> bool:
+        async with self._connection(shop) as connection:
+            return await names_real_customer(connection, shop.tenant_id, (address,))
 
     async def name_of(self, shop: SimulatedShop, address: str) -> str | None:
         async with self._connection(shop) as connection:

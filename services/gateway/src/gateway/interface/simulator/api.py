@@ -87,13 +87,14 @@ async def list_customers(shop: Shop, simulator: Simulator) -> schemas.SimulatorC
     return schemas.SimulatorCustomersResponse(data=[_customer(customer) for customer in customers])
 
 
-@router.post("/tenants/{tenant}/customers", status_code=201)
+@router.post("/tenants/{tenant}/customers", status_code=201, responses=errors(409))
 async def add_customer(
     body: schemas.CustomerBody, shop: Shop, simulator: Simulator
 ) -> schemas.SimulatorCustomerResponse:
     """Create a simulated customer, or return the existing one with this number.
 
-    Returns 422 `bad_phone` for an invalid number.
+    Returns 422 `bad_phone` for an invalid number, and 409 `not_only_simulated` for a real
+    customer's.
     """
     return _customer(await simulator.add_customer(shop, name=body.name, phone=body.phone))
 
@@ -117,7 +118,9 @@ async def list_messages(
     )
 
 
-@router.post("/tenants/{tenant}/customers/{address}/messages", status_code=202)
+@router.post(
+    "/tenants/{tenant}/customers/{address}/messages", status_code=202, responses=errors(409)
+)
 async def send_message(
     body: schemas.MessageBody,
     request: Request,

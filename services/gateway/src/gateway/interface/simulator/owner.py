@@ -62,8 +62,8 @@ async def set_owner_answers(
     """Let the owner answer a simulated chat herself, or return it to the number's mode.
 
     This sets the customer's `ai_mode`, so a key also needs the scope `customers:write`. Returns 409
-    `no_owners_phone` on a test channel, and `not_only_simulated` for a private contact or one who
-    has also written to a real number.
+    `no_owners_phone` on a test channel, and `not_only_simulated` for a private contact or a real
+    customer.
     """
     if caller is not None:
         caller.require(Scope.CUSTOMERS_WRITE)

@@ -180,6 +180,7 @@ class ConversationService:
         Raises:
             ChannelNotFound: there is no such channel.
             BadPhone: this is no phone number.
+            NotOnlySimulated: the channel is a simulator, and the customer is real.
             RecipientOptedOut: the customer has opted out of what they did not ask for.
         """
         number = parse_phone(phone)

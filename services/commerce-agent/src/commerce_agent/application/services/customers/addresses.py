@@ -13,7 +13,12 @@ from commerce_agent.application.services.customers.private_contacts import erase
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation
-from commerce_agent.domain.entities.customer import Customer, PhoneRequired, PhoneTaken
+from commerce_agent.domain.entities.customer import (
+    Customer,
+    NotOnlySimulated,
+    PhoneRequired,
+    PhoneTaken,
+)
 from commerce_agent.domain.services.inbound.alias_rules import (
     first_phone,
     former_addresses,
@@ -169,14 +174,28 @@ async def find_or_create_recipient(
     """Return the customer whom a channel reaches at this number, and their address.
 
     A test channel reaches no real customer, so there the number is moved as in the simulator.
+
+    Raises:
+        NotOnlySimulated: the channel is another simulator, and the number is a real customer's.
     """
     address = phone_address(phone)
     if channel.is_test:
         address = as_test_address(address)
+    if await simulates_real_customer(uow, channel, (address,)):
+        raise NotOnlySimulated
     customer = await find_or_create_customer(
         uow, channel.tenant_id, (address,), push_name=name, in_test_chat=channel.is_test
     )
     return customer, address
+
+
+async def simulates_real_customer(
+    uow: UnitOfWork, channel: Channel, addresses: Sequence[str]
+) -> bool:
+    """Check whether a simulator names a real customer, whose basket and orders it must not use."""
+    if not (channel.capabilities.simulated and addresses):
+        return False
+    return await uow.conversations.names_real_customer(addresses)
 
 
 async def _now(uow: UnitOfWork, chat: IncomingChat | None) -> datetime:

@@ -159,6 +159,7 @@ class FollowUpDispatcher:
             Postpone: the follow-up waits for the review of a restore, or for missed messages.
         """
         async with self.uow(claim.tenant_id) as uow:
+            await uow.follow_ups.move_to_real_chat(FollowUpId(UUID(claim.key)))
             found = await _lock_if_open(uow, claim)
             if found is not None:
                 await _advance(uow, *found)

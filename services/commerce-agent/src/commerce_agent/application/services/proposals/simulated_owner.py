@@ -9,19 +9,11 @@ from commerce_agent.application.services.proposals.requests import ReadingReques
 from commerce_agent.application.services.proposals.review import ProposalReview
 from commerce_agent.application.services.proposals.reviews import ProposalReviews
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
+from commerce_agent.domain.entities.customer import NotOnlySimulated
 from commerce_agent.domain.entities.proposals.content import ProposalKind
 from commerce_agent.domain.value_objects.ai_mode import AiMode
 from shared.channels.addresses import as_test_address
-from shared.kernel.errors import Conflict
 from shared.kernel.ids import ConversationId, TenantId
-
-
-class NotOnlySimulated(Conflict):
-    code = "not_only_simulated"
-    message = (
-        "This contact is private, or has also written to a real number. Use a new simulated"
-        " customer."
-    )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -55,9 +47,7 @@ class SimulatedOwner:
             contact = await find_or_create_customer(
                 uow, tenant_id, (address,), push_name=name, in_test_chat=is_test
             )
-            has_chats = bool(await uow.conversations.of_customers([contact.id]))
-            is_real = has_chats and not await uow.conversations.is_simulated(contact.id)
-            if is_real or contact.is_private:
+            if contact.is_private or await uow.conversations.names_real_customer((address,)):
                 raise NotOnlySimulated
             contact.set_ai_mode(AiMode.ASSIST if answers else None, at=await uow.now())
             await uow.commit()

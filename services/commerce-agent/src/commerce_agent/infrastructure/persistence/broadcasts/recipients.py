@@ -25,7 +25,9 @@ from commerce_agent.infrastructure.persistence.broadcasts.allowance import (
 )
 from commerce_agent.infrastructure.persistence.conversations.outbound_messages import send_task
 from commerce_agent.infrastructure.persistence.conversations.trial import (
+    SIMULATORS,
     TEST_CHANNELS,
+    is_real_customer,
     not_test_customer,
 )
 from commerce_agent.infrastructure.persistence.orders.sale_kinds import counts_as_sale_sql
@@ -84,6 +86,7 @@ _FILTERS: Final = {
 _CUSTOMERS: Final = (
     f"k.tenant_id = :tenant AND k.id <> '{WALK_IN}' AND {_IS_NOT_PRIVATE}"
     f" AND (:channel IN ({TEST_CHANNELS})) <> ({not_test_customer('k', 'id')})"
+    f" AND NOT (:channel IN ({SIMULATORS}) AND {is_real_customer('k')})"
 )
 _HAS_ADDRESS: Final = (
     f"(k.phone IS NOT NULL OR EXISTS (SELECT FROM {_CHATS} AND c.channel_id = :channel))"

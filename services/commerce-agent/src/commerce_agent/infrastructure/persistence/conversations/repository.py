@@ -44,7 +44,10 @@ from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING
 from commerce_agent.infrastructure.persistence.conversations.merge import merge_conversations
 from commerce_agent.infrastructure.persistence.conversations.pause_causes import has_pause_cause
 from commerce_agent.infrastructure.persistence.conversations.state import FOLLOWED_STATE_SQL
-from commerce_agent.infrastructure.persistence.conversations.trial import REACHES_CUSTOMER
+from commerce_agent.infrastructure.persistence.conversations.trial import (
+    REACHES_CUSTOMER,
+    names_real_customer,
+)
 from commerce_agent.infrastructure.persistence.inbound.events import INBOX_IS_BEHIND
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.proposals.tables import IS_WORK
@@ -292,6 +295,9 @@ class SqlConversationRepository:
 
     async def is_test_customer(self, customer_id: CustomerId) -> bool:
         return await self._on_all_channels(customer_id, channels.c.is_test)
+
+    async def names_real_customer(self, addresses: Sequence[str]) -> bool:
+        return await names_real_customer(self._connection, self._tenant_id, addresses)
 
     async def _on_all_channels(self, customer_id: CustomerId, holds: ColumnElement[bool]) -> bool:
         query = (

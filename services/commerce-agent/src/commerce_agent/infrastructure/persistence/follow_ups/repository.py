@@ -26,7 +26,10 @@ from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
     OneRowRepository,
 )
-from commerce_agent.infrastructure.persistence.conversations.trial import REACHES_CUSTOMER
+from commerce_agent.infrastructure.persistence.conversations.trial import (
+    REACHES_CUSTOMER,
+    REACHES_CUSTOMER_SQL,
+)
 from commerce_agent.infrastructure.persistence.follow_ups.tables import IS_OPEN, follow_ups
 from commerce_agent.infrastructure.persistence.tables import conversations, messages
 from shared.kernel.ids import ConversationId, TenantId
@@ -35,6 +38,24 @@ from shared.persistence.mapping import from_row, to_row
 _OBSTACLE: Final = text(
     "SELECT CASE WHEN is_private_chat(:tenant, :conversation) THEN 'opted_out'"
     " ELSE follow_up_obstacle(:tenant, :follow_up) END"
+)
+_MOVE_TO_REAL_CHAT: Final = text(
+    f"""
+    WITH simulated AS (
+        SELECT customer_id FROM conversations
+        WHERE tenant_id = :tenant AND NOT ({REACHES_CUSTOMER_SQL}) AND id = (
+            SELECT conversation_id FROM follow_ups
+            WHERE tenant_id = :tenant AND id = :follow_up AND {IS_OPEN}
+              AND order_id IS NOT NULL AND kind <> 'abandoned_basket')
+    ), latest AS (
+        SELECT id FROM conversations
+        WHERE tenant_id = :tenant AND customer_id = (SELECT customer_id FROM simulated)
+          AND {REACHES_CUSTOMER_SQL}
+        ORDER BY last_message_at DESC NULLS LAST, id LIMIT 1
+    )
+    UPDATE follow_ups f SET conversation_id = latest.id, version = f.version + 1 FROM latest
+    WHERE f.tenant_id = :tenant AND f.id = :follow_up
+    """  # noqa: S608 - constants
 )
 # WhatsApp's timestamps have whole seconds.
 _RATING_QUESTION: Final = text(
@@ -80,6 +101,10 @@ class SqlFollowUpRepository(OneRowRepository[FollowUp]):
 
     async def open_in(self, conversation_id: ConversationId) -> Sequence[FollowUp]:
         return await self._all(follow_ups.c.conversation_id == conversation_id, text(IS_OPEN))
+
+    async def move_to_real_chat(self, follow_up_id: FollowUpId) -> None:
+        values = {"tenant": self._tenant_id, "follow_up": follow_up_id}
+        await self._connection.execute(_MOVE_TO_REAL_CHAT, values)
 
     async def find_conversation(self, follow_up_id: FollowUpId) -> ConversationId | None:
         query = select(follow_ups.c.conversation_id).filter_by(

@@ -7,6 +7,7 @@ from typing import Final
 
 from commerce_agent.application.ports.conversations.message_store import AUTOMATIC
 from commerce_agent.domain.value_objects.ai_mode import AiMode
+from commerce_agent.infrastructure.persistence.conversations.trial import REACHES_CUSTOMER_SQL
 from commerce_agent.infrastructure.persistence.tables import (
     HAS_AGREED_SQL,
 )
@@ -51,6 +52,7 @@ def has_deal(chat: str) -> str:
     return f"""({chat}.status = 'open' AND {chat}.id = ANY (ARRAY(
         SELECT (SELECT id FROM conversations
                 WHERE tenant_id = :tenant AND customer_id = basket.customer_id
+                  AND {REACHES_CUSTOMER_SQL}
                 ORDER BY last_message_at DESC NULLS LAST, id LIMIT 1)
         FROM orders basket WHERE basket.tenant_id = :tenant AND {HAS_WAITING_DEAL})))"""
 

@@ -8,6 +8,7 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, TypeAlias
 
+from commerce_agent.domain.entities.customer import NotOnlySimulated
 from gateway.application.ports.simulated_phone import (
     Chat,
     ReplyState,
@@ -136,12 +137,14 @@ class SimulatorService:
 
         Raises:
             BadPhoneNumber: the number is invalid.
+            NotOnlySimulated: it is a real customer's.
         """
         address = of_phone(_international(phone)) if phone else self._random_address()
         if address is None or phone_of(address) is None:
             raise BadPhoneNumber
         if shop.is_test:
             address = as_test_address(address)
+        await self._refuse_real_customer(shop, address)
         chosen = (name or "").strip() or await self.phones.name_of(shop, address)
         customer = SimulatedCustomer(address=address, name=chosen or self._random_name())
         await self.phones.add_customer(shop, address, customer.name)
@@ -165,10 +168,12 @@ class SimulatorService:
 
         Raises:
             NoSuchPhone: the simulator has no such customer.
+            NotOnlySimulated: the number has become a real customer's.
             InvalidSimulatorImage, BadFile: the attachment is invalid.
             Unavailable: the webhook did not accept it; the message is removed.
         """
         name = await self.name(shop, address)
+        await self._refuse_real_customer(shop, address)
         native_id = self._native_id()
         message, content = self._build_content(shop, native_id, sent)
         await self.phones.put(
@@ -261,6 +266,10 @@ class SimulatorService:
         if name is None:
             raise NoSuchPhone
         return name
+
+    async def _refuse_real_customer(self, shop: SimulatedShop, address: str) -> None:
+        if await self.phones.is_real_customer(shop, address):
+            raise NotOnlySimulated
 
     def _native_id(self) -> str:
         return f"3EB0{self.chance.getrandbits(72):018X}"

@@ -139,7 +139,7 @@ async def start_chat(
     """Write to a phone number as a staff member, creating the conversation if needed.
 
     This takes the conversation over from the AI. Returns 409 `customer_opted_out` for a customer
-    who has opted out or is blocked.
+    who has opted out or is blocked, and `not_only_simulated` for a real customer on a simulator.
     """
     conversation_id, sent = await outreach.start_chat(
         tenant,
