@@ -6,9 +6,11 @@ import pytest
 
 from commerce_agent.application.services.conversations.readings import retry_failed_readings
 from commerce_agent.application.services.customers.merge import merge_customers
+from commerce_agent.application.services.inbound.auto_reply_texts import AutoReplyTexts
 from commerce_agent.application.services.proposals.requests import ReadingRequests
 from commerce_agent.application.tasks import reading_task
 from commerce_agent.domain.entities.proposals.proposal import ProposalStatus
+from commerce_agent.infrastructure.persistence.proposals.queries import SqlProposalQueries
 from gateway.application.services.conversations.personal_chats import PersonalChats
 from shared.kernel.tasks import Queue, Task
 from tests.support.commerce.agent import gateways as gateways
@@ -24,6 +26,7 @@ ORDER = {
     "messages": [1, 2],
     "items": [{"product": "Es Kopi Susu Gula Aren Regular", "quantity": 2}],
 }
+QUICK_REPLY = "Siap kak, dua gelas segera kami antar ya"
 PROSE = ["Baik, sudah saya catat."] * 5
 
 
@@ -62,6 +65,27 @@ async def test_a_one_sided_chat_reaches_no_model(chat, texts):
     assert await calls_after(chat, 25 * HOUR, proposes()) == 0
     await requests.read_now(chat.env.tenant, await chat.env.conversation_id())
     assert await calls_after(chat, 1, proposes()) == 1
+
+
+@pytest.mark.parametrize(("greeting", "is_hers"), [("", True), (QUICK_REPLY, False)])
+async def test_her_answer_settles_a_reply_that_was_taken_for_a_greeting(chat, greeting, is_hers):
+    env = chat.env
+    await chat.says("es kopi aren 2")
+    await chat.deliver(env.hooks.own(QUICK_REPLY, at=time.time() + chat.ahead + 1))
+    await chat.says("ditunggu ya")
+    queries = SqlProposalQueries(env.work.database)
+    [named] = await queries.greeted_chats(env.tenant)
+    assert not await chat.is_outdated()
+
+    texts = AutoReplyTexts(lambda _: chat.uow(), env.container.messages.announcements)
+    await texts.confirm(env.tenant, named.channel_id, greeting_text=greeting, away_text="")
+    await ReadingRequests(lambda _: chat.uow()).read_now(env.tenant)
+
+    assert await queries.greeted_chats(env.tenant) == []
+    assert await env.count("messages", "content->>'automatic' = 'confirmed'") == (not is_hers)
+    assert await env.count("messages", "answered_how = 'person'") == is_hers
+    assert await calls_after(chat, 1, proposes(orders=[ORDER])) == is_hers
+    assert [each.content.may_be_greeting for each in await chat.proposals()] == [False] * is_hers
 
 
 async def test_her_reaction_is_her_side(chat):

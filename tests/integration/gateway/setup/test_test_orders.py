@@ -15,7 +15,7 @@ from shared.persistence.database import open_database
 from shared.persistence.unit_of_work import Transaction
 from tests.support import rows
 from tests.support.commerce.payments.settings import send_proof
-from tests.support.gateway.app import a_key
+from tests.support.gateway.app import a_channel, a_key
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.console import text_of
 from tests.support.gateway.orders import SELLING
@@ -200,7 +200,7 @@ async def test_an_orders_messages_go_to_the_real_chat_though_a_simulator_chat_is
 ):
     customer = UUID(orders_api.customer)
     order_id = UUID((await orders_api.confirmed(1))["id"])
-    number = await rows.a_channel(gateway_db, shop.id, session="real")
+    number = await a_channel(gateway_db, shop, channel_id=new_id(), kind="waha")
     real = await rows.a_conversation(gateway_db, shop.id, number, customer)
     now = utc_now()
     simulated = await rows.a_conversation(

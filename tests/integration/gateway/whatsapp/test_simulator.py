@@ -11,7 +11,15 @@ from shared.kernel.ids import new_id
 from shared.kernel.json_codec import encode_json
 from shared.waha.parsing import parse_event
 from tests.support import rows
-from tests.support.gateway.app import Shop, a_key, a_shop, is_problem, running, settings_for
+from tests.support.gateway.app import (
+    Shop,
+    a_channel,
+    a_key,
+    a_shop,
+    is_problem,
+    running,
+    settings_for,
+)
 from tests.support.servers.postgres import TestDatabase
 
 PNG = b"\x89PNG\r\n\x1a\n" + b"\0" * 40
@@ -531,7 +539,7 @@ async def test_it_refuses_a_customer_who_has_written_to_a_real_number(
     http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     phone = await a_phone(http, shop)
-    number = await rows.a_channel(gateway_db, shop.id, session="real")
+    number = await a_channel(gateway_db, shop, channel_id=new_id(), kind="waha")
     await rows.a_conversation(gateway_db, shop.id, number, address="6281234567890@c.us")
     first = {"phone": "081234567890", "text": "Halo", "channel_id": str(shop.channel_id)}
     key = await a_key(gateway_db, shop, "conversations:write")
@@ -557,6 +565,6 @@ async def test_a_customer_whom_staff_entered_is_real_once_the_shop_has_a_real_nu
     await rows.insert(gateway_db, "customers", entered)
     await a_phone(http, shop)
 
-    await rows.a_channel(gateway_db, shop.id, session="real")
+    await a_channel(gateway_db, shop, channel_id=new_id(), kind="waha")
 
     assert (await http.post(customers(shop), json={"phone": "081234567890"})).status_code == 409

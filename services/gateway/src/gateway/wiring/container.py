@@ -60,6 +60,7 @@ from commerce_agent.application.services.follow_ups.stock_requests import StockR
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.customer_service import CustomerSheets
 from commerce_agent.application.services.imports.wizard import ImportWizard
+from commerce_agent.application.services.inbound.auto_reply_texts import AutoReplyTexts
 from commerce_agent.application.services.knowledge.documents import DocumentService
 from commerce_agent.application.services.knowledge.knowledge_service import KnowledgeService
 from commerce_agent.application.services.knowledge.questions import QuestionService
@@ -307,6 +308,7 @@ class ConversationServices:
     channels: ChannelService
     channel_queries: ChannelQueries
     sessions: WhatsAppSessions
+    auto_reply_texts: AutoReplyTexts
     private_contact_step: PrivateContactStep
     simulator: SimulatorService
     simulated_owner: SimulatedOwner

@@ -20,6 +20,7 @@ from commerce_agent.application.services.follow_ups.follow_up_service import (
     FollowUpSettings,
 )
 from commerce_agent.application.services.follow_ups.stock_requests import StockRequestService
+from commerce_agent.application.services.inbound.auto_reply_texts import AutoReplyTexts
 from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.notifications.templates import NotificationTemplateService
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
@@ -100,6 +101,7 @@ def build_conversations(resources: Resources) -> ConversationServices:
         channels=ChannelService(uow, resources.keys, utc_now, follow_mode=ai_modes.follow_number),
         channel_queries=channels,
         sessions=WhatsAppSessions(uow, resources.keys, _open_waha(settings), resources.addresses),
+        auto_reply_texts=AutoReplyTexts(uow, announcements),
         private_contact_step=PrivateContactStep(uow, AiModeService(uow, announcements)),
         simulator=SimulatorService(
             SqlSimulatedPhones(database),

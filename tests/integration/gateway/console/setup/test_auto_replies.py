@@ -52,3 +52,35 @@ async def test_a_bad_text_is_refused_at_its_field(http, owner, url):
     response = await http.post(url, data={"away_text": "a\x07"}, headers=owner)
 
     assert list(field_errors(response)) == ["away_text"]
+
+
+async def test_to_record_names_a_chat_with_only_a_guessed_reply_until_she_answers(
+    http, owner, url, gateway_db, shop
+):
+    sent_at = datetime.now(UTC)
+    chat = await rows.a_conversation(
+        gateway_db,
+        shop.id,
+        shop.channel_id,
+        address="6281230000003@c.us",
+        is_assisted=True,
+        last_message_at=sent_at,
+    )
+    await rows.an_inbound(gateway_db, chat, body="Bu, milk tea 2 ya", sent_at=sent_at)
+    await rows.an_inbound(
+        gateway_db, chat, body="Siap, 2 jadi 50rb", direction="out", seq=None, sent_at=sent_at
+    )
+    await gateway_db.execute(
+        "UPDATE messages SET content = jsonb_build_object('automatic', 'repeated')"
+        " WHERE conversation_id = $1 AND direction = 'out'",
+        chat.id,
+    )
+    before = await text_of(http, "/console/proposals", owner)
+    assert f"/console/inbox/{chat.id}" in before
+    assert url in before
+
+    assert (await http.post(url, headers=owner)).is_success
+
+    after = await text_of(http, "/console/proposals", owner)
+    assert url not in after
+    assert "Chats still to be read: 1" in after

@@ -238,6 +238,16 @@ class MessageStore(Protocol):
         """Mark a phone message as automatic. Messages that it had answered become pending again."""
         ...
 
+    async def guessed_replies(
+        self, channel_id: ChannelId
+    ) -> Mapping[ConversationId, Sequence[ChatLine]]:
+        """List each chat's recent messages that were only guessed to be automatic, oldest first."""
+        ...
+
+    async def confirm_automatic(self, ids: Sequence[MessageId]) -> None: ...
+
+    async def unmark_automatic(self, message_id: MessageId) -> None: ...
+
     async def first_waiting_since(self, conversation_id: ConversationId) -> datetime | None:
         """Return the arrival time of the oldest pending message."""
         ...

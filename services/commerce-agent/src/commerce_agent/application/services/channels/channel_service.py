@@ -222,15 +222,6 @@ class ChannelService:
             await uow.commit()
         return channel
 
-    async def confirm_auto_replies(
-        self, tenant_id: TenantId, channel_id: ChannelId, *, greeting_text: str, away_text: str
-    ) -> None:
-        """Store the phone's automatic texts. Raises `ChannelNotFound`, `BadText`."""
-        async with self.uow(tenant_id) as uow:
-            channel = await uow.channels.get(channel_id)
-            channel.confirm_auto_replies(greeting_text=greeting_text, away_text=away_text)
-            await uow.commit()
-
     async def api_key(self, tenant_id: TenantId, channel_id: ChannelId) -> str | None:
         """Return the API key of the channel's server. Raises `ChannelNotFound`."""
         async with self.uow(tenant_id) as uow:

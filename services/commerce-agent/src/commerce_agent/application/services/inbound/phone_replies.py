@@ -69,7 +69,7 @@ async def take_over_by_phone(
     conversation.pause(at=now)
     await schedule_return_to_ai(uow, conversation, at=now)
     await record_first_reply(uow, conversation, actor="phone", at=now)
-    await _mark_answered(uow, conversation, by=message_id, until=sent_at)
+    await mark_answered(uow, conversation, by=message_id, until=sent_at)
 
 
 async def answer_by_reaction(
@@ -89,7 +89,7 @@ async def answer_by_reaction(
     if all(line.sent_at <= written_at for line in lines):
         conversation.attend(at=now)
     await mark_read_on_phone(uow, conversation, until=written_at)
-    await _mark_answered(uow, conversation, by=reaction_id, until=written_at)
+    await mark_answered(uow, conversation, by=reaction_id, until=written_at)
 
 
 async def mark_read_on_phone(
@@ -125,9 +125,10 @@ async def is_closing_thanks(
     return await uow.orders.find_draft(conversation.customer_id) is None
 
 
-async def _mark_answered(
+async def mark_answered(
     uow: UnitOfWork, conversation: Conversation, *, by: MessageId, until: datetime
 ) -> None:
+    """End the wait of the customer's messages up to a time, because staff have answered them."""
     await uow.messages.settle(
         conversation.id, MessageResolution.PERSON, by=ReplyId(by), until=until, with_unclaimed=True
     )

@@ -56,6 +56,11 @@ class ReadingState(ChatBase):
         if self.reading_due_at is not None and self.reading_due_at < now:
             self.backlog_since = earliest(self.backlog_since, self.reading_due_at)
 
+    def read_back_to(self, moment: datetime) -> None:
+        """Have a pending reading go back to a message that it must not miss."""
+        if self.reading_due_at is not None:
+            self.backlog_since = earliest(self.backlog_since, moment)
+
     def pause_as_personal(self, *, at: datetime) -> None:
         self.personal_since = at
 

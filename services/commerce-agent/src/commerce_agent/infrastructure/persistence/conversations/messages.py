@@ -9,6 +9,7 @@ from sqlalchemy import (
     Row,
     Text,
     and_,
+    any_,
     case,
     exists,
     func,
@@ -21,7 +22,7 @@ from sqlalchemy import (
     tuple_,
     update,
 )
-from sqlalchemy.dialects.postgresql import JSONB, array, insert
+from sqlalchemy.dialects.postgresql import INTERVAL, JSONB, array, insert
 
 from commerce_agent.application.ports.channels import FileReference
 from commerce_agent.application.ports.conversations.message_store import (
@@ -38,7 +39,13 @@ from commerce_agent.application.ports.conversations.message_store import (
     ReplyRecord,
     StoredMessage,
 )
-from commerce_agent.domain.services.inbound.auto_replies import AutoReply, ChatLine, TextUse
+from commerce_agent.domain.services.inbound.auto_replies import (
+    GUESS_PERIOD,
+    GUESSES,
+    AutoReply,
+    ChatLine,
+    TextUse,
+)
 from commerce_agent.domain.services.text.message_text import EDIT, RATING, TRANSCRIPT
 from commerce_agent.domain.value_objects.catalogue.shown import SHOWS
 from commerce_agent.domain.value_objects.ids import MessageId, ReplyId
@@ -71,6 +78,11 @@ _TYPED_ON_PHONE = and_(
     ~messages.c.content.has_key(THROUGH_API),
     ~messages.c.content.has_key(AUTOMATIC),
     ~messages.c.content.has_key(BROADCAST_LIST),
+)
+IS_GUESSED_REPLY = and_(
+    messages.c.direction == "out",
+    messages.c.sent_at > func.platform_now() - literal(GUESS_PERIOD, INTERVAL),
+    messages.c.content[AUTOMATIC].astext.in_(GUESSES),
 )
 _WITH_CUSTOMER = select(messages, conversations.c.customer_id).join(
     conversations,
@@ -355,6 +367,28 @@ class SqlMessageStore(TenantStore):
                 answered_by=None,
             )
         )
+
+    async def guessed_replies(
+        self, channel_id: ChannelId
+    ) -> Mapping[ConversationId, Sequence[ChatLine]]:
+        query = select(messages).filter_by(tenant_id=self._tenant_id, channel_id=channel_id)
+        query = query.where(IS_GUESSED_REPLY).order_by(messages.c.sent_at)
+        by_chat: dict[ConversationId, list[ChatLine]] = {}
+        for row in await self._connection.execute(query):
+            by_chat.setdefault(row.conversation_id, []).append(_line(row))
+        return by_chat
+
+    async def confirm_automatic(self, ids: Sequence[MessageId]) -> None:
+        mark = literal({AUTOMATIC: AutoReply.CONFIRMED.value}, JSONB)
+        await self._connection.execute(
+            update(messages)
+            .filter_by(tenant_id=self._tenant_id)
+            .where(messages.c.id == any_(literal(list(ids), ARRAY(messages.c.id.type))))
+            .values(content=messages.c.content.op("||")(mark))
+        )
+
+    async def unmark_automatic(self, message_id: MessageId) -> None:
+        await self._update(message_id, content=messages.c.content.op("-")(literal(AUTOMATIC, Text)))
 
     async def first_waiting_since(self, conversation_id: ConversationId) -> datetime | None:
         moment: datetime | None = await self._connection.scalar(

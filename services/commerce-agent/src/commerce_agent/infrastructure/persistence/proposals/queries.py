@@ -13,12 +13,16 @@ from commerce_agent.domain.entities.proposals.content import (
     ProposalKind,
 )
 from commerce_agent.domain.entities.proposals.proposal import Proposal, ProposalStatus
+from commerce_agent.domain.services.inbound.auto_replies import GUESS_PERIOD
 from commerce_agent.domain.services.text.message_text import transcript_of
+from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
+from commerce_agent.infrastructure.persistence.conversations.messages import IS_GUESSED_REPLY
 from commerce_agent.infrastructure.persistence.model_health.store import SqlModelHealthStore
 from commerce_agent.infrastructure.persistence.proposals.file_readings import select_unread
 from commerce_agent.infrastructure.persistence.proposals.line_files import own_post
+from commerce_agent.infrastructure.persistence.proposals.reading_facts import select_both_written
 from commerce_agent.infrastructure.persistence.proposals.repository import to_proposal
 from commerce_agent.infrastructure.persistence.proposals.tables import (
     ASKS,
@@ -28,7 +32,7 @@ from commerce_agent.infrastructure.persistence.proposals.tables import (
     proposals,
 )
 from commerce_agent.infrastructure.persistence.tables import conversations, customers, messages
-from shared.kernel.ids import ConversationId, TenantId
+from shared.kernel.ids import ChannelId, ConversationId, TenantId
 from shared.persistence.database import Database
 from shared.persistence.mapping import from_row
 from shared.persistence.tables import channels, model_health, sends, tenants
@@ -38,6 +42,7 @@ RECORD_PERIOD: Final = timedelta(days=30)
 _OVERDUE_AFTER: Final = timedelta(minutes=5)
 _MAX_UNREAD: Final = 200
 _MAX_OVERDUE: Final = 10
+_MAX_GREETED: Final = 20
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -67,6 +72,15 @@ class UnreadFile:
     is_from_customer: bool
     reason: str
     created_at: datetime
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class GreetedChat:
+    """A chat that is not read, because the shop's only reply may be its phone's greeting."""
+
+    conversation_id: ConversationId
+    channel_id: ChannelId
+    customer: str | None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -238,6 +252,38 @@ class SqlProposalQueries(SqlQueries):
             .limit(_MAX_OVERDUE)
         )
         return dict((await self._execute(tenant_id, query)).all())
+
+    async def greeted_chats(self, tenant_id: TenantId) -> Sequence[GreetedChat]:
+        """List the latest such chats of the numbers whose automatic texts are not confirmed."""
+        chat = conversations.c
+        unconfirmed = select(channels.c.id).filter_by(tenant_id=tenant_id, greeting_text=None)
+        has_guess = exists().where(
+            messages.c.tenant_id == tenant_id,
+            messages.c.conversation_id == chat.id,
+            IS_GUESSED_REPLY,
+        )
+        has_card = exists().where(
+            proposals.c.tenant_id == tenant_id,
+            proposals.c.conversation_id == chat.id,
+            proposals.c.kind != ProposalKind.REPLY,
+            proposals.c.created_at >= chat.last_message_at,
+        )
+        name = func.coalesce(customers.c.name, customers.c.phone)
+        query = (
+            select(chat.id.label("conversation_id"), chat.channel_id, name.label("customer"))
+            .join_from(conversations, customers)
+            .where(chat.tenant_id == tenant_id, self._visibility.allows(conversations))
+            .where(chat.channel_id.in_(unconfirmed), chat.is_assisted)
+            .where(chat.last_message_at > func.platform_now() - GUESS_PERIOD)
+            .where(chat.reading_due_at.is_(None), chat.personal_since.is_(None))
+            .where(customers.c.ai_mode.is_distinct_from(AiMode.PRIVATE), ~customers.c.blocked)
+            .where(chat.staff_wrote_at.is_(None), has_guess, ~has_card)
+            .where(select_both_written(tenant_id, chat.id).scalar_subquery().is_not(True))
+            .order_by(chat.last_message_at.desc())
+            .limit(_MAX_GREETED)
+        )
+        rows = (await self._execute(tenant_id, query)).mappings()
+        return [from_row(GreetedChat, row) for row in rows]
 
     async def record(self, tenant_id: TenantId) -> ProposalRecord:
         """Count staff's decisions of the last `RECORD_PERIOD`, except on samples and questions."""

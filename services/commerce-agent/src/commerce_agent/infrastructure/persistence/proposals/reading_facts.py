@@ -4,10 +4,10 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from functools import reduce
 from operator import or_
-from typing import Final
+from typing import Any, Final
 from uuid import UUID
 
-from sqlalchemy import func, select, text
+from sqlalchemy import ColumnElement, Select, func, select, text
 
 from commerce_agent.application.ports.conversations.message_store import AUTOMATIC, THROUGH_API
 from commerce_agent.application.ports.conversations.send_store import SendKind
@@ -30,7 +30,7 @@ from commerce_agent.infrastructure.persistence.tables import (
 from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from commerce_agent.infrastructure.persistence.turns.journal_codec import from_json
 from shared.channels.events import BROADCAST_LIST
-from shared.kernel.ids import ConversationId
+from shared.kernel.ids import ConversationId, TenantId
 from shared.kernel.tasks import Queue
 from shared.persistence.tables import queue_messages, sends
 
@@ -53,27 +53,35 @@ _HAS_PROPOSAL_KEY: Final = text(
 )
 
 
+def select_both_written(
+    tenant_id: TenantId, conversation_id: ConversationId | ColumnElement[Any]
+) -> Select[Any]:
+    """Build `ReadingFacts.have_both_written`, for one chat or for those of an outer query."""
+    chat = {"tenant_id": tenant_id, "conversation_id": conversation_id}
+    has_mark = messages.c.content.has_key
+    to_many = has_mark(BROADCAST_LIST)
+    by_contact = messages.c.direction == "in"
+    by_staff = ~(by_contact | has_mark(AUTOMATIC) | has_mark(THROUGH_API))
+
+    replies = select(func.count()).select_from(sends).filter_by(**chat)
+    replies = replies.where(sends.c.kind.in_((SendKind.STAFF, SendKind.AI))).correlate_except(sends)
+    first_broadcast_at = func.min(messages.c.sent_at).filter(by_staff & to_many)
+    last_answer_at = func.max(messages.c.sent_at).filter(by_contact & ~to_many)
+    has_shop_written = (
+        func.bool_or(by_staff & ~to_many)
+        | (first_broadcast_at <= last_answer_at)
+        | (replies.scalar_subquery() > 0)
+    )
+    query = select(func.bool_or(by_contact) & has_shop_written).select_from(messages)
+    return query.filter_by(**chat).correlate_except(messages)
+
+
 class SqlReadingFacts(TenantStore):
     """SQL implementation of `ReadingFacts`."""
 
     async def have_both_written(self, conversation_id: ConversationId) -> bool:
-        chat = {"tenant_id": self._tenant_id, "conversation_id": conversation_id}
-        has_mark = messages.c.content.has_key
-        to_many = has_mark(BROADCAST_LIST)
-        by_contact = messages.c.direction == "in"
-        by_staff = ~(by_contact | has_mark(AUTOMATIC) | has_mark(THROUGH_API))
-
-        replies = select(func.count()).select_from(sends).filter_by(**chat)
-        replies = replies.where(sends.c.kind.in_((SendKind.STAFF, SendKind.AI)))
-        first_broadcast_at = func.min(messages.c.sent_at).filter(by_staff & to_many)
-        last_answer_at = func.max(messages.c.sent_at).filter(by_contact & ~to_many)
-        has_shop_written = (
-            func.bool_or(by_staff & ~to_many)
-            | (first_broadcast_at <= last_answer_at)
-            | (replies.scalar_subquery() > 0)
-        )
-        query = select(func.bool_or(by_contact) & has_shop_written).select_from(messages)
-        return bool(await self._connection.scalar(query.filter_by(**chat)))
+        query = select_both_written(self._tenant_id, conversation_id)
+        return bool(await self._connection.scalar(query))
 
     async def tool_facts(self, conversation_id: ConversationId, since: datetime) -> TurnFacts:
         query = (

@@ -13,7 +13,7 @@ from commerce_agent.application.ports.conversations.message_store import (
     THROUGH_API,
 )
 from commerce_agent.application.ports.conversations.send_store import SendKind
-from commerce_agent.domain.services.inbound.auto_replies import AutoReply
+from commerce_agent.domain.services.inbound.auto_replies import GUESSES
 from commerce_agent.domain.services.proposals.transcript import TranscriptLine
 from commerce_agent.domain.services.text.message_text import (
     FILE_TYPES,
@@ -96,7 +96,7 @@ def _message_line(row: RowMapping, target: str | None) -> TranscriptLine:
         choice_id=content.get("row_id"),
         location=location,
         has_file=row["content_type"] in FILE_TYPES,
-        may_be_staffs=content.get(AUTOMATIC) not in (None, AutoReply.CONFIRMED),
+        may_be_staffs=content.get(AUTOMATIC) in GUESSES,
         is_broadcast=BROADCAST_LIST in content,
         is_earlier=EARLIER in content,
         is_deleted=row["revoked_at"] is not None,

@@ -121,6 +121,7 @@ async def proposals_page(view: CurrentView, *, cursor: Cursor = None) -> Respons
         undelivered=await load_undelivered(view, view.services.undelivered_queries, queries),
         unread_files=await queries.unread_files(view.tenant_id),
         overdue_chats=await queries.overdue_chats(view.tenant_id),
+        greeted_chats=await queries.greeted_chats(view.tenant_id),
         reading=await queries.reading_state(view.tenant_id),
         has_demo_model=(await view.services.setup.queries.demo_parts(view.tenant_id)).demo_model,
     )

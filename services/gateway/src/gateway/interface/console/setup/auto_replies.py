@@ -41,7 +41,7 @@ async def confirm_auto_replies(
     view: CurrentView, channel_id: ChannelId, form: Annotated[AutoRepliesForm, Form()]
 ) -> Response:
     with errors_by_field():
-        await view.services.channels.confirm_auto_replies(
+        await view.services.auto_reply_texts.confirm(
             view.tenant_id, channel_id, greeting_text=form.greeting_text, away_text=form.away_text
         )
     return done(_("Saved"), go_to="/console/home")
