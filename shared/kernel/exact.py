@@ -43,11 +43,11 @@ def nearest_count(number: Exact) -> int:
 
 
 def rounds_to(number: Exact, whole: Exact | None, *, least: int = 0) -> bool:
-    """Check whether a rounded field, which is never below ``least``, shows a number as ``whole``.
+    """Check whether a rounded field, which is 0 or at least ``least``, shows a number as ``whole``.
 
     A program that sends that field back means the number itself: 25 keeps 24.76, and 24 is 24.
     """
-    return max(nearest(number), least) == whole
+    return (max(nearest(number), least) if number else 0) == whole
 
 
 def with_decimals(number: Exact) -> Decimal | None:

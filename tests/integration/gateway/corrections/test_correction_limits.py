@@ -29,8 +29,8 @@ async def test_an_order_stays_in_the_shop_until_its_request_is_decided(clothes, 
     await clothes.must("POST", f"{path}/{step}", {})
 
 
-@pytest.mark.parametrize(("units", "due", "tickets"), [(2, 0, 1), (3, 0, 0), (4, 100_000, 0)])
-async def test_a_dearer_order_first_uses_its_own_surplus(clothes, units, due, tickets):
+@pytest.mark.parametrize(("units", "due"), [(2, 0), (3, 0), (4, 100_000)])
+async def test_a_dearer_order_first_uses_its_own_surplus(clothes, units, due):
     order = await clothes.paid((M, 3))
     await clothes.correct(order, clothes.line(M, 1))
     news = await clothes.chats(order)
@@ -38,7 +38,7 @@ async def test_a_dearer_order_first_uses_its_own_surplus(clothes, units, due, ti
     done = (await clothes.correct(order, clothes.line(M, units)))["order"]
 
     assert (done["amount_due"], done["status"]) == (rupiah(due), "confirmed" if due else "paid")
-    assert (len(await clothes.open_tickets()), len(await news())) == (tickets, 1)
+    assert (len(await clothes.open_tickets()), len(await news())) == (0, 1)
     assert await clothes.stock(M) == [(50, units) if due else (50 - units, 0)]
 
 

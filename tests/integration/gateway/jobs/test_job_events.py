@@ -75,10 +75,10 @@ async def job(container: Container, shop: Shop) -> JobStatusDTO:
 
 @asynccontextmanager
 async def watching(
-    watch: JobWatcher, shop: Shop, job: JobStatusDTO, *, seen: str | None = None
+    watch: JobWatcher, shop: Shop, job: JobStatusDTO, *, last_event_id: str | None = None
 ) -> AsyncIterator[AsyncIterator[JobUpdate]]:
     """The news of a job; they are closed however the block is left, as a disconnect does it."""
-    news = watch.stream_updates(shop.id, job, last_event_id=seen, lasting=LONG)
+    news = watch.stream_updates(shop.id, job, last_event_id=last_event_id, lasting=LONG)
     try:
         yield news
     finally:

@@ -114,7 +114,7 @@ async def test_meaning_follows_edits_and_a_new_model_and_survives_an_outage(db, 
         assert [await titles(knowledge, "parkir") for _ in range(3)] == [["Parkir"]] * 3
         assert server.texts == ["parkir"]
         assert await db.fetchval("SELECT service FROM service_failures") == "embeddings"
-    assert "fails: the server answered 503" in (await check_search(db.url, wide)).told
+    assert "fails: the server answered 503" in (await check_search(db.url, wide)).message
 
 
 async def test_products_are_found_by_meaning_within_the_price(db, server):

@@ -684,7 +684,7 @@ async def test_an_old_server_is_named_and_its_number_keeps_working(platform, sho
     start = f"/v1/whatsapp/sessions/{shop.channel_id}/start"
     assert "too old" in (await platform.http.post(start, headers=key)).json()["warning"]
     waha = WahaSettings(waha_server_url=platform.waha.url, waha_api_key=platform.waha.api_key)
-    assert "too old" in (await check_waha(waha, [platform.waha.host])).told
+    assert "too old" in (await check_waha(waha, [platform.waha.host])).message
 
     session.status = "STOPPED"
     assert await watch(platform, shop, 2) == []
@@ -841,7 +841,7 @@ async def test_doctor_notes_a_missing_temporary_privilege(platform):
     assert (await check_database(platform.db.url)).state is State.OK
     await platform.db.execute(f'REVOKE TEMPORARY ON DATABASE "{name}" FROM PUBLIC')
     try:
-        assert "GRANT TEMPORARY" in (await check_database(platform.db.url)).told
+        assert "GRANT TEMPORARY" in (await check_database(platform.db.url)).message
     finally:
         await platform.db.execute(f'GRANT TEMPORARY ON DATABASE "{name}" TO PUBLIC')
 

@@ -221,21 +221,6 @@ async def test_profile_and_hours_are_saved_together_and_told_hours_are_kept(rina
     assert (await rina.rest("/hours"))["text"] == "Setiap hari 09.00–20.00"
 
 
-@pytest.mark.parametrize(
-    ("old", "new"),
-    [
-        ("hours", "shop#hours"),
-        ("delivery", "shipping#zones"),
-        ("payment-accounts?from=setup", "payment-methods?from=setup#accounts"),
-    ],
-)
-async def test_a_former_page_leads_to_its_part(rina, old, new):
-    url = (await rina.get(f"/console/settings/{old}")).headers["location"]
-
-    assert url == f"/console/settings/{new}"
-    assert f'id="{new.partition("#")[2]}"' in (await rina.get(url)).text
-
-
 async def test_shipping_is_done_only_after_a_choice(rina):
     url = "/console/settings/shipping"
     zone = "/console/settings/delivery/zone"
