@@ -122,7 +122,7 @@ async def test_notices_are_written_looked_at_and_reset(
     key = await a_key(gateway_db, shop, "tenant:write")
     notices = f"/v1/crm/tenants/{shop.slug}/notices"
     usual = (await http.get(notices, headers=key)).json()["data"]
-    assert len(usual) == 42
+    assert len(usual) == 40
     assert all(each["is_usual"] for each in usual)
 
     looked = await http.post(

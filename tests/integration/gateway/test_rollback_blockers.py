@@ -22,6 +22,7 @@ from tests.support.gateway.jobs import move
 from tests.support.gateway.packing import packing_api as packing_api
 from tests.support.gateway.payments import ACCOUNT
 from tests.support.gateway.refunds import store as store
+from tests.support.gateway.surplus import surplus_gets_a_ticket
 from tests.support.llm.job_path import submit_job
 
 EMBROIDERY = {"name": "Bordir nama", "unit_price": rupiah(25_000), "quantity": 1}
@@ -57,7 +58,8 @@ async def test_ordinary_trade_is_safe(store, blockers):
 async def test_a_warning_of_money_counted_twice_blocks(store, blockers, gateway_db):
     order = await store.placed()
     body = {"method": "cash", "amount": rupiah(5_000), "as_unapplied": True}
-    await store.must("POST", f"/orders/{order['id']}/record-payment", body)
+    with surplus_gets_a_ticket():
+        await store.must("POST", f"/orders/{order['id']}/record-payment", body)
     assert await blockers("0194") == set()
     await gateway_db.execute(
         """UPDATE tickets SET system_text = '{"code": "counted_twice", "values": {}}'
@@ -520,7 +522,7 @@ async def test_a_restore_blocks_until_it_is_reviewed(store, blockers, gateway_db
 async def test_options_block_only_with_a_count_or_an_exact_number(store, blockers):
     item = store.item("GAMIS-L")
     product = f"/products/{item['product_id']}"
-    pins = {"name": "Bros", "multiple": True, "choices": [{"name": "Mawar"}]}
+    pins = {"name": "Bros", "multiple": True, "by_count": False, "choices": [{"name": "Mawar"}]}
     single = {"group": "Bros", "choice": "Mawar"}
     double = item | {"options": [single | {"count": 2}]}
     order = await store.placed()

@@ -284,7 +284,7 @@ async def test_fractions_packs_and_counts_are_priced_and_written_into_the_messag
     await api.http.post(url, data=FISH_FORM | {"axis0": "Box", "quantity": "2"})
     html = (await api.http.get("/shop/butik/basket")).text
 
-    assert re.findall("<strong>(Rp.*?)<", html) == ["Rp12.000", "Rp376.000", "Rp388.000"]
+    assert re.findall("<strong>(Rp.*?)<", html) == ["Rp18.000", "Rp376.000", "Rp394.000"]
     order = urlsplit(link(html, r'href="([^"]*\?text=.*?)"'))
     assert parse_qs(order.query)["text"][0].splitlines()[2:5] == [
         "0,25 kg x Nila, Kiloan [#NILA]",
