@@ -18,13 +18,13 @@ from ai_platform.embedded.prepare import prepare_database
 from bench.scenarios.release import environment_of, unpack
 from shared.persistence.roles import OWNER, RUNTIME
 from shared.version import VERSION
+from tests.support.fakes.fake_llm import CallTools, Hang
 from tests.support.servers.stack import PASSWORD
 from tests.support.servers.up import COMMAND, Up, ai_platform
 from tests.support.waiting import until
 from tests.upgrade.books import SHOP_ZONE, as_recorded, read_day, read_order
 from tests.upgrade.make_fixture import ORDER
 from tests.upgrade.make_fixture_0_2 import ADDRESS, rupiah
-from tests.upgrade.make_fixture_0_4 import UNSENT_RECAP
 from tests.upgrade.make_fixture_0_6 import GROCERY, GROCERY_CHATS, read_chat, sale_of_oil
 from tests.upgrade.make_fixture_0_7 import STALL
 from tests.upgrade.release import (
@@ -91,7 +91,9 @@ class Trading:
     async def leave_a_turn(self, chat):
         """Begin a turn that makes a recap, and then waits for the tea shop's model."""
         await self.tea.settled()
-        self.servers.llm.script(*UNSENT_RECAP)
+        basket = {"items": [{"product": "p1", "quantity": 2}], "delivery": "pick_up"}
+        search = CallTools(("search_products", {"query": "kopi susu"}))
+        self.servers.llm.script(search, CallTools(("update_basket", basket)), Hang())
         await self.tea.receives(self.tea.hooks.message("kopi susu 2, ambil", chat=chat))
         await until(lambda: not self.servers.llm.pending, seconds=60)
 
@@ -104,6 +106,7 @@ class Trading:
         last = len(await shop.get(f"/conversations/{chat_id}/messages"))
         order = sale_of_oil(1, messages=[last + 1, last + 2])
         payment = {"messages": [last + 3], "order": "new1", "method": "cash", "amount": 18_000}
+        payment["confirmed"] = True
         await shop.settled()
         place = (shop.owner_url, shop.receives, shop.hooks, self.servers.llm, chat)
         await read_chat(*place, *texts, orders=[order], payments=[payment])

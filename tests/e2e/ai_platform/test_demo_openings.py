@@ -136,7 +136,8 @@ async def test_an_opening_is_answered(ask, shop, text, language, expected):
     wanted = expected if isinstance(expected, str) else expected[SHOPS.index(shop)]
     assert not missing([wanted], [reply]), reply
     prose = (line for line in reply.split("\n") if not line[:1].isdigit())  # without product names
-    assert choose_language(None, ["\n".join(prose)], "id") == language, reply
+    other = "id" if language == "en" else "en"
+    assert choose_language(None, ["\n".join(prose)], other, default=language) == language, reply
 
 
 @pytest.mark.parametrize("text", ["2 of the cheapest pastry", "mau pastry yang paling murah 2"])

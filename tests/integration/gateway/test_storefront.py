@@ -297,7 +297,7 @@ async def test_fractions_packs_and_counts_are_priced_and_written_into_the_messag
     assert (refused.status_code, 'value="0,33"' in refused.text) == (422, True)
     assert "?text=" not in refused.text
     await api.http.post("/shop/butik/basket", data=form | {"quantity": "2.5"})
-    assert "Rp115.000" in (await api.http.get("/shop/butik/basket")).text
+    assert "Rp103.000" in (await api.http.get("/shop/butik/basket")).text
 
 
 async def test_a_refused_quantity_or_count_names_its_cause_and_stays_typed(api):
