@@ -63,11 +63,11 @@ async def test_a_visitor_orders_a_fraction_with_a_double_option(
         await page.get_by_role("button", name="Tambah ke keranjang").click()
 
         await page.get_by_role("button", name="Tambah", exact=True).click()
-        await expect(page.locator(".total")).to_contain_text("Rp24.000")
+        await expect(page.locator(".total")).to_contain_text("Rp28.000")
         await expect(page.locator("#count")).to_have_text("1")
         await order_in_simulator(page)
 
-        answer = page.locator(".row.in", has_text="Rp24.000")
+        answer = page.locator(".row.in", has_text="Rp28.000")
         await expect(answer).to_contain_text("0,5 kg")
         await expect(answer).to_contain_text("Kuning ×2 (+Rp8.000")
         assert troubles == []
