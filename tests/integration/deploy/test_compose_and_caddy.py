@@ -207,6 +207,6 @@ async def test_the_command_of_the_daily_backup_writes_a_file(config, test_databa
     finally:
         process.terminate()
         await process.wait()
-    [file] = folder.iterdir()
+    [file] = set(folder.iterdir()) - {folder / "access.json"}
     # `make deploy` recognises a complete backup by this line
     assert b"\nai-platform backup sha256 " in file.read_bytes()[-100:]
