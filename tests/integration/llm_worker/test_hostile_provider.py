@@ -64,7 +64,7 @@ async def test_large_error_page_still_counts_as_an_outage(
 @pytest.mark.parametrize("text", ['"a",1,\\\n' * 12_000 + ".", "咖" * 100_000], ids=["csv", "han"])
 async def test_the_longest_answers_pass(ask: Asking, provider: Provider, text: str) -> None:
     provider.llm.script(text)
-    assert (await ask(provider.config())).answer.text == text
+    assert (await ask(provider.config())).completion.text == text
 
 
 @pytest.mark.parametrize("told", [-5, 10**30])

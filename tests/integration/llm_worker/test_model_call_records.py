@@ -140,7 +140,7 @@ async def test_answer_below_the_minimum_length_is_retried_once(
     provider.llm.rule = lambda request: Say("Ya")
     config = provider.config(min_answer_length=least)
     if answers:
-        assert (await ask(config)).answer.text == "Ya"
+        assert (await ask(config)).completion.text == "Ya"
         assert len(provider.llm.requests) == 1
     else:
         with pytest.raises(InvalidResponse):

@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 from urllib.parse import unquote
-from uuid import uuid4
+from uuid import uuid7
 
 import pytest
 import pytest_asyncio
@@ -130,7 +130,7 @@ async def test_a_card_that_pays_the_balance_settles_her_debt(sale, held):
 
 def counter_sale(sale, **fields):
     item = sale.work._items["GAMIS-M"]
-    form = {"customer": sale.customer, "order_id": str(uuid4()), "quantity": 1, "held": 40_000}
+    form = {"customer": sale.customer, "order_id": str(uuid7()), "quantity": 1, "held": 40_000}
     return form | {"product": item["product_id"], "variant": item["variant_id"]} | fields
 
 
