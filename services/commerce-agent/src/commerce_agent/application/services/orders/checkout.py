@@ -1,4 +1,4 @@
-"""What follows once staff have placed or changed an order, in the caller's transaction."""
+"""The steps after staff place or change an order, in the caller's transaction."""
 
 import random
 from contextlib import AbstractAsyncContextManager, nullcontext

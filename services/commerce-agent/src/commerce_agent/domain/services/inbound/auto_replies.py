@@ -21,7 +21,7 @@ MAX_DELAY: Final = timedelta(minutes=2)
 MAX_DELAY_WITH_MODE: Final = timedelta(seconds=10)
 """The same in a chat with a mode, where the owner sends her own phrases to many customers."""
 GUESS_PERIOD: Final = timedelta(days=30)
-"""How long a guessed reply is put to the owner, and corrected by her answer."""
+"""The period in which the owner is asked about a guessed reply, and can correct it."""
 _MAX_SHORT_TEXT: Final = 25
 """A person with the chat open can send this many characters at once: "ada kak"."""
 _CHARACTERS_PER_SECOND: Final = 15

@@ -34,7 +34,7 @@ _LETTERED: Final = re.compile(
 )
 """``A7K92Q``, ``X82-4KD`` or any word, but no part of ``TR-2701-0006`` or ``Rp150.000``."""
 _WORD_AND_NUMBER: Final = _pattern(r"[a-z]{2,}-?\d+(?:k|rb)?|\d+-?[a-z]{2,}|[a-z]\d+")
-"""How people name things: ``HEMAT20``, ``KOP-001``, ``500ML``, ``A1205``."""
+"""The shape of a voucher code, SKU or size: ``HEMAT20``, ``KOP-001``, ``500ML``, ``A1205``."""
 _EVERYDAY: Final = re.compile(r"\d+[a-z]+|(?i:rp\d+|[a-z]{2}[2-9]{2})")
 """``3kali``, ``Rp5000``, or a recap's confirmation code such as ``KR47``."""
 _MARKUP: Final = _pattern(r"[*_~`\"'“”()\[\]<>\u200b-\u200f\u202a-\u202e]|\b(?:G|FB)-$")
@@ -49,7 +49,7 @@ _SURE_NAME: Final = (
     r"|(?:verification|security|log-?in|sign[- ]in|authentication|reset) code"
     r")(?:-?(?:nya|mu|ku))?\b"
 )
-"""The names that nobody gives to a voucher's code."""
+"""Terms that mean a one-time code, and never a voucher."""
 _CODE_NAME: Final = (
     rf"(?:{_SURE_NAME}|\b(?:(?:one[- ]time|activation) code|(?:kode|kd|nomor) aktivasi"
     r"|kode (?:sekali pakai|rahasia|akses|konfirmasi (?:anda|akun))"

@@ -1,4 +1,4 @@
-"""What the routes that record money give to `ReceiptService`."""
+"""The input that the routes which record money pass to `ReceiptService`."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
