@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 from uuid import UUID
 
 import pytest
-from hypothesis import given
+from hypothesis import example, given
 from hypothesis import strategies as st
 
 from commerce_agent.application.queries.page import (
@@ -61,6 +61,7 @@ def test_a_cursor_that_this_list_did_not_make_is_refused(cursor: str) -> None:
 
 
 @given(st.text(max_size=600))
+@example("0/")
 def test_any_text_is_a_cursor_or_refused(text: str) -> None:
     try:
         decode_cursor(text, id=UUID)

@@ -92,8 +92,8 @@ def decode_cursor(cursor: str, **shape: Callable[[str], Any]) -> dict[str, Any]:
     try:
         if len(cursor) > limits.CURSOR:
             raise ValueError("too long")
-        padded = cursor.encode("ascii") + b"=" * (-len(cursor) % 4)
-        parts = decode_json(base64.b64decode(padded, altchars=b"-_", validate=True))
+        raw = base64.b64decode(cursor, altchars=b"-_", padded=False, ignorechars=b"")
+        parts = decode_json(raw)
         if not isinstance(parts, dict) or parts.keys() != shape.keys():
             raise ValueError("another list's")
         return {name: read(_text(parts[name])) for name, read in shape.items()}

@@ -86,7 +86,9 @@ class PushSubscription:
 
 
 def _decode(text: str, size: int) -> bytes:
-    raw = base64.b64decode(text + "=" * (-len(text) % 4), altchars=b"-_", validate=True)
+    # Clients send both alphabets, with and without padding.
+    standard = text.rstrip("=").replace("-", "+").replace("_", "/")
+    raw = base64.b64decode(standard, padded=False, validate=True)
     if len(raw) != size:
         raise ValueError(f"expected {size} bytes")
     return raw
