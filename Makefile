@@ -81,7 +81,7 @@ scenarios: $(ENVIRONMENT) ## Play every conversation of tests/scenarios; ARGS="-
 	$(BIN)/ai-platform scenarios run tests/scenarios $(ARGS)
 
 fault: $(ENVIRONMENT) ## Run every fault test, the long ones too; ARGS="--fault-seed 7" repeats a schedule
-	$(BIN)/pytest -n 3 --dist loadgroup --tb native -m "" $(or $(TESTS),tests/fault tests/e2e/ai_platform/test_up.py tests/upgrade/test_rollback.py) $(ARGS)
+	$(BIN)/pytest -n 3 --dist loadgroup --tb native -m "" $(or $(TESTS),tests/fault tests/e2e/ai_platform/test_up.py) $(ARGS)
 
 mutants: $(ENVIRONMENT) ## Plant faults in scratch copies and see that the tests catch each one
 	$(BIN)/python -m tests.mutants $(ARGS)

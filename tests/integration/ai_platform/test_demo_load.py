@@ -14,7 +14,6 @@ from ai_platform.demo.shop import demo_shops, kopi_braga
 from ai_platform.embedded import credentials
 from ai_platform.embedded.credentials import DemoCredentials
 from ai_platform.embedded.data_dir import DataDir
-from ai_platform.rollback.check import find_refusals
 from commerce_agent.application.services.channels.channel_service import ChannelService
 from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
@@ -233,7 +232,6 @@ async def test_an_upgrade_adds_no_made_up_terms(database, test_database, tmp_pat
 
 @pytest.mark.parametrize("login", [True, False])
 async def test_an_upgrade_adds_no_products(database, test_database, tmp_path, login):
-    """A new sample may use a feature that forbids a rollback, as goods by weight do."""
     await _remove_samples(database, test_database, tmp_path)
     await test_database.execute("TRUNCATE products CASCADE")
     before = await _counts(test_database)
@@ -241,7 +239,6 @@ async def test_an_upgrade_adds_no_products(database, test_database, tmp_path, lo
     await _open(database, tmp_path, login=login)
 
     assert await _counts(test_database) == before
-    assert await find_refusals(test_database.owner_url, "0154") == []
 
 
 async def test_an_interrupted_first_load_is_completed(database, test_database, tmp_path):

@@ -1,19 +1,15 @@
-"""``ai-platform migrate`` and ``ai-platform rollback-check``."""
+"""``ai-platform migrate``."""
 
 import os
-from typing import Annotated
 
 import typer
 
 from ai_platform.commands.arguments import DataDirOption, run
 from ai_platform.errors import CommandFailed
 
-REFUSED = 3
-
 
 def register(cli: typer.Typer) -> None:
     cli.command("migrate")(migrate)
-    cli.command("rollback-check")(rollback_check)
 
 
 def migrate(data_dir: DataDirOption = None) -> None:
@@ -32,23 +28,3 @@ def migrate(data_dir: DataDirOption = None) -> None:
         run(backups.before_migration())
     run(migrations.migrate(target.migration_url))
     typer.echo("The schema is up to date.")
-
-
-def rollback_check(
-    revision: Annotated[str, typer.Argument(help="The older release's newest migration: 0109.")],
-    data_dir: DataDirOption = None,
-) -> None:
-    """Check that an older release can run on the data as it is now.
-
-    The check is read-only. Exits with 0 if that is safe, 3 if not, and 1 if it could not run.
-    """
-    from ai_platform.rollback.check import find_refusals
-    from ai_platform.targets import find_target
-
-    url = os.environ.get("DATABASE_MIGRATION_URL") or find_target(data_dir).migration_url
-    if url is None:
-        raise CommandFailed("DATABASE_MIGRATION_URL is not set: it names the database's owner")
-    if refusals := run(find_refusals(url, revision)):
-        typer.echo("\n".join([f"A rollback to schema {revision} is not safe.", *refusals]))
-        raise typer.Exit(REFUSED)
-    typer.echo(f"A rollback to schema {revision} is safe.")

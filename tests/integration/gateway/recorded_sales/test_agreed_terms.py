@@ -7,7 +7,6 @@ from uuid import UUID
 
 import pytest
 
-from ai_platform.rollback.check import find_refusals
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.application.services.proposals.orders import differences, new_order
 from commerce_agent.domain.entities.orders.errors import OrderNotOpen
@@ -199,12 +198,3 @@ async def test_pricing_a_change_locks_its_basket_before_the_original(stall):
         await uow.orders.get(original.id)
 
     assert (await quote).replaces == original.id
-
-
-async def test_an_agreed_price_refuses_a_rollback(stall):
-    for price, refusals in ((None, 0), (90_000, 1)):
-        await stall.recorded(stall.dress(1, price), notify=True)
-        found = await find_refusals(stall.db.owner_url, "0154")
-        assert (
-            sum("agreed prices" in each and stall.shop.slug in each for each in found) == refusals
-        )
