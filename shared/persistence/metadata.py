@@ -1,10 +1,23 @@
 """The SQLAlchemy MetaData of all tables, and builders for common columns, keys and indexes."""
 
 from collections.abc import Iterable
-from typing import Any
+from decimal import Decimal
+from typing import Any, Final
 
-from sqlalchemy import Column, DateTime, ForeignKeyConstraint, Index, MetaData, text
+from sqlalchemy import (
+    Column,
+    DateTime,
+    Dialect,
+    ForeignKeyConstraint,
+    Index,
+    MetaData,
+    Numeric,
+    TypeDecorator,
+    text,
+)
 from sqlalchemy.dialects.postgresql import UUID
+
+from shared.kernel.exact import Exact, exact
 
 metadata = MetaData(
     naming_convention={
@@ -18,6 +31,22 @@ metadata = MetaData(
 
 NOW = text("platform_now()")
 """The database clock, used for all due times, leases and expiries."""
+
+
+class ExactType(TypeDecorator[Exact]):
+    """A ``numeric`` that is written without final zeros, and read as an ``int`` if it is whole."""
+
+    impl = Numeric
+    cache_ok = True
+
+    def process_bind_param(self, value: Exact | None, dialect: Dialect) -> Exact | None:
+        return None if value is None else exact(value)
+
+    def process_result_value(self, value: Decimal | None, dialect: Dialect) -> Exact | None:
+        return None if value is None else exact(value)
+
+
+EXACT: Final = ExactType()
 
 
 def sql_list(members: Iterable[str]) -> str:

@@ -8,6 +8,10 @@ _FORMER_TOOL = re.compile(
     "'(quote_total|check_stock|create_order|update_order_item|remove_from_order"
     "|request_order_change|action|about|repeat)'"
 )
+_HAD_TWINS = (
+    *("variants", "order_lines", "stock_movements", "stock_losses", "price_list_prices"),
+    *("orders", "order_versions"),
+)
 
 
 def migrated_columns(release, table, row):
@@ -46,11 +50,24 @@ def migrated_columns(release, table, row):
     return {"version_num"} if table == "alembic_version" else set()
 
 
+def _merged(row):
+    """Give each column the value of its ``exact_`` twin, also in the copies of order lines."""
+    if isinstance(row, list):
+        return [_merged(each) for each in row]
+    return {
+        name: _merged(value)
+        if name in ("earlier_bills", "lines")
+        else row.get(f"exact_{name}") or value
+        for name, value in row.items()
+        if not name.startswith("exact_")
+    }
+
+
 def changed_rows(release, before, after):
     """Return the table and content of each row of ``before`` that ``after`` lacks."""
     changed = []
     for table, rows in before.items():
-        for row in rows:
+        for row in _merged(rows) if table in _HAD_TWINS else rows:
             kept = {name: row[name] for name in row.keys() - migrated_columns(release, table, row)}
             if not any(kept.items() <= each.items() for each in after[table]):
                 changed.append((table, row))

@@ -9,13 +9,7 @@ from sqlalchemy import JSON
 from ai_platform.audit.rules import Rule
 from commerce_agent.infrastructure.persistence.orders.derived import derived_values
 from commerce_agent.infrastructure.persistence.orders.repository import to_order
-from commerce_agent.infrastructure.persistence.orders.tables import (
-    EXACT_LINES,
-    EXACT_MOVEMENTS,
-    LINE_AMOUNT,
-    orders,
-)
-from commerce_agent.infrastructure.persistence.tables import EXACT_VARIANTS
+from commerce_agent.infrastructure.persistence.orders.tables import LINE_AMOUNT, orders
 from shared.kernel.errors import Invalid
 
 LINE_STOCK = """LATERAL (
@@ -76,13 +70,13 @@ RULES = (
         invariant="What is stored of an order's dues, credit and reservation follows from"
         " the order.",
         # A row that an earlier release wrote has another version until the sweep reaches it.
-        query=f"""
+        query="""
             SELECT o.*, ARRAY['order:' || o.id] AS ids,
                    (SELECT coalesce(jsonb_agg(l ORDER BY l.position), '[]')::text
-                    FROM {EXACT_LINES} l
+                    FROM order_lines l
                     WHERE l.tenant_id = o.tenant_id AND l.order_id = o.id) AS lines
             FROM orders o WHERE o.tenant_id = ANY(:tenants) AND o.derived_version = o.version
-            """,  # noqa: S608 - constants
+            """,
         judge=_differences,
     ),
     Rule(
@@ -160,7 +154,7 @@ RULES = (
         query=f"""
             SELECT l.tenant_id, ARRAY['order:' || l.order_id] AS ids,
                    l.sku || ' comes to ' || due.amount || ', not ' || line.amount AS detail
-            FROM {EXACT_LINES} l, LATERAL (SELECT {LINE_AMOUNT}) line (amount), LATERAL (
+            FROM order_lines l, LATERAL (SELECT {LINE_AMOUNT}) line (amount), LATERAL (
                 SELECT round(l.unit_price * l.quantity)
                        + coalesce(sum((chosen -> 'surcharge' ->> 'amount')::bigint), 0)
                 FROM jsonb_array_elements(l.options) AS chosen WHERE chosen ? 'by_count'
@@ -178,8 +172,7 @@ RULES = (
                 SELECT sum((chosen #>> '{surcharge,amount}')::numeric) AS amount
                 FROM jsonb_array_elements(l.options) AS chosen
                 WHERE NOT chosen ? 'by_count') AS s
-            WHERE l.tenant_id = ANY(:tenants)
-              AND s.amount > exact_value(l.unit_price, l.exact_unit_price)
+            WHERE l.tenant_id = ANY(:tenants) AND s.amount > l.unit_price
             """,
     ),
     Rule(
@@ -225,7 +218,7 @@ RULES = (
         name="stock-pack-wrong",
         invariant="A pack holds a variant of its product that is no pack, and has no stock or cost"
         " of its own.",
-        query=f"""
+        query="""
             SELECT * FROM (
                 SELECT v.tenant_id, ARRAY['variant:' || v.id] AS ids, CASE
                     WHEN base.id IS NULL OR base.pack_sku IS NOT NULL THEN 'has no valid content'
@@ -233,28 +226,28 @@ RULES = (
                     WHEN v.cost IS NOT NULL THEN 'has its own cost'
                     WHEN v.track_stock <> base.track_stock THEN 'is not counted like its content'
                     END AS detail
-                FROM {EXACT_VARIANTS} v LEFT JOIN variants base ON base.tenant_id = v.tenant_id
+                FROM variants v LEFT JOIN variants base ON base.tenant_id = v.tenant_id
                      AND base.sku = v.pack_sku AND base.product_id = v.product_id
                 WHERE v.tenant_id = ANY(:tenants) AND v.pack_sku IS NOT NULL
             ) packs WHERE detail IS NOT NULL
-            """,  # noqa: S608 - constants
+            """,
     ),
     Rule(
         name="stock-sum-wrong",
         invariant="A variant's stock is the sum of its movements.",
-        query=f"""
+        query="""
             WITH moved AS (
                 SELECT tenant_id, variant_id, sum(on_hand) AS on_hand, sum(reserved) AS reserved
-                FROM {EXACT_MOVEMENTS} m WHERE tenant_id = ANY(:tenants) GROUP BY 1, 2
+                FROM stock_movements m WHERE tenant_id = ANY(:tenants) GROUP BY 1, 2
             )
             SELECT v.tenant_id, ARRAY['variant:' || v.id] AS ids,
                    v.on_hand || ' on hand and ' || v.reserved || ' reserved; movements come to '
                    || coalesce(m.on_hand, 0) || ' and ' || coalesce(m.reserved, 0) AS detail
-            FROM {EXACT_VARIANTS} v
+            FROM variants v
             LEFT JOIN moved m ON m.tenant_id = v.tenant_id AND m.variant_id = v.id
             WHERE v.tenant_id = ANY(:tenants)
               AND (v.on_hand, v.reserved) <> (coalesce(m.on_hand, 0), coalesce(m.reserved, 0))
-            """,  # noqa: S608 - constants
+            """,
     ),
     Rule(
         name="stock-held-wrong",
@@ -262,7 +255,7 @@ RULES = (
         query=f"""
             WITH held AS (
                 SELECT tenant_id, order_id, variant_id, sum(reserved) AS units
-                FROM {EXACT_MOVEMENTS} m
+                FROM stock_movements m
                 WHERE tenant_id = ANY(:tenants) AND order_id IS NOT NULL AND return_id IS NULL
                 GROUP BY 1, 2, 3
             ), wanted AS (
@@ -272,7 +265,7 @@ RULES = (
                                      AND NOT o.is_test
                                      AND o.fulfilment_status IN ('unfulfilled', 'processing')
                                 THEN l.quantity - refunded.units ELSE 0 END * stock.steps) AS units
-                FROM {EXACT_LINES} l
+                FROM order_lines l
                 JOIN orders o ON o.tenant_id = l.tenant_id AND o.id = l.order_id
                 CROSS JOIN {REFUNDED_UNITS} CROSS JOIN {LINE_STOCK}
                 WHERE l.tenant_id = ANY(:tenants) AND {MOVES_STOCK} GROUP BY 1, 2, 3

@@ -3,7 +3,6 @@
 from ai_platform.audit.orders import LINE_STOCK, MOVES_STOCK, REFUNDED_UNITS
 from ai_platform.audit.rules import Rule
 from commerce_agent.domain.value_objects.order_status import TO_FULFIL_STATUSES, OrderStatus
-from commerce_agent.infrastructure.persistence.orders.tables import EXACT_LINES, EXACT_MOVEMENTS
 from shared.persistence.metadata import sql_list
 
 RULES = (
@@ -21,10 +20,10 @@ RULES = (
                        - sum(refunded.restocked * stock.steps) AS wanted,
                        o.status = 'refunded' AS is_refunded,
                        sum(l.quantity * stock.steps) AS ordered,
-                       (SELECT -coalesce(sum(m.on_hand), 0) FROM {EXACT_MOVEMENTS} m
+                       (SELECT -coalesce(sum(m.on_hand), 0) FROM stock_movements m
                         WHERE m.tenant_id = o.tenant_id AND m.order_id = o.id
                           AND m.variant_id = stock.variant_id AND m.return_id IS NULL) AS deducted
-                FROM orders o JOIN {EXACT_LINES} l
+                FROM orders o JOIN order_lines l
                      ON l.tenant_id = o.tenant_id AND l.order_id = o.id
                 CROSS JOIN {REFUNDED_UNITS} CROSS JOIN {LINE_STOCK}
                 WHERE o.tenant_id = ANY(:tenants) AND NOT o.is_test AND {MOVES_STOCK}

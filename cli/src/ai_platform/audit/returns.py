@@ -1,7 +1,6 @@
 """Audit rules for returns and exchanges."""
 
 from ai_platform.audit.rules import Rule
-from commerce_agent.infrastructure.persistence.orders.tables import EXACT_LINES, EXACT_MOVEMENTS
 
 _LINES = """jsonb_to_recordset(r.lines)
     AS l (variant_id uuid, quantity numeric, restocked numeric, wanted jsonb)"""
@@ -15,7 +14,7 @@ RULES = (
             WITH moved AS (
                 SELECT tenant_id, return_id, variant_id, sum(reserved) AS held,
                        sum(on_hand) AS added
-                FROM {EXACT_MOVEMENTS} m
+                FROM stock_movements m
                 WHERE tenant_id = ANY(:tenants) AND return_id IS NOT NULL GROUP BY 1, 2, 3
             )
             SELECT m.tenant_id, ARRAY['return:' || return_id, 'variant:' || m.variant_id] AS ids,
@@ -32,7 +31,7 @@ RULES = (
                 FROM returns r, {_LINES},
                      jsonb_to_record(l.wanted -> 'pack') AS pack (sku text, count numeric),
                 LATERAL (
-                    SELECT max(pack_sku) AS sku, max(pack_count) AS count FROM {EXACT_LINES} line
+                    SELECT max(pack_sku) AS sku, max(pack_count) AS count FROM order_lines line
                     WHERE tenant_id = r.tenant_id AND order_id = r.order_id
                       AND variant_id = l.variant_id) sold
                 WHERE r.tenant_id = m.tenant_id AND r.id = m.return_id
@@ -56,7 +55,7 @@ RULES = (
                    units || ' returned of ' || coalesce(sum(quantity), 0) AS detail
             FROM returned LEFT JOIN (
                 SELECT tenant_id, order_id, coalesce(variant_id, custom_id) AS variant_id, quantity
-                FROM {EXACT_LINES} line) ordered USING (tenant_id, order_id, variant_id)
+                FROM order_lines line) ordered USING (tenant_id, order_id, variant_id)
             GROUP BY tenant_id, order_id, variant_id, units
             HAVING units > coalesce(sum(quantity), 0)
             """,  # noqa: S608 - constants

@@ -9,6 +9,7 @@ from typing import Any
 import asyncpg
 
 from ai_platform.scenarios.scenario import ExpectedCustomer, ExpectedOrder, ExpectedState
+from shared.kernel.exact import exact
 from shared.kernel.ids import TenantId
 
 
@@ -40,7 +41,7 @@ _ORDERS = """
            delivery ->> 'address' AS address,
            delivery ->> 'recipient_name' AS recipient, delivery ->> 'scheduled_for' AS time,
            (SELECT jsonb_object_agg(sku, units) FROM (
-                SELECT sku, sum(quantity) AS units FROM order_lines
+                SELECT sku, trim_scale(sum(quantity)) AS units FROM order_lines
                 WHERE order_lines.tenant_id = orders.tenant_id AND order_id = orders.id
                 GROUP BY sku) AS by_sku) AS lines,
            (SELECT string_agg(jsonb_path_query_array(options, '$.choice')::text || note, ' ')
@@ -81,7 +82,9 @@ class ActualState:
                 }
                 for row in orders
             ],
-            stock={row["sku"]: row for row in stock},
+            stock={
+                sku: {"on_hand": exact(had), "reserved": exact(held)} for sku, had, held in stock
+            },
         )
 
 

@@ -23,7 +23,7 @@ async def _prices(chat_env: ChatEnv) -> set[str]:
     found = await chat_env.db.fetch(
         "SELECT price FROM variants WHERE tenant_id = $1", chat_env.tenant
     )
-    return {f"Rp{row['price']:,}".replace(",", ".") for row in found}
+    return {f"Rp{int(row['price']):,}".replace(",", ".") for row in found}
 
 
 async def _steps(chat_env: ChatEnv) -> list[tuple[str, str | None]]:

@@ -68,7 +68,7 @@ async def a_double_topping_was_charged_once(story: Story) -> set[str]:
 @plant("order-line-misrounded")
 async def a_weighed_line_kept_the_amount_of_its_whole_steps(story: Story) -> set[str]:
     await story.db.execute(
-        "UPDATE order_lines SET exact_quantity = quantity + 0.4, amount = unit_price * quantity"
+        "UPDATE order_lines SET quantity = quantity + 0.4, amount = unit_price * quantity"
     )
     return {f"order:{story.order}"}
 

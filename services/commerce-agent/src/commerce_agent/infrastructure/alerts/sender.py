@@ -39,7 +39,6 @@ from commerce_agent.infrastructure.persistence.base.visibility import Visibility
 from commerce_agent.infrastructure.persistence.catalogue.values import to_unit
 from commerce_agent.infrastructure.persistence.orders.sale_kinds import IS_PACKED
 from commerce_agent.infrastructure.persistence.orders.tables import orders
-from commerce_agent.infrastructure.persistence.tables import EXACT_VARIANTS
 from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from commerce_agent.infrastructure.persistence.webhooks.secrets import cipher_of
 from commerce_agent.infrastructure.persistence.work.kinds import CHECKS, KINDS, TICKETS
@@ -92,9 +91,9 @@ _PAUSED_BROADCAST: Final = text(
     "SELECT name FROM broadcasts WHERE tenant_id = :tenant AND id = :id AND status = 'paused'"
 )
 _VARIANT: Final = text(
-    "SELECT trim(p.name || ' ' || v.name) AS name,"  # noqa: S608 - constants
+    "SELECT trim(p.name || ' ' || v.name) AS name,"
     " v.on_hand - v.reserved AS available,"
-    f" v.unit, v.steps_per_unit, v.order_steps FROM {EXACT_VARIANTS} v"
+    " v.unit, v.steps_per_unit, v.order_steps FROM variants v"
     " JOIN products p ON p.tenant_id = v.tenant_id AND p.id = v.product_id"
     " WHERE v.tenant_id = :tenant AND v.id = :id"
 )

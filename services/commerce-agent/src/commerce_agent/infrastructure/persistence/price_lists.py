@@ -4,7 +4,6 @@ from collections.abc import Collection, Mapping
 from typing import Any
 
 from sqlalchemy import (
-    BigInteger,
     CheckConstraint,
     Column,
     Index,
@@ -17,7 +16,6 @@ from sqlalchemy import (
     Uuid,
     delete,
     func,
-    or_,
     select,
 )
 from sqlalchemy.dialects.postgresql import insert as upsert
@@ -34,19 +32,18 @@ from commerce_agent.domain.repositories.price_list_repository import PriceListOv
 from commerce_agent.domain.value_objects.catalogue.units import Unit
 from commerce_agent.domain.value_objects.ids import CustomerId, PriceListId, VariantId
 from commerce_agent.domain.value_objects.pricing import Percent
-from commerce_agent.infrastructure.persistence.base.exact import exact_columns, exact_twins, stored
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
     OneRowRepository,
 )
 from commerce_agent.infrastructure.persistence.catalogue.values import UNIT_COLUMNS, to_unit
-from commerce_agent.infrastructure.persistence.tables import VARIANT, products, variants
+from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.exact import Exact
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Price
 from shared.persistence.mapping import from_row
-from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import EXACT, belongs_to, metadata, tenant_id, timestamp_column
 
 price_lists = Table(
     "price_lists",
@@ -68,8 +65,7 @@ list_prices = Table(
     tenant_id(),
     Column("price_list_id", Uuid, nullable=False),
     Column("variant_id", Uuid, nullable=False),
-    Column("price", BigInteger, nullable=False),
-    *exact_twins("price"),
+    Column("price", EXACT, nullable=False),
     PrimaryKeyConstraint("tenant_id", "price_list_id", "variant_id"),
     belongs_to(
         "price_lists", "price_list_id", ondelete="CASCADE", name="fk_price_list_prices_list"
@@ -78,7 +74,6 @@ list_prices = Table(
     CheckConstraint("price >= 0", name="price"),
     Index("ix_price_list_prices_variant", "tenant_id", "variant_id"),
 )
-_LIST_PRICE = exact_columns(list_prices)
 
 list_customers = Table(
     "price_list_customers",
@@ -126,9 +121,9 @@ class SqlPriceListRepository(OneRowRepository[PriceList]):
     async def single_prices(self, list_id: PriceListId) -> list[SinglePrice]:
         query = (
             select(
-                *_LIST_PRICE,
-                *VARIANT["product_id", "sku", "currency", *UNIT_COLUMNS],
-                VARIANT.price.label("regular_price"),
+                *list_prices.c,
+                *variants.c["product_id", "sku", "currency", *UNIT_COLUMNS],
+                variants.c.price.label("regular_price"),
                 func.trim(products.c.name + " " + variants.c.name).label("name"),
             )
             .select_from(list_prices.join(variants).join(products))
@@ -170,11 +165,9 @@ class SqlPriceListRepository(OneRowRepository[PriceList]):
                     list_prices.c.variant_id == func.any(removed),
                 )
             )
-        rows = [
-            key | {"variant_id": v} | stored(price=p) for v, p in prices.items() if p is not None
-        ]
+        rows = [key | {"variant_id": v, "price": p} for v, p in prices.items() if p is not None]
         if rows:
-            await self._connection.execute(_overwrite(list_prices, "price", "exact_price"), rows)
+            await self._connection.execute(_overwrite(list_prices, "price"), rows)
 
     async def of_customer(self, customer_id: CustomerId) -> PriceList | None:
         list_id = select(list_customers.c.price_list_id).where(
@@ -195,7 +188,7 @@ class SqlPriceListRepository(OneRowRepository[PriceList]):
     ) -> CustomerPrices:
         if (price_list := await self.of_customer(customer_id)) is None:
             return CustomerPrices()
-        query = select(*_LIST_PRICE["variant_id", "price"]).where(
+        query = select(*list_prices.c["variant_id", "price"]).where(
             *self._own(list_prices, price_list_id=price_list.id),
             list_prices.c.variant_id == func.any(list(variant_ids)),
         )
@@ -212,13 +205,13 @@ class SqlPriceListRepository(OneRowRepository[PriceList]):
         return [table.c[name] == value for name, value in wanted.items()]
 
 
-def _overwrite(table: Table, *columns: str) -> Any:
-    """Build an insert that changes ``columns`` of an existing row, if one differs."""
+def _overwrite(table: Table, column: str) -> Any:
+    """Build an insert that changes a column of an existing row, if it differs."""
     new = upsert(table)
     return new.on_conflict_do_update(
         index_elements=list(table.primary_key),
-        set_={column: new.excluded[column] for column in columns},
-        where=or_(*(table.c[column].is_distinct_from(new.excluded[column]) for column in columns)),
+        set_={column: new.excluded[column]},
+        where=table.c[column].is_distinct_from(new.excluded[column]),
     )
 
 

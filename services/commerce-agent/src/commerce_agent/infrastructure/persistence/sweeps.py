@@ -38,7 +38,7 @@ from commerce_agent.application.tasks import (
 from commerce_agent.domain.services.reading_times import ENDED_AFTER
 from commerce_agent.infrastructure.persistence.bank_feeds.store import FEEDS_TO_POLL
 from commerce_agent.infrastructure.persistence.bank_lines.tables import IS_OPEN_CREDIT
-from commerce_agent.infrastructure.persistence.catalogue.sellable import VARIANT_STOCK, in_stock_sql
+from commerce_agent.infrastructure.persistence.catalogue.sellable import in_stock_sql
 from commerce_agent.infrastructure.persistence.conversations.outbound_messages import send_task
 from commerce_agent.infrastructure.persistence.imports import SqlImportStore
 from commerce_agent.infrastructure.persistence.inbound.events import inbox_task
@@ -198,7 +198,7 @@ _DUE_FOLLOW_UPS = text(
         UNION
         SELECT w.tenant_id, w.id, w.due_at FROM follow_ups w
         JOIN products p ON p.tenant_id = w.tenant_id AND p.id = w.product_id AND p.active
-        JOIN {VARIANT_STOCK} v ON v.tenant_id = p.tenant_id AND v.product_id = p.id
+        JOIN variants v ON v.tenant_id = p.tenant_id AND v.product_id = p.id
         WHERE w.state = 'waiting' AND v.id = coalesce(w.variant_id, v.id)
           AND v.active AND {in_stock_sql("v")}) f
     WHERE {_has_no_task("f", "'follow_up.due'")}

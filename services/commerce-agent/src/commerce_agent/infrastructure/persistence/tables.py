@@ -20,14 +20,9 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB, TSVECTOR, UUID
 
-from commerce_agent.infrastructure.persistence.base.exact import (
-    EXACT,
-    exact_columns,
-    exact_table,
-    exact_twins,
-)
 from shared.channels.waiting_sql import HAS_REPLY_TARGET_SQL, NEEDS_PERSON_SQL
 from shared.persistence.metadata import (
+    EXACT,
     NOW,
     belongs_to,
     full_text_index,
@@ -452,42 +447,33 @@ variants = Table(
     Column("position", Integer, nullable=False, server_default="0"),
     Column("sku", Text, nullable=False),
     Column("name", Text, nullable=False, server_default=""),
-    Column("price", BigInteger, nullable=False),
+    Column("price", EXACT, nullable=False),
     Column("currency", Text, nullable=False, server_default="IDR"),
-    Column("on_hand", Integer, nullable=False, server_default="0"),
-    Column("reserved", Integer, nullable=False, server_default="0"),
+    Column("on_hand", EXACT, nullable=False, server_default=text("0")),
+    Column("reserved", EXACT, nullable=False, server_default=text("0")),
     Column("weight_grams", Integer, nullable=False, server_default="0"),
     Column("attributes", JSONB, nullable=False, server_default=text("'{}'")),
     Column("active", Boolean, nullable=False, server_default=text("true")),
     Column("track_stock", Boolean, nullable=False, server_default=text("true")),
-    Column("low_stock_at", Integer),
-    Column("cost", BigInteger),
+    Column("low_stock_at", EXACT),
+    Column("cost", EXACT),
     Column("quantity_prices", JSONB, nullable=False, server_default=text("'[]'")),
-    Column("sale_price", BigInteger),
+    Column("sale_price", EXACT),
     Column("sale_last_day", Date),
     timestamp_column("sold_out_until"),
     Column("unit", Text, nullable=False, server_default=""),
     Column("steps_per_unit", Integer, nullable=False, server_default="1"),
     Column("pack_sku", Text),
-    Column("pack_count", Integer),
+    Column("pack_count", EXACT),
     Column("not_counted", Boolean, nullable=False, server_default=text("false")),
     Column("order_steps", Integer),
-    *exact_twins(
-        "price", "sale_price", "cost", "on_hand", "reserved", "low_stock_at", "pack_count"
-    ),
     PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("products", "product_id"),
     UniqueConstraint("tenant_id", "sku"),
     Index("ix_variants_product", "tenant_id", "product_id", "position"),
     CheckConstraint("price >= 0", name="price"),
-    CheckConstraint(
-        "0 <= coalesce(exact_reserved, reserved)"
-        " and coalesce(exact_reserved, reserved) <= coalesce(exact_on_hand, on_hand)",
-        name="stock",
-    ),
+    CheckConstraint("0 <= reserved and reserved <= on_hand", name="stock"),
 )
-VARIANT = exact_columns(variants)
-EXACT_VARIANTS = exact_table(variants)
 
 earlier_prices = Table(
     "earlier_prices",

@@ -210,8 +210,7 @@ BEGIN
         l.tenant_id, 'price_list.updated', l.id, l.name || ' (' || v.sku || ')',
         audit_unit(v.unit, v.steps_per_unit) ||
         jsonb_build_object('currency', v.currency, 'changes', jsonb_build_array(
-            jsonb_build_object('field', 'price', 'old', exact_value(OLD.price, OLD.exact_price),
-                               'new', exact_value(NEW.price, NEW.exact_price)))))
+            jsonb_build_object('field', 'price', 'old', OLD.price, 'new', NEW.price))))
     FROM price_lists l JOIN variants v USING (tenant_id)
     WHERE l.tenant_id = changed.tenant_id AND l.id = changed.price_list_id
       AND v.id = changed.variant_id AND audit_is_active(l.tenant_id);
@@ -328,8 +327,7 @@ BEGIN
         NEW.product_id, concat_ws(' ', p.name, nullif(NEW.name, ''), '(' || NEW.sku || ')'),
         audit_unit(NEW.unit, NEW.steps_per_unit) ||
         jsonb_build_object('currency', NEW.currency, 'changes', jsonb_build_array(
-            jsonb_build_object('field', 'price', 'old', exact_value(OLD.price, OLD.exact_price),
-                               'new', exact_value(NEW.price, NEW.exact_price)))))
+            jsonb_build_object('field', 'price', 'old', OLD.price, 'new', NEW.price))))
     FROM products p WHERE p.tenant_id = NEW.tenant_id AND p.id = NEW.product_id;
     RETURN NULL;
 END
@@ -338,9 +336,8 @@ $$;
 CREATE TRIGGER audit_new_price AFTER INSERT ON variants
 FOR EACH ROW WHEN (true) EXECUTE FUNCTION audit_price();
 
-CREATE TRIGGER audit_price AFTER UPDATE OF price, currency, exact_price ON variants
-FOR EACH ROW WHEN (OLD.price <> NEW.price OR OLD.currency <> NEW.currency
-      OR OLD.exact_price IS DISTINCT FROM NEW.exact_price)
+CREATE TRIGGER audit_price AFTER UPDATE OF price, currency ON variants
+FOR EACH ROW WHEN (OLD.price <> NEW.price OR OLD.currency <> NEW.currency)
 EXECUTE FUNCTION audit_price();
 
 -- Record a variant's sale.
@@ -353,10 +350,8 @@ BEGIN
         NEW.product_id, concat_ws(' ', p.name, nullif(NEW.name, ''), '(' || NEW.sku || ')'),
         audit_unit(NEW.unit, NEW.steps_per_unit) ||
         jsonb_build_object('currency', NEW.currency, 'changes', audit_changes(
-            jsonb_build_object('sale_price', exact_value(OLD.sale_price, OLD.exact_sale_price),
-                               'sale_last_day', OLD.sale_last_day),
-            jsonb_build_object('sale_price', exact_value(NEW.sale_price, NEW.exact_sale_price),
-                               'sale_last_day', NEW.sale_last_day),
+            jsonb_build_object('sale_price', OLD.sale_price, 'sale_last_day', OLD.sale_last_day),
+            jsonb_build_object('sale_price', NEW.sale_price, 'sale_last_day', NEW.sale_last_day),
             ARRAY['sale_price', 'sale_last_day'])))
     FROM products p WHERE p.tenant_id = NEW.tenant_id AND p.id = NEW.product_id;
     RETURN NULL;
@@ -366,11 +361,10 @@ $$;
 CREATE TRIGGER audit_new_sale AFTER INSERT ON variants
 FOR EACH ROW WHEN (NEW.sale_price IS NOT NULL) EXECUTE FUNCTION audit_sale();
 
-CREATE TRIGGER audit_sale AFTER UPDATE OF sale_price, sale_last_day, exact_sale_price ON variants
+CREATE TRIGGER audit_sale AFTER UPDATE OF sale_price, sale_last_day ON variants
 FOR EACH ROW
 WHEN (OLD.sale_price IS DISTINCT FROM NEW.sale_price
-      OR OLD.sale_last_day IS DISTINCT FROM NEW.sale_last_day
-      OR OLD.exact_sale_price IS DISTINCT FROM NEW.exact_sale_price)
+      OR OLD.sale_last_day IS DISTINCT FROM NEW.sale_last_day)
 EXECUTE FUNCTION audit_sale();
 
 -- The amounts that staff set on an order. Reasons and notes are left out here and below, because
@@ -672,12 +666,10 @@ BEGIN
         NEW.product_id, concat_ws(' ', p.name, nullif(NEW.name, ''), '(' || NEW.sku || ')'),
         jsonb_build_object('currency', NEW.currency, 'changes', audit_changes(
             jsonb_build_object('unit', nullif(OLD.unit, ''), 'pack', (
-                SELECT jsonb_build_array(b.sku, exact_value(OLD.pack_count, OLD.exact_pack_count),
-                                         b.unit, b.steps_per_unit)
+                SELECT jsonb_build_array(b.sku, OLD.pack_count, b.unit, b.steps_per_unit)
                 FROM variants b WHERE b.tenant_id = NEW.tenant_id AND b.sku = OLD.pack_sku)),
             jsonb_build_object('unit', nullif(NEW.unit, ''), 'pack', (
-                SELECT jsonb_build_array(b.sku, exact_value(NEW.pack_count, NEW.exact_pack_count),
-                                         b.unit, b.steps_per_unit)
+                SELECT jsonb_build_array(b.sku, NEW.pack_count, b.unit, b.steps_per_unit)
                 FROM variants b WHERE b.tenant_id = NEW.tenant_id AND b.sku = NEW.pack_sku)),
             ARRAY['unit', 'pack'])))
     FROM products p WHERE p.tenant_id = NEW.tenant_id AND p.id = NEW.product_id;
@@ -685,9 +677,8 @@ BEGIN
 END
 $$;
 
-CREATE TRIGGER audit_pack AFTER UPDATE OF unit, pack_sku, pack_count, exact_pack_count ON variants
+CREATE TRIGGER audit_pack AFTER UPDATE OF unit, pack_sku, pack_count ON variants
 FOR EACH ROW
 WHEN (OLD.unit <> NEW.unit OR OLD.pack_sku IS DISTINCT FROM NEW.pack_sku
-      OR OLD.pack_count IS DISTINCT FROM NEW.pack_count
-      OR OLD.exact_pack_count IS DISTINCT FROM NEW.exact_pack_count)
+      OR OLD.pack_count IS DISTINCT FROM NEW.pack_count)
 EXECUTE FUNCTION audit_pack();

@@ -29,7 +29,7 @@ class StockMode(StrEnum):
 class Stocked:
     """The rule for how many of a variant can be sold, shared by the entity and its read model.
 
-    The SQL function ``exact_sellable`` is its other form, and a test compares the two.
+    The SQL function ``variant_sellable`` is its other form, and a test compares the two.
     """
 
     __slots__ = ()

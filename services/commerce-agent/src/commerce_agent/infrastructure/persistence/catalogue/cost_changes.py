@@ -13,7 +13,6 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.infrastructure.persistence.base.bulk import insert_many
-from commerce_agent.infrastructure.persistence.base.exact import stored
 from commerce_agent.infrastructure.persistence.tables import cost_changes, variants
 from shared.kernel.exact import Exact
 from shared.kernel.ids import TenantId, new_id
@@ -54,5 +53,5 @@ async def change_cost(
     """Give a locked variant another cost."""
     if before != after:
         variant = update(variants).filter_by(tenant_id=tenant_id, id=variant_id)
-        await connection.execute(variant.values(stored(cost=after)))
+        await connection.execute(variant.values(cost=after))
         await record_cost_changes(connection, tenant_id, {variant_id: (before, after)}, source)

@@ -17,7 +17,6 @@ from commerce_agent.domain.services.catalogue.cost_replay import CostReplay, Ent
 from commerce_agent.domain.value_objects.catalogue.stock import MovementKind
 from commerce_agent.domain.value_objects.ids import OrderId, VariantId
 from commerce_agent.infrastructure.persistence.base.bulk import insert_many
-from commerce_agent.infrastructure.persistence.base.exact import stored
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.catalogue.cost_changes import CostSource
 from commerce_agent.infrastructure.persistence.catalogue.movements import SETS_COUNT
@@ -28,7 +27,7 @@ from commerce_agent.infrastructure.persistence.catalogue.stock_losses import (
 from commerce_agent.infrastructure.persistence.orders.costs import correct_cost, read_costs
 from commerce_agent.infrastructure.persistence.orders.tables import MOVEMENT, stock_movements
 from commerce_agent.infrastructure.persistence.reports.tables import stock_losses
-from commerce_agent.infrastructure.persistence.tables import VARIANT, cost_changes, variants
+from commerce_agent.infrastructure.persistence.tables import cost_changes, variants
 from shared.kernel.ids import TenantId
 
 _TAKES: Final = (MovementKind.RESERVED, MovementKind.MADE_TO_ORDER)
@@ -86,7 +85,7 @@ class CostHistory(TenantStore):
         rows = await self._movements(variant_id, since)
         changes = await self._cost_changes(variant_id, since)
         losses = await read_losses(self._connection, self._tenant_id, variant_id)
-        query = select(*VARIANT["sku", "cost", "on_hand", "reserved", "steps_per_unit"])
+        query = select(*variants.c["sku", "cost", "on_hand", "reserved", "steps_per_unit"])
         query = query.where(variants.c.tenant_id == self._tenant_id, variants.c.id == variant_id)
         variant = (await self._connection.execute(query)).one()
         order_ids = {row.order_id for row in rows if row.order_id}
@@ -190,7 +189,7 @@ class CostHistory(TenantStore):
         ]
         await insert_many(self._connection, cost_changes, rows)
         variant = update(variants).filter_by(tenant_id=self._tenant_id, id=variant_id)
-        await self._connection.execute(variant.values(stored(cost=replay.cost)))
+        await self._connection.execute(variant.values(cost=replay.cost))
 
     def _since(
         self, table: Table, variant_id: VariantId, since: Place

@@ -17,17 +17,20 @@ from commerce_agent.domain.services.orders.counted_sales import Count, departure
 from commerce_agent.domain.value_objects.catalogue.stock import MovementKind
 from commerce_agent.domain.value_objects.ids import OrderId, VariantId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
-from commerce_agent.infrastructure.persistence.base.exact import stored
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.catalogue.cost_history import CostHistory, Place
-from commerce_agent.infrastructure.persistence.catalogue.movements import SETS_COUNT, movement_row
+from commerce_agent.infrastructure.persistence.catalogue.movements import (
+    SETS_COUNT,
+    movement_row,
+    stock_change,
+)
 from commerce_agent.infrastructure.persistence.catalogue.stock_losses import IS_UNDONE, revise_loss
 from commerce_agent.infrastructure.persistence.orders.tables import (
     MOVEMENT,
     orders,
     stock_movements,
 )
-from commerce_agent.infrastructure.persistence.tables import VARIANT, products, variants
+from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.exact import Exact, Tally
 from shared.kernel.ids import TenantId
 from shared.persistence.tables import tenants
@@ -125,7 +128,7 @@ class CountedSales(TenantStore):
                 _IS_FIRST.label("is_first"),
                 (MOVEMENT.created_at > reserved_since.scalar_subquery()).label("was_reserved"),
                 products.c.created_at.label("entered_at"),
-                (VARIANT.on_hand - VARIANT.reserved).label("available"),
+                (variants.c.on_hand - variants.c.reserved).label("available"),
             )
             .join_from(stock_movements, variants)
             .join_from(variants, products)
@@ -139,7 +142,7 @@ class CountedSales(TenantStore):
         self, order: Order, variant_id: VariantId, count_id: UUID, units: Exact
     ) -> None:
         change = update(variants).filter_by(tenant_id=self._tenant_id, id=variant_id)
-        await self._connection.execute(change.values(stored(on_hand=VARIANT.on_hand + units)))
+        await self._connection.execute(change.values(stock_change(on_hand=units)))
         row = movement_row(self._tenant_id, variant_id, MovementKind.COUNTED, units)
         row |= {"corrected_for": order.id, "explains": count_id}
         await self._connection.execute(insert(stock_movements), row)

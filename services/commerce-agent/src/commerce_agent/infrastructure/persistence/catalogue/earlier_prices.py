@@ -11,8 +11,8 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from commerce_agent.domain.entities.catalogue.variant import Variant
 from commerce_agent.domain.value_objects.catalogue.prices import PricesAt
 from commerce_agent.domain.value_objects.ids import VariantId
-from commerce_agent.infrastructure.persistence.base.exact import EXACT
 from shared.kernel.ids import TenantId
+from shared.persistence.metadata import EXACT
 
 _KEPT_FOR: Final = timedelta(days=45)
 _RECORD: Final = text(
@@ -23,8 +23,7 @@ _RECORD: Final = text(
           AND ended_at < platform_now() - CAST(:kept_for AS interval)
     )
     INSERT INTO earlier_prices (tenant_id, variant_id, price, sale_price, sale_last_day)
-    SELECT :tenant, v.id, ended.price, exact_value(v.sale_price, v.exact_sale_price),
-           v.sale_last_day
+    SELECT :tenant, v.id, ended.price, v.sale_price, v.sale_last_day
     FROM unnest(CAST(:ids AS uuid[]), CAST(:prices AS numeric[])) AS ended (id, price)
     JOIN variants v ON v.tenant_id = :tenant AND v.id = ended.id
     ON CONFLICT DO NOTHING
@@ -40,8 +39,7 @@ _READ: Final = text(
         SELECT ended_at, price, sale_price, sale_last_day FROM earlier_prices e
         WHERE e.tenant_id = :tenant AND e.variant_id = v.id AND e.ended_at >= :at
         UNION ALL
-        SELECT 'infinity', exact_value(v.price, v.exact_price),
-               exact_value(v.sale_price, v.exact_sale_price), v.sale_last_day
+        SELECT 'infinity', v.price, v.sale_price, v.sale_last_day
         ORDER BY ended_at LIMIT 1
     ) held
     WHERE v.tenant_id = :tenant AND v.id = ANY(CAST(:ids AS uuid[]))

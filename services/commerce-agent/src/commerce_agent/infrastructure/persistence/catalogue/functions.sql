@@ -7,40 +7,7 @@ BEGIN
 END
 $$;
 
--- Read a column that was released as an integer, and its `exact_` column. That counts only while it
--- rounds to the integer, which is all that release 0.6.0 writes.
-CREATE FUNCTION exact_value(released bigint, exact numeric) RETURNS numeric
-LANGUAGE sql IMMUTABLE PARALLEL SAFE AS $$
-    SELECT CASE WHEN round(exact) = released THEN exact ELSE released END
-$$;
-
-CREATE FUNCTION sku_exact_sellable(p_tenant uuid, p_sku text) RETURNS numeric
-LANGUAGE plpgsql STABLE COST 1 AS $$
-BEGIN
-    RETURN (
-        SELECT exact_sellable(
-            tenant_id, track_stock, exact_value(on_hand, exact_on_hand),
-            exact_value(reserved, exact_reserved), sold_out_until, NULL, NULL)
-        FROM variants WHERE tenant_id = p_tenant AND sku = p_sku);
-END
-$$;
-
--- Return the steps that can be sold, or NULL for no limit, as `Stocked.sellable` does in Python.
--- It takes columns, because the sweeper may not read a whole row. The planner inlines it.
-CREATE FUNCTION exact_sellable(
-    tenant uuid, track_stock boolean, on_hand numeric, reserved numeric,
-    sold_out_until timestamptz, pack_sku text, pack_count numeric
-) RETURNS numeric
-LANGUAGE sql STABLE AS $$
-    SELECT CASE
-        WHEN pack_sku IS NOT NULL THEN div(sku_exact_sellable(tenant, pack_sku), pack_count)
-        WHEN track_stock THEN on_hand - reserved
-        WHEN is_in_future(sold_out_until) THEN 0
-    END
-$$;
-
--- Only release 0.6.0 calls the next two, after a rollback and during an upgrade.
-CREATE FUNCTION sku_sellable(p_tenant uuid, p_sku text) RETURNS integer
+CREATE FUNCTION sku_sellable(p_tenant uuid, p_sku text) RETURNS numeric
 LANGUAGE plpgsql STABLE COST 1 AS $$
 BEGIN
     RETURN (
@@ -50,13 +17,15 @@ BEGIN
 END
 $$;
 
+-- Return the steps that can be sold, or NULL for no limit, as `Stocked.sellable` does in Python.
+-- It takes columns, because the sweeper may not read a whole row. The planner inlines it.
 CREATE FUNCTION variant_sellable(
-    tenant uuid, track_stock boolean, on_hand integer, reserved integer,
-    sold_out_until timestamptz, pack_sku text, pack_count integer
-) RETURNS integer
+    tenant uuid, track_stock boolean, on_hand numeric, reserved numeric,
+    sold_out_until timestamptz, pack_sku text, pack_count numeric
+) RETURNS numeric
 LANGUAGE sql STABLE AS $$
     SELECT CASE
-        WHEN pack_sku IS NOT NULL THEN sku_sellable(tenant, pack_sku) / pack_count
+        WHEN pack_sku IS NOT NULL THEN div(sku_sellable(tenant, pack_sku), pack_count)
         WHEN track_stock THEN on_hand - reserved
         WHEN is_in_future(sold_out_until) THEN 0
     END

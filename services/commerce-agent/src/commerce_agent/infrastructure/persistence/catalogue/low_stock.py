@@ -8,7 +8,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from commerce_agent.domain.events.product_events import StockLow
 from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.infrastructure.persistence.catalogue.sellable import SELLABLE
-from commerce_agent.infrastructure.persistence.tables import VARIANT, products, variants
+from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.events import DomainEvent
 from shared.kernel.exact import Exact
 from shared.kernel.ids import TenantId
@@ -16,7 +16,7 @@ from shared.persistence.metadata import NOW
 from shared.persistence.tables import tenants
 
 LOW_STOCK_LIMIT = func.coalesce(
-    VARIANT.low_stock_at,
+    variants.c.low_stock_at,
     select(tenants.c.selling["low_stock_at"].astext.cast(BigInteger))
     .where(tenants.c.id == bindparam("tenant"))
     .scalar_subquery()

@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from typing import Any, Final
 from uuid import UUID
 
+from sqlalchemy import func
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.value_objects.catalogue.stock import (
@@ -13,9 +14,9 @@ from commerce_agent.domain.value_objects.catalogue.stock import (
 )
 from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.infrastructure.persistence.base.bulk import insert_many
-from commerce_agent.infrastructure.persistence.base.exact import stored
 from commerce_agent.infrastructure.persistence.catalogue.stock_losses import record_losses
 from commerce_agent.infrastructure.persistence.orders.tables import MOVEMENT, stock_movements
+from commerce_agent.infrastructure.persistence.tables import variants
 from shared.kernel.audit_actor import current_actor
 from shared.kernel.exact import Exact
 from shared.kernel.ids import TenantId, new_id
@@ -27,6 +28,11 @@ SETS_COUNT: Final = (
     & MOVEMENT.undoes.is_(None)
 )
 """Whether a movement says what was in stock, instead of what came or went."""
+
+
+def stock_change(**added: Any) -> dict[str, Any]:
+    """Return the values that add to a variant's counts. A sum such as 180.00 loses its zeros."""
+    return {name: func.trim_scale(variants.c[name] + steps) for name, steps in added.items()}
 
 
 def movement_row(
@@ -42,7 +48,8 @@ def movement_row(
         "id": new_id(),
         "variant_id": variant_id,
         "kind": kind.value,
-        **stored(on_hand=on_hand, reserved=reserved),
+        "on_hand": on_hand,
+        "reserved": reserved,
         "actor": actor.name,
         "via": actor.via.value if actor.via and actor.name else "",
     }
@@ -65,7 +72,7 @@ async def record_stock_adjustments(
         | {"note": cause.note, "receipt_id": cause.receipt_id}
         | {"is_stocktake": cause.reason is CountReason.STOCKTAKE}
         | {"is_shelf_count": variant_id in cause.shelf_counts}
-        | stored(cost=costs.get(variant_id), set_aside=cause.set_aside.get(variant_id))
+        | {"cost": costs.get(variant_id), "set_aside": cause.set_aside.get(variant_id)}
         for variant_id, number in added.items()
         if number
     ]

@@ -29,7 +29,6 @@ from commerce_agent.infrastructure.persistence.base.bulk import (
     recordset,
     rows_statement,
 )
-from commerce_agent.infrastructure.persistence.base.exact import exact_sql, stored, stored_sql
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
     Row,
@@ -70,7 +69,7 @@ from commerce_agent.infrastructure.persistence.catalogue.values import (
     to_unit,
     unit_columns,
 )
-from commerce_agent.infrastructure.persistence.tables import VARIANT, products, variants
+from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.events import DomainEvent
 from shared.kernel.exact import Exact, Tally
 from shared.kernel.ids import TenantId
@@ -102,12 +101,12 @@ _PRODUCT_FIELDS = (
     "min_quantity",
     "variant_words",
 )
-_NOT_EDITED_WITH_VARIANT = ("product_id", "position", "sku", "reserved", "exact_reserved")
+_NOT_EDITED_WITH_VARIANT = ("product_id", "position", "sku", "reserved")
 """These are written on insertion, and later only by a rearrangement or by orders."""
 _VARIANT_FIELDS = tuple(
     str(column.name)
     for column in variants.c
-    if column.name not in ("tenant_id", "id", "on_hand", "exact_on_hand", *_NOT_EDITED_WITH_VARIANT)
+    if column.name not in ("tenant_id", "id", "on_hand", *_NOT_EDITED_WITH_VARIANT)
     and column.name not in sale_columns(None)
 )
 """The columns that an edit overwrites. Stock changes by a difference, a sale by `write_sales`."""
@@ -123,24 +122,21 @@ _RAISE_VERSION, _UPDATE_PRODUCTS = (
     for columns in ((), _PRODUCT_FIELDS)
 )
 """Writing text columns rebuilds the search vector, so they are written only when changed."""
-_ON_HAND = exact_sql("on_hand", "v")
-_RESERVED = exact_sql("reserved", "v")
 _EDITS = ", ".join(
     # Orders and undos change the average cost without a version bump.
     f"{name} = CASE WHEN r.sets_cost THEN r.{name} ELSE v.{name} END"
-    if name in ("cost", "exact_cost")
+    if name == "cost"
     else f"{name} = r.{name}"
     for name in _VARIANT_FIELDS
 )
 _EXTRA_COLUMNS = {"counted": "numeric", "found": "numeric", "sets_cost": "boolean"}
 _WRITE_VARIANTS = rows_statement(
     f"""
-    UPDATE variants v SET {_EDITS},
-        {stored_sql("on_hand", f"{_ON_HAND} + r.found")}
+    UPDATE variants v SET {_EDITS}, on_hand = trim_scale(v.on_hand + r.found)
     FROM {recordset(variants, ("id", *_VARIANT_FIELDS), **_EXTRA_COLUMNS)}
     WHERE v.tenant_id = :tenant AND v.id = r.id
-      AND (r.found = 0 OR {_ON_HAND} = r.counted AND {_RESERVED} <= r.counted + r.found)
-      AND (r.pack_sku IS NULL OR {_RESERVED} = {_ON_HAND} + r.found)
+      AND (r.found = 0 OR v.on_hand = r.counted AND v.reserved <= r.counted + r.found)
+      AND (r.pack_sku IS NULL OR v.reserved = v.on_hand + r.found)
     RETURNING v.id
     """  # noqa: S608 - our own columns
 )
@@ -235,7 +231,7 @@ class SqlProductRepository(TenantStore):
 
     async def has_counted_stock(self) -> bool:
         counted = select(variants.c.id).filter_by(tenant_id=self._tenant_id, track_stock=True)
-        query = counted.where(VARIANT.on_hand > 0).limit(1)
+        query = counted.where(variants.c.on_hand > 0).limit(1)
         return await self._connection.scalar(query) is not None
 
     async def ids_with_stock_mode(self, mode: StockMode) -> Sequence[ProductId]:
@@ -408,7 +404,7 @@ class SqlProductRepository(TenantStore):
 
     async def _raise_stock_conflict(self, old: Variant, new: Variant) -> NoReturn:
         condition = (variants.c.tenant_id == self._tenant_id) & (variants.c.id == new.id)
-        on_hand = await self._connection.scalar(select(VARIANT.on_hand).where(condition))
+        on_hand = await self._connection.scalar(select(variants.c.on_hand).where(condition))
         if on_hand == old.on_hand and new.pack is None:
             raise StockBelowReserved(sku=new.sku, wanted=new.on_hand)
         raise VersionConflict
@@ -420,7 +416,7 @@ class SqlProductRepository(TenantStore):
             "product_id": product.id,
             "position": position,
             "sku": variant.sku,
-            **stored(reserved=variant.reserved),
+            "reserved": variant.reserved,
         } | _variant_columns(variant)
 
 
@@ -436,12 +432,8 @@ def _variant_columns(variant: Variant) -> Row:
         but=_NOT_EDITED_WITH_VARIANT,
         currency=variant.price.currency,
         attributes=dict(variant.attributes),
-        **stored(
-            price=variant.price.amount,
-            cost=_cost(variant),
-            on_hand=variant.on_hand,
-            low_stock_at=variant.low_stock_at,
-        ),
+        price=variant.price.amount,
+        cost=_cost(variant),
         quantity_prices=quantity_price_rows(variant.quantity_prices),
         **sale_columns(variant.sale),
         **unit_columns(variant.unit, variant.pack),

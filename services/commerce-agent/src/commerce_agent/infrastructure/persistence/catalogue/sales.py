@@ -8,9 +8,8 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.catalogue.variant import Variant
 from commerce_agent.domain.value_objects.catalogue.prices import SalePrice
-from commerce_agent.infrastructure.persistence.base.exact import stored
 from commerce_agent.infrastructure.persistence.catalogue.sellable import SELLABLE
-from commerce_agent.infrastructure.persistence.tables import VARIANT, variants
+from commerce_agent.infrastructure.persistence.tables import variants
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Price
 
@@ -23,7 +22,7 @@ SALE_LASTS: Final = """sale_last_day >= (
 def select_variants(tenant_id: TenantId) -> Select[Any]:
     """Select a shop's variants, with ``sellable`` and the column that `to_sale` needs."""
     lasts = text(f"{SALE_LASTS} AS sale_lasts").bindparams(tenant=tenant_id)
-    return select(*VARIANT, SELLABLE.label("sellable"), lasts).where(
+    return select(*variants.c, SELLABLE.label("sellable"), lasts).where(
         variants.c.tenant_id == tenant_id
     )
 
@@ -37,8 +36,7 @@ def to_sale(variant: Mapping[Any, Any]) -> SalePrice | None:
 
 
 def sale_columns(sale: SalePrice | None) -> dict[str, Any]:
-    price = sale.price.amount if sale else None
-    return stored(sale_price=price) | {"sale_last_day": sale and sale.last_day}
+    return {"sale_price": sale and sale.price.amount, "sale_last_day": sale and sale.last_day}
 
 
 async def write_sales(

@@ -16,8 +16,6 @@ from commerce_agent.domain.value_objects.order_status import PAID_STATUSES
 from commerce_agent.infrastructure.persistence.catalogue.sales import SALE_LASTS
 from commerce_agent.infrastructure.persistence.catalogue.sellable import in_stock_sql, sellable_sql
 from commerce_agent.infrastructure.persistence.catalogue.values import pack_unit_sql
-from commerce_agent.infrastructure.persistence.orders.tables import EXACT_LINES
-from commerce_agent.infrastructure.persistence.tables import EXACT_VARIANTS
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.metadata import sql_list
 
@@ -30,14 +28,14 @@ _IN_BUDGET = f"""({_PRICE} BETWEEN :min_price AND :max_price
     OR (:min_price = 0 AND :max_price = {MAX_PRICE}))"""
 """Without a budget the planner drops the price, whose subquery it would plan at every use."""
 _OFFERED = f"v.tenant_id = :tenant AND v.product_id = p.id AND v.active AND {_IN_BUDGET}"
-_IN_STOCK = f"""EXISTS (SELECT FROM {EXACT_VARIANTS} v WHERE {_OFFERED}
+_IN_STOCK = f"""EXISTS (SELECT FROM variants v WHERE {_OFFERED}
     AND {in_stock_sql("v")})"""
 _PAGE = f"""
     SELECT found.*, (
         SELECT jsonb_agg(to_jsonb(v) - 'tenant_id' || jsonb_build_object(
                              'sale_lasts', {SALE_LASTS}, 'sellable', {sellable_sql("v")},
                              'pack_unit', {pack_unit_sql("v")})
-                         ORDER BY v.position, v.id) FROM {EXACT_VARIANTS} v
+                         ORDER BY v.position, v.id) FROM variants v
         WHERE v.tenant_id = :tenant AND v.product_id = found.id AND v.active
           AND {_IN_BUDGET}) AS variants
     FROM (
@@ -69,8 +67,8 @@ _NAME_OR_VARIANT = "AC"
 """Weights in ``products.search``: A is the name, B the category and stems, C the variants."""
 
 _PREFERRED: Final = {
-    ProductOrder.CHEAPEST: f"(SELECT min({_PRICE}) FROM {EXACT_VARIANTS} v WHERE {_OFFERED}),",
-    ProductOrder.PRICIEST: f"(SELECT max({_PRICE}) FROM {EXACT_VARIANTS} v WHERE {_OFFERED}) DESC,",
+    ProductOrder.CHEAPEST: f"(SELECT min({_PRICE}) FROM variants v WHERE {_OFFERED}),",
+    ProductOrder.PRICIEST: f"(SELECT max({_PRICE}) FROM variants v WHERE {_OFFERED}) DESC,",
     ProductOrder.BEST_SELLING: """array_position(CAST(:best_sellers AS uuid[]), p.id),
         p.description ~* 'paling lak|paling laris|terlaris|best.?sell' DESC,""",
 }
@@ -82,7 +80,7 @@ BEST_SELLERS: Final = Prepared(
                   AND created_at > platform_now() - interval '90 days'
                   ORDER BY created_at DESC LIMIT 1000) AS o,
          LATERAL (SELECT product_id, quantity::real / steps_per_unit AS quantity
-                  FROM {EXACT_LINES} l
+                  FROM order_lines l
                   WHERE tenant_id = :tenant AND order_id = o.id AND custom_id IS NULL
                   OFFSET 0) AS l
     WHERE NOT o.is_test GROUP BY 1 ORDER BY sum(l.quantity) DESC, 1 LIMIT 500
@@ -187,7 +185,7 @@ def browse_statement(within_categories: bool, order: ProductOrder | None = None)
 
 
 def _within(categories: bool) -> str:
-    has_offer = f"EXISTS (SELECT FROM {EXACT_VARIANTS} v WHERE {_OFFERED})"
+    has_offer = f"EXISTS (SELECT FROM variants v WHERE {_OFFERED})"
     offered = f"p.tenant_id = :tenant AND p.active AND {has_offer}"
     return f"{offered} AND p.category = ANY(:categories)" if categories else offered
 

@@ -13,7 +13,7 @@ from commerce_agent.infrastructure.persistence.orders.tables import (
     orders,
     stock_movements,
 )
-from commerce_agent.infrastructure.persistence.tables import VARIANT, variants
+from commerce_agent.infrastructure.persistence.tables import variants
 from shared.kernel.exact import Tally, exact
 from shared.kernel.ids import TenantId
 
@@ -32,7 +32,9 @@ async def read_shelves(
         .subquery()
     )
     query = (
-        select(*VARIANT["id", "sku", "on_hand", "reserved", "pack_sku", "pack_count"], paid.c.units)
+        select(
+            *variants.c["id", "sku", "on_hand", "reserved", "pack_sku", "pack_count"], paid.c.units
+        )
         .outerjoin_from(variants, paid, paid.c.variant_id == variants.c.id)
         .where(variants.c.tenant_id == tenant_id, variants.c.product_id.in_(product_ids))
     )

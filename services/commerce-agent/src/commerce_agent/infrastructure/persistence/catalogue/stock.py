@@ -41,7 +41,6 @@ from commerce_agent.domain.value_objects.catalogue.stock import (
 )
 from commerce_agent.domain.value_objects.catalogue.units import Pack
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from commerce_agent.infrastructure.persistence.base.exact import EXACT, exact_columns, stored
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.catalogue.cost_changes import CostSource, change_cost
 from commerce_agent.infrastructure.persistence.catalogue.cost_history import CostHistory, Place
@@ -50,6 +49,7 @@ from commerce_agent.infrastructure.persistence.catalogue.low_stock import low_st
 from commerce_agent.infrastructure.persistence.catalogue.movements import (
     movement_row,
     record_stock_adjustments,
+    stock_change,
 )
 from commerce_agent.infrastructure.persistence.catalogue.shelves import read_shelves
 from commerce_agent.infrastructure.persistence.catalogue.stock_losses import (
@@ -61,17 +61,17 @@ from commerce_agent.infrastructure.persistence.orders.costs import (
     replace_cost,
 )
 from commerce_agent.infrastructure.persistence.orders.tables import (
-    LINE,
     MOVEMENT,
     order_lines,
     stock_movements,
 )
-from commerce_agent.infrastructure.persistence.tables import VARIANT, variants
+from commerce_agent.infrastructure.persistence.tables import variants
 from shared.kernel.events import DomainEvent
 from shared.kernel.exact import Exact, Tally, exact
 from shared.kernel.ids import TenantId
+from shared.persistence.metadata import EXACT
 
-AVAILABLE = VARIANT.on_hand - VARIANT.reserved
+AVAILABLE = variants.c.on_hand - variants.c.reserved
 
 _BY_ID = (variants.c.tenant_id == bindparam("tenant"), variants.c.id == bindparam("variant"))
 _QUANTITY = bindparam("wanted", type_=EXACT)
@@ -82,7 +82,7 @@ _WAS_MADE_TO_ORDER = exists().where(
     stock_movements.c.kind == MovementKind.MADE_TO_ORDER,
 )
 _ORDERS_COST = (
-    select(func.max(LINE.cost / STOCK_STEPS, type_=EXACT))
+    select(func.max(order_lines.c.cost / STOCK_STEPS, type_=EXACT))
     .where(
         order_lines.c.tenant_id == bindparam("tenant"), order_lines.c.order_id == bindparam("order")
     )
@@ -94,18 +94,18 @@ _CHANGE = (
     update(variants)
     .where(*_BY_ID)
     .returning(
-        *VARIANT["id", "cost", "pack_sku", "steps_per_unit"],
+        *variants.c["id", "cost", "pack_sku", "steps_per_unit"],
         AVAILABLE.label("available"),
         _ORDERS_COST.label("own_cost"),
     )
 )
 _MOVE = _CHANGE.where(~_WAS_MADE_TO_ORDER)
 _RESERVE = _MOVE.where(variants.c.track_stock, AVAILABLE >= _QUANTITY).values(
-    stored(reserved=VARIANT.reserved + _QUANTITY)
+    stock_change(reserved=_QUANTITY)
 )
-_RELEASE = _MOVE.values(stored(reserved=VARIANT.reserved - _QUANTITY))
-_CONSUME = _RELEASE.values(stored(on_hand=VARIANT.on_hand - _QUANTITY))
-_PUT_BACK = _MOVE.values(stored(on_hand=VARIANT.on_hand + _QUANTITY))
+_RELEASE = _MOVE.values(stock_change(reserved=-_QUANTITY))
+_CONSUME = _RELEASE.values(stock_change(on_hand=-_QUANTITY))
+_PUT_BACK = _MOVE.values(stock_change(on_hand=_QUANTITY))
 LOCK_VARIANT = select(variants.c.id).where(*_BY_ID).with_for_update(key_share=True)
 _MOVEMENT = insert(stock_movements)
 _BASE = variants.alias("base")
@@ -113,12 +113,11 @@ _IS_BASE = (_BASE.c.tenant_id == variants.c.tenant_id) & (
     _BASE.c.sku == case((variants.c.pack_sku.is_(None), variants.c.sku), else_=variants.c.pack_sku)
 )
 """Under row-level security, a condition with ``coalesce`` would not use the index."""
-_OF_BASE = exact_columns(_BASE)
 SUPPLY = (
     select(
-        *_OF_BASE["id", "sku", "cost", "track_stock", "steps_per_unit"],
-        (_OF_BASE.on_hand - _OF_BASE.reserved).label("available"),
-        func.coalesce(VARIANT.pack_count, 1).label("steps"),
+        *_BASE.c["id", "sku", "cost", "track_stock", "steps_per_unit"],
+        (_BASE.c.on_hand - _BASE.c.reserved).label("available"),
+        func.coalesce(variants.c.pack_count, 1).label("steps"),
         variants.c.pack_sku,
         _WAS_MADE_TO_ORDER.label("was_made_to_order"),
         _ORDERS_COST.label("own_cost"),
@@ -380,7 +379,7 @@ class SqlStock(TenantStore):
             return
 
         change = update(variants).filter_by(tenant_id=self._tenant_id, id=supply.id)
-        await self._connection.execute(change.values(stored(on_hand=VARIANT.on_hand + missing)))
+        await self._connection.execute(change.values(stock_change(on_hand=missing)))
         self._added[supply.id] += missing
         row = movement_row(self._tenant_id, supply.id, MovementKind.COUNTED, missing)
         await self._connection.execute(_MOVEMENT, row | {"corrected_for": order.id})
@@ -395,7 +394,7 @@ class SqlStock(TenantStore):
         added = {variant_id: packs, base.id: -packs * base.steps}
         for row_id, steps in added.items():
             change = update(variants).filter_by(tenant_id=self._tenant_id, id=row_id)
-            await self._connection.execute(change.values(stored(on_hand=VARIANT.on_hand + steps)))
+            await self._connection.execute(change.values(stock_change(on_hand=steps)))
             self._added[row_id] += steps
         cause = StockCause(MovementKind.REPACKED)
         await record_stock_adjustments(self._connection, self._tenant_id, added, cause)
@@ -458,15 +457,13 @@ class SqlStock(TenantStore):
         cost: Exact | None = None,
     ) -> None:
         """Change a variant's counts for a return. A reservation's movement keeps its cost."""
-        change = _CHANGE.values(
-            stored(on_hand=VARIANT.on_hand + on_hand, reserved=VARIANT.reserved + reserved)
-        )
+        change = _CHANGE.values(stock_change(on_hand=on_hand, reserved=reserved))
         moved = (await self._connection.execute(change, self._key(order, variant_id))).one()
         cost = moved.cost if reserved > 0 else cost
         self._added[variant_id] += on_hand - reserved
         row = movement_row(self._tenant_id, variant_id, kind, on_hand, reserved)
         await self._connection.execute(
-            _MOVEMENT, row | {"order_id": order.id, "return_id": cause.id} | stored(cost=cost)
+            _MOVEMENT, row | {"order_id": order.id, "return_id": cause.id, "cost": cost}
         )
         if reserved <= 0:
             own_cost = moved.own_cost if on_hand else cost

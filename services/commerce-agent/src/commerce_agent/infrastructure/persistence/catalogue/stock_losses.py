@@ -12,16 +12,16 @@ from commerce_agent.domain.services.catalogue.average_cost import average_with_f
 from commerce_agent.domain.services.catalogue.cost_replay import Loss, loss_of
 from commerce_agent.domain.value_objects.catalogue.stock import MovementKind
 from commerce_agent.domain.value_objects.ids import VariantId
-from commerce_agent.infrastructure.persistence.base.exact import EXACT, exact_columns, stored
 from commerce_agent.infrastructure.persistence.catalogue.cost_changes import change_cost
 from commerce_agent.infrastructure.persistence.orders.tables import MOVEMENT, stock_movements
 from commerce_agent.infrastructure.persistence.reports.tables import stock_losses
-from commerce_agent.infrastructure.persistence.tables import VARIANT, variants
+from commerce_agent.infrastructure.persistence.tables import variants
 from shared.kernel.exact import exact
 from shared.kernel.ids import TenantId, new_id
 from shared.kernel.money import divide_half_up
+from shared.persistence.metadata import EXACT
 
-_LOSS: Final = exact_columns(stock_losses)
+_LOSS: Final = stock_losses.c
 _OF_VARIANT: Final = (_LOSS.tenant_id == MOVEMENT.tenant_id) & (
     _LOSS.variant_id == MOVEMENT.variant_id
 )
@@ -29,7 +29,7 @@ _OF_MOVEMENT: Final = _OF_VARIANT & (func.coalesce(_LOSS.count_id, _LOSS.id) == 
 _STILL_LOST: Final = select(func.sum(_LOSS.units)).where(_OF_VARIANT).scalar_subquery()
 _STILL_LOST_COST: Final = select(func.sum(_LOSS.cost)).where(_OF_VARIANT).scalar_subquery()
 _FOLLOWS_LOSS: Final = exists().where(_OF_VARIANT, _LOSS.counted_at <= MOVEMENT.created_at)
-_LATER: Final = exact_columns(stock_movements.alias("later"))
+_LATER: Final = stock_movements.alias("later").c
 _ADJUSTS_VARIANT: Final = (
     (_LATER.tenant_id == MOVEMENT.tenant_id)
     & (_LATER.variant_id == MOVEMENT.variant_id)
@@ -97,14 +97,9 @@ async def correct_loss(
 ) -> None:
     """Add to a count's loss with an entry of today."""
     if change != Loss():
-        row: dict[str, object] = {
-            "tenant_id": tenant,
-            "id": new_id(),
-            "variant_id": variant_id,
-            "count_id": count_id,
-        }
-        row |= stored(units=change.units) | {"cost": change.cost, "counted_at": counted_at}
-        await connection.execute(insert(stock_losses), row)
+        row = {"tenant_id": tenant, "id": new_id(), "variant_id": variant_id, "count_id": count_id}
+        loss = {"units": change.units, "cost": change.cost, "counted_at": counted_at}
+        await connection.execute(insert(stock_losses), row | loss)
 
 
 async def record_losses(
@@ -128,7 +123,7 @@ async def revise_loss(
     connection: AsyncConnection, tenant: TenantId, count_id: UUID, *, movement_id: UUID
 ) -> None:
     """Make a count's loss what it is now that a movement explains it, at the loss's own cost."""
-    revisions = exact_columns(stock_losses.alias("revisions"))
+    revisions = stock_losses.alias("revisions").c
     revised = select(func.coalesce(func.sum(revisions.units), 0)).where(
         _EXPLAINS, revisions.tenant_id == tenant, revisions.id == _LATER.id
     )
@@ -146,7 +141,7 @@ async def revise_loss(
     if units:
         loss = Loss(units, cost if units > 0 else -cost)
         row = {"tenant_id": tenant, "id": movement_id, "variant_id": count.variant_id}
-        row |= stored(units=loss.units) | {"cost": loss.cost, "counted_at": count.created_at}
+        row |= {"units": loss.units, "cost": loss.cost, "counted_at": count.created_at}
         await connection.execute(insert(stock_losses), row)
         await _value_found(connection, tenant, count, loss)
 
@@ -168,7 +163,7 @@ def _select_count(
 ) -> Select[*tuple[Any, ...]]:
     query = select(
         *MOVEMENT["variant_id", "created_at"],
-        *VARIANT["cost", "on_hand", "reserved", "steps_per_unit"],
+        *variants.c["cost", "on_hand", "reserved", "steps_per_unit"],
         units.label("units"),
         _STILL_LOST.label("still_lost"),
         _STILL_LOST_COST.label("still_lost_cost"),

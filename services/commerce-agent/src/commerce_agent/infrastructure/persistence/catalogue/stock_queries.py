@@ -28,15 +28,15 @@ from commerce_agent.infrastructure.persistence.orders.tables import (
     orders,
     stock_movements,
 )
-from commerce_agent.infrastructure.persistence.tables import VARIANT, products, variants
+from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Price
 from shared.persistence.mapping import from_row
 from shared.persistence.unit_of_work import Transaction
 
 _LEVELS = select(
-    *VARIANT["product_id", "sku", "track_stock", "on_hand", "reserved", "low_stock_at"],
-    *VARIANT["cost", "currency", "not_counted", *UNIT_COLUMNS],
+    *variants.c["product_id", "sku", "track_stock", "on_hand", "reserved", "low_stock_at"],
+    *variants.c["cost", "currency", "not_counted", *UNIT_COLUMNS],
     products.c.name.label("product_name"),
     variants.c.id.label("variant_id"),
     variants.c.name.label("variant_name"),
@@ -54,7 +54,7 @@ def _running_total(change: Any) -> Any:
 
 _MOVEMENTS = select(
     *MOVEMENT,
-    *VARIANT["sku", "currency", *UNIT_COLUMNS],
+    *variants.c["sku", "currency", *UNIT_COLUMNS],
     variants.c.name.label("variant_name"),
     func.coalesce(*stock_movements.c["order_id", "corrected_for"]).label("for_order"),
     _running_total(MOVEMENT.on_hand).label("on_hand_after"),
@@ -150,11 +150,11 @@ class SqlStockQueries(SqlQueries):
                 products.c.name.label("product_name"),
                 variants.c.name.label("variant_name"),
                 UNEXPLAINED_UNITS.label("units"),
-                *VARIANT[UNIT_COLUMNS],
+                *variants.c[UNIT_COLUMNS],
             )
             .join_from(variants, products)
             .join_from(variants, stock_movements)
-            .where(variants.c.tenant_id == tenant_id, variants.c.sku.in_(skus), VARIANT.cost > 0)
+            .where(variants.c.tenant_id == tenant_id, variants.c.sku.in_(skus), variants.c.cost > 0)
             .where(stock_movements.c.id == latest.scalar_subquery())
             .order_by(variants.c.sku)
         )

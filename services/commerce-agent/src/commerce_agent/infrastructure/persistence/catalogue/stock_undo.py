@@ -17,16 +17,19 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.catalogue.stock import MovementKind
 from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.infrastructure.persistence.base.bulk import insert_many
-from commerce_agent.infrastructure.persistence.base.exact import stored
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
-from commerce_agent.infrastructure.persistence.catalogue.movements import SETS_COUNT, movement_row
+from commerce_agent.infrastructure.persistence.catalogue.movements import (
+    SETS_COUNT,
+    movement_row,
+    stock_change,
+)
 from commerce_agent.infrastructure.persistence.catalogue.stock_losses import IS_UNDONE
 from commerce_agent.infrastructure.persistence.orders.tables import (
     MOVEMENT,
     orders,
     stock_movements,
 )
-from commerce_agent.infrastructure.persistence.tables import VARIANT, variants
+from commerce_agent.infrastructure.persistence.tables import variants
 from shared.kernel.exact import Exact, Tally
 
 _OWNERS: Final = ("order_id", "return_id", "corrected_for", "explains")
@@ -129,7 +132,7 @@ class StockUndo(TenantStore):
 
     async def _history(self, first: Row[Any]) -> tuple[Row[Any], Sequence[Row[Any]]]:
         """Return a movement's variant, and its movements from that one on."""
-        query = select(*VARIANT["id", "product_id", "sku", "on_hand", "reserved", "pack_sku"])
+        query = select(*variants.c["id", "product_id", "sku", "on_hand", "reserved", "pack_sku"])
         query = query.where(variants.c.tenant_id == self._tenant_id)
         variant = await self._connection.execute(query.where(variants.c.id == first.variant_id))
         history = await self._read(
@@ -166,7 +169,7 @@ class StockUndo(TenantStore):
             reserved = -sum(row.reserved for row in group)
             last = group[-1]
             columns = dict(zip(_OWNERS, owners, strict=True))
-            columns |= stored(cost=last.cost if last.return_id and not on_hand else None)
+            columns["cost"] = last.cost if last.return_id and not on_hand else None
             moves = [(MovementKind.COUNTED, on_hand, 0)] if on_hand else []
             for move in _order_moves(on_hand, reserved) if last.order_id else moves:
                 yield movement_row(self._tenant_id, last.variant_id, *move) | columns
@@ -188,12 +191,12 @@ class StockUndo(TenantStore):
         on_hand: Exact,
         reserved: Exact = 0,
     ) -> None:
-        change = stored(on_hand=VARIANT.on_hand + on_hand, reserved=VARIANT.reserved + reserved)
+        change = stock_change(on_hand=on_hand, reserved=reserved)
         variant = update(variants).filter_by(tenant_id=self._tenant_id, id=variant_id)
         await self._connection.execute(variant.values(change))
         # Movements that cancel each other, as those of a cancelled order, still need the mark.
         rows = rows or [movement_row(self._tenant_id, variant_id, MovementKind.COUNTED, 0)]
-        empty = dict.fromkeys(_OWNERS) | stored(cost=None)
+        empty = dict.fromkeys((*_OWNERS, "cost"))
         marked = [empty | row | {"undoes": sorted(undoes)} for row in rows]
         await insert_many(self._connection, stock_movements, marked)
 

@@ -7,7 +7,6 @@ from typing import Any, Final
 from commerce_agent.domain.value_objects.catalogue.axes import Axis
 from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Pack, Unit
-from commerce_agent.infrastructure.persistence.base.exact import stored
 from shared.kernel.exact import Exact, exact
 from shared.kernel.money import Price
 
@@ -47,7 +46,7 @@ def unit_columns(unit: Unit, pack: Pack | None) -> dict[str, Any]:
         "steps_per_unit": unit.steps,
         "order_steps": unit.order_steps,
         "pack_sku": pack and pack.sku,
-        **stored(pack_count=pack.count if pack else None),
+        "pack_count": pack and pack.count,
     }
 
 

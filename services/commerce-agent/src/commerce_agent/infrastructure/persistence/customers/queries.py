@@ -42,7 +42,6 @@ from commerce_agent.infrastructure.persistence.customers.repository import (
     CUSTOMER_COLUMNS,
     to_marketing_consent,
 )
-from commerce_agent.infrastructure.persistence.orders.tables import EXACT_LINES
 from commerce_agent.infrastructure.persistence.tables import customers
 from commerce_agent.infrastructure.persistence.tenants.repository import to_selling
 from shared.kernel.exact import exact
@@ -133,7 +132,7 @@ def _to_row(row: Mapping[Any, Any], vip: VipRule) -> CustomerRow:
 
 _ORDERS = text("SELECT * FROM orders WHERE tenant_id = :tenant AND customer_id = :customer")
 _CUSTOMER_ORDERS = _ORDERS.columns().cte("theirs").prefix_with("MATERIALIZED")
-_TIMELINE = f"""
+_TIMELINE = """
     SELECT * FROM (
         SELECT m.id, 'chat', m.sent_at, conversations.id, NULL, NULL, left(m.body, 200),
                NULL::bigint, NULL, m.messages
@@ -149,7 +148,7 @@ _TIMELINE = f"""
         SELECT id, 'order', coalesce(confirmed_at, created_at), id, number, status,
                (SELECT json_agg(json_build_array(name, quantity, unit, steps_per_unit)
                                 ORDER BY position)::text
-                FROM {EXACT_LINES} l WHERE tenant_id = :tenant AND order_id = theirs.id),
+                FROM order_lines l WHERE tenant_id = :tenant AND order_id = theirs.id),
                total, currency, NULL
         FROM theirs WHERE number IS NOT NULL OR status = 'draft' AND subtotal > 0
         UNION ALL
@@ -178,7 +177,7 @@ _TIMELINE = f"""
     WHERE kind = ANY(:kinds)
       AND (CAST(:at AS timestamptz) IS NULL OR (at, id) < (:at, CAST(:id AS uuid)))
     ORDER BY at DESC, id DESC LIMIT :limit
-"""  # noqa: S608 - constants
+"""
 
 
 class SqlCustomerTimeline(SqlQueries):

@@ -40,10 +40,8 @@ BEGIN
             JOIN variants v ON v.tenant_id = p.tenant_id AND v.product_id = p.id
             WHERE p.tenant_id = p_tenant AND p.id = f.product_id AND p.active
             AND v.id = coalesce(f.variant_id, v.id) AND v.active
-            AND (exact_sellable(v.tenant_id, v.track_stock, exact_value(v.on_hand, v.exact_on_hand),
-                exact_value(v.reserved, v.exact_reserved),
-                v.sold_out_until, v.pack_sku,
-                exact_value(v.pack_count, v.exact_pack_count))
+            AND (variant_sellable(v.tenant_id, v.track_stock, v.on_hand, v.reserved,
+                v.sold_out_until, v.pack_sku, v.pack_count)
                 * coalesce(v.order_steps, v.steps_per_unit) >= v.steps_per_unit) IS NOT FALSE
         ) THEN 'sold_out'
         WHEN f.author IS NULL AND c.owner <> 'ai' OR EXISTS (

@@ -4,7 +4,7 @@ from collections.abc import Collection, Mapping
 from datetime import datetime
 from uuid import UUID
 
-from sqlalchemy import func, literal, select, text, update
+from sqlalchemy import ColumnElement, func, literal, select, text, update
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.order import Order
@@ -12,47 +12,41 @@ from commerce_agent.domain.services.catalogue.stock_use import content_of
 from commerce_agent.domain.services.refund_shares import paid_shares
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.infrastructure.persistence.base.exact import EXACT, stored, stored_sql
-from commerce_agent.infrastructure.persistence.orders.tables import (
-    EXACT_LINES,
-    LINE,
-    order_lines,
-    orders,
-)
-from commerce_agent.infrastructure.persistence.tables import EXACT_VARIANTS, variants
+from commerce_agent.infrastructure.persistence.orders.tables import order_lines, orders
+from commerce_agent.infrastructure.persistence.tables import variants
 from shared.kernel.exact import Exact, exact
 from shared.kernel.ids import TenantId
+from shared.persistence.metadata import EXACT
 
 STOCK_SKU = func.coalesce(order_lines.c.pack_sku, order_lines.c.sku)
-STOCK_STEPS = func.coalesce(LINE.pack_count, 1)
+STOCK_STEPS = func.coalesce(order_lines.c.pack_count, 1)
 """A line's `content_of`. Within an order, all steps from one stock have the same cost."""
 
 _RECORD = text(
-    f"""
+    """
     UPDATE order_lines l SET net = (CAST(:nets AS bigint[]))[l.position + 1],
-        {stored_sql("cost", "costed.cost")}
+        cost = trim_scale(costed.cost)
     FROM (
         SELECT position, coalesce(l.pack_count, 1) * coalesce(
             (CAST(:costs AS numeric[]))[l.position + 1], (
                 SELECT coalesce(v.cost, v.pack_count * (
-                    SELECT cost FROM {EXACT_VARIANTS} base
+                    SELECT cost FROM variants base
                     WHERE tenant_id = :tenant AND sku = v.pack_sku))
-                FROM {EXACT_VARIANTS} v
+                FROM variants v
                 WHERE v.tenant_id = :tenant  -- coalesce would not use the index
                   AND v.sku = CASE WHEN l.pack_sku IS NULL THEN l.sku ELSE l.pack_sku END)) AS cost
-        FROM {EXACT_LINES} l WHERE l.tenant_id = :tenant AND l.order_id = :order OFFSET 0
+        FROM order_lines l WHERE l.tenant_id = :tenant AND l.order_id = :order OFFSET 0
     ) costed
     WHERE l.tenant_id = :tenant AND l.order_id = :order AND l.position = costed.position
-    """  # noqa: S608 - constants
+    """
 )
 _NOTE_CHANGE = text(
     "INSERT INTO report_changes (tenant_id, subject_id, since) VALUES (:tenant, :order, 'epoch')"
 )
 _CLOSE_BILL = text(
-    f"""
+    """
     WITH lines AS (
-        SELECT position, product_id, variant_id, quantity, unit_price, cost, net,
-               exact_quantity, exact_cost, amount
+        SELECT position, product_id, variant_id, quantity, unit_price, cost, net, amount
         FROM order_lines WHERE tenant_id = :tenant AND order_id = :order
     ), sale AS (
         SELECT max(at) AS at FROM sale_entries
@@ -76,8 +70,8 @@ _CLOSE_BILL = text(
         INSERT INTO report_changes (tenant_id, subject_id, since) VALUES (:tenant, :order, 'epoch')
     )
     SELECT coalesce(pack_sku, sku) AS sku, cost / coalesce(pack_count, 1) AS cost
-    FROM {EXACT_LINES} l WHERE tenant_id = :tenant AND order_id = :order
-    """  # noqa: S608 - constants
+    FROM order_lines l WHERE tenant_id = :tenant AND order_id = :order
+    """
 )
 
 
@@ -102,14 +96,14 @@ async def replace_cost(
     lines = update(order_lines).filter_by(tenant_id=order.tenant_id, order_id=order.id)
     sku = select(variants.c.sku).filter_by(tenant_id=order.tenant_id, id=variant_id)
     lines = lines.where(sku.scalar_subquery() == STOCK_SKU)
-    await connection.execute(lines.values(stored(cost=literal(cost, EXACT) * STOCK_STEPS)))
+    await connection.execute(lines.values(cost=_line_cost(cost)))
 
 
 async def read_costs(
     connection: AsyncConnection, tenant_id: TenantId, order_ids: Collection[OrderId], sku: str
 ) -> dict[OrderId, Exact | None]:
     """Return what a step of one stock costs in each of these orders that has some."""
-    cost = func.max(LINE.cost / STOCK_STEPS, type_=EXACT).label("cost")
+    cost = func.max(order_lines.c.cost / STOCK_STEPS, type_=EXACT).label("cost")
     query = select(order_lines.c.order_id, cost).where(
         order_lines.c.tenant_id == tenant_id,
         order_lines.c.order_id == func.any(list(order_ids)),
@@ -140,8 +134,11 @@ async def correct_cost(
         await note_report_change(connection, tenant_id, order_id)
 
     lines = update(order_lines).filter_by(tenant_id=tenant_id, order_id=order_id)
-    value = None if cost is None else literal(cost, EXACT) * STOCK_STEPS
-    await connection.execute(lines.where(literal(sku) == STOCK_SKU).values(stored(cost=value)))
+    await connection.execute(lines.where(literal(sku) == STOCK_SKU).values(cost=_line_cost(cost)))
+
+
+def _line_cost(step_cost: Exact | None) -> ColumnElement[Exact]:
+    return func.trim_scale(literal(step_cost, EXACT) * STOCK_STEPS)
 
 
 async def note_report_change(

@@ -9,6 +9,7 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import (
+    BigInteger,
     ColumnElement,
     RowMapping,
     Select,
@@ -322,7 +323,7 @@ class SqlOrderOverviews(SqlQueries):
             .where(~orders.c.is_test, COUNTS_AS_SALE, orders.c.total > 0)
             .order_by(orders.c.confirmed_at.desc())
         )
-        on_offer = select(variants.c.price * variants.c.steps_per_unit).where(
+        on_offer = select((variants.c.price * variants.c.steps_per_unit).cast(BigInteger)).where(
             variants.c.tenant_id == tenant_id, variants.c.price > 0
         )
         async with Transaction(self._database, tenant_id) as tx:

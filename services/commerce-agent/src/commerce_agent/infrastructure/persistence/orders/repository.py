@@ -47,7 +47,6 @@ from commerce_agent.domain.value_objects.orders.open_line import OpenLine
 from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay
 from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.payments import PaymentMethod
-from commerce_agent.infrastructure.persistence.base.exact import stored
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
     Row,
@@ -89,7 +88,6 @@ from commerce_agent.infrastructure.persistence.orders.pricing_rows import (
     to_terms,
 )
 from commerce_agent.infrastructure.persistence.orders.tables import (
-    LINE,
     order_lines,
     order_numbers,
     orders,
@@ -353,7 +351,7 @@ class SqlOrderRepository(TenantStore):
         version = {"version": version_id}
         order = select(orders).add_cte(text(EARLIER_ORDER).columns().cte(orders.name))
         row = (await self._connection.execute(order, version)).mappings().first()
-        lines = select(*LINE).add_cte(text(EARLIER_LINES).columns().cte(order_lines.name))
+        lines = select(order_lines).add_cte(text(EARLIER_LINES).columns().cte(order_lines.name))
         found = await self._connection.execute(lines.order_by(order_lines.c.position), version)
         return to_order(row, found.mappings().all()) if row else None
 
@@ -458,11 +456,9 @@ class SqlOrderRepository(TenantStore):
                         "options": option_rows(line.options),
                         "note": line.note,
                         "price_kind": line.price_kind.value,
-                        **stored(
-                            unit_price=line.unit_price.amount,
-                            quantity=line.quantity,
-                            saving=line.saving,
-                        ),
+                        "unit_price": line.unit_price.amount,
+                        "quantity": line.quantity,
+                        "saving": line.saving,
                         **unit_columns(line.unit, line.pack),
                     }
                     for position, line in enumerate(lines)
@@ -498,7 +494,7 @@ async def with_lines(
     if not rows:
         return []
     lines_query = (
-        select(*LINE)
+        select(order_lines)
         .where(
             order_lines.c.tenant_id == tenant_id,
             order_lines.c.order_id.in_([row["id"] for row in rows]),

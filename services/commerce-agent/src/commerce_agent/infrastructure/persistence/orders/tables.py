@@ -21,14 +21,15 @@ from commerce_agent.domain.value_objects.order_status import (
     OPEN_STATUSES,
     OrderStatus,
 )
-from commerce_agent.infrastructure.persistence.base.exact import (
-    EXACT,
-    exact_columns,
-    exact_table,
-    exact_twins,
-)
 from shared.channels.waiting_sql import AWAITS_APPROVAL, HAS_WAITING_DEAL, HAS_WAITING_REQUEST
-from shared.persistence.metadata import belongs_to, metadata, sql_list, tenant_id, timestamp_column
+from shared.persistence.metadata import (
+    EXACT,
+    belongs_to,
+    metadata,
+    sql_list,
+    tenant_id,
+    timestamp_column,
+)
 
 _IS_OPEN = f"status in ({sql_list(OPEN_STATUSES)})"
 IS_STALE = (
@@ -247,31 +248,27 @@ order_lines = Table(
     Column("product_id", UUID, nullable=False),
     Column("sku", Text, nullable=False),
     Column("name", Text, nullable=False),
-    Column("unit_price", BigInteger, nullable=False),
-    Column("quantity", Integer, nullable=False),
+    Column("unit_price", EXACT, nullable=False),
+    Column("quantity", EXACT, nullable=False),
     Column("options", JSONB, nullable=False, server_default=text("'[]'")),
     Column("note", Text, nullable=False, server_default=""),
     Column("price_kind", Text, nullable=False, server_default="regular"),
-    Column("saving", BigInteger, nullable=False, server_default=text("0")),
-    Column("cost", BigInteger),
+    Column("saving", EXACT, nullable=False, server_default=text("0")),
+    Column("cost", EXACT),
     Column("net", BigInteger),
     Column("custom_id", UUID),
     Column("unit", Text, nullable=False, server_default=""),
     Column("steps_per_unit", Integer, nullable=False, server_default="1"),
     Column("pack_sku", Text),
-    Column("pack_count", Integer),
+    Column("pack_count", EXACT),
     Column("order_steps", Integer),
     Column("amount", BigInteger),
-    *exact_twins("unit_price", "quantity", "saving", "cost", "pack_count"),
     PrimaryKeyConstraint("tenant_id", "order_id", "position"),
     belongs_to("orders", "order_id"),
     belongs_to("variants", "variant_id"),
     CheckConstraint("(variant_id IS NULL) <> (custom_id IS NULL)", name="variant_or_custom"),
     CheckConstraint("unit_price >= 0", name="unit_price"),
-    CheckConstraint(
-        "coalesce(exact_quantity, quantity) > 0 and quantity <= 100000 * steps_per_unit",
-        name="quantity",
-    ),
+    CheckConstraint("quantity > 0 and quantity <= 100000 * steps_per_unit", name="quantity"),
     Index("ix_order_lines_variant", "tenant_id", "variant_id"),
     Index(
         "ix_order_lines_pack",
@@ -287,8 +284,6 @@ A custom line has its id in ``custom_id`` and no ``variant_id``, so no join find
 Only the reports read ``cost``, the variant's unit cost when the order was placed, and ``net``, its
 `Share.net`. Orders of earlier releases have neither.
 """
-LINE = exact_columns(order_lines)
-EXACT_LINES = exact_table(order_lines)
 LINE_AMOUNT = "coalesce(amount, CAST(unit_price * quantity AS bigint))"
 """``amount`` is stored only if it is not that of a whole price and a whole quantity."""
 
@@ -305,16 +300,13 @@ order_numbers = Table(
 """The last order number per shop and month (``yymm``, in the shop's time zone)."""
 
 _MOVEMENT_FITS_KIND = """
-    (kind in ('counted', 'imported', 'received', 'repacked') and {reserved} = 0
-        and order_id is null)
-    or (kind = 'made_to_order' and {on_hand} = 0 and {reserved} = 0 and order_id is not null)
-    or (kind = 'reserved' and {on_hand} = 0 and {reserved} > 0 and order_id is not null)
-    or (kind = 'released' and {on_hand} = 0 and {reserved} < 0 and order_id is not null)
-    or (kind = 'consumed' and {on_hand} = {reserved} and {reserved} < 0 and order_id is not null)
-    or (kind = 'returned' and {on_hand} > 0 and {reserved} = 0 and order_id is not null)
-""".format(
-    on_hand="coalesce(exact_on_hand, on_hand)", reserved="coalesce(exact_reserved, reserved)"
-)
+    (kind in ('counted', 'imported', 'received', 'repacked') and reserved = 0 and order_id is null)
+    or (kind = 'made_to_order' and on_hand = 0 and reserved = 0 and order_id is not null)
+    or (kind = 'reserved' and on_hand = 0 and reserved > 0 and order_id is not null)
+    or (kind = 'released' and on_hand = 0 and reserved < 0 and order_id is not null)
+    or (kind = 'consumed' and on_hand = reserved and reserved < 0 and order_id is not null)
+    or (kind = 'returned' and on_hand > 0 and reserved = 0 and order_id is not null)
+"""
 
 stock_movements = Table(
     "stock_movements",
@@ -323,8 +315,8 @@ stock_movements = Table(
     Column("id", UUID, nullable=False),
     Column("variant_id", UUID, nullable=False),
     Column("kind", Text, nullable=False),
-    Column("on_hand", Integer, nullable=False),
-    Column("reserved", Integer, nullable=False),
+    Column("on_hand", EXACT, nullable=False),
+    Column("reserved", EXACT, nullable=False),
     Column("order_id", UUID),
     Column("actor", Text, nullable=False, server_default=""),
     Column("via", Text, nullable=False, server_default=""),
@@ -332,10 +324,9 @@ stock_movements = Table(
     Column("receipt_id", UUID),
     Column("return_id", UUID),
     Column("corrected_for", UUID),  # the order whose sale raised the count
-    Column("set_aside", Integer),  # of a count of the shelf: the units that it left to orders
+    Column("set_aside", EXACT),  # of a count of the shelf: the units that it left to orders
     Column("explains", UUID),  # the count that had missed the goods of ``corrected_for``
-    Column("cost", BigInteger),
-    *exact_twins("on_hand", "reserved", "set_aside", "cost"),
+    Column("cost", EXACT),
     Column("undoes", ARRAY(UUID)),  # the movements that it takes back
     Column("is_stocktake", Boolean),
     Column("is_shelf_count", Boolean),
@@ -345,10 +336,7 @@ stock_movements = Table(
     PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("variants", "variant_id", ondelete="CASCADE"),
     belongs_to("orders", "order_id"),
-    CheckConstraint(
-        _MOVEMENT_FITS_KIND,
-        name="kind",
-    ),
+    CheckConstraint(_MOVEMENT_FITS_KIND, name="kind"),
     Index("ix_stock_movements_variant", "tenant_id", "variant_id", "created_at"),
     Index("ix_stock_movements_order", "tenant_id", "order_id"),
     Index(
@@ -371,5 +359,4 @@ stock_movements = Table(
 
 A movement with a ``return_id`` belongs to that return, and only names its order.
 """
-MOVEMENT = exact_columns(stock_movements)
-EXACT_MOVEMENTS = exact_table(stock_movements)
+MOVEMENT = stock_movements.c

@@ -4,7 +4,6 @@ from typing import Final
 
 from commerce_agent.domain.entities.expense import ExpenseCategory
 from commerce_agent.infrastructure.persistence.orders.sale_kinds import counts_as_sale_sql
-from commerce_agent.infrastructure.persistence.orders.tables import EXACT_LINES
 from commerce_agent.infrastructure.persistence.reports.return_facts import (
     ARRIVED,
     LINES,
@@ -33,10 +32,10 @@ _NET_LINES: Final = f"""
 _HAS_NO_SHARES: Final = "o.refunds -> 'done' IS NULL"
 """Release 0.1 did not record the parts of a refund."""
 
-_COST_OF_VARIANT: Final = f"""
-    SELECT cost FROM {EXACT_LINES} l WHERE tenant_id = :tenant AND order_id = o.id
+_COST_OF_VARIANT: Final = """
+    SELECT cost FROM order_lines l WHERE tenant_id = :tenant AND order_id = o.id
       AND variant_id = back.variant_id AND cost IS NOT NULL LIMIT 1
-"""  # noqa: S608 - constants
+"""
 
 _RESTOCKED: Final = f"""
     SELECT variant_id, at, sum(sum(cost)) OVER (PARTITION BY variant_id ORDER BY at) AS cost FROM (
@@ -124,7 +123,7 @@ LOST_GOODS: Final = f"""
     ) ended, LATERAL (
         SELECT at, round(sum(sum(cost)) OVER w) - round(sum(sum(cost)) OVER w - sum(cost)) FROM (
             SELECT l.variant_id, greatest(ended.at, step.at), l.cost * step.units
-            FROM {EXACT_LINES} l, LATERAL (
+            FROM order_lines l, LATERAL (
                 SELECT ended.at, l.quantity WHERE o.has_left
                 UNION ALL
                 SELECT at, CASE WHEN o.has_left THEN 0 ELSE quantity END - coalesce(restocked, 0)
@@ -190,7 +189,7 @@ UNPAID_SALES: Final = f"""
                 SELECT l.variant_id, l.cost * l.quantity, l.cost * (
                     SELECT coalesce(sum(restocked), 0) FROM ({SHARES}) shares
                     WHERE item = (l.position + 1)::text)
-                FROM {EXACT_LINES} l WHERE l.tenant_id = :tenant AND l.order_id = o.id
+                FROM order_lines l WHERE l.tenant_id = :tenant AND l.order_id = o.id
                 UNION ALL
                 SELECT back.variant_id, 0, back.restocked * l.cost
                 FROM ({ARRIVED}) back, LATERAL ({_COST_OF_VARIANT}) l

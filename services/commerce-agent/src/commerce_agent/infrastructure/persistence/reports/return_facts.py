@@ -9,7 +9,6 @@ A fragment that reads ``o`` expects a row of ``sales`` in `order_facts`.
 from typing import Final
 
 from commerce_agent.domain.value_objects.ids import CUSTOM_PRODUCT
-from commerce_agent.infrastructure.persistence.base.exact import exact_sql
 from commerce_agent.infrastructure.persistence.orders.tables import LINE_AMOUNT
 
 
@@ -24,21 +23,17 @@ def steps_suffix(variant_id: str) -> str:
     """  # noqa: S608 - constants
 
 
-_LINE_COLUMNS: Final = """
-    position, product_id, variant_id, quantity, unit_price, cost, net, exact_quantity, exact_cost,
-    amount
-"""
+_LINE_COLUMNS: Final = (
+    f"position, product_id, variant_id, quantity, {LINE_AMOUNT} AS amount, cost, net"
+)
 LINES: Final = f"""
-    SELECT position, product_id, variant_id, {exact_sql("quantity")} AS quantity,
-           {LINE_AMOUNT} AS amount, {exact_sql("cost")} AS cost, net
-    FROM (
-        SELECT {_LINE_COLUMNS} FROM order_lines
-        WHERE tenant_id = :tenant AND order_id = o.id AND o.lines IS NULL
-        UNION ALL
-        SELECT {_LINE_COLUMNS} FROM jsonb_to_recordset(o.lines) l (
-            position int, product_id uuid, variant_id uuid, quantity int, unit_price int8,
-            cost int8, net int8, exact_quantity numeric, exact_cost numeric, amount int8)
-    ) stored OFFSET 0
+    SELECT {_LINE_COLUMNS} FROM order_lines
+    WHERE tenant_id = :tenant AND order_id = o.id AND o.lines IS NULL
+    UNION ALL
+    SELECT {_LINE_COLUMNS} FROM jsonb_to_recordset(o.lines) l (
+        position int, product_id uuid, variant_id uuid, quantity numeric, unit_price numeric,
+        cost numeric, net int8, amount int8)
+    OFFSET 0
 """  # noqa: S608 - constants
 """The lines of the sale ``o``."""
 

@@ -44,7 +44,7 @@ from commerce_agent.infrastructure.persistence.reports.totals import (
     TOTALS_OF_PERIOD,
     period_parts,
 )
-from commerce_agent.infrastructure.persistence.tables import EXACT_VARIANTS, customers
+from commerce_agent.infrastructure.persistence.tables import customers
 from shared.persistence.unit_of_work import Transaction
 
 _TOTALS: Final = text(
@@ -72,11 +72,11 @@ _COSTS: Final = text(
     ), costed AS MATERIALIZED (
         SELECT v.product_id, sold.steps, coalesce({_FIRST_COST.format(variant="v")}, (
                    SELECT v.pack_count * {_FIRST_COST.format(variant="base")}
-                   FROM {EXACT_VARIANTS} base
+                   FROM variants base
                    WHERE v.pack_sku IS NOT NULL AND tenant_id = :tenant AND sku = v.pack_sku
                )) AS cost
         FROM sold, LATERAL (
-            SELECT id, product_id, cost, pack_sku, pack_count FROM {EXACT_VARIANTS} v
+            SELECT id, product_id, cost, pack_sku, pack_count FROM variants v
             WHERE tenant_id = :tenant AND id = sold.id OFFSET 0) v
     )
     SELECT (SELECT coalesce(sum(round(steps * cost)), 0)::bigint FROM costed) AS first_costs,
@@ -87,7 +87,7 @@ _COSTS: Final = text(
             WHERE tenant_id = :tenant AND created_at >= :start
               AND counted_at BETWEEN :start AND :end) AS stock_losses,
            (SELECT CASE WHEN bool_and(cost IS NOT NULL) THEN round(sum(on_hand * cost))::bigint END
-            FROM {EXACT_VARIANTS} v
+            FROM variants v
             WHERE tenant_id = :tenant AND track_stock AND on_hand > 0) AS stock_value
     """  # noqa: S608 - constants
 )

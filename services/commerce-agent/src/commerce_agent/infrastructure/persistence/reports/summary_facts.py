@@ -18,7 +18,7 @@ from commerce_agent.domain.value_objects.order_status import PAID_STATUSES
 from commerce_agent.infrastructure.persistence.orders.debt_rule import IS_DEBT
 from commerce_agent.infrastructure.persistence.orders.departures import LEFT_AT
 from commerce_agent.infrastructure.persistence.orders.sale_kinds import counts_as_sale_sql
-from commerce_agent.infrastructure.persistence.orders.tables import EXACT_LINES, orders
+from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.payments.tables import IS_NOT_SIMULATED
 from commerce_agent.infrastructure.persistence.reports.cash_entries import FIRST_REFUND_AT
 from commerce_agent.infrastructure.persistence.reports.order_facts import ENTRIES_OF_ORDER
@@ -225,7 +225,7 @@ SUMMARY_FIGURES: Final = f"""
             SELECT position, variant_id, quantity, cost,
                    coalesce(net, amount, unit_price * quantity) AS net,
                    position = min(position) OVER (PARTITION BY variant_id) AS is_first_of_variant
-            FROM {EXACT_LINES} l WHERE tenant_id = :tenant AND order_id = o.id
+            FROM order_lines l WHERE tenant_id = :tenant AND order_id = o.id
         ) l, LATERAL ({_UNITS_GONE}) gone (at, units), LATERAL (
             SELECT '{FLOWS}', 'cost', round(l.cost * gone.units) WHERE l.cost IS NOT NULL
             UNION ALL

@@ -7,7 +7,6 @@ from sqlalchemy import (
     Column,
     Date,
     Index,
-    Integer,
     PrimaryKeyConstraint,
     SmallInteger,
     Table,
@@ -16,8 +15,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import JSONB, UUID
 
-from commerce_agent.infrastructure.persistence.base.exact import exact_twins
-from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import EXACT, belongs_to, metadata, tenant_id, timestamp_column
 
 sale_entries = Table(
     "sale_entries",
@@ -49,8 +47,7 @@ stock_losses = Table(
     tenant_id(),
     Column("id", UUID, nullable=False),
     Column("variant_id", UUID, nullable=False),
-    Column("units", Integer, nullable=False),
-    *exact_twins("units"),
+    Column("units", EXACT, nullable=False),
     Column("cost", BigInteger, nullable=False),
     timestamp_column("counted_at", required=True),
     Column("count_id", UUID),

@@ -18,7 +18,6 @@ from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.infrastructure.persistence.catalogue.sales import SALE_LASTS
 from commerce_agent.infrastructure.persistence.catalogue.sellable import sellable_sql
 from commerce_agent.infrastructure.persistence.catalogue.values import pack_unit_sql, to_pack_unit
-from commerce_agent.infrastructure.persistence.tables import EXACT_VARIANTS
 from shared.kernel.exact import exact
 from shared.kernel.json_codec import decode_json
 from shared.kernel.money import Price
@@ -32,7 +31,7 @@ def catalogue_sql(max_variants: int) -> str:
                p.option_groups <> '[]' OR v.quantity_prices <> '[]' OR p.min_quantity > 1
                    OR p.lead_days > 0 OR p.deposit <> '{{}}' AS has_terms
         FROM products p, LATERAL (
-            SELECT * FROM {EXACT_VARIANTS} v
+            SELECT * FROM variants v
             WHERE tenant_id = :tenant AND product_id = p.id AND active OFFSET 0) AS v
         WHERE p.tenant_id = :tenant AND p.active
         LIMIT {max_variants + 1})
