@@ -9,10 +9,10 @@ from uuid import UUID
 
 from shared.kernel.exact import json_number, nearest, nearest_count, with_decimals
 from shared.kernel.ids import TenantId
+from shared.kernel.record import Frozen
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
-class DomainEvent:
+class DomainEvent(Frozen):
     """A fact, named in the past tense. A ``name`` and ``version`` never change their meaning."""
 
     name: ClassVar[str]

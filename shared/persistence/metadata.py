@@ -1,4 +1,4 @@
-"""The SQLAlchemy MetaData of all tables, and builders for common columns, keys and indexes."""
+"""The SQLAlchemy MetaData of all tables, and builders for tables, columns, keys and indexes."""
 
 from collections.abc import Iterable
 from decimal import Decimal
@@ -12,10 +12,12 @@ from sqlalchemy import (
     Index,
     MetaData,
     Numeric,
+    Table,
     TypeDecorator,
     text,
 )
 from sqlalchemy.dialects.postgresql import UUID
+from sqlalchemy.schema import SchemaItem
 
 from shared.kernel.exact import Exact, exact
 
@@ -57,6 +59,16 @@ def sql_list(members: Iterable[str]) -> str:
 def tenant_id(**options: Any) -> Column[Any]:
     """Build the ``tenant_id`` column, which leads every key and drives row-level security."""
     return Column("tenant_id", UUID, nullable=False, **options)
+
+
+def tenant_table(name: str, *items: SchemaItem) -> Table:
+    """Build a table whose key is ``tenant_id`` and the given columns with ``primary_key``."""
+    return Table(name, metadata, tenant_id(primary_key=True), *items)
+
+
+def entity_table(name: str, *items: SchemaItem) -> Table:
+    """Build a table whose key is ``tenant_id`` and a UUID ``id``."""
+    return tenant_table(name, Column("id", UUID, primary_key=True), *items)
 
 
 def timestamp_column(name: str, *, required: bool = False, now: bool = False) -> Column[Any]:

@@ -15,7 +15,6 @@ from sqlalchemy import (
     Index,
     Integer,
     LargeBinary,
-    PrimaryKeyConstraint,
     SmallInteger,
     Table,
     Text,
@@ -27,11 +26,13 @@ from sqlalchemy.types import UserDefinedType
 
 from shared.persistence.metadata import (
     belongs_to,
+    entity_table,
     full_text_index,
     lookup_index,
     metadata,
     retention_index,
     tenant_id,
+    tenant_table,
     timestamp_column,
 )
 
@@ -92,11 +93,8 @@ tenants = Table(
     CheckConstraint("slug ~ '^[a-z0-9][a-z0-9-]{0,62}$'", name="slug"),
 )
 
-channels = Table(
+channels = entity_table(
     "channels",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("kind", Text, nullable=False),
     Column("name", Text, nullable=False),
     Column("session", Text, nullable=False),
@@ -147,7 +145,6 @@ channels = Table(
     Column("keeps_session", Boolean, nullable=False, server_default=text("false")),
     timestamp_column("shut_down_at"),
     timestamp_column("shutdown_failing_since"),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tenants"),
     Index(
         "uq_channels_tenant_id_name",
@@ -285,11 +282,9 @@ heartbeats = Table(
     timestamp_column("beat_at", required=True),
 )
 
-model_health = Table(
+model_health = tenant_table(
     "model_health",
-    metadata,
-    tenant_id(),
-    Column("role", Text, nullable=False),
+    Column("role", Text, primary_key=True),
     Column("model", Text, nullable=False, server_default=""),
     Column("is_platform_model", Boolean, nullable=False, server_default=text("false")),
     Column("retires_on", Date),
@@ -301,31 +296,25 @@ model_health = Table(
     Column("is_suspect", Boolean, nullable=False, server_default=text("false")),
     Column("is_unreachable", Boolean, nullable=False, server_default=text("false")),
     timestamp_column("check_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "role"),
     belongs_to("tenants", ondelete="CASCADE"),
 )
 """The state of each shop's chat model and checking model. The commerce agent writes it."""
 
-service_failures = Table(
+service_failures = tenant_table(
     "service_failures",
-    metadata,
-    tenant_id(),
-    Column("service", Text, nullable=False),
-    Column("subject_id", UUID, nullable=False),
-    Column("is_minor", Boolean, nullable=False),
+    Column("service", Text, primary_key=True),
+    Column("subject_id", UUID, primary_key=True),
+    Column("is_minor", Boolean, primary_key=True),
     Column("name", Text, nullable=False),
     Column("cause", Text, nullable=False),
     timestamp_column("failing_since", now=True),
     timestamp_column("expires_at", required=True),
-    PrimaryKeyConstraint("tenant_id", "service", "subject_id", "is_minor"),
     belongs_to("tenants", ondelete="CASCADE"),
 )
 """The outside services whose last call failed. The subject is the shop, if it has only one."""
 
-bank_feeds = Table(
+bank_feeds = tenant_table(
     "bank_feeds",
-    metadata,
-    tenant_id(),
     Column("id", UUID, nullable=False),
     Column("provider", Text, nullable=False, server_default="moota"),
     Column("token_ciphertext", LargeBinary, nullable=False),
@@ -342,7 +331,6 @@ bank_feeds = Table(
     timestamp_column("bad_signature_at"),
     Column("problem", Text),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id"),
     belongs_to("tenants", ondelete="CASCADE"),
 )
 """Each shop's connection to a bank feed. The health check reads only ``problem``."""
@@ -379,11 +367,8 @@ domain_events = Table(
     Index("ix_domain_events_activity", "conversation_key", "id", postgresql_where=text(ACTIVITY)),
 )
 
-sends = Table(
+sends = entity_table(
     "sends",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("channel_id", UUID, nullable=False),
     Column("conversation_id", UUID, nullable=False),
     Column("seq", BigInteger, nullable=False),
@@ -419,7 +404,6 @@ sends = Table(
     Column("notice", JSONB(none_as_null=True)),
     Column("activity_id", UUID),
     timestamp_column("checked_at"),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("channels", "channel_id"),
     UniqueConstraint("tenant_id", "conversation_id", "seq"),
     lookup_index("ix_sends_reserved", "reserved_id"),
@@ -464,32 +448,26 @@ under its number's rate limit. From ``quiet_from`` on, quiet hours forbid claimi
 ``released_by`` exempts a message from the claim's limit of an hour.
 """
 
-simulator_customers = Table(
+simulator_customers = tenant_table(
     "simulator_customers",
-    metadata,
-    tenant_id(),
-    Column("channel_id", UUID, nullable=False),
-    Column("address", Text, nullable=False),
+    Column("channel_id", UUID, primary_key=True),
+    Column("address", Text, primary_key=True),
     Column("name", Text, nullable=False),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "channel_id", "address"),
     belongs_to("channels", "channel_id"),
 )
 """Simulated customers, with their WhatsApp display names."""
 
-simulator_messages = Table(
+simulator_messages = tenant_table(
     "simulator_messages",
-    metadata,
-    tenant_id(),
-    Column("channel_id", UUID, nullable=False),
-    Column("native_id", Text, nullable=False),
+    Column("channel_id", UUID, primary_key=True),
+    Column("native_id", Text, primary_key=True),
     Column("address", Text, nullable=False),
     Column("from_customer", Boolean, nullable=False),
     Column("body", Text, nullable=False, server_default=""),
     Column("content", JSONB, nullable=False, server_default=text("'{}'")),
     timestamp_column("seen_at"),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "channel_id", "native_id"),
     belongs_to("channels", "channel_id"),
     Index(
         "ix_simulator_messages_chat",
@@ -505,26 +483,19 @@ simulator_messages = Table(
 It stands in for WhatsApp's own storage on a simulator channel. Business code never reads it.
 """
 
-job_batches = Table(
+job_batches = entity_table(
     "job_batches",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("total", Integer, nullable=False),
     Column("metadata", JSONB, nullable=False, server_default=text("'{}'")),
     timestamp_column("created_at", now=True),
     Column("template_ids", ARRAY(UUID)),
     timestamp_column("cancelled_at"),
-    PrimaryKeyConstraint("tenant_id", "id"),
     CheckConstraint("total >= 1", name="total"),
 )
 """Jobs that belong together. They use the prompt templates that were published at its creation."""
 
-jobs = Table(
+jobs = entity_table(
     "jobs",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("status", Text, nullable=False, server_default="QUEUED"),
     Column("prompt", Text, nullable=False),
     Column("config_name", Text, nullable=False),
@@ -566,7 +537,6 @@ jobs = Table(
     Column("answered_by", Text),
     Column("request_digest", UUID),
     Column("waiters", Integer, nullable=False, server_default="1"),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("job_batches", "batch_id"),
     lookup_index("ix_jobs_request_digest", "request_digest"),
     Index("ix_jobs_with_files", "tenant_id", postgresql_where=text("file_paths is not null")),
@@ -619,11 +589,8 @@ There is no index on ``metadata``, because ``@>`` is not leakproof and cannot us
 row-level security; the filter scans a tenant's jobs in list order.
 """
 
-job_attempts = Table(
+job_attempts = entity_table(
     "job_attempts",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("job_id", UUID, nullable=False),
     Column("run", BigInteger, nullable=False),
     Column("number", Integer, nullable=False),
@@ -640,7 +607,6 @@ job_attempts = Table(
     Column("output", Text),
     Column("verdict", Text),
     Column("route_reason", Text),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("jobs", "job_id", ondelete="CASCADE"),
     UniqueConstraint("tenant_id", "job_id", "number"),
     CheckConstraint("agent ~ '^[a-z][a-z0-9_]*$'", name="agent"),

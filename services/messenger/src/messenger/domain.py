@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
 from random import Random
-from typing import Any, ClassVar
+from typing import Any
 from uuid import UUID
 
 from shared.channels.capabilities import Capabilities, capabilities_of
@@ -212,34 +212,31 @@ def resend_delay(age: timedelta, random: Random) -> timedelta:
     return duration * random.uniform(0.8, 1.2)
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class ChannelStateChanged(DomainEvent):
     """A channel disconnected or reconnected.
 
     The commerce agent emits the same event if a WAHA webhook reports the change first.
     """
 
-    name: ClassVar[str] = "channel.state_changed"
+    name = "channel.state_changed"
 
     channel_id: UUID
     state: str
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class AttentionNeeded(DomainEvent):
     """A conversation needs a person. The commerce agent emits the same event."""
 
-    name: ClassVar[str] = "conversation.attention_needed"
+    name = "conversation.attention_needed"
 
     conversation_id: UUID
     reason: str
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class ConversationReopened(DomainEvent):
     """The commerce agent's event for a change of status, as a failed message causes it."""
 
-    name: ClassVar[str] = "conversation.moved"
+    name = "conversation.moved"
 
     conversation_id: UUID
     before: str

@@ -2,7 +2,6 @@
 
 import asyncio
 from collections.abc import AsyncIterator
-from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import ClassVar
 
@@ -21,7 +20,6 @@ TENANT = TenantId(new_id())
 TASK = Task(queue=Queue.CRM_TASKS, kind="brew", key="k")
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class CoffeeBrewed(DomainEvent):
     name: ClassVar[str] = "coffee.brewed"
     version: ClassVar[int] = 3

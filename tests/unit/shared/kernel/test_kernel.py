@@ -50,7 +50,6 @@ def test_every_error_has_a_code_of_its_own() -> None:
     assert len({kind.code for kind in ours}) == len(ours)
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class CupFilled(DomainEvent):
     name: ClassVar[str] = "cup.filled"
     cup_id: UUID

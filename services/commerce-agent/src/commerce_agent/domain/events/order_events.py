@@ -1,6 +1,5 @@
 """Domain events of orders. Amounts are in minor units."""
 
-from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, ClassVar
 
@@ -9,80 +8,70 @@ from shared.kernel.events import DomainEvent
 from shared.kernel.exact import Exact
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderEvent(DomainEvent):
     order_id: OrderId
     customer_id: CustomerId
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderStarted(OrderEvent):
-    name: ClassVar[str] = "order.started"
+    name = "order.started"
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderLineSet(OrderEvent):
     """A variant's quantity over all its lines was set; 0 means that it was removed."""
 
-    name: ClassVar[str] = "order.line_set"
+    name = "order.line_set"
 
     variant_id: VariantId
     quantity: Exact
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderRepriced(OrderEvent):
     """Lines were updated to the shop's current prices."""
 
-    name: ClassVar[str] = "order.repriced"
+    name = "order.repriced"
 
     variant_ids: tuple[VariantId, ...]
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderDealProposed(OrderEvent):
     """A discount or shipping fee from the chat waits for approval."""
 
-    name: ClassVar[str] = "order.deal_proposed"
+    name = "order.deal_proposed"
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderApprovalRequested(OrderEvent):
     """The customer has agreed to an order that staff must approve before it is placed."""
 
-    name: ClassVar[str] = "order.approval_requested"
+    name = "order.approval_requested"
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderApprovalDecided(OrderEvent):
     """Staff have approved or declined an order without prepayment."""
 
-    name: ClassVar[str] = "order.approval_decided"
+    name = "order.approval_decided"
 
     is_approved: bool
     actor: str
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderPaymentQuestioned(OrderEvent):
     """Staff are asked whether the order was paid, before its customer is asked to pay."""
 
-    name: ClassVar[str] = "order.payment_questioned"
+    name = "order.payment_questioned"
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderDealDecided(OrderEvent):
     """A deal no longer waits; ``status`` is a `DealStatus`."""
 
-    name: ClassVar[str] = "order.deal_decided"
+    name = "order.deal_decided"
 
     status: str
     actor: str
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderConfirmed(OrderEvent):
-    name: ClassVar[str] = "order.confirmed"
+    name = "order.confirmed"
 
     number: str
     amount: int
@@ -93,18 +82,16 @@ class OrderConfirmed(OrderEvent):
     """It was placed and handed over in one step, paid or on a tab, so nobody is told of it."""
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderHoldExtended(OrderEvent):
     """The stock reservation was extended."""
 
-    name: ClassVar[str] = "order.hold_extended"
+    name = "order.hold_extended"
 
     expires_at: datetime
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderPaid(OrderEvent):
-    name: ClassVar[str] = "order.paid"
+    name = "order.paid"
 
     number: str
     amount: int
@@ -114,11 +101,10 @@ class OrderPaid(OrderEvent):
     at_counter: bool = False
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderPartPaid(OrderEvent):
     """``amount`` was applied to the order, and ``amount_due`` is still to pay."""
 
-    name: ClassVar[str] = "order.part_paid"
+    name = "order.part_paid"
 
     number: str
     amount: int
@@ -128,43 +114,39 @@ class OrderPartPaid(OrderEvent):
     """The shop held the money already, as in an exchange or a correction."""
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderRestRequested(OrderEvent):
     """The customer is asked for the rest. ``actor`` is empty if staff did not ask."""
 
-    name: ClassVar[str] = "order.rest_requested"
+    name = "order.rest_requested"
 
     number: str
     actor: str
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderRestOverdue(OrderEvent):
     """The day on which ``amount_due`` was due is over."""
 
-    name: ClassVar[str] = "order.rest_overdue"
+    name = "order.rest_overdue"
 
     number: str
     amount_due: int
     currency: str
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderCreditGranted(OrderEvent):
     """Staff let the goods leave before they are paid, or moved the due date."""
 
-    name: ClassVar[str] = "order.credit_granted"
+    name = "order.credit_granted"
 
     number: str
     due_at: datetime
     actor: str
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderWrittenOff(OrderEvent):
     """Staff gave up a part of the total; ``kind`` is a `WriteOffKind`."""
 
-    name: ClassVar[str] = "order.written_off"
+    name = "order.written_off"
 
     number: str
     kind: str
@@ -173,11 +155,10 @@ class OrderWrittenOff(OrderEvent):
     actor: str
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderCorrected(OrderEvent):
     """A placed order was corrected. Its total went from ``previous_amount`` to ``amount``."""
 
-    name: ClassVar[str] = "order.corrected"
+    name = "order.corrected"
 
     number: str
     amount: int
@@ -189,32 +170,28 @@ class OrderCorrected(OrderEvent):
     """Each value's ``field``, ``old`` and ``new``. Personal, so webhooks leave it out."""
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderCorrectionRequested(OrderEvent):
-    name: ClassVar[str] = "order.correction_requested"
+    name = "order.correction_requested"
 
     number: str
     cancels: bool = False
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderCorrectionDeclined(OrderEvent):
-    name: ClassVar[str] = "order.correction_declined"
+    name = "order.correction_declined"
 
     number: str
     actor: str
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderExpired(OrderEvent):
-    name: ClassVar[str] = "order.expired"
+    name = "order.expired"
 
     number: str
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderCancelled(OrderEvent):
-    name: ClassVar[str] = "order.cancelled"
+    name = "order.cancelled"
     REPLACED_BY: ClassVar[str] = "Replaced by "
     """How the platform's ``reason`` begins if an order's number follows. Stored events have it."""
 
@@ -222,28 +199,25 @@ class OrderCancelled(OrderEvent):
     reason: str
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderPrepared(OrderEvent):
     """The shop started processing the order."""
 
-    name: ClassVar[str] = "order.processing"
+    name = "order.processing"
 
     number: str
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderShipped(OrderEvent):
-    name: ClassVar[str] = "order.shipped"
+    name = "order.shipped"
 
     number: str
     tracking: str
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderTrackingSet(OrderEvent):
     """The tracking number was added, corrected or removed, other than by shipping the order."""
 
-    name: ClassVar[str] = "order.tracking_set"
+    name = "order.tracking_set"
 
     number: str
     is_shipped: bool
@@ -251,90 +225,80 @@ class OrderTrackingSet(OrderEvent):
     """As in `OrderCorrected`, if the order had a tracking number before."""
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderDelivered(OrderEvent):
-    name: ClassVar[str] = "order.delivered"
+    name = "order.delivered"
 
     number: str
     at_counter: bool = False
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderDeliveredSilently(OrderDelivered):
     """A delivery that causes no message. It is a subclass, because a field would be published."""
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderRefunded(OrderEvent):
-    name: ClassVar[str] = "order.refunded"
+    name = "order.refunded"
 
     number: str
     amount: int
     currency: str
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderResumed(OrderEvent):
     """The refund that had ended the order was reversed, so it is paid again."""
 
-    name: ClassVar[str] = "order.resumed"
+    name = "order.resumed"
 
     number: str
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderRestored(OrderEvent):
     """An undo took a step back, such as a hand-over, a waiver or a cancellation."""
 
-    name: ClassVar[str] = "order.restored"
+    name = "order.restored"
 
     number: str
     actor: str
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderReversed(OrderEvent):
     """The provider reversed the order's payment."""
 
-    name: ClassVar[str] = "order.reversed"
+    name = "order.reversed"
 
     number: str
     amount: int
     currency: str
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderReopened(OrderEvent):
     """The order's recorded payment was reversed, and it waits for payment again."""
 
-    name: ClassVar[str] = "order.reopened"
+    name = "order.reopened"
 
     number: str
     expires_at: datetime | None
     """``None`` if the order no longer expires."""
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderReturned(OrderEvent):
     """An unpaid parcel was refused or not collected, and is back in stock."""
 
-    name: ClassVar[str] = "order.returned"
+    name = "order.returned"
 
     number: str
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderProofReceived(OrderEvent):
     """The customer sent a payment proof, which staff have to check."""
 
-    name: ClassVar[str] = "order.proof_received"
+    name = "order.proof_received"
 
     number: str
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderProofRejected(OrderEvent):
-    name: ClassVar[str] = "order.proof_rejected"
+    name = "order.proof_rejected"
 
     number: str
     actor: str

@@ -1,8 +1,6 @@
 """Domain events of payments and payment accounts. Amounts are in minor units."""
 
-from dataclasses import dataclass
 from datetime import datetime
-from typing import ClassVar
 
 from commerce_agent.domain.value_objects.ids import (
     CustomerId,
@@ -14,27 +12,24 @@ from commerce_agent.domain.value_objects.ids import (
 from shared.kernel.events import DomainEvent
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class PaymentEvent(DomainEvent):
     payment_id: PaymentId
     order_id: OrderId
     reference: str
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class PaymentStarted(PaymentEvent):
-    name: ClassVar[str] = "payment.started"
+    name = "payment.started"
 
     amount: int
     currency: str
     closes_at: datetime
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class PaymentRecorded(PaymentEvent):
     """Staff recorded money that they took outside a provider."""
 
-    name: ClassVar[str] = "payment.recorded"
+    name = "payment.recorded"
 
     amount: int
     currency: str
@@ -42,11 +37,10 @@ class PaymentRecorded(PaymentEvent):
     actor: str
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class PaymentReceived(PaymentEvent):
     """Money was received; ``applied`` is true if it pays for the order."""
 
-    name: ClassVar[str] = "payment.received"
+    name = "payment.received"
 
     amount: int
     currency: str
@@ -57,11 +51,10 @@ class PaymentReceived(PaymentEvent):
     """The part of the amount that the provider keeps, if it said so."""
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class PaymentApplied(PaymentEvent):
     """Unapplied money now pays ``applied_to``. A negative amount was taken off that order."""
 
-    name: ClassVar[str] = "payment.applied"
+    name = "payment.applied"
 
     applied_to: OrderId
     amount: int
@@ -69,11 +62,10 @@ class PaymentApplied(PaymentEvent):
     actor: str
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class PaymentRefunded(PaymentEvent):
     """A refund completed; ``amount`` covers this refund only."""
 
-    name: ClassVar[str] = "payment.refunded"
+    name = "payment.refunded"
 
     amount: int
     currency: str
@@ -83,11 +75,10 @@ class PaymentRefunded(PaymentEvent):
     reason: str
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class PaymentRefundReversed(PaymentEvent):
     """Staff took back a refund that they had recorded by mistake."""
 
-    name: ClassVar[str] = "payment.refund_reversed"
+    name = "payment.refund_reversed"
 
     amount: int
     currency: str
@@ -95,53 +86,47 @@ class PaymentRefundReversed(PaymentEvent):
     reason: str
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class PaymentReversed(PaymentEvent):
     """The provider reversed a payment that it had confirmed, or ``actor`` a recorded one."""
 
-    name: ClassVar[str] = "payment.reversed"
+    name = "payment.reversed"
 
     amount: int
     currency: str
     actor: str = ""
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class PaymentDisputed(PaymentEvent):
-    name: ClassVar[str] = "payment.disputed"
+    name = "payment.disputed"
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class PaymentEnded(PaymentEvent):
     """The attempt ended without payment; ``status`` is the resulting status."""
 
-    name: ClassVar[str] = "payment.ended"
+    name = "payment.ended"
 
     status: str
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class PaymentAccountAdded(DomainEvent):
-    name: ClassVar[str] = "payment_account.added"
+    name = "payment_account.added"
 
     account_id: PaymentAccountId
     provider: str
     is_production: bool
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class PaymentAccountUpdated(DomainEvent):
-    name: ClassVar[str] = "payment_account.updated"
+    name = "payment_account.updated"
 
     account_id: PaymentAccountId
     fields: tuple[str, ...]
 
 
-@dataclass(frozen=True, kw_only=True, slots=True)
 class CustomerProofUnmatched(DomainEvent):
     """A customer sent a payment proof that matches no order and no recap."""
 
-    name: ClassVar[str] = "customer.proof_unmatched"
+    name = "customer.proof_unmatched"
 
     customer_id: CustomerId
     proof_id: MessageId

@@ -12,8 +12,6 @@ from sqlalchemy import (
     ColumnElement,
     Integer,
     LargeBinary,
-    PrimaryKeyConstraint,
-    Table,
     Text,
     Uuid,
     delete,
@@ -35,21 +33,18 @@ from commerce_agent.application.ports.imports.import_store import (
 from commerce_agent.application.tasks import list_reading_task
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
-from shared.persistence.metadata import metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import tenant_table, timestamp_column
 from shared.persistence.unit_of_work import Transaction
 
-import_runs = Table(
+import_runs = tenant_table(
     "import_runs",
-    metadata,
-    tenant_id(),
-    Column("id", Uuid, nullable=False),
+    Column("id", Uuid, primary_key=True),
     Column("kind", Text, nullable=False),
     Column("attempt", Integer, nullable=False),
     Column("file", LargeBinary),
     Column("run", LargeBinary, nullable=False),
     timestamp_column("updated_at", now=True),
     Column("pictures", ARRAY(LargeBinary)),
-    PrimaryKeyConstraint("tenant_id", "id"),
 )
 """Files in the import wizard, deleted after a day.
 

@@ -8,7 +8,6 @@ from sqlalchemy import (
     Column,
     Index,
     Integer,
-    PrimaryKeyConstraint,
     RowMapping,
     Table,
     Text,
@@ -43,30 +42,29 @@ from shared.kernel.exact import Exact
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Price
 from shared.persistence.mapping import from_row
-from shared.persistence.metadata import EXACT, belongs_to, metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import (
+    EXACT,
+    belongs_to,
+    tenant_table,
+    timestamp_column,
+)
 
-price_lists = Table(
+price_lists = tenant_table(
     "price_lists",
-    metadata,
-    tenant_id(),
-    Column("id", Uuid, nullable=False),
+    Column("id", Uuid, primary_key=True),
     Column("name", Text, nullable=False),
     Column("basis_points", Integer, nullable=False),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tenants"),
     UniqueConstraint("tenant_id", "name"),
 )
 
-list_prices = Table(
+list_prices = tenant_table(
     "price_list_prices",
-    metadata,
-    tenant_id(),
-    Column("price_list_id", Uuid, nullable=False),
-    Column("variant_id", Uuid, nullable=False),
+    Column("price_list_id", Uuid, primary_key=True),
+    Column("variant_id", Uuid, primary_key=True),
     Column("price", EXACT, nullable=False),
-    PrimaryKeyConstraint("tenant_id", "price_list_id", "variant_id"),
     belongs_to(
         "price_lists", "price_list_id", ondelete="CASCADE", name="fk_price_list_prices_list"
     ),
@@ -75,13 +73,10 @@ list_prices = Table(
     Index("ix_price_list_prices_variant", "tenant_id", "variant_id"),
 )
 
-list_customers = Table(
+list_customers = tenant_table(
     "price_list_customers",
-    metadata,
-    tenant_id(),
-    Column("customer_id", Uuid, nullable=False),
+    Column("customer_id", Uuid, primary_key=True),
     Column("price_list_id", Uuid, nullable=False),
-    PrimaryKeyConstraint("tenant_id", "customer_id"),
     belongs_to(
         "price_lists", "price_list_id", ondelete="CASCADE", name="fk_price_list_customers_list"
     ),

@@ -8,9 +8,7 @@ from sqlalchemy import (
     Column,
     Index,
     Integer,
-    PrimaryKeyConstraint,
     RowMapping,
-    Table,
     Text,
     Uuid,
     select,
@@ -40,17 +38,14 @@ from shared.persistence.mapping import from_row, to_row
 from shared.persistence.metadata import (
     belongs_to,
     lookup_index,
-    metadata,
     sql_list,
-    tenant_id,
+    tenant_table,
     timestamp_column,
 )
 
-shipments = Table(
+shipments = tenant_table(
     "shipments",
-    metadata,
-    tenant_id(),
-    Column("id", Uuid, nullable=False),
+    Column("id", Uuid, primary_key=True),
     Column("order_id", Uuid, nullable=False),
     Column("provider", Text, nullable=False),
     Column("courier", Text, nullable=False),
@@ -74,7 +69,6 @@ shipments = Table(
     timestamp_column("check_at"),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("orders", "order_id"),
     Index("ix_shipments_order", "order_id"),
     Index(

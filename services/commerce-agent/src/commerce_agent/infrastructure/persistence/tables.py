@@ -25,22 +25,21 @@ from shared.persistence.metadata import (
     EXACT,
     NOW,
     belongs_to,
+    entity_table,
     full_text_index,
     lookup_index,
     metadata,
     retention_index,
     tenant_id,
+    tenant_table,
     timestamp_column,
 )
 from shared.persistence.tables import Xid8
 
 WAS_EVER_PRIVATE_SQL = "ai_mode = 'private' or private_until is not null"
 
-customers = Table(
+customers = entity_table(
     "customers",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("name", Text),
     Column("phone", Text),
     Column("address", Text),
@@ -64,7 +63,6 @@ customers = Table(
     Column("stays_readable", Boolean, nullable=False, server_default=text("false")),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tenants"),
     Index("ix_customers_tenant_id_phone", "tenant_id", "phone"),
     lookup_index("ix_customers_marketing_withdrawn", "marketing_withdrawn_at"),
@@ -76,14 +74,11 @@ customers = Table(
 ``former_addresses`` were theirs until ``moved_at``, when their WhatsApp account last moved.
 """
 
-customer_aliases = Table(
+customer_aliases = tenant_table(
     "customer_aliases",
-    metadata,
-    tenant_id(),
-    Column("address", Text, nullable=False),
+    Column("address", Text, primary_key=True),
     Column("customer_id", UUID, nullable=False),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "address"),
     belongs_to("customers", "customer_id"),
     Index("ix_customer_aliases_hidden", "tenant_id", postgresql_where=text("address like '%@lid'")),
     Index("ix_customer_aliases_customer", "tenant_id", "customer_id"),
@@ -100,11 +95,8 @@ HAS_AGREED_SQL = "status = 'open' and agreed_at is not null"
 
 IS_UNREVIEWED_SQL = "reviewed_at is null or reviewed_at < last_message_at"
 
-conversations = Table(
+conversations = entity_table(
     "conversations",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("channel_id", UUID, nullable=False),
     Column("customer_id", UUID, nullable=False),
     Column("address", Text, nullable=False),
@@ -160,7 +152,6 @@ conversations = Table(
     Column("failed_readings", Integer, nullable=False, server_default="0"),
     timestamp_column("redirected_at"),
     timestamp_column("reviewed_at"),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("channels", "channel_id"),
     belongs_to("customers", "customer_id"),
     UniqueConstraint("tenant_id", "channel_id", "customer_id"),
@@ -216,11 +207,8 @@ is the code of the error that stops the AI from replying. ``handover`` holds the
 reason, summary and team. ``attention`` is null or lists values of `Attention`.
 """
 
-messages = Table(
+messages = entity_table(
     "messages",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("channel_id", UUID, nullable=False),
     Column("conversation_id", UUID, nullable=False),
     Column("direction", Text, nullable=False),
@@ -241,7 +229,6 @@ messages = Table(
     timestamp_column("received_at", now=True),
     timestamp_column("edited_at"),
     timestamp_column("revoked_at"),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("channels", "channel_id"),
     belongs_to("conversations", "conversation_id"),
     UniqueConstraint("tenant_id", "channel_id", "direction", "kind", "native_id"),
@@ -277,17 +264,13 @@ messages = Table(
 )
 """Customer messages, and staff messages typed on the phone. Pending if ``answered_how`` is null."""
 
-message_anomalies = Table(
+message_anomalies = entity_table(
     "message_anomalies",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("channel_id", UUID, nullable=False),
     Column("message_id", UUID, nullable=False),
     Column("inbox_id", UUID, nullable=False),
     Column("reason", Text, nullable=False),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     UniqueConstraint("tenant_id", "inbox_id"),
 )
 """Messages that reuse a WhatsApp id with another sender or content.
@@ -295,25 +278,19 @@ message_anomalies = Table(
 Senders choose ids, so this may be an attack. It is recorded for review and changes nothing.
 """
 
-early_events = Table(
+early_events = tenant_table(
     "early_events",
-    metadata,
-    tenant_id(),
-    Column("channel_id", UUID, nullable=False),
-    Column("native_id", Text, nullable=False),
-    Column("kind", Text, nullable=False),
+    Column("channel_id", UUID, primary_key=True),
+    Column("native_id", Text, primary_key=True),
+    Column("kind", Text, primary_key=True),
     Column("body", JSONB, nullable=False),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "channel_id", "native_id", "kind"),
     CheckConstraint("kind in ('revoked', 'edited', 'ack', 'reaction', 'broadcast')", name="kind"),
 )
 """Events about a message that has not arrived yet. They are applied when it arrives."""
 
-turns = Table(
+turns = entity_table(
     "turns",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("conversation_id", UUID, nullable=False),
     Column("state", Text, nullable=False, server_default="open"),
     Column("outcome", Text),
@@ -328,7 +305,6 @@ turns = Table(
     Column("tokens_out", Integer, nullable=False, server_default="0"),
     timestamp_column("started_at", now=True),
     timestamp_column("ended_at"),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("conversations", "conversation_id"),
     Index(
         "uq_turns_open",
@@ -344,13 +320,11 @@ turns = Table(
     retention_index("turns", "ended_at", "ended_at is not null and journal_removed_at is null"),
 )
 
-turn_steps = Table(
+turn_steps = tenant_table(
     "turn_steps",
-    metadata,
-    tenant_id(),
-    Column("turn_id", UUID, nullable=False),
-    Column("step", Integer, nullable=False),
-    Column("call", Integer, nullable=False, server_default="0"),
+    Column("turn_id", UUID, primary_key=True),
+    Column("step", Integer, primary_key=True),
+    Column("call", Integer, primary_key=True, server_default="0"),
     Column("kind", Text, nullable=False),
     Column("name", Text),
     Column("body", JSONB, nullable=False, server_default=text("'{}'")),
@@ -359,7 +333,6 @@ turn_steps = Table(
     Column("milliseconds", Integer),
     Column("passages", JSONB),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "turn_id", "step", "call"),
     belongs_to("turns", "turn_id"),
     CheckConstraint("kind in ('read', 'model', 'tool', 'check', 'discard')", name="kind"),
 )
@@ -377,11 +350,8 @@ def _search_vector(config: str, source: str, weight: str) -> str:
     return f"setweight(to_tsvector('{config}', {spaced}), '{weight}')"
 
 
-products = Table(
+products = entity_table(
     "products",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("name", Text, nullable=False),
     Column("category", Text, nullable=False, server_default=""),
     Column("description", Text, nullable=False, server_default=""),
@@ -414,7 +384,6 @@ products = Table(
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     timestamp_column("updated_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tenants"),
     Index("ix_products_tenant_id_category", "tenant_id", "category"),
     Index("ix_products_storefront", "tenant_id", "category", "id", postgresql_where=text("active")),
@@ -426,23 +395,17 @@ products = Table(
 )
 """``search`` has no index, because under row-level security ``@@`` cannot use one."""
 
-image_features = Table(
+image_features = tenant_table(
     "image_features",
-    metadata,
-    tenant_id(),
-    Column("path", Text, nullable=False),
+    Column("path", Text, primary_key=True),
     Column("keypoints", LargeBinary, nullable=False),
     Column("thumbnail", LargeBinary, nullable=False),
     timestamp_column("retry_at"),
-    PrimaryKeyConstraint("tenant_id", "path"),
     belongs_to("tenants"),
 )
 
-variants = Table(
+variants = entity_table(
     "variants",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("product_id", UUID, nullable=False),
     Column("position", Integer, nullable=False, server_default="0"),
     Column("sku", Text, nullable=False),
@@ -467,7 +430,6 @@ variants = Table(
     Column("pack_count", EXACT),
     Column("not_counted", Boolean, nullable=False, server_default=text("false")),
     Column("order_steps", Integer),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("products", "product_id"),
     UniqueConstraint("tenant_id", "sku"),
     Index("ix_variants_product", "tenant_id", "product_id", "position"),
@@ -503,39 +465,30 @@ cost_changes = Table(
 )
 """The costs that each variant had. A replay of its history writes the later rows again."""
 
-notice_templates = Table(
+notice_templates = tenant_table(
     "notice_templates",
-    metadata,
-    tenant_id(),
-    Column("occasion", Text, nullable=False),
-    Column("language", Text, nullable=False),
+    Column("occasion", Text, primary_key=True),
+    Column("language", Text, primary_key=True),
     Column("text", Text, nullable=False),
     Column("is_sent", Boolean, nullable=False, server_default=text("true")),
-    PrimaryKeyConstraint("tenant_id", "occasion", "language"),
     belongs_to("tenants"),
 )
 """A shop's custom texts for order notifications."""
 
-search_synonyms = Table(
+search_synonyms = tenant_table(
     "search_synonyms",
-    metadata,
-    tenant_id(),
-    Column("word", Text, nullable=False),
+    Column("word", Text, primary_key=True),
     Column("means", ARRAY(Text), nullable=False),
-    PrimaryKeyConstraint("tenant_id", "word"),
     belongs_to("tenants"),
 )
 """A tenant's search synonyms, from the customers' words to the catalogue's."""
 
-webhook_secrets = Table(
+webhook_secrets = tenant_table(
     "webhook_secrets",
-    metadata,
-    tenant_id(),
     Column("secret_ciphertext", LargeBinary, nullable=False),
     Column("previous_secret_ciphertext", LargeBinary),
     timestamp_column("previous_valid_until"),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id"),
     belongs_to("tenants"),
     CheckConstraint(
         "(previous_secret_ciphertext is null) = (previous_valid_until is null)",
@@ -544,11 +497,8 @@ webhook_secrets = Table(
 )
 """The secret that signs a tenant's job callbacks, encrypted with the tenant id as the row id."""
 
-webhook_endpoints = Table(
+webhook_endpoints = entity_table(
     "webhook_endpoints",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("url", Text, nullable=False),
     Column("description", Text, nullable=False, server_default=""),
     Column("events", ARRAY(Text), nullable=False),
@@ -567,7 +517,6 @@ webhook_endpoints = Table(
     timestamp_column("rests_until"),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tenants"),
     CheckConstraint(
         "(previous_secret_ciphertext is null) = (previous_valid_until is null)",
@@ -583,11 +532,8 @@ webhook_endpoints = Table(
 consecutive failed calls.
 """
 
-webhook_deliveries = Table(
+webhook_deliveries = entity_table(
     "webhook_deliveries",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("job_id", UUID),
     Column("endpoint_id", UUID),
     Column("event_id", UUID),
@@ -602,7 +548,6 @@ webhook_deliveries = Table(
     Column("next_at", DateTime(timezone=True), server_default=NOW),
     timestamp_column("created_at", now=True),
     timestamp_column("finished_at"),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("jobs", "job_id", ondelete="CASCADE"),
     belongs_to("webhook_endpoints", "endpoint_id", ondelete="CASCADE"),
     UniqueConstraint("tenant_id", "job_id"),
@@ -626,17 +571,14 @@ An endpoint delivery without ``event_id`` is a ping. The id is the ``webhook-id`
 ``round`` increases with each replay, and ``failures`` counts within a round.
 """
 
-webhook_attempts = Table(
+webhook_attempts = tenant_table(
     "webhook_attempts",
-    metadata,
-    tenant_id(),
-    Column("delivery_id", UUID, nullable=False),
-    Column("number", Integer, nullable=False),
+    Column("delivery_id", UUID, primary_key=True),
+    Column("number", Integer, primary_key=True),
     timestamp_column("started_at", now=True),
     Column("milliseconds", Integer),
     Column("status", Integer),
     Column("error", Text),
-    PrimaryKeyConstraint("tenant_id", "delivery_id", "number"),
     belongs_to("webhook_deliveries", "delivery_id", ondelete="CASCADE"),
 )
 """One row per delivery attempt, written before the call.

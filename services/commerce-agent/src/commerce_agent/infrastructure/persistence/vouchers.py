@@ -10,10 +10,8 @@ from sqlalchemy import (
     Boolean,
     Column,
     Integer,
-    PrimaryKeyConstraint,
     RowMapping,
     Select,
-    Table,
     Text,
     UniqueConstraint,
     Uuid,
@@ -49,13 +47,15 @@ from commerce_agent.infrastructure.persistence.orders.pricing_rows import discou
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from shared.kernel.ids import TenantId
 from shared.persistence.mapping import from_row, to_row
-from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import (
+    belongs_to,
+    tenant_table,
+    timestamp_column,
+)
 
-vouchers = Table(
+vouchers = tenant_table(
     "vouchers",
-    metadata,
-    tenant_id(),
-    Column("id", Uuid, nullable=False),
+    Column("id", Uuid, primary_key=True),
     Column("code", Text, nullable=False),
     Column("discount", JSONB, nullable=False),
     timestamp_column("starts_at"),
@@ -66,20 +66,16 @@ vouchers = Table(
     Column("public", Boolean, nullable=False, server_default="false"),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tenants"),
     UniqueConstraint("tenant_id", "code"),
 )
 """A shop's vouchers. Their uses are the orders whose ``voucher_id`` names them."""
 
-voucher_misses = Table(
+voucher_misses = tenant_table(
     "voucher_misses",
-    metadata,
-    tenant_id(),
-    Column("customer_id", Uuid, nullable=False),
-    Column("checksum", BigInteger, nullable=False),
+    Column("customer_id", Uuid, primary_key=True),
+    Column("checksum", BigInteger, primary_key=True),
     timestamp_column("tried_at", required=True),
-    PrimaryKeyConstraint("tenant_id", "customer_id", "checksum"),
     belongs_to("customers", "customer_id", ondelete="CASCADE"),
 )
 """Checksums of the unknown codes that a customer tried lately, to limit guessing."""

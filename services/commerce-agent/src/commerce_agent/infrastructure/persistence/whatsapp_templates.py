@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import asdict
 
-from sqlalchemy import Column, Index, Integer, PrimaryKeyConstraint, RowMapping, Table, Text, text
+from sqlalchemy import Column, Index, Integer, RowMapping, Text, text
 from sqlalchemy.dialects.postgresql import JSONB, UUID
 from sqlalchemy.ext.asyncio import AsyncConnection
 
@@ -23,13 +23,14 @@ from commerce_agent.infrastructure.persistence.base.repository import (
 )
 from shared.kernel.ids import ChannelId, TenantId
 from shared.persistence.mapping import from_row, to_row
-from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import (
+    belongs_to,
+    entity_table,
+    timestamp_column,
+)
 
-whatsapp_templates = Table(
+whatsapp_templates = entity_table(
     "whatsapp_templates",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("channel_id", UUID, nullable=False),
     Column("name", Text, nullable=False),
     Column("language", Text, nullable=False),
@@ -42,7 +43,6 @@ whatsapp_templates = Table(
     Column("notification", Text),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("channels", "channel_id"),
     Index(
         "uq_whatsapp_templates_name",

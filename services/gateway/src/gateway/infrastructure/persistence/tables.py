@@ -9,14 +9,19 @@ from sqlalchemy import (
     Index,
     Integer,
     LargeBinary,
-    PrimaryKeyConstraint,
     Table,
     Text,
     text,
 )
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB, UUID
 
-from shared.persistence.metadata import metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import (
+    entity_table,
+    metadata,
+    tenant_id,
+    tenant_table,
+    timestamp_column,
+)
 
 api_keys = Table(
     "api_keys",
@@ -43,26 +48,20 @@ api_keys = Table(
 revoked, or that member no longer has its scopes.
 """
 
-idempotency_keys = Table(
+idempotency_keys = tenant_table(
     "idempotency_keys",
-    metadata,
-    tenant_id(),
-    Column("route", Text, nullable=False),
-    Column("key", Text, nullable=False),
+    Column("route", Text, primary_key=True),
+    Column("key", Text, primary_key=True),
     Column("fingerprint", LargeBinary, nullable=False),
     Column("status", Integer),
     Column("body", LargeBinary),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "route", "key"),
     Index("ix_idempotency_keys_created_at", "created_at"),
 )
 """``status`` null: the first request with this key is still running."""
 
-audit_log = Table(
+audit_log = entity_table(
     "audit_log",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("actor", Text, nullable=False),
     Column("action", Text, nullable=False),
     Column("subject", Text, nullable=False),
@@ -73,7 +72,6 @@ audit_log = Table(
     Column("via", Text),
     Column("address", Text),
     Column("subject_id", UUID),
-    PrimaryKeyConstraint("tenant_id", "id"),
     Index("ix_audit_log_tenant_id_created_at_id", "tenant_id", "created_at", "id"),
 )
 """Append-only: the runtime role may insert and read. The triggers named ``audit_…`` write it."""
@@ -132,33 +130,27 @@ login_sessions = Table(
 )
 """``digest``: HMAC of the token that the browser keeps."""
 
-second_factors = Table(
+second_factors = tenant_table(
     "second_factors",
-    metadata,
-    tenant_id(),
-    Column("member_id", UUID, nullable=False),
+    Column("member_id", UUID, primary_key=True),
     Column("secret_ciphertext", LargeBinary, nullable=False),
     Column("recovery_digests", ARRAY(LargeBinary), nullable=False, server_default="{}"),
     Column("last_step", BigInteger, nullable=False, server_default="0"),
     timestamp_column("created_at", now=True),
     timestamp_column("confirmed_at"),
-    PrimaryKeyConstraint("tenant_id", "member_id"),
     ForeignKeyConstraint(
         ["tenant_id", "member_id"], ["memberships.tenant_id", "memberships.id"], ondelete="CASCADE"
     ),
 )
 """Members' TOTP secrets. ``last_step``: the time step of the last accepted code."""
 
-password_links = Table(
+password_links = tenant_table(
     "password_links",
-    metadata,
-    tenant_id(),
-    Column("digest", LargeBinary, nullable=False),
+    Column("digest", LargeBinary, primary_key=True),
     Column("member_id", UUID, nullable=False),
     Column("issued_by", UUID),
     timestamp_column("created_at", now=True),
     timestamp_column("expires_at", required=True),
-    PrimaryKeyConstraint("tenant_id", "digest"),
     ForeignKeyConstraint(["tenant_id", "member_id"], ["memberships.tenant_id", "memberships.id"]),
 )
 """One-time links that set a member's password. ``digest``: SHA-256 of the link's token.

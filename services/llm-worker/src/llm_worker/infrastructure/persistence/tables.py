@@ -11,7 +11,6 @@ from sqlalchemy import (
     Integer,
     LargeBinary,
     Numeric,
-    PrimaryKeyConstraint,
     Table,
     Text,
     UniqueConstraint,
@@ -19,7 +18,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import JSONB, UUID
 
-from shared.persistence.metadata import metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import metadata, tenant_id, tenant_table, timestamp_column
 
 llm_configs = Table(
     "llm_configs",
@@ -138,39 +137,31 @@ The name ``default`` applies to configurations without their own agents. Null co
 the model configuration.
 """
 
-llm_doubt_tests = Table(
+llm_doubt_tests = tenant_table(
     "llm_doubt_tests",
-    metadata,
-    tenant_id(),
-    Column("model_digest", Text, nullable=False),
+    Column("model_digest", Text, primary_key=True),
     Column("passed", Boolean, nullable=False),
-    PrimaryKeyConstraint("tenant_id", "model_digest"),
 )
 """The last result of the planted doubts, for each `LLMConfig.model_digest` that a tenant tested.
 
 It is no column of ``llm_configs``, because a tenant also tests the platform's rows.
 """
 
-llm_budgets = Table(
+llm_budgets = tenant_table(
     "llm_budgets",
-    metadata,
-    tenant_id(),
     Column("tokens_per_day", BigInteger),
     Column("cost_nanos_per_day", BigInteger),
     Column("concurrency", Integer),
     Column("over_budget", Text, nullable=False, server_default="refuse"),
-    PrimaryKeyConstraint("tenant_id"),
     CheckConstraint("tokens_per_day >= 0 and cost_nanos_per_day >= 0", name="limits"),
     CheckConstraint("concurrency >= 1", name="concurrency"),
     CheckConstraint("over_budget in ('refuse', 'queue')", name="over_budget"),
 )
 """Each tenant's spending limits; null means unlimited."""
 
-llm_usage = Table(
+llm_usage = tenant_table(
     "llm_usage",
-    metadata,
-    tenant_id(),
-    Column("day", Date, nullable=False),
+    Column("day", Date, primary_key=True),
     Column("tokens", BigInteger, nullable=False, server_default="0"),
     Column("cost_nanos", BigInteger, nullable=False, server_default="0"),
     Column("calls", BigInteger, nullable=False, server_default="0"),
@@ -179,7 +170,6 @@ llm_usage = Table(
     Column("job_cost_nanos", BigInteger, nullable=False, server_default="0"),
     Column("platform_cost_nanos", BigInteger, nullable=False, server_default="0"),
     Column("unpriced_calls", BigInteger, nullable=False, server_default="0"),
-    PrimaryKeyConstraint("tenant_id", "day"),
     CheckConstraint("tokens >= 0 and cost_nanos >= 0 and calls >= 0", name="counts"),
 )
 """Each tenant's usage per day in its time zone.

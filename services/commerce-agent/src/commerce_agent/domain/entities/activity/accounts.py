@@ -1,8 +1,7 @@
 """The steps that book the shop's own money."""
 
-from dataclasses import dataclass
 from datetime import date
-from typing import ClassVar, Self
+from typing import Self
 from uuid import UUID
 
 from commerce_agent.domain.entities.activity.step import Step
@@ -18,9 +17,8 @@ from commerce_agent.domain.value_objects.ids import (
 from shared.kernel.money import Money
 
 
-@dataclass(frozen=True, kw_only=True)
 class ExpenseRecorded(Step):
-    kind: ClassVar[str] = "expense_recorded"
+    kind = "expense_recorded"
 
     expense_id: UUID
     account_id: MoneyAccountId | None = None
@@ -37,7 +35,6 @@ class ExpenseRecorded(Step):
         )
 
 
-@dataclass(frozen=True, kw_only=True)
 class EntryStep(Step):
     source_id: UUID
     account_id: MoneyAccountId
@@ -55,19 +52,16 @@ class EntryStep(Step):
         )
 
 
-@dataclass(frozen=True, kw_only=True)
 class MoveRecorded(EntryStep):
-    kind: ClassVar[str] = "move_recorded"
+    kind = "move_recorded"
 
 
-@dataclass(frozen=True, kw_only=True)
 class IncomeRecorded(EntryStep):
-    kind: ClassVar[str] = "income_recorded"
+    kind = "income_recorded"
 
 
-@dataclass(frozen=True, kw_only=True)
 class PayoutRecorded(Step):
-    kind: ClassVar[str] = "payout_recorded"
+    kind = "payout_recorded"
 
     payout_id: CourierPayoutId
     courier_id: MoneyAccountId
@@ -87,49 +81,42 @@ class PayoutRecorded(Step):
         )
 
 
-@dataclass(frozen=True, kw_only=True)
 class PayoutReplaced(Step):
     """A payout that lacked its fee was reversed for one with the bank's amount."""
 
-    kind: ClassVar[str] = "payout_replaced"
+    kind = "payout_replaced"
 
     payout_id: CourierPayoutId
 
 
-@dataclass(frozen=True, kw_only=True)
 class OpeningBalanceSet(Step):
-    kind: ClassVar[str] = "opening_balance_set"
+    kind = "opening_balance_set"
 
     account_id: MoneyAccountId
     balance_before: int
     day_before: date | None
 
 
-@dataclass(frozen=True, kw_only=True)
 class OpeningBalanceTaken(OpeningBalanceSet):
     """It was computed from the account's bank lines."""
 
-    kind: ClassVar[str] = "opening_balance_taken"
+    kind = "opening_balance_taken"
 
 
-@dataclass(frozen=True, kw_only=True)
 class SupplierStep(Step):
     entry_id: UUID
     supplier_id: UUID
 
 
-@dataclass(frozen=True, kw_only=True)
 class PurchaseOwed(SupplierStep):
-    kind: ClassVar[str] = "purchase_owed"
+    kind = "purchase_owed"
 
 
-@dataclass(frozen=True, kw_only=True)
 class SupplierPaid(SupplierStep):
-    kind: ClassVar[str] = "supplier_paid"
+    kind = "supplier_paid"
 
     expense_id: UUID
 
 
-@dataclass(frozen=True, kw_only=True)
 class SupplierPaydaySet(SupplierStep):
-    kind: ClassVar[str] = "supplier_payday_set"
+    kind = "supplier_payday_set"

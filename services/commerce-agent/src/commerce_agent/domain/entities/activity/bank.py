@@ -1,7 +1,6 @@
 """The steps that add bank lines, and staff's decisions on them."""
 
-from dataclasses import dataclass
-from typing import ClassVar, Self
+from typing import Self
 from uuid import UUID
 
 from commerce_agent.domain.entities.activity.step import Step
@@ -9,7 +8,6 @@ from commerce_agent.domain.entities.bank_line import BankLine, LineMarks
 from commerce_agent.domain.value_objects.bank_readings import Coverage
 
 
-@dataclass(frozen=True, kw_only=True)
 class ImportStep(Step):
     """One account's reading. Its ``amount`` is that of its line, if it has only one."""
 
@@ -19,19 +17,16 @@ class ImportStep(Step):
     """What this reading alone proves."""
 
 
-@dataclass(frozen=True, kw_only=True)
 class StatementImported(ImportStep):
-    kind: ClassVar[str] = "statement_imported"
+    kind = "statement_imported"
 
 
-@dataclass(frozen=True, kw_only=True)
 class LinesAdded(ImportStep):
     """A program sent lines, or staff entered one."""
 
-    kind: ClassVar[str] = "bank_lines_added"
+    kind = "bank_lines_added"
 
 
-@dataclass(frozen=True, kw_only=True)
 class LineStep(Step):
     line_id: UUID
     account_id: UUID
@@ -44,18 +39,15 @@ class LineStep(Step):
         return cls(line_id=line.id, account_id=line.account_id, before=line.marks, amount=amount)
 
 
-@dataclass(frozen=True, kw_only=True)
 class LineExplained(LineStep):
     """Only the link. What was booked or corrected for it has earlier steps in the same activity."""
 
-    kind: ClassVar[str] = "bank_line_explained"
+    kind = "bank_line_explained"
 
 
-@dataclass(frozen=True, kw_only=True)
 class LineMarkedPrivate(LineStep):
-    kind: ClassVar[str] = "bank_line_private"
+    kind = "bank_line_private"
 
 
-@dataclass(frozen=True, kw_only=True)
 class LineDismissed(LineStep):
-    kind: ClassVar[str] = "bank_line_dismissed"
+    kind = "bank_line_dismissed"

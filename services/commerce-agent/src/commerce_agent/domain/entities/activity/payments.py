@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 from datetime import datetime
-from typing import ClassVar, Self
+from typing import Self
 from uuid import UUID
 
 from commerce_agent.domain.entities.activity.step import Step
@@ -14,15 +14,13 @@ from commerce_agent.domain.value_objects.payments import ManualMethod
 from shared.kernel.money import Money
 
 
-@dataclass(frozen=True, kw_only=True)
 class PaymentStep(Step):
     payment_id: PaymentId
     order_ids: tuple[OrderId, ...]
 
 
-@dataclass(frozen=True, kw_only=True)
 class MoneyRecorded(PaymentStep):
-    kind: ClassVar[str] = "money_recorded"
+    kind = "money_recorded"
 
     is_for_debts: bool = False
     """True if staff named the customer and no order. Such money outlasts a voided sale."""
@@ -46,11 +44,10 @@ class LinkedLine:
     explained_by: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class MoneyCorrected(PaymentStep):
     """The fields are those of the receipt before its correction."""
 
-    kind: ClassVar[str] = "money_corrected"
+    kind = "money_corrected"
 
     method: ManualMethod
     paid_into: str
@@ -70,11 +67,10 @@ class MoneyCorrected(PaymentStep):
         )
 
 
-@dataclass(frozen=True, kw_only=True)
 class MoneyApplied(PaymentStep):
     """Money that the shop held for a customer paid the one order of ``order_ids``."""
 
-    kind: ClassVar[str] = "money_applied"
+    kind = "money_applied"
 
     uncollected: int | None = None
     """For a sent COD parcel, how much of it the customer owed herself instead of the courier.

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from typing import ClassVar, Self
+from typing import Self
 
 from commerce_agent.domain.entities.activity.step import Step
 from commerce_agent.domain.entities.order_return import WantedItem
@@ -13,9 +13,8 @@ from commerce_agent.domain.value_objects.orders.standing import Standing
 from shared.kernel.money import Money
 
 
-@dataclass(frozen=True, kw_only=True)
 class RefundPaid(Step):
-    kind: ClassVar[str] = "refund_paid"
+    kind = "refund_paid"
 
     refund_id: RefundId
     payment_id: PaymentId
@@ -54,51 +53,43 @@ class OrderEffect:
         return statuses == (FulfilmentStatus.SHIPPED, FulfilmentStatus.DELIVERED)
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReturnStep(Step):
     return_id: ReturnId
     order_id: OrderId
     effect: OrderEffect | None = None
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReturnRequested(ReturnStep):
-    kind: ClassVar[str] = "return_requested"
+    kind = "return_requested"
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReturnApproved(ReturnStep):
-    kind: ClassVar[str] = "return_approved"
+    kind = "return_approved"
 
     wanted: dict[LineId, WantedItem | None] = field(default_factory=dict)
     """What the request had asked for."""
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReturnRefused(ReturnStep):
-    kind: ClassVar[str] = "return_refused"
+    kind = "return_refused"
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReturnCancelled(ReturnStep):
     """It was cancelled, or closed after its goods had arrived."""
 
-    kind: ClassVar[str] = "return_cancelled"
+    kind = "return_cancelled"
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReturnReceived(ReturnStep):
-    kind: ClassVar[str] = "return_received"
+    kind = "return_received"
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReturnRefunded(ReturnStep):
-    kind: ClassVar[str] = "return_refunded"
+    kind = "return_refunded"
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReturnReplaced(ReturnStep):
-    kind: ClassVar[str] = "return_replaced"
+    kind = "return_replaced"
 
     replacement_id: OrderId | None = None
     receipts: dict[PaymentId, int] = field(default_factory=dict)

@@ -8,6 +8,7 @@ from uuid import UUID
 
 from shared.kernel.errors import Conflict, Forbidden, NotFound
 from shared.kernel.money import Money
+from shared.kernel.record import Frozen
 
 OWN_UNDO_WINDOW: Final = timedelta(minutes=10)
 """How long a caller who does not manage the books can undo their own activity."""
@@ -35,8 +36,7 @@ class LaterStep(Conflict):
     message = "A later step is in the way. Undo that one first."
 
 
-@dataclass(frozen=True, kw_only=True)
-class Step:
+class Step(Frozen):
     """One effect of an activity, with all that its undo needs to know.
 
     A step is stored as JSON, so keep its ``kind`` and its fields' names, and give a new field a
@@ -51,6 +51,7 @@ class Step:
     """The sum that the list shows."""
 
     def __init_subclass__(cls) -> None:
+        super().__init_subclass__()
         if "kind" in vars(cls):
             Step.KINDS[cls.kind] = cls
 

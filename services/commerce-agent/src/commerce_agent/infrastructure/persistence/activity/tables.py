@@ -1,43 +1,36 @@
 """Tables for the activity of staff and programs."""
 
-from sqlalchemy import Column, Index, PrimaryKeyConstraint, Table, Text, Uuid
+from sqlalchemy import Column, Index, Text, Uuid
 from sqlalchemy.dialects.postgresql import JSONB
 
 from shared.persistence.metadata import (
     belongs_to,
     lookup_index,
-    metadata,
-    tenant_id,
+    tenant_table,
     timestamp_column,
 )
 
-activities = Table(
+activities = tenant_table(
     "activities",
-    metadata,
-    tenant_id(),
-    Column("id", Uuid, nullable=False),
+    Column("id", Uuid, primary_key=True),
     Column("actor", Text, nullable=False),
     Column("actor_id", Uuid),
     Column("batch_id", Uuid),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tenants", ondelete="CASCADE"),
     Index("ix_activities_created", "tenant_id", "created_at", "id"),
     lookup_index("ix_activities_batch", "batch_id"),
 )
 """The append-only record of the requests that took a step or undid one."""
 
-activity_steps = Table(
+activity_steps = tenant_table(
     "activity_steps",
-    metadata,
-    tenant_id(),
-    Column("id", Uuid, nullable=False),
+    Column("id", Uuid, primary_key=True),
     Column("activity_id", Uuid),
     Column("kind", Text, nullable=False),
     Column("data", JSONB, nullable=False),
     Column("undone_by", Uuid),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tenants", ondelete="CASCADE"),
     belongs_to("activities", "activity_id", name="fk_activity_steps_activity"),
     belongs_to("activities", "undone_by", name="fk_activity_steps_undone_by"),
@@ -46,13 +39,10 @@ activity_steps = Table(
 )
 """Only ``undone_by`` of a step ever changes."""
 
-activity_subjects = Table(
+activity_subjects = tenant_table(
     "activity_subjects",
-    metadata,
-    tenant_id(),
-    Column("subject_id", Uuid, nullable=False),
-    Column("step_id", Uuid, nullable=False),
-    PrimaryKeyConstraint("tenant_id", "subject_id", "step_id"),
+    Column("subject_id", Uuid, primary_key=True),
+    Column("step_id", Uuid, primary_key=True),
     belongs_to("tenants", ondelete="CASCADE"),
 )
 """Each step's `Step.subject_ids`. Under row-level security, an array would use no index."""

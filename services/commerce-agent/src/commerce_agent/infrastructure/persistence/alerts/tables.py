@@ -4,21 +4,23 @@ from sqlalchemy import (
     Column,
     DateTime,
     LargeBinary,
-    PrimaryKeyConstraint,
-    Table,
     Text,
     UniqueConstraint,
     text,
 )
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB, UUID
 
-from shared.persistence.metadata import NOW, belongs_to, metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import (
+    NOW,
+    belongs_to,
+    entity_table,
+    tenant_table,
+    timestamp_column,
+)
 from shared.persistence.tables import Xid8
 
-alert_senders = Table(
+alert_senders = tenant_table(
     "alert_senders",
-    metadata,
-    tenant_id(),
     Column("vapid_public_key", Text, nullable=False),
     Column("vapid_key_ciphertext", LargeBinary, nullable=False),
     Column("seen_tx", Xid8, nullable=False),
@@ -30,7 +32,6 @@ alert_senders = Table(
     timestamp_column("work_since", now=True),
     Column("work_check_at", DateTime(timezone=True), server_default=NOW),
     Column("outages", JSONB, nullable=False, server_default=text("'{}'")),
-    PrimaryKeyConstraint("tenant_id"),
     belongs_to("tenants"),
 )
 """One row per shop that uses alerts.
@@ -42,24 +43,18 @@ alert_senders = Table(
 which the next becomes overdue. What opened or was due before ``work_since`` causes no alert.
 """
 
-alert_preferences = Table(
+alert_preferences = tenant_table(
     "alert_preferences",
-    metadata,
-    tenant_id(),
-    Column("member_id", UUID, nullable=False),
+    Column("member_id", UUID, primary_key=True),
     Column("muted", ARRAY(Text), nullable=False, server_default=text("'{}'")),
     Column("phone", Text),
     Column("language", Text),
-    PrimaryKeyConstraint("tenant_id", "member_id"),
     belongs_to("memberships", "member_id"),
 )
 """``muted`` lists the kinds that are off, so a kind added by an upgrade starts on."""
 
-push_subscriptions = Table(
+push_subscriptions = entity_table(
     "push_subscriptions",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("member_id", UUID, nullable=False),
     Column("endpoint", Text, nullable=False),
     Column("p256dh", Text, nullable=False),
@@ -69,7 +64,6 @@ push_subscriptions = Table(
     timestamp_column("sent_at"),
     Column("error", Text),
     Column("session_digest", LargeBinary),
-    PrimaryKeyConstraint("tenant_id", "id"),
     UniqueConstraint("tenant_id", "endpoint"),
     belongs_to("memberships", "member_id"),
 )

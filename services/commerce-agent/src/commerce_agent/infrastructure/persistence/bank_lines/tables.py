@@ -9,8 +9,6 @@ from sqlalchemy import (
     Index,
     Integer,
     Numeric,
-    PrimaryKeyConstraint,
-    Table,
     Text,
     Uuid,
     text,
@@ -19,9 +17,8 @@ from sqlalchemy.dialects.postgresql import ARRAY, JSONB
 
 from shared.persistence.metadata import (
     belongs_to,
-    metadata,
     retention_index,
-    tenant_id,
+    tenant_table,
     timestamp_column,
 )
 
@@ -44,11 +41,9 @@ def _source_id_index(column: str) -> Index:
     )
 
 
-bank_lines = Table(
+bank_lines = tenant_table(
     "bank_lines",
-    metadata,
-    tenant_id(),
-    Column("id", Uuid, nullable=False),
+    Column("id", Uuid, primary_key=True),
     Column("account_id", Uuid, nullable=False),
     Column("amount", Numeric(17, 2), nullable=False),
     Column("whole_amount", BigInteger, nullable=False),
@@ -77,7 +72,6 @@ bank_lines = Table(
     Column("is_fresh", Boolean, nullable=False),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("money_accounts", "account_id"),
     CheckConstraint("amount <> 0 and whole_amount = round(amount)", name="amount"),
     _source_id_index("feed_id"),
@@ -96,29 +90,23 @@ Searches use it, because row-level security keeps a comparison of numerics from 
 
 IS_PRIVATE = bank_lines.c.private_at.is_not(None) & ~bank_lines.c.is_explained
 
-bank_line_links = Table(
+bank_line_links = tenant_table(
     "bank_line_links",
-    metadata,
-    tenant_id(),
-    Column("entry_id", Uuid, nullable=False),
+    Column("entry_id", Uuid, primary_key=True),
     Column("kind", Text, nullable=False),
     Column("line_id", Uuid, nullable=False),
     Column("is_booked", Boolean, nullable=False),
     Column("corrected_from", BigInteger),
-    PrimaryKeyConstraint("tenant_id", "entry_id"),
     belongs_to("bank_lines", "line_id"),
     Index("ix_bank_line_links_line", "line_id"),
 )
 """The entries that explain each line. The key lets an entry explain only one."""
 
-bank_readings = Table(
+bank_readings = tenant_table(
     "bank_readings",
-    metadata,
-    tenant_id(),
-    Column("account_id", Uuid, nullable=False),
+    Column("account_id", Uuid, primary_key=True),
     timestamp_column("read_at", required=True),
     timestamp_column("complete_until"),
-    PrimaryKeyConstraint("tenant_id", "account_id"),
     belongs_to("money_accounts", "account_id"),
 )
 """When each account was last read, and up to when completely. A reading locks its row."""

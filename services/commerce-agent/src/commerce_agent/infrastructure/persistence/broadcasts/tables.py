@@ -6,8 +6,6 @@ from sqlalchemy import (
     Column,
     Index,
     Integer,
-    PrimaryKeyConstraint,
-    Table,
     Text,
     text,
 )
@@ -15,17 +13,14 @@ from sqlalchemy.dialects.postgresql import JSONB, UUID
 
 from shared.persistence.metadata import (
     belongs_to,
+    entity_table,
     lookup_index,
-    metadata,
-    tenant_id,
+    tenant_table,
     timestamp_column,
 )
 
-broadcasts = Table(
+broadcasts = entity_table(
     "broadcasts",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("channel_id", UUID, nullable=False),
     Column("name", Text, nullable=False),
     Column("text", Text, nullable=False),
@@ -49,23 +44,19 @@ broadcasts = Table(
     Column("created_by", Text, nullable=False),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("channels", "channel_id"),
     CheckConstraint(
         "(status in ('scheduled', 'running')) = (next_at is not null)", name="active_is_planned"
     ),
 )
 
-broadcast_recipients = Table(
+broadcast_recipients = tenant_table(
     "broadcast_recipients",
-    metadata,
-    tenant_id(),
-    Column("broadcast_id", UUID, nullable=False),
-    Column("customer_id", UUID, nullable=False),
+    Column("broadcast_id", UUID, primary_key=True),
+    Column("customer_id", UUID, primary_key=True),
     Column("send_id", UUID),
     timestamp_column("released_at"),
     Column("skip_reason", Text),
-    PrimaryKeyConstraint("tenant_id", "broadcast_id", "customer_id"),
     belongs_to("broadcasts", "broadcast_id"),
     belongs_to("customers", "customer_id", ondelete="CASCADE"),
     Index(

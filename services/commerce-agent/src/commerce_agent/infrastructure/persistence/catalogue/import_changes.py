@@ -7,8 +7,6 @@ from uuid import UUID
 from sqlalchemy import (
     Column,
     Executable,
-    PrimaryKeyConstraint,
-    Table,
     Text,
     Uuid,
     delete,
@@ -27,31 +25,25 @@ from commerce_agent.infrastructure.persistence.base.bulk import insert_many
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.orders.tables import MOVEMENT
 from shared.kernel.ids import new_id
-from shared.persistence.metadata import metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import tenant_table, timestamp_column
 
-import_changes = Table(
+import_changes = tenant_table(
     "import_changes",
-    metadata,
-    tenant_id(),
-    Column("import_id", Uuid, nullable=False),
-    Column("product_id", Uuid, nullable=False),
-    Column("id", Uuid, nullable=False),
+    Column("import_id", Uuid, primary_key=True),
+    Column("product_id", Uuid, primary_key=True),
+    Column("id", Uuid, primary_key=True),
     Column("name", Text, nullable=False),
     Column("before", JSONB, nullable=False),
     Column("after", JSONB, nullable=False),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "import_id", "product_id", "id"),
 )
 """One row for each product that a batch of an import changed. It outlives a deleted product."""
 
-import_answers = Table(
+import_answers = tenant_table(
     "import_answers",
-    metadata,
-    tenant_id(),
-    Column("question", Text, nullable=False),
+    Column("question", Text, primary_key=True),
     Column("answer", Text, nullable=False),
     Column("import_id", Uuid, nullable=False),
-    PrimaryKeyConstraint("tenant_id", "question"),
 )
 """The owner's stored answers about the notes and names on her lists."""
 

@@ -5,20 +5,20 @@ from sqlalchemy import (
     CheckConstraint,
     Column,
     Index,
-    PrimaryKeyConstraint,
-    Table,
     Text,
     Uuid,
 )
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB
 
-from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import (
+    belongs_to,
+    tenant_table,
+    timestamp_column,
+)
 
-courier_payouts = Table(
+courier_payouts = tenant_table(
     "courier_payouts",
-    metadata,
-    tenant_id(),
-    Column("id", Uuid, nullable=False),
+    Column("id", Uuid, primary_key=True),
     Column("courier_account_id", Uuid, nullable=False),
     Column("account_id", Uuid, nullable=False),
     Column("entry_id", Uuid, nullable=False),
@@ -36,7 +36,6 @@ courier_payouts = Table(
     timestamp_column("created_at", now=True),
     timestamp_column("reversed_at"),
     Column("reversed_by", Text, nullable=False, server_default=""),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("money_accounts", "courier_account_id", name="fk_courier_payouts_courier"),
     belongs_to("money_accounts", "account_id", name="fk_courier_payouts_account"),
     CheckConstraint("amount > 0 and kept_shipping between 0 and fee", name="amounts"),

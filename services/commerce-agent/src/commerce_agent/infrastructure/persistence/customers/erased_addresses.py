@@ -8,20 +8,21 @@ from collections.abc import Sequence
 from datetime import datetime
 from hashlib import sha256
 
-from sqlalchemy import Column, Integer, PrimaryKeyConstraint, Table, func, select
+from sqlalchemy import Column, Integer, func, select
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from shared.kernel.ids import TenantId
-from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import (
+    belongs_to,
+    tenant_table,
+    timestamp_column,
+)
 
-erased_addresses = Table(
+erased_addresses = tenant_table(
     "erased_addresses",
-    metadata,
-    tenant_id(),
-    Column("checksum", Integer, nullable=False),
+    Column("checksum", Integer, primary_key=True),
     timestamp_column("erased_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "checksum"),
     belongs_to("tenants", ondelete="CASCADE"),
 )
 

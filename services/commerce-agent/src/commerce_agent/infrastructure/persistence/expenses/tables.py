@@ -7,8 +7,6 @@ from sqlalchemy import (
     Column,
     Index,
     Integer,
-    PrimaryKeyConstraint,
-    Table,
     Text,
     UniqueConstraint,
     Uuid,
@@ -18,16 +16,13 @@ from sqlalchemy import (
 from shared.persistence.metadata import (
     belongs_to,
     lookup_index,
-    metadata,
-    tenant_id,
+    tenant_table,
     timestamp_column,
 )
 
-expenses = Table(
+expenses = tenant_table(
     "expenses",
-    metadata,
-    tenant_id(),
-    Column("id", Uuid, nullable=False),
+    Column("id", Uuid, primary_key=True),
     Column("source", Text, nullable=False),
     Column("source_id", Uuid, nullable=False),
     Column("position", Integer, nullable=False),
@@ -45,7 +40,6 @@ expenses = Table(
     Column("is_move_fee", Boolean, nullable=False, server_default=text("false")),
     timestamp_column("paid_at"),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tenants"),
     belongs_to("orders", "order_id"),
     belongs_to("money_accounts", "money_account_id"),
@@ -63,11 +57,9 @@ An entry with ``payment_id`` belongs to that payment's account. The trigger ``re
 ``member_id``.
 """
 
-supplier_entries = Table(
+supplier_entries = tenant_table(
     "supplier_entries",
-    metadata,
-    tenant_id(),
-    Column("id", Uuid, nullable=False),
+    Column("id", Uuid, primary_key=True),
     Column("supplier_id", Uuid, nullable=False),  # a debt outlasts its supplier's chat
     Column("supplier", Text, nullable=False),
     Column("amount", BigInteger, nullable=False),
@@ -78,21 +70,17 @@ supplier_entries = Table(
     Column("is_void", Boolean, nullable=False, server_default=text("false")),
     timestamp_column("due_at"),
     timestamp_column("happened_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tenants", ondelete="CASCADE"),
     belongs_to("expenses", "expense_id"),
     Index("ix_supplier_entries_supplier", "supplier_id"),
     lookup_index("ix_supplier_entries_expense", "expense_id"),
 )
 
-former_member_names = Table(
+former_member_names = tenant_table(
     "former_member_names",
-    metadata,
-    tenant_id(),
-    Column("name", Text, nullable=False),
+    Column("name", Text, primary_key=True),
     Column("member_id", Uuid, nullable=False),
     timestamp_column("valid_until", now=True),
-    PrimaryKeyConstraint("tenant_id", "name"),
     belongs_to("tenants"),
 )
 """The only member with each name when the ledger began to record members' ids."""

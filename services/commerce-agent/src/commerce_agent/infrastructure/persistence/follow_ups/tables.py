@@ -6,23 +6,22 @@ from sqlalchemy import (
     Column,
     Index,
     Integer,
-    PrimaryKeyConstraint,
     SmallInteger,
-    Table,
     Text,
     text,
 )
 from sqlalchemy.dialects.postgresql import UUID
 
-from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import (
+    belongs_to,
+    entity_table,
+    timestamp_column,
+)
 
 IS_OPEN = "state in ('waiting', 'scheduled')"
 
-follow_ups = Table(
+follow_ups = entity_table(
     "follow_ups",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("conversation_id", UUID, nullable=False),
     Column("kind", Text, nullable=False),
     Column("state", Text, nullable=False),
@@ -41,7 +40,6 @@ follow_ups = Table(
     timestamp_column("due_at", required=True),
     timestamp_column("queued_at"),
     timestamp_column("rated_at"),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("conversations", "conversation_id", ondelete="CASCADE"),
     belongs_to("orders", "order_id"),
     belongs_to("products", "product_id", ondelete="CASCADE"),

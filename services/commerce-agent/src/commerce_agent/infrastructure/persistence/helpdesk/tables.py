@@ -7,38 +7,34 @@ from sqlalchemy import (
     Float,
     Index,
     Integer,
-    PrimaryKeyConstraint,
-    Table,
     Text,
     UniqueConstraint,
     text,
 )
 from sqlalchemy.dialects.postgresql import ARRAY, UUID
 
-from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import (
+    belongs_to,
+    entity_table,
+    tenant_table,
+    timestamp_column,
+)
 
-labels = Table(
+labels = entity_table(
     "labels",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("name", Text, nullable=False),
     Column("color", Text, nullable=False),
     Column("description", Text, nullable=False, server_default=""),
     Column("active", Boolean, nullable=False, server_default=text("true")),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tenants"),
     UniqueConstraint("tenant_id", "name"),
     CheckConstraint("color ~ '^#[0-9a-f]{6}$'", name="color"),
 )
 
-conversation_labels = Table(
+conversation_labels = entity_table(
     "conversation_labels",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("conversation_id", UUID, nullable=False),
     Column("label_id", UUID, nullable=False),
     Column("applied_by", Text, nullable=False),
@@ -49,7 +45,6 @@ conversation_labels = Table(
     timestamp_column("applied_at", now=True),
     Column("removed_by", Text),
     timestamp_column("removed_at"),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("conversations", "conversation_id"),
     belongs_to("labels", "label_id"),
     CheckConstraint("applied_by in ('ai', 'person', 'rule')", name="applied_by"),
@@ -77,11 +72,8 @@ conversation_labels = Table(
 )
 """One row per application of a label. Removed labels keep their row as an audit trail."""
 
-quick_replies = Table(
+quick_replies = entity_table(
     "quick_replies",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("shortcut", Text, nullable=False),
     Column("content", Text, nullable=False),
     Column("category", Text, nullable=False, server_default=""),
@@ -91,54 +83,43 @@ quick_replies = Table(
     Column("used", Integer, nullable=False, server_default="0"),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tenants"),
     UniqueConstraint("tenant_id", "shortcut"),
     CheckConstraint("shortcut ~ '^/[a-z0-9][a-z0-9_-]{0,31}$'", name="shortcut"),
 )
 
-notes = Table(
+notes = entity_table(
     "notes",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("conversation_id", UUID, nullable=False),
     Column("author", Text, nullable=False),
     Column("body", Text, nullable=False),
     Column("mentions", ARRAY(UUID), nullable=False, server_default="{}"),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("conversations", "conversation_id"),
     Index("ix_notes_conversation", "tenant_id", "conversation_id", "id"),
 )
 """Internal staff notes, never shown to the customer."""
 
-participants = Table(
+participants = tenant_table(
     "participants",
-    metadata,
-    tenant_id(),
-    Column("conversation_id", UUID, nullable=False),
-    Column("member_id", UUID, nullable=False),
+    Column("conversation_id", UUID, primary_key=True),
+    Column("member_id", UUID, primary_key=True),
     Column("added_by", Text, nullable=False),
     timestamp_column("created_at", now=True),
     Column("has_unread_mention", Boolean, nullable=False, server_default=text("false")),
-    PrimaryKeyConstraint("tenant_id", "conversation_id", "member_id"),
     belongs_to("conversations", "conversation_id"),
     belongs_to("memberships", "member_id"),
     Index("ix_participants_member", "tenant_id", "member_id"),
 )
 """Members who follow a conversation without being its assignee. They can always see it."""
 
-drafts = Table(
+drafts = tenant_table(
     "drafts",
-    metadata,
-    tenant_id(),
-    Column("conversation_id", UUID, nullable=False),
-    Column("member_id", UUID, nullable=False),
+    Column("conversation_id", UUID, primary_key=True),
+    Column("member_id", UUID, primary_key=True),
     Column("body", Text, nullable=False),
     timestamp_column("updated_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "conversation_id", "member_id"),
     belongs_to("conversations", "conversation_id"),
     belongs_to("memberships", "member_id"),
 )

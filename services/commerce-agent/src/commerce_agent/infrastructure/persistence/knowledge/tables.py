@@ -14,18 +14,22 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import ARRAY, BIT, JSONB, REAL, UUID
 
-from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import (
+    belongs_to,
+    entity_table,
+    metadata,
+    tenant_id,
+    tenant_table,
+    timestamp_column,
+)
 
 
 def _of_entry() -> ForeignKeyConstraint:
     return belongs_to("knowledge_entries", "entry_id", ondelete="CASCADE")
 
 
-knowledge_entries = Table(
+knowledge_entries = entity_table(
     "knowledge_entries",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("kind", Text, nullable=False),
     Column("title", Text, nullable=False),
     Column("text", Text, nullable=False),
@@ -39,7 +43,6 @@ knowledge_entries = Table(
     Column("wordings", Text, nullable=False, server_default=""),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("updated_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tenants"),
     CheckConstraint("kind in ('qa', 'text', 'file', 'page')", name="kind"),
     CheckConstraint("status in ('reading', 'ready', 'failed')", name="status"),
@@ -47,15 +50,12 @@ knowledge_entries = Table(
     Index("ix_knowledge_entries_corrections", "tenant_id", postgresql_where="in_every_turn"),
 )
 
-knowledge_passages = Table(
+knowledge_passages = tenant_table(
     "knowledge_passages",
-    metadata,
-    tenant_id(),
-    Column("entry_id", UUID, nullable=False),
-    Column("position", Integer, nullable=False),
+    Column("entry_id", UUID, primary_key=True),
+    Column("position", Integer, primary_key=True),
     Column("length", Integer, nullable=False),
     Column("text", Text, nullable=False),
-    PrimaryKeyConstraint("tenant_id", "entry_id", "position"),
     _of_entry(),
 )
 
@@ -80,40 +80,30 @@ A ``tsvector`` would not do: under row-level security ``@@`` cannot use its inde
 ranking ignores how rare a word is.
 """
 
-knowledge_uploads = Table(
+knowledge_uploads = tenant_table(
     "knowledge_uploads",
-    metadata,
-    tenant_id(),
-    Column("entry_id", UUID, nullable=False),
+    Column("entry_id", UUID, primary_key=True),
     Column("content", LargeBinary, nullable=False),
-    PrimaryKeyConstraint("tenant_id", "entry_id"),
     _of_entry(),
 )
 """A file, until a worker has read it."""
 
-knowledge_questions = Table(
+knowledge_questions = entity_table(
     "knowledge_questions",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("conversation_id", UUID, nullable=False),
     Column("question", Text, nullable=False),
     Column("topic", Text, nullable=False),
     timestamp_column("asked_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("conversations", "conversation_id", ondelete="CASCADE"),
     Index("ix_knowledge_questions_conversation", "conversation_id"),
 )
 """Unanswered questions. Erasing a customer deletes theirs with the conversation."""
 
-reply_corrections = Table(
+reply_corrections = tenant_table(
     "reply_corrections",
-    metadata,
-    tenant_id(),
-    Column("conversation_id", UUID, nullable=False),
-    Column("id", UUID, nullable=False),
+    Column("conversation_id", UUID, primary_key=True),
+    Column("id", UUID, primary_key=True),
     Column("body", JSONB, nullable=False),
-    PrimaryKeyConstraint("tenant_id", "conversation_id", "id"),
     belongs_to("conversations", "conversation_id", ondelete="CASCADE"),
 )
 

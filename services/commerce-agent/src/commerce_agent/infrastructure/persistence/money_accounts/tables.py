@@ -8,8 +8,6 @@ from sqlalchemy import (
     Date,
     Index,
     Integer,
-    PrimaryKeyConstraint,
-    Table,
     Text,
     UniqueConstraint,
     Uuid,
@@ -19,16 +17,13 @@ from sqlalchemy import (
 from shared.persistence.metadata import (
     belongs_to,
     lookup_index,
-    metadata,
-    tenant_id,
+    tenant_table,
     timestamp_column,
 )
 
-money_accounts = Table(
+money_accounts = tenant_table(
     "money_accounts",
-    metadata,
-    tenant_id(),
-    Column("id", Uuid, nullable=False),
+    Column("id", Uuid, primary_key=True),
     Column("key", Text, nullable=False),
     Column("kind", Text, nullable=False),
     Column("name", Text, nullable=False),
@@ -39,17 +34,14 @@ money_accounts = Table(
     Column("is_hidden", Boolean, nullable=False, server_default=text("false")),
     Column("payout_days", Integer, nullable=False, server_default="10"),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tenants", ondelete="CASCADE"),
     UniqueConstraint("tenant_id", "key"),
 )
 """The places where a shop's money is. ``key`` is the result of ``money_account_key``."""
 
-account_entries = Table(
+account_entries = tenant_table(
     "account_entries",
-    metadata,
-    tenant_id(),
-    Column("id", Uuid, nullable=False),
+    Column("id", Uuid, primary_key=True),
     Column("account_id", Uuid, nullable=False),
     Column("kind", Text, nullable=False),
     Column("source_id", Uuid, nullable=False),
@@ -64,7 +56,6 @@ account_entries = Table(
     Column("member_id", Uuid),  # set by the trigger record_member
     timestamp_column("paid_at", now=True),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("money_accounts", "account_id"),
     belongs_to("money_accounts", "other_account_id"),
     belongs_to("orders", "order_id"),

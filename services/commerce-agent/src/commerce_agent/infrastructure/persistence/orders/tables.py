@@ -8,8 +8,6 @@ from sqlalchemy import (
     Date,
     Index,
     Integer,
-    PrimaryKeyConstraint,
-    Table,
     Text,
     UniqueConstraint,
     text,
@@ -25,9 +23,9 @@ from shared.channels.waiting_sql import AWAITS_APPROVAL, HAS_WAITING_DEAL, HAS_W
 from shared.persistence.metadata import (
     EXACT,
     belongs_to,
-    metadata,
+    entity_table,
     sql_list,
-    tenant_id,
+    tenant_table,
     timestamp_column,
 )
 
@@ -51,11 +49,8 @@ IS_COLLECTION_STALE = (
 )
 """True for an order that a release up to 0.4.0 changed without its courier's account."""
 
-orders = Table(
+orders = entity_table(
     "orders",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("customer_id", UUID, nullable=False),
     Column("number", Text),
     Column("status", Text, nullable=False, server_default="draft"),
@@ -139,7 +134,6 @@ orders = Table(
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     timestamp_column("updated_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("customers", "customer_id"),
     belongs_to("vouchers", "voucher_id", name="fk_orders_voucher"),
     UniqueConstraint("tenant_id", "number"),
@@ -238,13 +232,11 @@ The columns from ``due_now`` to ``derived_version`` come from `derived_values`.
 because release 0.4.0 advances ``derived_version`` without writing them.
 """
 
-order_lines = Table(
+order_lines = tenant_table(
     "order_lines",
-    metadata,
-    tenant_id(),
-    Column("order_id", UUID, nullable=False),
+    Column("order_id", UUID, primary_key=True),
     Column("variant_id", UUID),
-    Column("position", Integer, nullable=False),
+    Column("position", Integer, primary_key=True),
     Column("product_id", UUID, nullable=False),
     Column("sku", Text, nullable=False),
     Column("name", Text, nullable=False),
@@ -263,7 +255,6 @@ order_lines = Table(
     Column("pack_count", EXACT),
     Column("order_steps", Integer),
     Column("amount", BigInteger),
-    PrimaryKeyConstraint("tenant_id", "order_id", "position"),
     belongs_to("orders", "order_id"),
     belongs_to("variants", "variant_id"),
     CheckConstraint("(variant_id IS NULL) <> (custom_id IS NULL)", name="variant_or_custom"),
@@ -287,13 +278,10 @@ Only the reports read ``cost``, the variant's unit cost when the order was place
 LINE_AMOUNT = "coalesce(amount, CAST(unit_price * quantity AS bigint))"
 """``amount`` is stored only if it is not that of a whole price and a whole quantity."""
 
-order_numbers = Table(
+order_numbers = tenant_table(
     "order_numbers",
-    metadata,
-    tenant_id(),
-    Column("month", Text, nullable=False),
+    Column("month", Text, primary_key=True),
     Column("last", Integer, nullable=False),
-    PrimaryKeyConstraint("tenant_id", "month"),
     belongs_to("tenants"),
     CheckConstraint("month ~ '^[0-9]{4}$'", name="month"),
 )
@@ -308,11 +296,8 @@ _MOVEMENT_FITS_KIND = """
     or (kind = 'returned' and on_hand > 0 and reserved = 0 and order_id is not null)
 """
 
-stock_movements = Table(
+stock_movements = entity_table(
     "stock_movements",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("variant_id", UUID, nullable=False),
     Column("kind", Text, nullable=False),
     Column("on_hand", EXACT, nullable=False),
@@ -333,7 +318,6 @@ stock_movements = Table(
     Column("kept", EXACT),  # of units that an order takes again: those that keep its cost
     timestamp_column("sold_at"),  # of a sale that was recorded late
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("variants", "variant_id", ondelete="CASCADE"),
     belongs_to("orders", "order_id"),
     CheckConstraint(_MOVEMENT_FITS_KIND, name="kind"),

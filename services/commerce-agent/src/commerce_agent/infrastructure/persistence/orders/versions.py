@@ -2,20 +2,17 @@
 
 from typing import Final
 
-from sqlalchemy import Column, PrimaryKeyConstraint, Table, Uuid, text
+from sqlalchemy import Column, Uuid, text
 from sqlalchemy.dialects.postgresql import JSONB
 
-from shared.persistence.metadata import belongs_to, lookup_index, metadata, tenant_id
+from shared.persistence.metadata import belongs_to, lookup_index, tenant_table
 
-order_versions = Table(
+order_versions = tenant_table(
     "order_versions",
-    metadata,
-    tenant_id(),
-    Column("id", Uuid, nullable=False),
+    Column("id", Uuid, primary_key=True),
     Column("order_id", Uuid, nullable=False),
     Column("content", JSONB, nullable=False),
     Column("lines", JSONB, nullable=False),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("orders", "order_id", ondelete="CASCADE"),
     lookup_index("ix_order_versions_order", "order_id"),
 )

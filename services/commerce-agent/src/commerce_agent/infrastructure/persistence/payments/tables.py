@@ -10,21 +10,21 @@ from sqlalchemy import (
     Index,
     Integer,
     LargeBinary,
-    PrimaryKeyConstraint,
-    Table,
     Text,
     UniqueConstraint,
     text,
 )
 from sqlalchemy.dialects.postgresql import JSONB, UUID
 
-from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import (
+    belongs_to,
+    entity_table,
+    tenant_table,
+    timestamp_column,
+)
 
-payment_accounts = Table(
+payment_accounts = entity_table(
     "payment_accounts",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("provider", Text, nullable=False),
     Column("name", Text, nullable=False),
     Column("is_production", Boolean, nullable=False),
@@ -42,7 +42,6 @@ payment_accounts = Table(
     Column("fee_basis_points", Integer, nullable=False, server_default="0"),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tenants"),
     UniqueConstraint("tenant_id", "name"),
     Index(
@@ -57,11 +56,8 @@ payment_accounts = Table(
 UNSETTLED = "unapplied > 0 or refund_asked > refunded"
 """Payments that hold money which the customer should get back."""
 
-payments = Table(
+payments = entity_table(
     "payments",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("order_id", UUID, nullable=False),
     Column("account_id", UUID),
     Column("is_production", Boolean, nullable=False),
@@ -117,7 +113,6 @@ payments = Table(
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     timestamp_column("updated_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("orders", "order_id"),
     belongs_to("payment_accounts", "account_id"),
     UniqueConstraint("tenant_id", "reference", "account_id"),
@@ -160,11 +155,8 @@ The trigger ``payments_follow_the_graph`` enforces the `PaymentStatus` transitio
 amounts that `payment_events` has evidence for.
 """
 
-payment_events = Table(
+payment_events = entity_table(
     "payment_events",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("payment_id", UUID, nullable=False),
     Column("question", Text, nullable=False),
     timestamp_column("asked_at", required=True),
@@ -178,7 +170,6 @@ payment_events = Table(
     Column("raw", Text, nullable=False),
     Column("is_reference_inferred", Boolean, nullable=False, server_default=text("false")),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("payments", "payment_id"),
     Index("ix_payment_events_payment", "tenant_id", "payment_id"),
     Index("ix_payment_events_provider_id", "tenant_id", "provider_id"),
@@ -188,11 +179,8 @@ payment_events = Table(
 IS_NOT_SIMULATED = "(p.is_production OR p.account_id IS NOT NULL)"
 """The opposite of `Payment.is_simulated`, for a payment ``p``."""
 
-ledger_entries = Table(
+ledger_entries = entity_table(
     "ledger_entries",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("posting_id", UUID, nullable=False),
     Column("payment_id", UUID, nullable=False),
     Column("account", Text, nullable=False),
@@ -207,7 +195,6 @@ ledger_entries = Table(
     Column("refund_id", UUID),  # of a refund that staff paid; releases up to 0.4.0 set none
     Column("transaction_at", DateTime(timezone=True), server_default=text("now()")),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("orders", "order_id", name="fk_ledger_entries_order"),
     belongs_to("payments", "payment_id"),
     CheckConstraint(
@@ -242,28 +229,23 @@ names its order in the same way. ``refund_method`` and ``refund_account`` are se
 did not leave the way its receipt came.
 """
 
-reconciliations = Table(
+reconciliations = tenant_table(
     "reconciliations",
-    metadata,
-    tenant_id(),
-    Column("day", Date, nullable=False),
+    Column("day", Date, primary_key=True),
     Column("checked", Integer, nullable=False, server_default="0"),
     Column("differences", JSONB, nullable=False, server_default=text("'[]'")),
     Column("last_id", UUID),
     timestamp_column("done_at"),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "day"),
     belongs_to("tenants"),
 )
 """The comparison of one day's payments (in the shop's time zone) with the providers' records."""
 
 
-payment_proofs = Table(
+payment_proofs = tenant_table(
     "payment_proofs",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
-    Column("order_id", UUID, nullable=False),
+    Column("id", UUID, primary_key=True),
+    Column("order_id", UUID, primary_key=True),
     Column("path", Text, nullable=False),
     Column("mimetype", Text, nullable=False),
     Column("digest", Text, nullable=False),
@@ -274,7 +256,6 @@ payment_proofs = Table(
     timestamp_column("created_at", now=True),
     Column("read_amount", BigInteger),
     timestamp_column("read_paid_at"),
-    PrimaryKeyConstraint("tenant_id", "id", "order_id"),
     belongs_to("orders", "order_id"),
     CheckConstraint("status in ('waiting', 'approved', 'rejected', 'closed')", name="status"),
     Index("ix_payment_proofs_order", "tenant_id", "order_id"),
@@ -285,11 +266,8 @@ payment_proofs = Table(
 )
 """A file's proof for each order. ``id`` and ``path`` are those of the chat message."""
 
-unmatched_proofs = Table(
+unmatched_proofs = entity_table(
     "unmatched_proofs",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("customer_id", UUID, nullable=False),
     Column("basket_id", UUID),
     Column("path", Text, nullable=False),
@@ -301,7 +279,6 @@ unmatched_proofs = Table(
     Column("dismissed_by", Text, nullable=False, server_default=""),
     timestamp_column("dismissed_at"),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("customers", "customer_id", ondelete="CASCADE"),
     Index("ix_unmatched_proofs_customer", "tenant_id", "customer_id"),
     Index("ix_unmatched_proofs_digest", "tenant_id", "digest"),
@@ -315,11 +292,8 @@ unmatched_proofs = Table(
 """A customer's proofs that are on no order yet. A row moves to `payment_proofs` when it matches."""
 
 
-sandbox_payments = Table(
+sandbox_payments = entity_table(
     "sandbox_payments",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("account_id", UUID, nullable=False),
     Column("reference", Text, nullable=False),
     Column("code", Text, nullable=False, unique=True),
@@ -334,7 +308,6 @@ sandbox_payments = Table(
     Column("refunds", JSONB, nullable=False, server_default=text("'{}'")),
     timestamp_column("changed_at", now=True),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("payment_accounts", "account_id", ondelete="CASCADE"),
     UniqueConstraint("tenant_id", "account_id", "reference"),
     CheckConstraint("state in ('open', 'failed', 'paid', 'cancelled', 'expired')", name="state"),

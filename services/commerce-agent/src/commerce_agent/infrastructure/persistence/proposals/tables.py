@@ -5,8 +5,6 @@ from sqlalchemy import (
     Column,
     Index,
     Integer,
-    PrimaryKeyConstraint,
-    Table,
     Text,
     Uuid,
     text,
@@ -18,8 +16,7 @@ from commerce_agent.domain.entities.proposals.proposal import ProposalStatus
 from shared.persistence.metadata import (
     belongs_to,
     lookup_index,
-    metadata,
-    tenant_id,
+    tenant_table,
     timestamp_column,
 )
 
@@ -27,11 +24,9 @@ IS_OPEN = text("status = 'open'")
 IS_WORK = "proposals.status = 'open' AND proposals.kind <> 'reply'"
 DECISIONS = (ProposalStatus.ACCEPTED, ProposalStatus.EDITED, ProposalStatus.DISMISSED)
 
-proposals = Table(
+proposals = tenant_table(
     "proposals",
-    metadata,
-    tenant_id(),
-    Column("id", Uuid, nullable=False),
+    Column("id", Uuid, primary_key=True),
     Column("conversation_id", Uuid, nullable=False),
     Column("kind", Text, nullable=False),
     Column("status", Text, nullable=False),
@@ -41,7 +36,6 @@ proposals = Table(
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     timestamp_column("decided_at"),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("conversations", "conversation_id", ondelete="CASCADE"),
     Index("ix_proposals_conversation", "conversation_id", "created_at"),
     lookup_index("ix_proposals_recorded_as", "recorded_as"),
@@ -49,18 +43,15 @@ proposals = Table(
     Index("ix_proposals_open", "tenant_id", "created_at", postgresql_where=IS_OPEN),
 )
 
-file_readings = Table(
+file_readings = tenant_table(
     "file_readings",
-    metadata,
-    tenant_id(),
-    Column("message_id", Uuid, nullable=False),  # of a message or a send
+    Column("message_id", Uuid, primary_key=True),  # of a message or a send
     Column("conversation_id", Uuid, nullable=False),
     Column("content_type", Text, nullable=False),
     Column("is_from_customer", Boolean, nullable=False),
     Column("reason", Text),  # null once a model has seen the file
     Column("is_checked", Boolean, nullable=False, server_default=text("false")),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "message_id"),
     belongs_to("conversations", "conversation_id", ondelete="CASCADE"),
     Index("ix_file_readings_conversation", "conversation_id"),
     Index("ix_file_readings_created", "tenant_id", "created_at"),

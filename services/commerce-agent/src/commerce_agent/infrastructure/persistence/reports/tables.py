@@ -15,18 +15,23 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import JSONB, UUID
 
-from shared.persistence.metadata import EXACT, belongs_to, metadata, tenant_id, timestamp_column
-
-sale_entries = Table(
-    "sale_entries",
+from shared.persistence.metadata import (
+    EXACT,
+    belongs_to,
+    entity_table,
     metadata,
-    tenant_id(),
-    Column("order_id", UUID, nullable=False),
-    Column("id", UUID, nullable=False, server_default=text("gen_random_uuid()")),
+    tenant_id,
+    tenant_table,
+    timestamp_column,
+)
+
+sale_entries = tenant_table(
+    "sale_entries",
+    Column("order_id", UUID, primary_key=True),
+    Column("id", UUID, primary_key=True, server_default=text("gen_random_uuid()")),
     Column("kind", Text, nullable=False),
     Column("payment_id", UUID),
     timestamp_column("at", required=True),
-    PrimaryKeyConstraint("tenant_id", "order_id", "id"),
     belongs_to("orders", "order_id", name="fk_sale_entries_order"),
     CheckConstraint(
         "kind in ('completed', 'reversed', 'refunded', 'voided', 'cancelled')", name="kind"
@@ -41,18 +46,14 @@ payment that release 0.1 or 0.2 reversed. Their reports left such a payment out,
 ``at`` counts as unapplied.
 """
 
-stock_losses = Table(
+stock_losses = entity_table(
     "stock_losses",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("variant_id", UUID, nullable=False),
     Column("units", EXACT, nullable=False),
     Column("cost", BigInteger, nullable=False),
     timestamp_column("counted_at", required=True),
     Column("count_id", UUID),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tenants", ondelete="CASCADE"),
     Index("ix_stock_losses_created", "tenant_id", "created_at"),
     Index("ix_stock_losses_variant", "tenant_id", "variant_id"),
@@ -63,15 +64,11 @@ A row names its ``count_id``, or else has the ``id`` of the count's movement or 
 it. It outlasts its variant, so earlier days keep it.
 """
 
-message_charges = Table(
+message_charges = entity_table(
     "message_charges",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("pricing", JSONB(none_as_null=True)),
     Column("priced_by", SmallInteger, nullable=False),
     timestamp_column("delivered_at"),
-    PrimaryKeyConstraint("tenant_id", "id"),
     Index(
         "ix_message_charges_delivered",
         "tenant_id",
@@ -85,18 +82,15 @@ message_charges = Table(
 names no customer, so it stays when one is erased.
 """
 
-lost_sales = Table(
+lost_sales = tenant_table(
     "lost_sales",
-    metadata,
-    tenant_id(),
-    Column("conversation_id", UUID, nullable=False),
-    Column("id", UUID, nullable=False),
+    Column("conversation_id", UUID, primary_key=True),
+    Column("id", UUID, primary_key=True),
     timestamp_column("at", required=True),
     Column("reason", Text, nullable=False),
     Column("item", Text, nullable=False),
     Column("basket", BigInteger, nullable=False),
     Column("is_won_back", Boolean),
-    PrimaryKeyConstraint("tenant_id", "conversation_id", "id"),
     belongs_to(
         "conversations", "conversation_id", name="fk_lost_sales_conversation", ondelete="CASCADE"
     ),
@@ -108,30 +102,24 @@ lost_sales = Table(
 The reports' refresh stores ``is_won_back``. Triggers clear it when the customer's orders change.
 """
 
-report_changes = Table(
+report_changes = tenant_table(
     "report_changes",
-    metadata,
-    tenant_id(),
-    Column("subject_id", UUID, nullable=False),
-    Column("id", UUID, nullable=False, server_default=text("gen_random_uuid()")),
+    Column("subject_id", UUID, primary_key=True),
+    Column("id", UUID, primary_key=True, server_default=text("gen_random_uuid()")),
     timestamp_column("since", required=True),
-    PrimaryKeyConstraint("tenant_id", "subject_id", "id"),
 )
 """Orders and conversations whose facts are out of date from ``since`` on.
 
 Triggers only ever add rows, so writers never wait for each other or for a refresh.
 """
 
-report_facts = Table(
+report_facts = tenant_table(
     "report_facts",
-    metadata,
-    tenant_id(),
-    Column("subject_id", UUID, nullable=False),
-    Column("day", Date, nullable=False),
+    Column("subject_id", UUID, primary_key=True),
+    Column("day", Date, primary_key=True),
     Column("figures", JSONB, nullable=False),
     Column("is_outdated", Boolean, nullable=False, server_default=text("true")),
     Column("lacks_summary", Boolean, nullable=False, server_default=text("true")),
-    PrimaryKeyConstraint("tenant_id", "subject_id", "day"),
     Index("ix_report_facts_lacking", "tenant_id", postgresql_where=text("lacks_summary")),
     Index("ix_report_facts_outdated", "tenant_id", postgresql_where=text("is_outdated")),
 )
@@ -141,16 +129,13 @@ A row ``is_outdated`` if a service of release 0.3 wrote it during an upgrade, by
 It ``lacks_summary`` if a release up to 0.7 wrote it, without the figures of `summary_facts`.
 """
 
-report_totals = Table(
+report_totals = tenant_table(
     "report_totals",
-    metadata,
-    tenant_id(),
-    Column("metric", Text, nullable=False),
-    Column("span", Text, nullable=False),
-    Column("day", Date, nullable=False),
-    Column("key", Text, nullable=False),
+    Column("metric", Text, primary_key=True),
+    Column("span", Text, primary_key=True),
+    Column("day", Date, primary_key=True),
+    Column("key", Text, primary_key=True),
     Column("value", BigInteger, nullable=False),
-    PrimaryKeyConstraint("tenant_id", "metric", "span", "day", "key"),
     CheckConstraint("span in ('day', 'month')", name="span"),
     Index("ix_report_totals_empty", "tenant_id", postgresql_where=text("value = 0")),
 )
@@ -166,12 +151,10 @@ cash_changes = Table(
 )
 """The times from which `cash_totals` is out of date. Triggers only ever add rows."""
 
-cash_totals = Table(
+cash_totals = tenant_table(
     "cash_totals",
-    metadata,
-    tenant_id(),
-    Column("day", Date, nullable=False),
-    Column("id", UUID, nullable=False, server_default=text("gen_random_uuid()")),
+    Column("day", Date, primary_key=True),
+    Column("id", UUID, primary_key=True, server_default=text("gen_random_uuid()")),
     Column("moved_day", Date, nullable=False),
     Column("kind", Text, nullable=False),
     Column("method", Text, nullable=False),
@@ -183,6 +166,5 @@ cash_totals = Table(
     Column("source", Text),
     Column("currency", Text, nullable=False),
     Column("amount", BigInteger, nullable=False),
-    PrimaryKeyConstraint("tenant_id", "day", "id"),
 )
 """The cash book's sums by the ``day`` of recording, and by the day on which the money moved."""

@@ -6,23 +6,23 @@ from sqlalchemy import (
     Column,
     Index,
     Integer,
-    PrimaryKeyConstraint,
-    Table,
     Text,
     text,
 )
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB, UUID
 
 from commerce_agent.domain.entities.order_return import ReturnStatus
-from shared.persistence.metadata import belongs_to, metadata, sql_list, tenant_id, timestamp_column
+from shared.persistence.metadata import (
+    belongs_to,
+    entity_table,
+    sql_list,
+    timestamp_column,
+)
 
 WAITS_FOR_STAFF = f"status in ({sql_list(each for each in ReturnStatus if each.waits_for_staff)})"
 
-returns = Table(
+returns = entity_table(
     "returns",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("order_id", UUID, nullable=False),
     Column("ticket_id", UUID, nullable=False),
     Column("status", Text, nullable=False, server_default="requested"),
@@ -39,7 +39,6 @@ returns = Table(
     timestamp_column("received_at"),
     timestamp_column("ended_at"),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("orders", "order_id"),
     belongs_to("orders", "replacement_id"),
     belongs_to("tickets", "ticket_id"),

@@ -9,15 +9,13 @@ from sqlalchemy import (
     Column,
     Index,
     Integer,
-    PrimaryKeyConstraint,
     RowMapping,
-    Table,
     Text,
     UniqueConstraint,
     bindparam,
     text,
 )
-from sqlalchemy.dialects.postgresql import ARRAY, UUID
+from sqlalchemy.dialects.postgresql import ARRAY
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.member import (
@@ -42,13 +40,14 @@ from commerce_agent.infrastructure.persistence.base.repository import (
 )
 from shared.kernel.ids import TenantId
 from shared.persistence.mapping import from_row, to_row
-from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import (
+    belongs_to,
+    entity_table,
+    timestamp_column,
+)
 
-memberships = Table(
+memberships = entity_table(
     "memberships",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("name", Text, nullable=False),
     Column("email", Text, nullable=False),
     Column("role", Text, nullable=False),
@@ -64,7 +63,6 @@ memberships = Table(
     timestamp_column("given_at"),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tenants"),
     UniqueConstraint("tenant_id", "email"),
     CheckConstraint("role in ('owner', 'admin', 'agent')", name="role"),

@@ -9,15 +9,18 @@ from sqlalchemy import (
     Index,
     Integer,
     Numeric,
-    PrimaryKeyConstraint,
-    Table,
     Text,
     UniqueConstraint,
     text,
 )
 from sqlalchemy.dialects.postgresql import ARRAY, INTERVAL, JSONB, UUID
 
-from shared.persistence.metadata import belongs_to, metadata, tenant_id, timestamp_column
+from shared.persistence.metadata import (
+    belongs_to,
+    entity_table,
+    tenant_table,
+    timestamp_column,
+)
 
 
 def _clock(name: str) -> tuple[Any, ...]:
@@ -34,17 +37,13 @@ def _clock(name: str) -> tuple[Any, ...]:
     )
 
 
-ticket_boards = Table(
+ticket_boards = entity_table(
     "ticket_boards",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("name", Text, nullable=False),
     Column("columns", JSONB, nullable=False),
     Column("is_default", Boolean, nullable=False, server_default=text("false")),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tenants"),
     UniqueConstraint("tenant_id", "name"),
     Index(
@@ -52,11 +51,8 @@ ticket_boards = Table(
     ),
 )
 
-tickets = Table(
+tickets = entity_table(
     "tickets",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("number", Integer, nullable=False),
     Column("subject", Text, nullable=False),
     Column("description", Text, nullable=False, server_default=""),
@@ -83,7 +79,6 @@ tickets = Table(
     timestamp_column("resolved_at"),
     timestamp_column("closed_at"),
     timestamp_column("next_at"),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tenants"),
     belongs_to("conversations", "conversation_id"),
     belongs_to("customers", "customer_id"),
@@ -112,52 +107,38 @@ tickets = Table(
 ``rank`` orders a board; it is fractional, so a move updates only one row.
 """
 
-ticket_numbers = Table(
+ticket_numbers = tenant_table(
     "ticket_numbers",
-    metadata,
-    tenant_id(),
     Column("last", Integer, nullable=False),
-    PrimaryKeyConstraint("tenant_id"),
     belongs_to("tenants"),
 )
 """The last ticket number per shop. This row is locked to assign numbers and ranks."""
 
-ticket_events = Table(
+ticket_events = entity_table(
     "ticket_events",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("ticket_id", UUID, nullable=False),
     Column("name", Text, nullable=False),
     Column("actor", Text, nullable=False),
     Column("body", JSONB, nullable=False),
     timestamp_column("occurred_at", required=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tickets", "ticket_id"),
     Index("ix_ticket_events_ticket", "tenant_id", "ticket_id", "id"),
 )
 """A ticket's event history, retained as long as the ticket exists."""
 
-ticket_comments = Table(
+ticket_comments = entity_table(
     "ticket_comments",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("ticket_id", UUID, nullable=False),
     Column("author", Text, nullable=False),
     Column("body", Text, nullable=False),
     Column("public", Boolean, nullable=False),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tickets", "ticket_id"),
     Index("ix_ticket_comments_ticket", "tenant_id", "ticket_id", "id"),
 )
 
-ticket_templates = Table(
+ticket_templates = entity_table(
     "ticket_templates",
-    metadata,
-    tenant_id(),
-    Column("id", UUID, nullable=False),
     Column("name", Text, nullable=False),
     Column("subject", Text, nullable=False),
     Column("description", Text, nullable=False, server_default=""),
@@ -166,7 +147,6 @@ ticket_templates = Table(
     Column("checklist", JSONB, nullable=False, server_default="[]"),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
     belongs_to("tenants"),
     belongs_to("ticket_boards", "board_id"),
     UniqueConstraint("tenant_id", "name"),
