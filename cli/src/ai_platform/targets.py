@@ -5,7 +5,6 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from pydantic import SecretStr
 
@@ -14,9 +13,7 @@ from ai_platform.embedded.data_dir import DataDir, RunningServer, default_data_d
 from ai_platform.errors import CommandFailed
 from shared.config.settings import DatabaseSettings, HttpSettings
 from shared.security.crypto import KeyRing, missing_key_message
-
-if TYPE_CHECKING:
-    from shared.persistence.database import Database
+lazy from shared.persistence.database import Database, open_database
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -41,10 +38,8 @@ class Target:
         return _required(self.pepper, "API_KEY_PEPPER")
 
     @asynccontextmanager
-    async def open(self) -> "AsyncIterator[Database]":
+    async def open(self) -> AsyncIterator[Database]:
         """Open the database as the runtime role."""
-        from shared.persistence.database import open_database  # most commands open none
-
         settings = DatabaseSettings(database_url=SecretStr(self.database_url))
         async with open_database(settings) as database:
             yield database

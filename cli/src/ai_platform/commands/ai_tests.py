@@ -1,14 +1,12 @@
 """``ai-platform ai-tests``."""
 
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 import typer
 
 from ai_platform.commands.arguments import DataDirOption
 from ai_platform.commands.jobs import KeyOption, UrlOption, with_client
-
-if TYPE_CHECKING:
-    from ai_platform.jobs.client import JobsClient
+lazy from ai_platform.jobs.client import JobsClient
 
 
 def register(cli: typer.Typer) -> None:
@@ -26,7 +24,7 @@ def compare(
 ) -> None:
     """Run a shop's AI tests with each model. Exits with 1 unless all of them pass."""
 
-    async def work(client: "JobsClient") -> None:
+    async def work(client: JobsClient) -> None:
         runs = [await client.run_ai_tests(shop, name) for name in model or (None,)]
         rows: dict[str, list[str]] = {}
         for result in (each for run in runs for each in run["results"]):

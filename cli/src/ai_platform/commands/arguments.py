@@ -9,9 +9,17 @@ from pathlib import Path
 from typing import Annotated, Any
 
 import typer
+lazy import asyncpg
+lazy from pydantic import ValidationError
+lazy from sqlalchemy.exc import ArgumentError, SQLAlchemyError
 
 from ai_platform.errors import CommandFailed, root_cause
 from shared.kernel.audit_actor import ActorKind, AuditActor, Via, acting_as
+lazy from shared.kernel.errors import DomainError
+lazy from shared.persistence.connect import UnusableDatabaseUrl
+lazy from shared.persistence.database import UnsafeRole
+lazy from shared.persistence.migrate import NewerSchema
+lazy from shared.security.crypto import WeakKey
 
 DataDirOption = Annotated[
     Path | None,
@@ -66,16 +74,6 @@ def _error_message(error: Exception) -> str | None:
 
     The imports are deferred so that HTTP-only commands do not wait for SQLAlchemy to load.
     """
-    import asyncpg
-    from pydantic import ValidationError
-    from sqlalchemy.exc import ArgumentError, SQLAlchemyError
-
-    from shared.kernel.errors import DomainError
-    from shared.persistence.connect import UnusableDatabaseUrl
-    from shared.persistence.database import UnsafeRole
-    from shared.persistence.migrate import NewerSchema
-    from shared.security.crypto import WeakKey
-
     match error:
         case DomainError():
             return error.detail

@@ -8,6 +8,8 @@ import typer
 
 from ai_platform.commands.arguments import DataDirOption, JsonOption, run
 from ai_platform.errors import CommandFailed
+lazy from ai_platform.audit.report import run_audit
+lazy from ai_platform.targets import find_target
 
 CANNOT_RUN = 2
 
@@ -36,9 +38,6 @@ def audit(
 
 
 async def _audit(tenant: str | None, path: Path | None, *, as_json: bool) -> bool:
-    from ai_platform.audit.report import run_audit
-    from ai_platform.targets import find_target
-
     target = find_target(path)
     if target.migration_url is None:
         raise CommandFailed("DATABASE_MIGRATION_URL is not set: it names the database's owner")

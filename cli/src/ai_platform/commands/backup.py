@@ -8,15 +8,35 @@ from contextlib import contextmanager, nullcontext
 from functools import partial
 from pathlib import Path
 from tempfile import TemporaryFile
-from typing import IO, TYPE_CHECKING, Annotated, Any, Literal
+from typing import IO, Annotated, Any, Literal
 
 import typer
+lazy import asyncpg
+lazy from pyrage.x25519 import Identity
 
 from ai_platform.commands.arguments import DataDirOption, interruptible, run
 from ai_platform.errors import CommandFailed
-
-if TYPE_CHECKING:
-    from ai_platform.backup.archive import ArchiveReader
+lazy from ai_platform.backup import installation
+lazy from ai_platform.backup.access import load_access
+lazy from ai_platform.backup.archive import ArchiveReader
+lazy from ai_platform.backup.bucket.check import check_bucket
+lazy from ai_platform.backup.bucket.download import list_backups, open_backup
+lazy from ai_platform.backup.bucket.off_server import copy_now
+lazy from ai_platform.backup.bucket.vault import Vault
+lazy from ai_platform.backup.create import create_backup, private_file
+lazy from ai_platform.backup.folder import BackupFolder
+lazy from ai_platform.backup.installation import external_owner_url, open_source
+lazy from ai_platform.backup.keys import Keys, environment_keys
+lazy from ai_platform.backup.media import media_store
+lazy from ai_platform.backup.missing_media import list_media
+lazy from ai_platform.backup.progress import Progress
+lazy from ai_platform.backup.report import describe_backup, describe_restore, describe_upload
+lazy from ai_platform.backup.restore import included_keys, restore_embedded, restore_external
+lazy from ai_platform.backup.schedule import BackupSchedule
+lazy from ai_platform.standby.guard import refuse_on_standby
+lazy from ai_platform.standby.live_server import require_stopped, uploaded_access
+lazy from ai_platform.standby.replacement import ReplacementWatch
+lazy from ai_platform.targets import data_dir_at
 
 _STREAM = Path("-")
 _Load = Callable[["ArchiveReader"], Awaitable[str]]
@@ -161,17 +181,10 @@ def recovery_key(
     _new: Annotated[bool, typer.Option("--new", help="Generate a key; nothing is stored.")],
 ) -> None:
     """Print a new RECOVERY_KEY, which encrypts the backups in a bucket."""
-    from pyrage.x25519 import Identity
-
     typer.echo(str(Identity.generate()))
 
 
 async def _backup(out: Path, named_dir: Path | None, *, with_keys: bool) -> str:
-    from ai_platform.backup.create import create_backup, private_file
-    from ai_platform.backup.installation import open_source
-    from ai_platform.backup.progress import Progress
-    from ai_platform.backup.report import describe_backup
-
     async with open_source(named_dir) as source:
         _reject_media_folder(out, source.media)
         with nullcontext(sys.stdout.buffer) if out == _STREAM else private_file(out) as file:
@@ -180,18 +193,10 @@ async def _backup(out: Path, named_dir: Path | None, *, with_keys: bool) -> str:
 
 
 async def _check_bucket() -> str:
-    from ai_platform.backup.bucket.check import check_bucket
-
     return await check_bucket()
 
 
 async def _upload(named_dir: Path | None) -> str:
-    from ai_platform.backup.bucket.off_server import copy_now
-    from ai_platform.backup.installation import open_source
-    from ai_platform.backup.media import media_store
-    from ai_platform.backup.missing_media import list_media
-    from ai_platform.backup.report import describe_upload
-
     async with open_source(named_dir) as source:
         if (name := await copy_now(source)) is None:
             return "There is no shop to back up."
@@ -200,11 +205,6 @@ async def _upload(named_dir: Path | None) -> str:
 
 
 async def _back_up_daily(folder: Path, keep: int | None) -> None:
-    from ai_platform.backup.folder import BackupFolder
-    from ai_platform.backup.installation import external_owner_url, open_source
-    from ai_platform.backup.schedule import BackupSchedule
-    from ai_platform.standby.replacement import ReplacementWatch
-
     if external_owner_url(None) is None:
         raise CommandFailed("Set DATABASE_MIGRATION_URL. `up` backs up its own database by itself")
     async with open_source(None) as source:
@@ -219,9 +219,6 @@ async def _back_up_daily(folder: Path, keep: int | None) -> None:
 
 
 async def _restore_file(file: Path, load: _Load) -> str:
-    from ai_platform.backup.archive import ArchiveReader
-    from ai_platform.backup.progress import Progress
-
     with _open_input(file) as opened:
         name = "The input" if file == _STREAM else str(file)
         return await load(ArchiveReader(opened, name, Progress()))
@@ -230,10 +227,6 @@ async def _restore_file(file: Path, load: _Load) -> str:
 async def _restore_from_bucket(
     name: str | None, only: str | None, load: _Load, *, replace: bool
 ) -> str:
-    from ai_platform.backup.bucket.download import list_backups, open_backup
-    from ai_platform.backup.bucket.vault import Vault
-    from ai_platform.standby.live_server import require_stopped
-
     if only == "sessions" and not replace:  # a second WAHA would disconnect the live one
         await require_stopped()
     if only == "names":
@@ -248,17 +241,13 @@ async def _restore_from_bucket(
 
 
 async def _restore_missing_media(name: str | None, named_dir: Path | None) -> str:
-    from ai_platform.backup.bucket.download import open_backup
-    from ai_platform.backup.installation import open_source
-    from ai_platform.standby.guard import refuse_on_standby
-
     await refuse_on_standby(named_dir)
     async with open_backup(name) as stored, open_source(named_dir) as source:
         return await stored.restore_missing_media(source)
 
 
 async def _restore(
-    archive: "ArchiveReader",
+    archive: ArchiveReader,
     named_dir: Path | None,
     keys: Path | None,
     *,
@@ -267,15 +256,6 @@ async def _restore(
     replace: bool,
     beside: Path | None,
 ) -> str:
-    from ai_platform.backup import installation
-    from ai_platform.backup.access import load_access
-    from ai_platform.backup.keys import Keys, environment_keys
-    from ai_platform.backup.progress import Progress
-    from ai_platform.backup.report import describe_restore
-    from ai_platform.backup.restore import included_keys, restore_embedded, restore_external
-    from ai_platform.standby.live_server import require_stopped, uploaded_access
-    from ai_platform.targets import data_dir_at
-
     own_keys = Keys.read(keys) if keys else included_keys(archive)
     if not (rehearsal or replace):
         await require_stopped(own_keys.recovery_key)
@@ -320,8 +300,6 @@ async def _guarded[T](
     verb: str, work: Coroutine[Any, Any, T], *, after: str = "Nothing was changed"
 ) -> T:
     """Clean up on SIGTERM as on Ctrl-C, and name what the database refused."""
-    import asyncpg
-
     try:
         return await interruptible(work, f"The {verb} was interrupted. {after}")
     except (asyncpg.PostgresError, asyncpg.InterfaceError, TimeoutError) as error:

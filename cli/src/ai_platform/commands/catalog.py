@@ -6,21 +6,39 @@ from contextlib import asynccontextmanager
 from dataclasses import asdict
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Literal, cast
+from typing import Annotated, Literal, cast
 
 import typer
 
 from ai_platform.commands.arguments import DataDirOption, run
 from ai_platform.errors import CommandFailed
-
-if TYPE_CHECKING:
-    from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
-    from commerce_agent.application.services.imports.customer_service import CustomerSheets
-    from commerce_agent.application.services.imports.options import ImportOptions
-    from commerce_agent.application.services.imports.runner import ImportReport
-    from commerce_agent.application.services.imports.undo import UndoReport
-    from shared.kernel.ids import TenantId
-    from shared.persistence.database import Database
+lazy from ai_platform.catalog.display import ImportProgress, print_report
+lazy from ai_platform.targets import find_target
+lazy from ai_platform.terminal import new_console
+lazy from commerce_agent.application.ports.imports.sheets import SheetFormat
+lazy from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
+lazy from commerce_agent.application.services.imports.customer_service import CustomerSheets
+lazy from commerce_agent.application.services.imports.options import (
+    DEFAULT_REPAIRS,
+    ImportOptions,
+    Repair,
+    parse_mapping,
+)
+lazy from commerce_agent.application.services.imports.questions import with_answers
+lazy from commerce_agent.application.services.imports.runner import ImportReport, SheetImport
+lazy from commerce_agent.application.services.imports.undo import UndoReport
+lazy from commerce_agent.domain.services.imports.number_format import NumberFormat
+lazy from commerce_agent.infrastructure.documents.reader import IsolatedDocumentReader
+lazy from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
+lazy from commerce_agent.infrastructure.persistence.customers.queries import SqlCustomerQueries
+lazy from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
+lazy from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+lazy from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles
+lazy from gateway.domain.entities.audit_entry import ExportKind
+lazy from gateway.infrastructure.persistence.audit_log import SqlAuditLog
+lazy from shared.kernel.clock import utc_now
+lazy from shared.kernel.ids import TenantId
+lazy from shared.persistence.database import Database
 
 _catalog = typer.Typer(no_args_is_help=True, help="Import and export a shop's products.")
 _customers = typer.Typer(no_args_is_help=True, help="Import and export a shop's customers.")
@@ -97,16 +115,13 @@ def import_file(
 
     Exits with 1 if a row is left out or waits for an answer.
     """
-    from ai_platform.catalog.display import ImportProgress
-    from commerce_agent.application.services.imports.questions import with_answers
-
     customers = _is_customers(context)
     if repair and customers:
         raise typer.BadParameter("only an import of products has repairs", param_hint="--repair")
     if answer and customers:
         raise typer.BadParameter("only an import of products has questions", param_hint="--answer")
 
-    async def work() -> "ImportReport":
+    async def work() -> ImportReport:
         options = _import_options(column or (), sheet, number_format, encoding, repair=repair)
         options = with_answers(options, answer or ())
         with file.open("rb") as opened, ImportProgress() as progress:
@@ -133,16 +148,8 @@ def _import_options(
     encoding: str | None,
     *,
     repair: bool,
-) -> "ImportOptions":
+) -> ImportOptions:
     """Read the options that say how to read the file. Raises `BadImportOption`."""
-    from commerce_agent.application.services.imports.options import (
-        DEFAULT_REPAIRS,
-        ImportOptions,
-        Repair,
-        parse_mapping,
-    )
-    from commerce_agent.domain.services.imports.number_format import NumberFormat
-
     return ImportOptions(
         columns=parse_mapping(columns),
         sheet=sheet,
@@ -152,10 +159,7 @@ def _import_options(
     )
 
 
-def _print_report(report: "ImportReport", *, as_json: bool) -> None:
-    from ai_platform.catalog.display import print_report
-    from ai_platform.terminal import new_console
-
+def _print_report(report: ImportReport, *, as_json: bool) -> None:
     if as_json:
         typer.echo(json.dumps(report.as_json()))
     else:
@@ -170,7 +174,7 @@ def undo_import(
 ) -> None:
     """Take back the last import of products, keeping later sales and edits."""
 
-    async def work() -> "UndoReport":
+    async def work() -> UndoReport:
         async with _shop(data_dir, tenant, customers=False) as (sheets, shop, _):
             return await cast("CatalogueSheets", sheets).undo_import(shop)
 
@@ -196,11 +200,6 @@ def export_file(
     context: typer.Context = None,  # type: ignore[assignment]
 ) -> None:
     """Export all records to a file that `import` can read."""
-    from commerce_agent.application.ports.imports.sheets import SheetFormat
-    from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
-    from gateway.domain.entities.audit_entry import ExportKind
-    from gateway.infrastructure.persistence.audit_log import SqlAuditLog
-
     extension = file.suffix.lower().removeprefix(".")
     if extension not in set(SheetFormat):
         raise typer.BadParameter("the file name must end with .csv or .xlsx")
@@ -230,18 +229,7 @@ def _is_customers(context: typer.Context | None) -> bool:
 @asynccontextmanager
 async def _shop(
     path: Path | None, tenant: str | None, *, customers: bool
-) -> "AsyncIterator[tuple[CatalogueSheets | CustomerSheets, TenantId, Database]]":
-    from ai_platform.targets import find_target
-    from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
-    from commerce_agent.application.services.imports.customer_service import CustomerSheets
-    from commerce_agent.application.services.imports.runner import SheetImport
-    from commerce_agent.infrastructure.documents.reader import IsolatedDocumentReader
-    from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
-    from commerce_agent.infrastructure.persistence.customers.queries import SqlCustomerQueries
-    from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-    from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles
-    from shared.kernel.clock import utc_now
-
+) -> AsyncIterator[tuple[CatalogueSheets | CustomerSheets, TenantId, Database]]:
     async with find_target(path).open() as database:
         files = SpreadsheetFiles()
         imports = SheetImport(partial(SqlUnitOfWork, database), SqlUnitOfWork.joining)
@@ -256,9 +244,7 @@ async def _shop(
         )
 
 
-async def _tenant(database: "Database", named: str | None) -> "TenantId":
-    from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
-
+async def _tenant(database: Database, named: str | None) -> TenantId:
     tenants = SqlTenantQueries(database)
     if named is not None:
         return (await tenants.named(named)).id

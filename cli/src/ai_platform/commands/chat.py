@@ -3,10 +3,16 @@
 import sys
 from pathlib import Path
 from typing import Annotated
+lazy import time
 
 import typer
 
 from ai_platform.commands.arguments import DataDirOption, run
+lazy from ai_platform.chat.client import SimulatorClient
+lazy from ai_platform.chat.conversation import ReplyPoller, answer_lines
+lazy from ai_platform.chat.terminal import Terminal
+lazy from ai_platform.targets import data_dir_at
+lazy from ai_platform.terminal import new_console
 
 _DEFAULT_URL = "http://127.0.0.1:8000"
 
@@ -30,20 +36,11 @@ def chat(
 def _running_url(path: Path | None) -> str:
     if sys.platform == "win32":
         return _DEFAULT_URL
-    from ai_platform.targets import data_dir_at
-
     server = data_dir_at(path).running()
     return server.base_url if server else _DEFAULT_URL
 
 
 async def _chat(url: str, tenant: str | None, key: str | None) -> None:
-    import time
-
-    from ai_platform.chat.client import SimulatorClient
-    from ai_platform.chat.conversation import ReplyPoller, answer_lines
-    from ai_platform.chat.terminal import Terminal
-    from ai_platform.terminal import new_console
-
     waiting = ReplyPoller(monotonic=time.monotonic)
     async with SimulatorClient(url, key) as client:
         shop = await client.shop(tenant)

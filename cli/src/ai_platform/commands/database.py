@@ -4,9 +4,13 @@ import os
 from typing import Annotated
 
 import typer
+lazy import asyncpg
 
 from ai_platform.commands.arguments import run
 from ai_platform.errors import CommandFailed
+lazy from shared.persistence.migrate import migrate
+lazy from shared.persistence.provisioning import provision, role_url
+lazy from shared.persistence.roles import OWNER, RUNTIME
 
 _database = typer.Typer(no_args_is_help=True, help="Set up an external PostgreSQL server.")
 
@@ -38,12 +42,6 @@ def setup(
 
 
 async def _setup(admin_url: str, name: str, *, reset_passwords: bool) -> None:
-    import asyncpg
-
-    from shared.persistence.migrate import migrate
-    from shared.persistence.provisioning import provision, role_url
-    from shared.persistence.roles import OWNER, RUNTIME
-
     variables = {OWNER: "DATABASE_OWNER_PASSWORD", RUNTIME: "DATABASE_PASSWORD"}
     given = {role: os.environ[each] for role, each in variables.items() if os.environ.get(each)}
     try:

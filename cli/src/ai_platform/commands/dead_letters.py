@@ -3,16 +3,26 @@
 import json
 from collections.abc import Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import Annotated, Any
 from uuid import UUID
+lazy from datetime import UTC, datetime
 
 import typer
+lazy from rich.markup import escape
 
 from ai_platform.commands.arguments import DataDirOption, JsonOption, run
 from ai_platform.errors import CommandFailed
-
-if TYPE_CHECKING:
-    from shared.messaging.dead_letters import DeadLetter
+lazy from ai_platform.jobs.display import ago, plain_table, screen
+lazy from ai_platform.targets import find_target
+lazy from gateway.infrastructure.persistence.units_of_work import REDRIVE_HANDLERS
+lazy from shared.kernel.tasks import Queue
+lazy from shared.messaging.dead_letters import (
+    AlreadyRedriven,
+    DeadLetter,
+    find_dead_letter,
+    list_dead_letters,
+)
+lazy from shared.messaging.dead_letters import redrive as redrive_letter
 
 _letters = typer.Typer(
     no_args_is_help=True, help=("Inspect and redrive failed queue tasks of all tenants.")
@@ -58,10 +68,7 @@ def show(
 ) -> None:
     """Show all fields of one dead letter."""
 
-    async def find(path: Path | None) -> "DeadLetter":
-        from ai_platform.targets import find_target
-        from shared.messaging.dead_letters import find_dead_letter
-
+    async def find(path: Path | None) -> DeadLetter:
         async with find_target(path).open() as database:
             return await find_dead_letter(database, letter)
 
@@ -96,11 +103,6 @@ def redrive(
 async def _redrive(
     path: Path | None, ids: Sequence[UUID], queue: str | None, kind: str | None
 ) -> int:
-    from ai_platform.targets import find_target
-    from gateway.infrastructure.persistence.units_of_work import REDRIVE_HANDLERS
-    from shared.messaging.dead_letters import AlreadyRedriven, find_dead_letter
-    from shared.messaging.dead_letters import redrive as redrive_letter
-
     count = 0
     async with find_target(path).open() as database:
         if ids:
@@ -120,10 +122,7 @@ async def _redrive(
 
 async def _load_letters(
     path: Path | None, queue: str | None, kind: str | None, *, everything: bool
-) -> "list[DeadLetter]":
-    from ai_platform.targets import find_target
-    from shared.messaging.dead_letters import list_dead_letters
-
+) -> list[DeadLetter]:
     found: list[DeadLetter] = []
     before: UUID | None = None
     async with find_target(path).open() as database:
@@ -141,8 +140,6 @@ async def _load_letters(
 
 
 def _queue(name: str | None) -> Any:
-    from shared.kernel.tasks import Queue
-
     if name is None:
         return None
     try:
@@ -151,7 +148,7 @@ def _queue(name: str | None) -> Any:
         raise CommandFailed(f"There is no queue {name}; there are {', '.join(Queue)}") from error
 
 
-def _as_json(letter: "DeadLetter") -> dict[str, Any]:
+def _as_json(letter: DeadLetter) -> dict[str, Any]:
     return {
         "id": str(letter.id),
         "tenant_id": str(letter.tenant_id),
@@ -167,13 +164,7 @@ def _as_json(letter: "DeadLetter") -> dict[str, Any]:
     }
 
 
-def _print_table(found: "Sequence[DeadLetter]") -> None:
-    from datetime import UTC, datetime
-
-    from rich.markup import escape
-
-    from ai_platform.jobs.display import ago, plain_table, screen
-
+def _print_table(found: Sequence[DeadLetter]) -> None:
     table = plain_table()
     for name in ("id", "queue", "kind", "age", "why"):
         table.add_column(name, no_wrap=name != "why", justify="right" if name == "age" else "left")

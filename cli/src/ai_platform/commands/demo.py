@@ -8,6 +8,10 @@ import typer
 
 from ai_platform.commands.arguments import DataDirOption, run
 from ai_platform.errors import CommandFailed
+lazy from ai_platform.demo.opening import ensure_demo_shop
+lazy from ai_platform.embedded import credentials
+lazy from ai_platform.targets import base_url, data_dir_at, find_target
+lazy from ai_platform.terminal import new_console
 
 _demo = typer.Typer(no_args_is_help=True, help="Load, inspect and simulate the demo shops.")
 
@@ -52,9 +56,6 @@ def simulate(
 ) -> None:
     """Simulate customers in the running demo coffee shop, with a live view."""
     from ai_platform.demo.simulation import simulate
-    from ai_platform.embedded import credentials
-    from ai_platform.targets import base_url, data_dir_at
-    from ai_platform.terminal import new_console
 
     directory = data_dir_at(data_dir)
     known = credentials.load_demo(directory)
@@ -63,9 +64,6 @@ def simulate(
 
 
 def _facts(path: Path | None) -> list[dict[str, str | None]]:
-    from ai_platform.embedded import credentials
-    from ai_platform.targets import base_url, data_dir_at
-
     data_dir = data_dir_at(path)
     server = base_url(data_dir)
     demo = credentials.load_demo(data_dir)
@@ -93,9 +91,6 @@ def _facts(path: Path | None) -> list[dict[str, str | None]]:
 
 
 async def _load(path: Path | None) -> None:
-    from ai_platform.demo.opening import ensure_demo_shop
-    from ai_platform.targets import find_target
-
     target = find_target(path)
     target.data_dir.make()
     async with target.open() as database:

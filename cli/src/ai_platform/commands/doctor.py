@@ -4,8 +4,13 @@ from pathlib import Path
 from typing import Annotated
 
 import typer
+lazy from rich.markup import escape
 
 from ai_platform.commands.arguments import DataDirOption, run
+lazy from ai_platform.doctor.checks import run_checks
+lazy from ai_platform.doctor.report import State
+lazy from ai_platform.targets import data_dir_at
+lazy from ai_platform.terminal import new_console
 
 
 def register(cli: typer.Typer) -> None:
@@ -23,13 +28,6 @@ def doctor(
 
 
 async def _examine(path: Path | None, host: str, port: int) -> bool:
-    from rich.markup import escape
-
-    from ai_platform.doctor.checks import run_checks
-    from ai_platform.doctor.report import State
-    from ai_platform.targets import data_dir_at
-    from ai_platform.terminal import new_console
-
     console = new_console()
     signs = {
         State.OK: "[green]ok    [/]",

@@ -5,6 +5,8 @@ from pathlib import Path
 import typer
 
 from ai_platform.commands.arguments import DataDirOption, interruptible, run
+lazy from ai_platform.backup.installation import open_source
+lazy from ai_platform.standby import replacement
 
 
 def register(cli: typer.Typer) -> None:
@@ -22,8 +24,5 @@ def go_live(data_dir: DataDirOption = None) -> None:
 
 
 async def _go_live(named_dir: Path | None) -> str:
-    from ai_platform.backup.installation import open_source
-    from ai_platform.standby import replacement
-
     async with open_source(named_dir) as source:
         return await replacement.go_live(source)

@@ -4,15 +4,22 @@ import json
 from collections.abc import Awaitable, Callable
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import Annotated, Any
+lazy import sys
 
 import typer
 
 from ai_platform.commands.arguments import DataDirOption, JsonOption, interruptible, run
 from ai_platform.errors import CommandFailed
-
-if TYPE_CHECKING:
-    from ai_platform.jobs.client import JobsClient
+lazy from ai_platform.embedded import credentials
+lazy from ai_platform.jobs.batch import DEFAULT_WAITERS
+lazy from ai_platform.jobs.client import JobsClient
+lazy from ai_platform.jobs.display import JobWatchDisplay, describe_batch, jobs_table, screen
+lazy from ai_platform.jobs.file_run import FileRun
+lazy from ai_platform.jobs.job_fields import model_options, with_files
+lazy from ai_platform.jobs.retries import retry_selection, selection_of
+lazy from ai_platform.targets import base_url, data_dir_at
+lazy from ai_platform.terminal import new_console
 
 _jobs = typer.Typer(no_args_is_help=True, help="Submit and manage LLM jobs through the REST API.")
 
@@ -122,8 +129,6 @@ def submit(
 
     With --watch, wait for the result and exit with 1 if the job does not complete.
     """
-    from ai_platform.jobs.job_fields import model_options, with_files
-
     if multi and template is not None:
         typer.echo("--multi ignores --template. Choose templates with --agent-config.", err=True)
 
@@ -147,7 +152,7 @@ def submit(
     if file:
         body = with_files(body, file)
 
-    async def work(client: "JobsClient") -> None:
+    async def work(client: JobsClient) -> None:
         accepted = await client.submit(body, key=idempotency_key)
         if watch:
             await _watch(client, accepted["job_id"], as_json=as_json)
@@ -167,7 +172,7 @@ def watch(
 ) -> None:
     """Follow a job until it ends. Exits with 1 if it does not complete."""
 
-    async def work(client: "JobsClient") -> None:
+    async def work(client: JobsClient) -> None:
         await client.get(job)
         await _watch(client, job, as_json=as_json)
 
@@ -185,9 +190,7 @@ def list_jobs(
 ) -> None:
     """List the most recent jobs."""
 
-    async def work(client: "JobsClient") -> None:
-        from ai_platform.jobs.display import jobs_table, screen
-
+    async def work(client: JobsClient) -> None:
         found = await client.list(status=status and status.upper(), limit=limit)
         if as_json:
             typer.echo(json.dumps(found))
@@ -212,9 +215,7 @@ def cancel(
     if bool(job) == bool(batch):
         raise typer.BadParameter("give either JOB or --batch")
 
-    async def work(client: "JobsClient") -> None:
-        from ai_platform.jobs.display import describe_batch
-
+    async def work(client: JobsClient) -> None:
         if batch:
             typer.echo(describe_batch(await client.cancel_batch(batch)))
         elif job:
@@ -248,8 +249,6 @@ def retry(
     With --failed, resubmit the failed jobs of a batch or a period. That is safe to repeat: a job
     that has been retried is skipped, unless its retry has failed too.
     """
-    from ai_platform.jobs.retries import retry_selection, selection_of
-
     if failed and job is None:
         selection = selection_of(batch, since, until)
         retry_all = partial(
@@ -260,7 +259,7 @@ def retry(
     if job is None or any((failed, batch, since, until, error_code)):
         raise typer.BadParameter("give either JOB, or --failed with --batch or --since")
 
-    async def work(client: "JobsClient") -> None:
+    async def work(client: JobsClient) -> None:
         new_job = await client.retry(job)
         if watch:
             await _watch(client, new_job["job_id"], as_json=False)
@@ -280,11 +279,9 @@ def results(
     data_dir: DataDirOption = None,
 ) -> None:
     """Print the jobs of a batch or a period as JSON lines, each as its newest retry."""
-    from ai_platform.jobs.retries import selection_of
-
     selection = selection_of(batch, since, until)
 
-    async def work(client: "JobsClient") -> None:
+    async def work(client: JobsClient) -> None:
         async for result in client.results(selection):
             typer.echo(json.dumps({"original_job_id": result["original_job_id"], **result["job"]}))
 
@@ -336,10 +333,6 @@ def batch(
     jobs carry `batch_line` in their metadata. Exits with 0 if every job completed, otherwise
     with 1.
     """
-    from ai_platform.jobs.batch import DEFAULT_WAITERS
-    from ai_platform.jobs.file_run import FileRun
-    from ai_platform.jobs.job_fields import model_options
-
     names = {"config_name": config, "template_name": template}
     defaults = {name: value for name, value in names.items() if value is not None}
     defaults |= model_options(schema, template_version, temperature, max_tokens)
@@ -358,15 +351,13 @@ def batch(
 
 
 def with_client(
-    work: "Callable[[JobsClient], Awaitable[None]]",
+    work: Callable[[JobsClient], Awaitable[None]],
     url: str | None,
     key: str | None,
     path: Path | None,
     *,
     connections: int = 10,
 ) -> None:
-    from ai_platform.jobs.client import JobsClient
-
     async def connected() -> None:
         address, secret = _access(url, key, path)
         async with JobsClient(address, secret, connections=connections) as client:
@@ -377,9 +368,6 @@ def with_client(
 
 def _access(url: str | None, key: str | None, path: Path | None) -> tuple[str, str]:
     """Return the server URL and API key. The demo key is sent only to its own server."""
-    from ai_platform.embedded import credentials
-    from ai_platform.targets import base_url, data_dir_at
-
     data_dir = data_dir_at(path)
     if key is not None:
         return url or base_url(data_dir), key
@@ -396,10 +384,7 @@ def _access(url: str | None, key: str | None, path: Path | None) -> tuple[str, s
     )
 
 
-async def _watch(client: "JobsClient", job_id: str, *, as_json: bool) -> None:
-    from ai_platform.jobs.display import JobWatchDisplay
-    from ai_platform.terminal import new_console
-
+async def _watch(client: JobsClient, job_id: str, *, as_json: bool) -> None:
     if as_json:
         job = await client.ended(job_id)
         typer.echo(json.dumps(job))
@@ -428,6 +413,4 @@ def _pairs(given: list[str] | None, option: str) -> dict[str, Any] | None:
 
 
 def _standard_input() -> str:
-    import sys
-
     return sys.stdin.read()

@@ -4,17 +4,19 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from dataclasses import asdict
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 import typer
 
 from ai_platform.commands.arguments import DataDirOption, run
 from ai_platform.errors import CommandFailed
-
-if TYPE_CHECKING:
-    from gateway.application.ports.auth import KeyRow
-    from gateway.application.services.auth.api_keys import ApiKeyService
-    from shared.kernel.ids import TenantId
+lazy from ai_platform.targets import find_target
+lazy from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
+lazy from gateway.application.ports.auth import KeyRow
+lazy from gateway.application.services.auth.api_keys import ApiKeyService
+lazy from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
+lazy from shared.kernel.ids import TenantId
+lazy from shared.kernel.json_codec import encode_json
 
 TenantFilter = Annotated[str | None, typer.Option(help="Only keys of this tenant (slug or id).")]
 PlatformFilter = Annotated[bool, typer.Option("--platform", help="Only operators' keys.")]
@@ -56,8 +58,6 @@ def list_keys(
     data_dir: DataDirOption = None,
 ) -> None:
     """List keys, including revoked ones. Their secrets are not stored."""
-    from shared.kernel.json_codec import encode_json
-
     found = run(_list(tenant, platform, data_dir))
     if as_json:
         rows = [asdict(key) | {"tenant": slug} for slug, key in found]
@@ -95,7 +95,7 @@ async def _create(tenant: str | None, name: str, scopes: list[str], data_dir: Pa
 
 async def _list(
     tenant: str | None, platform: bool, data_dir: Path | None
-) -> "list[tuple[str | None, KeyRow]]":
+) -> list[tuple[str | None, KeyRow]]:
     async with _open(tenant, platform, data_dir) as (keys, owners):
         return [(slug, key) for owner, slug in owners.items() for key in await keys.list(owner)]
 
@@ -117,13 +117,8 @@ async def _revoke(
 @asynccontextmanager
 async def _open(
     tenant: str | None, platform: bool, data_dir: Path | None
-) -> "AsyncIterator[tuple[ApiKeyService, dict[TenantId | None, str | None]]]":
+) -> AsyncIterator[tuple[ApiKeyService, dict[TenantId | None, str | None]]]:
     """Yield the service and the selected tenants' slugs by id; ``None`` stands for operators."""
-    from ai_platform.targets import find_target
-    from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
-    from gateway.application.services.auth.api_keys import ApiKeyService
-    from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
-
     if platform and tenant is not None:
         raise typer.BadParameter("give --tenant or --platform, not both")
     target = find_target(data_dir)

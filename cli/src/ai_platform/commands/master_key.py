@@ -6,6 +6,8 @@ import typer
 
 from ai_platform.commands.arguments import DataDirOption, run
 from ai_platform.errors import CommandFailed
+lazy from ai_platform.master_key import rewrap_keys, rotate_stored_key
+lazy from ai_platform.targets import find_target
 
 _master_key = typer.Typer(no_args_is_help=True, help="Rotate the master key.")
 _TAKE_A_BACKUP = "\nEarlier backups still need the old key. Take a new backup now."
@@ -27,9 +29,6 @@ def rotate(data_dir: DataDirOption = None) -> None:
 
 
 async def _rotate(data_dir: Path | None) -> str:
-    from ai_platform.master_key import rewrap_keys, rotate_stored_key
-    from ai_platform.targets import find_target
-
     target = find_target(data_dir)
     has_stored_key = target.data_dir.credentials.exists()
     server = target.data_dir.running() if has_stored_key else None

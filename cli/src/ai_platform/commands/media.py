@@ -7,6 +7,12 @@ import typer
 
 from ai_platform.commands.arguments import DataDirOption, run
 from ai_platform.errors import CommandFailed
+lazy from ai_platform.backup.progress import Progress
+lazy from ai_platform.standby.guard import refuse_on_standby
+lazy from ai_platform.targets import data_dir_at
+lazy from shared.config.settings import BucketSettings
+lazy from shared.media.bucket import MediaBucket
+lazy from shared.media.folder import MediaFolder
 
 _media = typer.Typer(no_args_is_help=True, help="Manage product images and chat attachments.")
 
@@ -22,8 +28,6 @@ def move(data_dir: DataDirOption = None) -> None:
     Restart the services with the bucket's settings first; they can then keep running. A file is
     deleted only after the bucket has returned the same bytes, so the command can be run again.
     """
-    from ai_platform.targets import data_dir_at
-
     configured = None if data_dir else os.environ.get("MEDIA_DIR")
     folder = Path(configured) if configured else data_dir_at(data_dir).media
     if not folder.is_dir():
@@ -33,12 +37,6 @@ def move(data_dir: DataDirOption = None) -> None:
 
 
 async def _move(path: Path, data_dir: Path | None) -> int:
-    from ai_platform.backup.progress import Progress
-    from ai_platform.standby.guard import refuse_on_standby
-    from shared.config.settings import BucketSettings
-    from shared.media.bucket import MediaBucket
-    from shared.media.folder import MediaFolder
-
     settings = BucketSettings()
     if settings.media_s3_bucket is None:
         raise CommandFailed("MEDIA_S3_BUCKET is not set: it names the bucket to move the files to")

@@ -6,6 +6,9 @@ import typer
 
 from ai_platform.commands.arguments import DataDirOption, run
 from ai_platform.errors import CommandFailed
+lazy from ai_platform.backup.automatic import AutomaticBackups
+lazy from ai_platform.targets import find_target
+lazy from shared.persistence import migrate as migrations
 
 
 def register(cli: typer.Typer) -> None:
@@ -14,10 +17,6 @@ def register(cli: typer.Typer) -> None:
 
 def migrate(data_dir: DataDirOption = None) -> None:
     """Migrate the database (DATABASE_MIGRATION_URL, or a running `up`) to the newest schema."""
-    from ai_platform.backup.automatic import AutomaticBackups
-    from ai_platform.targets import find_target
-    from shared.persistence import migrate as migrations
-
     target = find_target(data_dir)
     if target.migration_url is None:
         raise CommandFailed("DATABASE_MIGRATION_URL is not set: it names the database's owner")

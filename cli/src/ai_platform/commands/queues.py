@@ -6,17 +6,21 @@ from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
 from dataclasses import asdict
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import Annotated, Any
 
 import typer
+lazy from pydantic import SecretStr
 
 from ai_platform.commands.arguments import DataDirOption, JsonOption, run
 from ai_platform.errors import CommandFailed
-
-if TYPE_CHECKING:
-    from shared.breakers import WorkerSnapshot
-    from shared.cache.port import Cache
-    from shared.messaging.status import QueueStatus
+lazy from ai_platform.jobs.display import screen
+lazy from ai_platform.jobs.queue_tables import breaker_table, queue_table
+lazy from ai_platform.targets import data_dir_at, find_target
+lazy from shared.breakers import WorkerSnapshot, read_snapshots, request_reset
+lazy from shared.cache.open import open_cache
+lazy from shared.cache.port import Cache
+lazy from shared.config.settings import CacheSettings
+lazy from shared.messaging.status import QueueStatus, queue_status
 
 _queues = typer.Typer(no_args_is_help=True, help="Inspect queues and circuit breakers.")
 
@@ -57,11 +61,7 @@ def reset_breaker(
 
 async def _status(
     path: Path | None,
-) -> "tuple[Sequence[QueueStatus], Sequence[WorkerSnapshot] | None]":
-    from ai_platform.targets import find_target
-    from shared.breakers import read_snapshots
-    from shared.messaging.status import queue_status
-
+) -> tuple[Sequence[QueueStatus], Sequence[WorkerSnapshot] | None]:
     async with find_target(path).open() as database:
         queues = await queue_status(database)
     async with _cache(path) as cache:
@@ -69,8 +69,6 @@ async def _status(
 
 
 async def _reset(path: Path | None, name: str | None) -> dict[str, int]:
-    from shared.breakers import request_reset
-
     async with _cache(path) as cache:
         if cache is None:
             raise CommandFailed("REDIS_URL is not set, and it is needed to reach the workers")
@@ -78,14 +76,8 @@ async def _reset(path: Path | None, name: str | None) -> dict[str, int]:
 
 
 @asynccontextmanager
-async def _cache(path: Path | None) -> "AsyncIterator[Cache | None]":
+async def _cache(path: Path | None) -> AsyncIterator[Cache | None]:
     """Open the installation's cache, or yield ``None`` if its URL is unknown."""
-    from pydantic import SecretStr
-
-    from ai_platform.targets import data_dir_at
-    from shared.cache.open import open_cache
-    from shared.config.settings import CacheSettings
-
     url = os.environ.get("REDIS_URL")
     if not os.environ.get("DATABASE_URL"):
         server = data_dir_at(path).running()
@@ -98,7 +90,7 @@ async def _cache(path: Path | None) -> "AsyncIterator[Cache | None]":
 
 
 def _as_json(
-    queues: "Sequence[QueueStatus]", workers: "Sequence[WorkerSnapshot] | None"
+    queues: Sequence[QueueStatus], workers: Sequence[WorkerSnapshot] | None
 ) -> dict[str, Any]:
     return {
         "queues": [
@@ -116,10 +108,7 @@ def _as_json(
     }
 
 
-def _print(queues: "Sequence[QueueStatus]", workers: "Sequence[WorkerSnapshot] | None") -> None:
-    from ai_platform.jobs.display import screen
-    from ai_platform.jobs.queue_tables import breaker_table, queue_table
-
+def _print(queues: Sequence[QueueStatus], workers: Sequence[WorkerSnapshot] | None) -> None:
     console = screen()
     if queues:
         console.print(queue_table(queues))

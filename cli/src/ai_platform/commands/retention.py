@@ -7,6 +7,14 @@ from typing import Annotated
 import typer
 
 from ai_platform.commands.arguments import DataDirOption, run
+lazy from ai_platform.embedded.logs import expired_logs
+lazy from ai_platform.targets import find_target
+lazy from commerce_agent.infrastructure.persistence.retention import (
+    KINDS,
+    SqlRetention,
+    retention_days,
+)
+lazy from shared.config.settings import RetentionSettings
 
 DaysOption = Annotated[
     int | None,
@@ -32,15 +40,6 @@ def retention(days: DaysOption = None, data_dir: DataDirOption = None) -> None:
 
 
 async def _count(days: int | None, data_dir: Path | None) -> list[tuple[str, int | None, int]]:
-    from ai_platform.embedded.logs import expired_logs
-    from ai_platform.targets import find_target
-    from commerce_agent.infrastructure.persistence.retention import (
-        KINDS,
-        SqlRetention,
-        retention_days,
-    )
-    from shared.config.settings import RetentionSettings
-
     settings = RetentionSettings()
     target = find_target(data_dir)
     periods = dict.fromkeys(KINDS, days) if days else retention_days(settings)

@@ -4,16 +4,33 @@ import json
 from datetime import timedelta
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Final, NamedTuple
+from typing import Annotated, Final, NamedTuple
 
 import typer
 
 from ai_platform.commands.arguments import DataDirOption, interruptible, run
 from ai_platform.errors import CommandFailed
-
-if TYPE_CHECKING:
-    from ai_platform.scenarios.environment import ScenarioEnvironment
-    from llm_worker.domain.entities.llm_config import LLMConfig
+lazy from ai_platform.embedded.environment import DATABASE
+lazy from ai_platform.embedded.prepare import prepare_database
+lazy from ai_platform.scenarios.environment import ScenarioEnvironment, open_environment
+lazy from ai_platform.scenarios.exam.candidate import Candidate
+lazy from ai_platform.scenarios.exam.cases import load_cases
+lazy from ai_platform.scenarios.exam.endings import Ending
+lazy from ai_platform.scenarios.exam.report import ExamReport
+lazy from ai_platform.scenarios.exam.run import run_cases
+lazy from ai_platform.scenarios.models import built_in_models, find_model, model_at
+lazy from ai_platform.scenarios.report import Report
+lazy from ai_platform.scenarios.run import (
+    database_settings,
+    open_scratch_environment,
+    run_scenario,
+    scratch_server,
+)
+lazy from ai_platform.scenarios.scenario import read_folder
+lazy from ai_platform.terminal import new_console
+lazy from llm_worker.domain.entities.llm_config import LLMConfig
+lazy from shared.config.settings import ObservabilitySettings
+lazy from shared.observability import logging
 
 _SCENARIOS: Final = Path("tests/scenarios")
 _MAX_AT_ONCE: Final = 8
@@ -103,19 +120,14 @@ class _Model(NamedTuple):
     data_dir: Path | None
     call_timeout: timedelta | None
 
-    async def find(self, environment: "ScenarioEnvironment") -> "LLMConfig | None":
+    async def find(self, environment: ScenarioEnvironment) -> LLMConfig | None:
         """Return its configuration, or ``None`` if it is built in."""
-        from ai_platform.scenarios.models import find_model, model_at
-
         if self.base_url:
             return model_at(self.base_url, self.name)
         return await find_model(environment, self.name, shop=self.shop, data_dir=self.data_dir)
 
 
 def _log_only_errors() -> None:
-    from shared.config.settings import ObservabilitySettings
-    from shared.observability import logging
-
     logging.configure("scenarios", ObservabilitySettings(log_level="ERROR"))
 
 
@@ -123,18 +135,6 @@ async def _examine(
     chosen: _Model, repeat: int, only: str, at_once: int, json_file: Path | None, *, verbose: bool
 ) -> int:
     """Run the exam and return the exit status."""
-    from ai_platform.embedded.environment import DATABASE
-    from ai_platform.embedded.prepare import prepare_database
-    from ai_platform.scenarios.environment import open_environment
-    from ai_platform.scenarios.exam.candidate import Candidate
-    from ai_platform.scenarios.exam.cases import load_cases
-    from ai_platform.scenarios.exam.endings import Ending
-    from ai_platform.scenarios.exam.report import ExamReport
-    from ai_platform.scenarios.exam.run import run_cases
-    from ai_platform.scenarios.models import built_in_models
-    from ai_platform.scenarios.run import database_settings, scratch_server
-    from ai_platform.terminal import new_console
-
     _log_only_errors()
     cases = [each for each in load_cases().items() if only.lower() in each[0].lower()] * repeat
     if not cases:
@@ -174,11 +174,6 @@ def _write_json(file: Path | None, result: object) -> None:
 
 
 async def _play(folder: Path, chosen: _Model, repeat: int, only: str, *, verbose: bool) -> bool:
-    from ai_platform.scenarios.report import Report
-    from ai_platform.scenarios.run import open_scratch_environment, run_scenario
-    from ai_platform.scenarios.scenario import read_folder
-    from ai_platform.terminal import new_console
-
     _log_only_errors()
     scenarios = [each for each in read_folder(folder) if only.lower() in each.label.lower()]
     if not scenarios:

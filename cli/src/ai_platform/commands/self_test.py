@@ -5,9 +5,15 @@ from pathlib import Path
 from typing import Annotated
 
 import typer
+lazy import httpx2
 
 from ai_platform.commands.arguments import DataDirOption, interruptible, run
 from ai_platform.errors import CommandFailed
+lazy from ai_platform.self_test import play_chat
+lazy from ai_platform.targets import base_url, find_target
+lazy from gateway.infrastructure.heartbeat_url import call_once
+lazy from shared.config.settings import ObservabilitySettings
+lazy from shared.security.addresses import AddressRefused
 
 
 def register(cli: typer.Typer) -> None:
@@ -39,20 +45,11 @@ def check_heartbeat() -> None:
 
 
 async def _self_test(data_dir: Path | None, url: str | None, timeout: timedelta) -> None:
-    from ai_platform.self_test import play_chat
-    from ai_platform.targets import base_url, find_target
-
     target = find_target(data_dir)
     await play_chat(target, url or base_url(target.data_dir), timeout)
 
 
 async def _call_monitor() -> str | None:
-    import httpx2
-
-    from gateway.infrastructure.heartbeat_url import call_once
-    from shared.config.settings import ObservabilitySettings
-    from shared.security.addresses import AddressRefused
-
     settings = ObservabilitySettings()
     if settings.heartbeat_url is None:
         return "it is not set"

@@ -5,8 +5,13 @@ from pathlib import Path
 from typing import Annotated
 
 import typer
+lazy import segno
 
 from ai_platform.commands.arguments import DataDirOption, run
+lazy from ai_platform.targets import browser_url, find_target
+lazy from gateway.application.services.setup.opening import SetupLinks
+lazy from gateway.infrastructure.persistence.setup import SqlSetup
+lazy from shared.kernel.demo import DEMO_SLUGS
 
 
 def register(cli: typer.Typer) -> None:
@@ -37,11 +42,6 @@ def setup_link(
 
 
 async def _issue(data_dir: Path | None, *, first: bool) -> tuple[str, str]:
-    from ai_platform.targets import browser_url, find_target
-    from gateway.application.services.setup.opening import SetupLinks
-    from gateway.infrastructure.persistence.setup import SqlSetup
-    from shared.kernel.demo import DEMO_SLUGS
-
     target = find_target(data_dir)
     address = browser_url(target.data_dir)
     async with target.open() as database:
@@ -53,17 +53,12 @@ async def _issue(data_dir: Path | None, *, first: bool) -> tuple[str, str]:
 
 
 async def _revoke(data_dir: Path | None) -> int:
-    from ai_platform.targets import find_target
-    from gateway.infrastructure.persistence.setup import SqlSetup
-
     async with find_target(data_dir).open() as database:
         return await SqlSetup(database).revoke_links()
 
 
 def _draw(link: str) -> str:
     """Draw a QR code in fixed colours: on a light terminal it would be inverted."""
-    import segno
-
     drawn = StringIO()
     segno.make_qr(link).terminal(drawn, compact=True)
     lines = drawn.getvalue().splitlines()

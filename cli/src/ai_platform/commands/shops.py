@@ -7,18 +7,27 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, nullcontext
 from datetime import datetime
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 import typer
+lazy import asyncpg
 
 from ai_platform.commands.arguments import DataDirOption, run
 from ai_platform.errors import CommandFailed
-
-if TYPE_CHECKING:
-    import asyncpg
-
-    from ai_platform.shop_data.schema import Shop
-    from shared.media.folder import ListedMediaStore
+lazy from ai_platform.backup.create import private_file
+lazy from ai_platform.backup.installation import media_dir_of, open_source
+lazy from ai_platform.backup.media import media_store
+lazy from ai_platform.shop_data import listing
+lazy from ai_platform.shop_data.caps import set_cap
+lazy from ai_platform.shop_data.deletion import delete_shop, require_suspended, unlink_phones
+lazy from ai_platform.shop_data.export import export_shop
+lazy from ai_platform.shop_data.overview import read_overview
+lazy from ai_platform.shop_data.schema import Shop, get_shop, owner_connection
+lazy from ai_platform.shops import NewShop, create_shop, end_restore_review, set_suspended
+lazy from ai_platform.standby.guard import refuse_on_standby
+lazy from ai_platform.targets import browser_url, find_target
+lazy from shared.health.problems import Severity
+lazy from shared.media.folder import ListedMediaStore
 
 ShopArgument = Annotated[str, typer.Argument(help="The shop's slug or id.")]
 _STDOUT = Path("-")
@@ -51,9 +60,6 @@ def create(
 
     The owner's password is asked for, or read from a pipe. If it is empty, one is generated.
     """
-    from ai_platform.shops import NewShop, create_shop
-    from ai_platform.targets import browser_url, find_target
-
     target = find_target(data_dir)
     chosen = _read_password()
     shop = NewShop(
@@ -102,12 +108,6 @@ def show(
     as_json: Annotated[bool, typer.Option("--json", help="Print the result as JSON.")] = False,
 ) -> None:
     """List all shops: slug, status, model, name, storage, this month's model cost and problems."""
-    from ai_platform.backup.installation import media_dir_of
-    from ai_platform.shop_data import listing
-    from ai_platform.shop_data.overview import read_overview
-    from ai_platform.targets import find_target
-    from shared.health.problems import Severity
-
     if month and not 2000 <= month.year < 3000:
         raise CommandFailed("--month must be in the years 2000 to 2999, such as 2027-01")
     target = find_target(data_dir)
@@ -139,18 +139,12 @@ def cap(
     data_dir: DataDirOption = None,
 ) -> None:
     """Limit what each shop spends on the platform's models. Its own keys are not limited."""
-    from ai_platform.shop_data.caps import set_cap
-    from ai_platform.targets import find_target
-
     typer.echo(run(set_cap(find_target(data_dir), amount, shop)))
 
 
 @_shops.command("suspend")
 def suspend(shop: ShopArgument, data_dir: DataDirOption = None) -> None:
     """Stop a shop's sign-ins, API keys, messages and WAHA sessions. Nothing is deleted."""
-    from ai_platform.shops import set_suspended
-    from ai_platform.targets import find_target
-
     slug = run(set_suspended(find_target(data_dir), shop, suspended=True))
     typer.echo(f"{slug} is suspended. Undo it with: ai-platform shops resume {slug}")
 
@@ -158,9 +152,6 @@ def suspend(shop: ShopArgument, data_dir: DataDirOption = None) -> None:
 @_shops.command("resume")
 def resume(shop: ShopArgument, data_dir: DataDirOption = None) -> None:
     """Resume a suspended shop. Its numbers reconnect, and fetch the messages that they missed."""
-    from ai_platform.shops import set_suspended
-    from ai_platform.targets import find_target
-
     typer.echo(f"{run(set_suspended(find_target(data_dir), shop, suspended=False))} is active.")
 
 
@@ -170,9 +161,6 @@ def end_review(shop: ShopArgument, data_dir: DataDirOption = None) -> None:
 
     Earlier unpaid orders get their full time to pay again. Follow-ups and broadcasts go on.
     """
-    from ai_platform.shops import end_restore_review
-    from ai_platform.targets import find_target
-
     typer.echo(f"The review of {run(end_restore_review(find_target(data_dir), shop))} has ended.")
 
 
@@ -223,10 +211,6 @@ def delete(
 
 
 async def _export(name: str, out: Path, data_dir: Path | None) -> str:
-    from ai_platform.backup.create import private_file
-    from ai_platform.shop_data.export import export_shop
-    from ai_platform.shop_data.schema import get_shop
-
     async with _open_as_owner(data_dir) as (connection, media):
         shop = await get_shop(connection, name)
         with nullcontext(sys.stdout.buffer) if out == _STDOUT else private_file(out) as output:
@@ -237,10 +221,7 @@ async def _export(name: str, out: Path, data_dir: Path | None) -> str:
     )
 
 
-async def _get_suspended(name: str, data_dir: Path | None) -> "Shop":
-    from ai_platform.shop_data.deletion import require_suspended
-    from ai_platform.shop_data.schema import get_shop
-
+async def _get_suspended(name: str, data_dir: Path | None) -> Shop:
     async with _open_as_owner(data_dir) as (connection, media):
         shop = await get_shop(connection, name)
     require_suspended(shop)
@@ -249,11 +230,8 @@ async def _get_suspended(name: str, data_dir: Path | None) -> "Shop":
     return shop
 
 
-async def _delete(shop: "Shop", data_dir: Path | None) -> bool:
+async def _delete(shop: Shop, data_dir: Path | None) -> bool:
     """Delete the shop, and return whether its phones are unlinked."""
-    from ai_platform.shop_data.deletion import delete_shop, unlink_phones
-    from ai_platform.standby.guard import refuse_on_standby
-
     await refuse_on_standby(data_dir)
     async with _open_as_owner(data_dir) as (connection, media):
         await delete_shop(connection, shop, media)
@@ -263,11 +241,7 @@ async def _delete(shop: "Shop", data_dir: Path | None) -> bool:
 @asynccontextmanager
 async def _open_as_owner(
     data_dir: Path | None,
-) -> "AsyncIterator[tuple[asyncpg.Connection, ListedMediaStore | None]]":
-    from ai_platform.backup.installation import open_source
-    from ai_platform.backup.media import media_store
-    from ai_platform.shop_data.schema import owner_connection
-
+) -> AsyncIterator[tuple[asyncpg.Connection, ListedMediaStore | None]]:
     async with open_source(data_dir) as source, owner_connection(source.owner_url) as connection:
         yield connection, media_store(source.media)
 

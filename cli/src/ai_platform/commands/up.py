@@ -4,12 +4,19 @@ import os
 import sys
 from importlib.util import find_spec
 from typing import Annotated
+lazy import signal
 
 import typer
 
 from ai_platform.commands.arguments import DataDirOption, run
 from ai_platform.errors import CommandFailed
 from shared.config.env_file import load_env_file
+lazy from ai_platform.embedded import child
+lazy from ai_platform.embedded.options import UpOptions, free_port
+lazy from ai_platform.embedded.screen import Screen
+lazy from ai_platform.embedded.supervisor import Supervisor
+lazy from ai_platform.targets import data_dir_at
+lazy from shared.observability.process import tune_garbage_collector
 
 
 def register(cli: typer.Typer) -> None:
@@ -63,17 +70,7 @@ def up(
         if find_spec(package) is None:
             raise ModuleNotFoundError(name=package)
 
-    from shared.observability.process import tune_garbage_collector
-
     tune_garbage_collector()  # before the imports, which the default threshold slows
-
-    import signal
-
-    from ai_platform.embedded import child
-    from ai_platform.embedded.options import UpOptions, free_port
-    from ai_platform.embedded.screen import Screen
-    from ai_platform.embedded.supervisor import Supervisor
-    from ai_platform.targets import data_dir_at
 
     if follow_parent:  # for `make run`: stop when make is killed
         child.follow_parent(signal.SIGTERM)

@@ -5,16 +5,21 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 import typer
 
 from ai_platform.commands.arguments import DataDirOption, run
-
-if TYPE_CHECKING:
-    from gateway.application.services.auth.staff import StaffService
-    from shared.kernel.ids import TenantId
-    from shared.persistence.database import Database
+lazy from ai_platform.targets import find_target
+lazy from commerce_agent.domain.entities.member import email_key
+lazy from commerce_agent.domain.value_objects.tenants.role import Role
+lazy from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
+lazy from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+lazy from gateway.application.services.auth.passwords import Passwords
+lazy from gateway.application.services.auth.staff import StaffService
+lazy from gateway.infrastructure.persistence.staff import SqlAccounts
+lazy from shared.kernel.ids import TenantId
+lazy from shared.persistence.database import Database
 
 _users = typer.Typer(no_args_is_help=True, help="Manage a shop's staff and their console logins.")
 
@@ -70,11 +75,6 @@ def reset_two_factor(
 
 
 async def _reset_two_factor(email: str, tenant: str | None, data_dir: Path | None) -> int:
-    from ai_platform.targets import find_target
-    from commerce_agent.domain.entities.member import email_key
-    from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
-    from gateway.infrastructure.persistence.staff import SqlAccounts
-
     async with find_target(data_dir).open() as database:
         tenant_id = (await SqlTenantQueries(database).named(tenant)).id if tenant else None
         return await SqlAccounts(database).reset_second_factor(email_key(email), tenant_id)
@@ -90,8 +90,6 @@ def _new_password() -> str:
 async def _add(
     tenant: str, email: str, name: str, role: str, password: str, data_dir: Path | None
 ) -> None:
-    from commerce_agent.domain.value_objects.tenants.role import Role
-
     if role not in set(Role):
         raise typer.BadParameter(f"choose one of {', '.join(Role)}", param_hint="--role")
     async with _staff(tenant, data_dir) as (staff, tenant_id):
@@ -112,8 +110,6 @@ async def _list(tenant: str, data_dir: Path | None) -> list[str]:
 async def _set_password(
     email: str, password: str, tenant: str | None, data_dir: Path | None
 ) -> int:
-    from ai_platform.targets import find_target
-
     if tenant is not None:
         async with _staff(tenant, data_dir) as (staff, tenant_id):
             return await staff.set_password(email, password, tenant_id)
@@ -124,19 +120,11 @@ async def _set_password(
 @asynccontextmanager
 async def _staff(
     tenant: str, data_dir: Path | None
-) -> "AsyncIterator[tuple[StaffService, TenantId]]":
-    from ai_platform.targets import find_target
-    from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
-
+) -> AsyncIterator[tuple[StaffService, TenantId]]:
     async with find_target(data_dir).open() as database:
         tenant_id = (await SqlTenantQueries(database).named(tenant)).id
         yield _service(database), tenant_id
 
 
-def _service(database: "Database") -> "StaffService":
-    from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-    from gateway.application.services.auth.passwords import Passwords
-    from gateway.application.services.auth.staff import StaffService
-    from gateway.infrastructure.persistence.staff import SqlAccounts
-
+def _service(database: Database) -> StaffService:
     return StaffService(partial(SqlUnitOfWork, database), SqlAccounts(database), Passwords())

@@ -22,6 +22,13 @@ from shared.persistence.tables import tenants
 from shared.persistence.unit_of_work import Transaction
 from shared.security import api_keys
 from shared.security.crypto import KeyRing
+lazy from ai_platform.demo.history.write import write_history
+lazy from ai_platform.demo.load import DemoLoader
+lazy from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+lazy from gateway.application.services.auth.passwords import Passwords
+lazy from gateway.application.services.auth.staff import StaffService
+lazy from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
+lazy from gateway.infrastructure.persistence.staff import SqlAccounts
 
 _IS_REVOKED = text("SELECT revoked_at IS NOT NULL FROM api_keys WHERE prefix = :prefix")
 _PUBLISHED = text("SELECT slug FROM tenants WHERE id = :tenant AND storefront_enabled")
@@ -52,10 +59,6 @@ async def ensure_demo_shop(
             (first is None or demo.password == first.password)
             and await _is_complete(shop, demo, database, data_dir.media, login=login)
         ):
-            # imported late, so that a warm start skips these slow imports
-            from ai_platform.demo.history.write import write_history
-            from ai_platform.demo.load import DemoLoader
-
             loader = DemoLoader.over(database, keys, pepper, data_dir.media)
             # an installation can be older than this shop, and have a real one under its slug
             if first is not None and await loader.is_foreign(shop, demo):
@@ -93,13 +96,6 @@ async def close_demo_login(data_dir: DataDir, database: Database) -> bool:
 
 
 async def _close_login(demo: DemoCredentials, database: Database) -> None:
-    # imported late, because most starts do not need these slow imports
-    from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-    from gateway.application.services.auth.passwords import Passwords
-    from gateway.application.services.auth.staff import StaffService
-    from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
-    from gateway.infrastructure.persistence.staff import SqlAccounts
-
     tenant_id = TenantId(UUID(demo.tenant_id))
     staff = StaffService(partial(SqlUnitOfWork, database), SqlAccounts(database), Passwords())
     with suppress(NotFound):  # revoked by hand, or the database is new

@@ -22,6 +22,7 @@ from shared.kernel.errors import NotFound
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, SystemRole, system_transaction
 from shared.persistence.unit_of_work import Transaction
+lazy from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 
 CONFIG_NAME: Final = "demo-real-model"
 _OFFLINE: Final = "offline"
@@ -81,9 +82,6 @@ async def chosen_models(data_dir: DataDir, database: Database) -> dict[str, str]
 
 
 async def _switch_shops(data_dir: DataDir, database: Database, *, old: str, new: str) -> None:
-    # imported late, because most starts do not need this slow import
-    from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-
     for demo in stored.load_demos(data_dir):
         tenant_id = TenantId(UUID(demo.tenant_id))
         with suppress(NotFound):  # the database is newer than the data directory

@@ -9,6 +9,10 @@ import httpx2
 from alembic.script import ScriptDirectory
 from pydantic import SecretStr
 from sqlalchemy.exc import ArgumentError
+lazy import aio_pika
+lazy from aio_pika.exceptions import AMQPError
+lazy from redis.asyncio import Redis
+lazy from redis.exceptions import RedisError
 
 from ai_platform.doctor.report import Finding, failed, note, ok
 from ai_platform.embedded.options import local_url
@@ -78,9 +82,6 @@ async def check_schema(migration_url: str | None) -> Finding:
 
 async def check_redis(url: str | None) -> Finding:
     """Ping Redis. It is only a cache, so an outage is a note rather than a failure."""
-    from redis.asyncio import Redis
-    from redis.exceptions import RedisError
-
     if url is None:
         return note("Redis", "REDIS_URL is not set: each process keeps its own cache")
     try:
@@ -92,9 +93,6 @@ async def check_redis(url: str | None) -> Finding:
 
 
 async def check_rabbitmq(url: str | None) -> Finding:
-    import aio_pika
-    from aio_pika.exceptions import AMQPError
-
     if url is None:
         return ok("RabbitMQ", "not used: PostgreSQL carries the queues")
     try:

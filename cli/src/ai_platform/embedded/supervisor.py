@@ -45,6 +45,8 @@ from shared.config.settings import BackupSettings, DatabaseSettings, RetentionSe
 from shared.kernel.demo import DEMO_SLUGS
 from shared.persistence.database import open_database
 from shared.persistence.migrate import migrate
+lazy from gateway.application.services.setup.opening import SetupLinks
+lazy from gateway.infrastructure.persistence.setup import SqlSetup
 
 _SLOW_START_SECONDS = 30.0
 
@@ -236,10 +238,6 @@ class Supervisor:
         return demo
 
     async def _setup_link(self, environment: Mapping[str, str]) -> str | None:
-        # imported late, while the services are starting
-        from gateway.application.services.setup.opening import SetupLinks
-        from gateway.infrastructure.persistence.setup import SqlSetup
-
         url = SecretStr(environment["DATABASE_URL"])
         async with open_database(DatabaseSettings(database_url=url)) as database:
             links = SetupLinks(SqlSetup(database), environment["PUBLIC_BASE_URL"])

@@ -2,7 +2,6 @@
 
 from contextlib import ExitStack
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import typer
 
@@ -11,9 +10,8 @@ from ai_platform.jobs.batch import BatchCounts, read_lines, run_batch
 from ai_platform.jobs.client import JobsClient, Json
 from ai_platform.jobs.display import BatchProgress, describe_batch, describe_first_failure
 from ai_platform.jobs.journal import BatchFiles, first_object, is_released_run, journal_of
-
-if TYPE_CHECKING:
-    from ai_platform.jobs.csv_input import Sheet
+lazy from ai_platform.jobs.csv_input import Sheet, lines_of, read_sheet
+lazy from ai_platform.jobs.csv_output import sheet_of, write_results
 
 _TABLE_SUFFIXES = (".csv", ".tsv", ".xlsx")
 _WORKBOOK_STARTS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
@@ -36,8 +34,6 @@ class FileRun:
         # Releases to 0.7.0 read and wrote JSONL under any name.
         is_csv = source.suffix.lower() in (".csv", ".tsv")
         if is_csv and not is_released_run(out) and first_object(source) is None:
-            from ai_platform.jobs.csv_input import lines_of, read_sheet
-
             self._sheet = read_sheet(source, prompt)
             self._lines = lines_of(self._sheet, prompt, has_template="template_name" in defaults)
         elif prompt is not None:
@@ -92,8 +88,6 @@ class FileRun:
             )
 
     async def _write_table(self, ledger: BatchFiles) -> None:
-        from ai_platform.jobs.csv_output import sheet_of, write_results
-
         sheet = self._sheet or sheet_of(self._lines)
         response_format = self._defaults.get("response_format")
         schema = response_format["json_schema"]["schema"] if response_format else None

@@ -27,6 +27,7 @@ from shared.standby.gate import InstallationState
 from shared.waha.client import WahaClient
 from shared.waha.errors import WahaRefused
 from shared.waha.platform_server import open_platform_server
+lazy from ai_platform.backup.pending_work import settle_pending_work
 
 _INTERVAL: Final = timedelta(minutes=1)
 _RETRY_INTERVAL: Final = timedelta(seconds=10)
@@ -119,9 +120,6 @@ async def _check_bucket(connection: AsyncConnection, source: Source) -> Installa
 
 async def _end_standby(owner_url: str, access: list[Access]) -> list[str]:
     """Return the report of `withdraw_access`."""
-    # imported late: it loads most of the commerce agent, and every `up` imports this module
-    from ai_platform.backup.pending_work import settle_pending_work
-
     last_live = func.coalesce(
         installation.c.live_at,
         select(off_server_backup.c.copied_at).scalar_subquery(),

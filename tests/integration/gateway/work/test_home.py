@@ -7,14 +7,10 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from commerce_agent.infrastructure.persistence.work.kinds import (
-    CHECKS,
-    KEPT_MONEY,
-    KINDS,
-    PERSONAL_CHATS,
-    STRANGERS,
-    TO_PREPARE,
-)
+from commerce_agent.infrastructure.persistence.work.kinds import CHECKS, KINDS
+from commerce_agent.infrastructure.persistence.work.kinds.chats import PERSONAL_CHATS, STRANGERS
+from commerce_agent.infrastructure.persistence.work.kinds.money import KEPT_MONEY
+from commerce_agent.infrastructure.persistence.work.kinds.orders import TO_PREPARE
 from shared.kernel.clock import utc_now
 from tests.support import rows
 from tests.support.browser import open_browser

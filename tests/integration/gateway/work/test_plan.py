@@ -5,7 +5,8 @@ from sqlalchemy import text
 
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.customers.queries import _CUSTOMER_ORDERS, _TIMELINE
-from commerce_agent.infrastructure.persistence.work.kinds import KINDS, PARCELS
+from commerce_agent.infrastructure.persistence.work.kinds import KINDS
+from commerce_agent.infrastructure.persistence.work.kinds.orders import PARCELS
 from commerce_agent.infrastructure.persistence.work.queries import is_real, read_items
 from shared.persistence.database import open_database
 from shared.persistence.unit_of_work import Transaction

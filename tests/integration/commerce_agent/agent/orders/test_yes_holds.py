@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from commerce_agent.infrastructure.persistence.work.kinds import AGREED_ORDERS
+from commerce_agent.infrastructure.persistence.work.kinds.chats import AGREED_ORDERS
 from commerce_agent.infrastructure.persistence.work.queries import SqlOpenWork
 from tests.support.commerce.consent import chat as chat
 from tests.support.commerce.consent import consent

@@ -44,7 +44,7 @@ from commerce_agent.infrastructure.persistence.alerts.work import dispatch_work_
 from commerce_agent.infrastructure.persistence.bank_feeds.store import SqlBankFeedStore
 from commerce_agent.infrastructure.persistence.conversations.pause_causes import has_pause_cause_sql
 from commerce_agent.infrastructure.persistence.orders.tables import orders
-from commerce_agent.infrastructure.persistence.work.kinds import PROOFS
+from commerce_agent.infrastructure.persistence.work.kinds.money import PROOFS
 from shared.alerts import MAX_ALERT_AGE
 from shared.channels.attention import Attention
 from shared.kernel.tasks import Claim

@@ -29,7 +29,8 @@ from commerce_agent.infrastructure.persistence.conversations.filters import (
 )
 from commerce_agent.infrastructure.persistence.helpdesk.tables import drafts, notes, participants
 from commerce_agent.infrastructure.persistence.inbound import unprocessed
-from commerce_agent.infrastructure.persistence.work.kinds import KINDS, MODEL_FAILURES, STRANGERS
+from commerce_agent.infrastructure.persistence.work.kinds import KINDS
+from commerce_agent.infrastructure.persistence.work.kinds.chats import MODEL_FAILURES, STRANGERS
 from commerce_agent.infrastructure.persistence.work.queries import SqlOpenWork
 from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.database import Database

@@ -39,7 +39,7 @@ from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.payments.tables import payment_proofs as proofs
 from commerce_agent.infrastructure.persistence.payments.tables import unmatched_proofs as unmatched
 from commerce_agent.infrastructure.persistence.tables import customers
-from commerce_agent.infrastructure.persistence.work.kinds import PROOFS
+from commerce_agent.infrastructure.persistence.work.kinds.money import PROOFS
 from commerce_agent.infrastructure.persistence.work.queries import count_items
 from shared.kernel.ids import TenantId
 from shared.persistence.mapping import from_row

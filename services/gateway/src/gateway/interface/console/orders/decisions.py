@@ -11,7 +11,7 @@ from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.text import BadText
-from commerce_agent.infrastructure.persistence.work.kinds import PAYMENT_QUESTIONS
+from commerce_agent.infrastructure.persistence.work.kinds.money import PAYMENT_QUESTIONS
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, done, errors_on
 from gateway.interface.console.orders.corrections import ReviewedForm, approve_request

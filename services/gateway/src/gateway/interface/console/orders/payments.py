@@ -16,7 +16,7 @@ from commerce_agent.domain.entities.payment import BadRefund, Payment
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId, TicketId
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
 from commerce_agent.domain.value_objects.tenants.role import Right
-from commerce_agent.infrastructure.persistence.work.kinds import (
+from commerce_agent.infrastructure.persistence.work.kinds.money import (
     PAYMENT_QUESTIONS,
     PROOFS,
     REFUNDS,

@@ -8,7 +8,7 @@ from fastapi import Response
 from commerce_agent.domain.entities.order_return import IllegalReturnTransition, ReturnStatus
 from commerce_agent.domain.services.orders.return_progress import return_progress
 from commerce_agent.domain.value_objects.ids import MessageId, ReturnId
-from commerce_agent.infrastructure.persistence.work.kinds import RETURNS
+from commerce_agent.infrastructure.persistence.work.kinds.orders import RETURNS
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.orders.pages import without_hidden_chat
 from gateway.interface.console.routing import console_router
