@@ -26,6 +26,7 @@ from shared.messaging.queue_connection import QueueConnection
 from shared.observability.tracing import TRACEPARENT
 from shared.persistence.database import Database, SystemRole, system_transaction
 from shared.persistence.driver.prepared import Prepared
+from shared.persistence.mapping import from_row
 from shared.persistence.unit_of_work import Transaction
 
 log = structlog.get_logger()
@@ -367,19 +368,10 @@ def _lease_params(claim: Claim) -> dict[str, UUID]:
 def _claim(queue: Queue, row: Record) -> Claim:
     payload = decode_json(row["payload"])
     traceparent = payload.pop(TRACEPARENT, None) if isinstance(payload, dict) else None
-    return Claim(
-        id=row["id"],
-        tenant_id=TenantId(row["tenant_id"]),
+    return from_row(
+        Claim,
+        row,
         queue=queue,
-        kind=row["kind"],
-        key=row["key"],
         payload=payload,
-        generation=row["generation"],
-        attempts=row["attempts"],
-        lease_id=row["lease_id"],
-        v=row["v"],
-        ordering_key=row["ordering_key"],
-        waited=row["waited"],
-        age=row["age"],
         traceparent=traceparent,
     )

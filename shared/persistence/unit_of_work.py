@@ -7,7 +7,6 @@ from contextvars import ContextVar
 from dataclasses import dataclass
 from datetime import timedelta
 from functools import partial
-from types import TracebackType
 from typing import Any, Self
 from uuid import UUID
 
@@ -74,13 +73,8 @@ class Transaction:
         self.connection = await self._scope.__aenter__()
         return self
 
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
-        await self._scope.__aexit__(kind, error, trace)
+    async def __aexit__(self, *failure: Any) -> None:
+        await self._scope.__aexit__(*failure)
 
     async def enqueue(self, task: Task, *, wake_within: timedelta = timedelta(0)) -> None:
         """Add a task that is enqueued on commit.

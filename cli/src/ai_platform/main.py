@@ -1,7 +1,7 @@
 """The ``ai-platform`` command.
 
-Subcommands import their dependencies when they run, so that help is fast and the gateway's image
-does not need the embedded servers.
+Subcommands import their dependencies lazily, so that help is fast and the gateway's image does not
+need the embedded servers.
 """
 
 import sys

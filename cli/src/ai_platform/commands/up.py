@@ -1,10 +1,10 @@
 """``ai-platform up``: run the whole platform with one command."""
 
 import os
+import signal
 import sys
 from importlib.util import find_spec
 from typing import Annotated
-lazy import signal
 
 import typer
 

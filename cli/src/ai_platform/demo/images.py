@@ -46,8 +46,3 @@ def draw_missing(products: tuple[DemoProduct, ...], folder: Path) -> None:
                 draft = path.with_suffix(".tmp")
                 draft.write_bytes(draw(illustration))
                 draft.replace(path)
-
-
-def file_name(product: DemoProduct) -> str:
-    """Return the name of the product's first image."""
-    return product.image_name(next(iter(product.illustrations)))

@@ -18,7 +18,6 @@ from ai_platform.demo.payments import QRIS_IMAGE, draw_code, payment_of
 from ai_platform.demo.price_lists import seed_price_lists
 from ai_platform.demo.shop import DemoShop
 from ai_platform.embedded.credentials import DemoCredentials
-from commerce_agent.application.ports.catalogue import SearchSynonyms
 from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.services.ai_tests.ai_test_service import AiTestService
 from commerce_agent.application.services.catalogue import ProductService
@@ -77,7 +76,7 @@ class DemoLoader:
     channels: ChannelService
     payment_accounts: PaymentAccountService
     products: ProductService
-    synonyms: SearchSynonyms
+    synonyms: SqlSearchSynonyms
     phones: SimulatedPhones
     key_store: SqlApiKeyStore
     api_keys: ApiKeyService

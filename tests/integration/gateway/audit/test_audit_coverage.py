@@ -15,7 +15,7 @@ The arguments are:
 
 A column in neither list is recorded by its name only. On a table that workers write, limit the
 trigger to some columns or give it a ``WHEN`` condition, so that a message calls no audit function.
-No trigger sees an export: call `audit_export` or `AuditLog.record_export` before handing out data.
+No trigger sees an export: call `audit_export` or `record_export` before handing out data.
 """
 
 import re

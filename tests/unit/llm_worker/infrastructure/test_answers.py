@@ -106,12 +106,10 @@ def test_ids_are_unique_and_never_missing() -> None:
     assert all(ids)
 
 
-def test_thinking_without_an_answer_is_seen() -> None:
+def test_thinking_without_an_answer_is_empty() -> None:
     silent = AIMessage(content="", additional_kwargs={"reasoning_content": "hm"})
-    assert read_completion(silent).only_reasoning
-    assert read_completion(AIMessage(content="<think>hm</think>")).only_reasoning
-    assert not read_completion(AIMessage(content="<think>hm</think>Halo")).only_reasoning
-    assert not read_completion(AIMessage(content="")).only_reasoning
+    assert read_completion(silent).is_empty
+    assert read_completion(AIMessage(content="<think>hm</think>")).is_empty
 
 
 @pytest.mark.parametrize(

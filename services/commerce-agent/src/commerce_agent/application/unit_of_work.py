@@ -10,7 +10,6 @@ that aggregates record, such as a notification, is in the table in `event_handle
 """
 
 from datetime import datetime
-from types import TracebackType
 from typing import Any, Protocol, Self
 
 from commerce_agent.application.ports.activity import ActivityLog
@@ -164,12 +163,7 @@ class UnitOfWork(Protocol):
 
     async def __aenter__(self) -> Self: ...
 
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None: ...
+    async def __aexit__(self, *failure: Any) -> None: ...
 
     async def now(self) -> datetime:
         """Return the current time by the database's clock."""

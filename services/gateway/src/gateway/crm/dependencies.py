@@ -13,7 +13,6 @@ from typing import TYPE_CHECKING, Annotated, Any, cast, get_type_hints
 from fastapi import Depends, Request
 from starlette.requests import HTTPConnection
 
-from commerce_agent.application.queries.conversation_queries import ConversationQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.payment_service import PaymentService
@@ -24,6 +23,7 @@ from commerce_agent.domain.repositories.payment_repository import PaymentReposit
 from commerce_agent.domain.repositories.product_repository import ProductRepository
 from commerce_agent.domain.repositories.tenant_repository import TenantRepository
 from commerce_agent.domain.value_objects.ids import UserId
+from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
 from gateway.domain.entities.api_key import INCLUDED_IN, Caller, Right, Scope
 from gateway.domain.entities.staff import MembersOnly
 from gateway.wiring.container import Container, HelpdeskServices
@@ -227,13 +227,13 @@ get_order_service = provider(OrderService)
 get_payment_service = provider(PaymentService)
 
 
-async def get_unfiltered_conversation_queries(request: Request) -> ConversationQueries:
+async def get_unfiltered_conversation_queries(request: Request) -> SqlConversationQueries:
     """Return queries without the visibility filter, to show what the caller just changed."""
     return get_container(request).helpdesk_for(None).conversation_queries
 
 
 UnfilteredConversations = Annotated[
-    ConversationQueries, Depends(get_unfiltered_conversation_queries)
+    SqlConversationQueries, Depends(get_unfiltered_conversation_queries)
 ]
 
 

@@ -5,23 +5,15 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Self
 
-from commerce_agent.application.ports.alerts import AlertSettings
 from commerce_agent.application.ports.catalogue import CatalogueSearch
-from commerce_agent.application.ports.webhooks import WebhookEndpoints, WebhookSecrets
-from commerce_agent.application.queries.activity_queries import ActivityQueries
-from commerce_agent.application.queries.bank_comparisons import BankComparisonQueries
 from commerce_agent.application.queries.bank_line_queries import BankLineQueries
 from commerce_agent.application.queries.channel_queries import ChannelQueries
-from commerce_agent.application.queries.conversation_queries import ConversationQueries
-from commerce_agent.application.queries.courier_payouts import CourierPayoutQueries
 from commerce_agent.application.queries.customer_queries import CustomerQueries
 from commerce_agent.application.queries.debts import DebtQueries
-from commerce_agent.application.queries.order_queries import OrderOverviews, OrderQueries
+from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.packing_queries import PackingQueries
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.queries.receivables import ReceivableQueries
-from commerce_agent.application.queries.return_queries import ReturnQueries
-from commerce_agent.application.queries.stock_queries import StockQueries
 from commerce_agent.application.queries.supplier_debts import SupplierDebtQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.services.activity.service import UndoService
@@ -126,12 +118,23 @@ from commerce_agent.application.services.whatsapp_templates import (
 )
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.value_objects.tenants.role import Viewer
+from commerce_agent.infrastructure.persistence.activity.queries import SqlActivityQueries
+from commerce_agent.infrastructure.persistence.alerts.settings import SqlAlertSettings
+from commerce_agent.infrastructure.persistence.bank_lines.comparisons import (
+    SqlBankComparisonQueries,
+)
 from commerce_agent.infrastructure.persistence.broadcasts.queries import SqlBroadcastQueries
+from commerce_agent.infrastructure.persistence.catalogue.stock_queries import SqlStockQueries
 from commerce_agent.infrastructure.persistence.conversations.inbox import SqlInboxQueries
+from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
+from commerce_agent.infrastructure.persistence.courier_payouts.queries import (
+    SqlCourierPayoutQueries,
+)
 from commerce_agent.infrastructure.persistence.customers.queries import SqlCustomerTimeline
 from commerce_agent.infrastructure.persistence.follow_ups.queries import SqlFollowUpQueries
 from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpdeskQueries
 from commerce_agent.infrastructure.persistence.knowledge.queries import SqlKnowledgeQueries
+from commerce_agent.infrastructure.persistence.orders.queries import SqlOrderOverviews
 from commerce_agent.infrastructure.persistence.orders.undelivered import SqlUndeliveredQueries
 from commerce_agent.infrastructure.persistence.payments.proofs import SqlPaymentCheckQueries
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
@@ -139,15 +142,15 @@ from commerce_agent.infrastructure.persistence.proposals.personal_chats import (
     SqlPersonalChatQueries,
 )
 from commerce_agent.infrastructure.persistence.proposals.queries import SqlProposalQueries
+from commerce_agent.infrastructure.persistence.returns.queries import SqlReturnQueries
 from commerce_agent.infrastructure.persistence.shipments import SqlShipmentQueries
 from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
 from commerce_agent.infrastructure.persistence.vouchers import SqlVoucherQueries
+from commerce_agent.infrastructure.persistence.webhooks.endpoints import SqlWebhookEndpoints
 from commerce_agent.infrastructure.persistence.webhooks.queries import SqlWebhookDeliveries
+from commerce_agent.infrastructure.persistence.webhooks.secrets import SqlWebhookSecrets
 from commerce_agent.infrastructure.persistence.work.queries import SqlOpenWork
-from gateway.application.ports.audit_log import AuditLog
-from gateway.application.ports.idempotency import IdempotencyStore
 from gateway.application.ports.llm_work import LLMUnitOfWorkFactory
-from gateway.application.ports.setup import SetupQueries
 from gateway.application.public_urls import PublicAddresses
 from gateway.application.services.assistant import StaffAssistant
 from gateway.application.services.auth.bearer import Authentication
@@ -186,6 +189,9 @@ from gateway.application.services.whatsapp.sending import WhatsAppSender
 from gateway.application.services.whatsapp.sessions import WhatsAppSessions
 from gateway.application.services.whatsapp.simulator import SimulatorService
 from gateway.infrastructure.health_monitor import HealthMonitor
+from gateway.infrastructure.persistence.audit_log import SqlAuditLog
+from gateway.infrastructure.persistence.idempotency import SqlIdempotencyStore
+from gateway.infrastructure.persistence.setup import SqlSetup
 from shared.cache.port import Cache
 from shared.config.settings import PlatformSettings
 from shared.inbox import InboxWriter
@@ -207,7 +213,7 @@ class HelpdeskServices:
     """The services that reach conversations, limited to those that one caller may see."""
 
     conversations: ConversationService
-    conversation_queries: ConversationQueries
+    conversation_queries: SqlConversationQueries
     explanations: ReplyTraceService
     inbox: InboxService
     labels: LabelService
@@ -263,10 +269,10 @@ class AuthServices:
     login: StaffLogin
     staff: StaffService
     password_links: PasswordLinks
-    alert_settings: AlertSettings
+    alert_settings: SqlAlertSettings
     two_factor: TwoFactor
     recovery_key: RecoveryKeyOffer
-    audit_log: AuditLog
+    audit_log: SqlAuditLog
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -277,8 +283,8 @@ class WebhookServices:
     webhook_access: WebhookAccess
     payment_webhook_access: PaymentWebhookAccess
     webhook_deliveries: SqlWebhookDeliveries
-    webhook_endpoints: WebhookEndpoints
-    webhook_secrets: WebhookSecrets
+    webhook_endpoints: SqlWebhookEndpoints
+    webhook_secrets: SqlWebhookSecrets
     cloud_webhook_access: WebhookAccess
     cloud_setup: CloudSetup
     custom_tools: CustomToolService
@@ -330,7 +336,7 @@ class CatalogueServices:
     variants: VariantService
     product_queries: ProductQueries
     stock: StockService
-    stock_queries: StockQueries
+    stock_queries: SqlStockQueries
     catalogue_search: CatalogueSearch
     product_images: ProductImageService
     storefront: StorefrontCatalogue
@@ -351,7 +357,7 @@ class OrderServices:
 
     orders: OrderService
     order_queries: OrderQueries
-    order_overviews: OrderOverviews
+    order_overviews: SqlOrderOverviews
     order_export: OrderExport
     order_adjustments: OrderAdjustmentService
     order_approvals: OrderApprovalService
@@ -370,7 +376,7 @@ class OrderServices:
     undelivered_queries: SqlUndeliveredQueries
     returns: ReturnService
     counter_returns: CounterReturnService
-    return_queries: ReturnQueries
+    return_queries: SqlReturnQueries
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -406,7 +412,7 @@ class BookServices:
     expenses: ExpenseService
     supplier_debts: SupplierDebtQueries
     courier_payouts: CourierPayoutService
-    courier_payout_queries: CourierPayoutQueries
+    courier_payout_queries: SqlCourierPayoutQueries
     bank_lines: BankLineService
     bank_line_queries: BankLineQueries
     bank_line_bookings: BankLineBookings
@@ -414,7 +420,7 @@ class BookServices:
     statements: StatementService
     private_lines: PrivateLineService
     bank_comparisons: BankComparisonService
-    bank_comparison_queries: BankComparisonQueries
+    bank_comparison_queries: SqlBankComparisonQueries
     bank_feeds: BankFeedService
     feed_webhook: FeedWebhook
     reports: ReportService
@@ -429,7 +435,7 @@ class CommerceServices(CatalogueServices, OrderServices, PaymentServices, BookSe
     tenant_queries: TenantQueries
     restore_reviews: RestoreReviewService
     undo: UndoService
-    activity_queries: ActivityQueries
+    activity_queries: SqlActivityQueries
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -438,7 +444,7 @@ class SetupServices:
 
     links: SetupLinks
     opening: ShopOpening
-    queries: SetupQueries
+    queries: SqlSetup
     address: PublicAddressCheck
     numbers: HostedNumbers
     models: ModelChoice
@@ -454,7 +460,7 @@ class CoreServices:
     stopping: asyncio.Event
     """Set at shutdown, so that open streams can end."""
     cache: Cache
-    idempotency: IdempotencyStore
+    idempotency: SqlIdempotencyStore
     readiness: ReadinessService
     health: HealthMonitor
     addresses: PublicAddresses

@@ -25,13 +25,14 @@ from shared.channels.errors import SENDS_FAILING, SendUnknown
 from shared.channels.notifications import notification_check_task
 from shared.kernel.clock import utc_now
 from shared.kernel.events import DomainEvent
-from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId
+from shared.kernel.ids import SendId, TenantId
 from shared.kernel.tasks import Claim, Queue, Task
 from shared.messaging.port import ATTEMPTS_SPENT, Postpone
 from shared.persistence.contention import retry_on_contention
 from shared.persistence.database import Database, database_now
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.driver.single_statement import SingleStatement
+from shared.persistence.mapping import from_row
 from shared.persistence.outbox import event_rows, insert_events_sql
 from shared.persistence.unit_of_work import Transaction
 
@@ -360,32 +361,13 @@ def _event(
 
 
 def _outgoing(row: Mapping[Any, Any]) -> OutgoingMessage:
-    return OutgoingMessage(
-        tenant_id=TenantId(row["tenant_id"]),
-        id=SendId(row["id"]),
-        channel_id=ChannelId(row["channel_id"]),
-        channel_kind=row["channel_kind"],
-        conversation_id=ConversationId(row["conversation_id"]),
+    return from_row(
+        OutgoingMessage,
+        row,
         chat=row["address"],
-        kind=row["kind"],
-        body=row["body"],
-        media=row["media"],
-        reply_to=row["reply_to"],
         state=SendState(row["state"]),
-        claim_no=row["claim_no"],
-        claimed_at=row["claimed_at"],
-        since_claim=row["since_claim"],
-        unknown_for=row["unknown_for"],
-        reserved_id=row["reserved_id"],
-        echoed_id=row["echoed_id"],
-        resent=row["resent"],
-        age=row["age"],
-        doomed=row["doomed"],
         unread=tuple(row["unread"]),
         choices=row["choices"] and Choices.from_json(row["choices"]),
-        follows_unconfirmed=row["follows_unconfirmed"],
-        quotes_own=row["quotes_own"],
-        has_mode=row["has_mode"],
         is_order_notification=row["notice"] is not None,
-        awaits_history=row["awaits_history"],
+        needs_staff=False,
     )

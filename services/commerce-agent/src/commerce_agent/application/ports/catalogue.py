@@ -1,6 +1,6 @@
 """Ports for product search, and for stock and its reservations."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, Protocol
@@ -67,30 +67,8 @@ class CatalogueSearch(Protocol):
         """List the parts of a customer's text that are made of words of a `LARGE_CATALOGUE`."""
         ...
 
-    async def names_product(
-        self, tenant_id: TenantId, words: Sequence[str], *, besides: str
-    ) -> bool:
-        """Check whether a word names a product, category or variant other than ``besides``."""
-        ...
-
     async def categories(self, tenant_id: TenantId) -> tuple[str, ...]:
         """List the categories that have products for sale, by name."""
-        ...
-
-
-class SearchSynonyms(Protocol):
-    """A tenant's search synonyms, which map customers' words to the catalogue's."""
-
-    async def get(self, tenant_id: TenantId) -> Mapping[str, Sequence[str]]:
-        """Return each term with its synonyms."""
-        ...
-
-    async def put(self, tenant_id: TenantId, synonyms: Mapping[str, Sequence[str]]) -> None:
-        """Add synonyms, replacing existing entries for the same terms.
-
-        Raises:
-            BadText: a word is empty, too long or unreadable.
-        """
         ...
 
 
@@ -180,10 +158,6 @@ class Stock(Protocol):
 
     async def undo_return_step(self, order_return: Return) -> None:
         """Undo what the step that gave a return its status has moved. Raises `StockUsed`."""
-        ...
-
-    async def require_available(self, order: Order) -> None:
-        """Raise `OutOfStock` if `reserve` would now."""
         ...
 
     async def try_reserve(self, order: Order) -> bool:

@@ -6,9 +6,7 @@ from datetime import datetime, timedelta
 from typing import Final, Protocol
 from uuid import UUID
 
-from commerce_agent.application.queries.webhook_delivery_queries import DeliveryRow
 from shared.kernel.errors import Conflict, Invalid, NotFound
-from shared.kernel.ids import TenantId
 from shared.kernel.tasks import Claim
 from shared.persistence.unit_of_work import Transaction
 
@@ -156,70 +154,6 @@ class EndpointChanges:
     active: bool | None = None
 
 
-class WebhookEndpoints(Protocol):
-    """One tenant's endpoints, each method in a transaction of its own."""
-
-    async def list(self, tenant_id: TenantId) -> Sequence[EndpointRow]:
-        """List all endpoints, oldest first."""
-        ...
-
-    async def get(self, tenant_id: TenantId, endpoint_id: UUID) -> EndpointRow:
-        """Raises `WebhookEndpointNotFound`."""
-        ...
-
-    async def create(
-        self, tenant_id: TenantId, *, url: str, events: Sequence[str], description: str = ""
-    ) -> tuple[str, EndpointRow]:
-        """Subscribe a URL to future events. The secret is returned only this once.
-
-        Raises:
-            BadWebhookUrl, UnknownEvent: nothing is created.
-            TooManyEndpoints: the shop has reached the limit.
-        """
-        ...
-
-    async def change(
-        self,
-        tenant_id: TenantId,
-        endpoint_id: UUID,
-        changes: EndpointChanges,
-        *,
-        expected_version: int | None = None,
-    ) -> EndpointRow:
-        """Update an endpoint. Re-enabling it clears its failures, and it receives only new events.
-
-        Raises:
-            WebhookEndpointNotFound, VersionConflict, BadWebhookUrl, UnknownEvent: nothing changed.
-        """
-        ...
-
-    async def remove(self, tenant_id: TenantId, endpoint_id: UUID) -> None:
-        """Delete an endpoint with its delivery log. Raises `WebhookEndpointNotFound`."""
-        ...
-
-    async def rotate_secret(
-        self, tenant_id: TenantId, endpoint_id: UUID
-    ) -> tuple[str, EndpointRow]:
-        """Create a new secret, returned only this once. The old one also signs for a day."""
-        ...
-
-    async def ping(self, tenant_id: TenantId, endpoint_id: UUID) -> DeliveryRow:
-        """Send the endpoint a ``webhook.ping``. Raises `WebhookEndpointNotFound`."""
-        ...
-
-    async def replay_failed(
-        self, tenant_id: TenantId, endpoint_id: UUID, *, since: datetime
-    ) -> int:
-        """Resend failed deliveries, and events missed while disabled, since ``since``.
-
-        At most 1,000 of each are queued, oldest first. Returns their number.
-
-        Raises:
-            WebhookEndpointNotFound: there is no such endpoint.
-        """
-        ...
-
-
 class EventFanOut(Protocol):
     async def handle(self, claim: Claim) -> None:
         """Create one delivery for each event that an endpoint has not had yet, even across crashes.
@@ -241,13 +175,3 @@ class WebhookSecretStatus:
     """``None`` if there is no secret yet."""
     previous_valid_until: datetime | None
     """The previous secret also signs until this time."""
-
-
-class WebhookSecrets(Protocol):
-    async def status(self, tenant_id: TenantId) -> WebhookSecretStatus:
-        """Return the secret's metadata, never the secret itself."""
-        ...
-
-    async def rotate(self, tenant_id: TenantId) -> tuple[str, WebhookSecretStatus]:
-        """Create a new secret, returned only once. The old one signs for `ROTATION_OVERLAP`."""
-        ...

@@ -4,12 +4,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
-from typing import Protocol
 from uuid import UUID
 
-from commerce_agent.application.queries.page import Page
-from commerce_agent.domain.entities.activity.step import StoredStep, Tap, Undoer
-from shared.kernel.ids import TenantId
+from commerce_agent.domain.entities.activity.step import StoredStep, Tap
 
 
 class SubjectType(StrEnum):
@@ -52,31 +49,3 @@ class ActivityFilter:
     """Only what concerns this customer, or one of their orders or chats."""
     only_undos: bool = False
     only_batches: bool = False
-
-
-class ActivityQueries(Protocol):
-    """Reads the activity that a caller may see."""
-
-    async def list(
-        self,
-        tenant_id: TenantId,
-        viewer: Undoer,
-        wanted: ActivityFilter,
-        *,
-        limit: int = 50,
-        cursor: str | None = None,
-    ) -> Page[ActivityRow]:
-        """List the newest first. Raises `BadLimit`, `BadCursor`."""
-        ...
-
-    async def get(self, tenant_id: TenantId, viewer: Undoer, activity_id: UUID) -> ActivityRow:
-        """Raises `ActivityNotFound`."""
-        ...
-
-    async def has_steps(self, tenant_id: TenantId, activity_id: UUID) -> bool:
-        """Check whether a request has committed anything that can be undone."""
-        ...
-
-    async def standing_parts(self, tenant_id: TenantId, batch_id: UUID) -> Sequence[UUID]:
-        """Return a batch's activities that have a step which is not undone, the newest first."""
-        ...

@@ -9,10 +9,7 @@ from uuid import UUID
 
 from commerce_agent.application.ports.cash_book import Balances
 from commerce_agent.application.queries.bank_line_queries import BankLineFilter
-from commerce_agent.application.queries.page import Page
-from commerce_agent.domain.entities.bank_line import BankLine
 from commerce_agent.domain.entities.money_account import MoneyAccount
-from commerce_agent.domain.services.bank_lines.matching import RecordedEntry
 from commerce_agent.domain.value_objects.ids import MoneyAccountId, OrderId
 from shared.kernel.ids import TenantId
 
@@ -131,25 +128,6 @@ class BankComparisonQueries(Protocol):
         """Compare one bank account, or all, in one snapshot. Raises `MoneyAccountNotFound`."""
         ...
 
-    async def missing_entries(
-        self, tenant_id: TenantId, account_id: MoneyAccountId, *, limit: int, cursor: str | None
-    ) -> Page[RecordedEntry]:
-        """List the entries that the bank does not show within the days of its lines, newest first.
-
-        Raises `MoneyAccountNotFound`, `BadCursor`, `BadLimit`.
-        """
-        ...
-
-    async def entries_near(self, line: BankLine, *, limit: int) -> Sequence[RecordedEntry]:
-        """List unlinked entries that can be all or a part of a line, the likeliest first."""
-        ...
-
-    async def missing_receipts(
-        self, tenant_id: TenantId, account_id: MoneyAccountId, *, limit: int
-    ) -> Sequence[RecordedEntry]:
-        """List the newest of `BankComparison.missing_receipts`. Raises `MoneyAccountNotFound`."""
-        ...
-
     async def counterparts(
         self, tenant_id: TenantId, line_ids: Collection[UUID]
     ) -> Mapping[UUID, MoneyAccountId]:
@@ -158,10 +136,4 @@ class BankComparisonQueries(Protocol):
 
     async def has_parcels_on_the_road(self, tenant_id: TenantId) -> bool:
         """Check for shipped COD parcels that nobody has marked as delivered."""
-        ...
-
-    async def paid_orders(
-        self, tenant_id: TenantId, line_ids: Collection[UUID]
-    ) -> Mapping[UUID, Sequence[PaidOrder]]:
-        """Return, by line, the orders on which its receipts were entered."""
         ...

@@ -9,7 +9,6 @@ from uuid import UUID
 
 from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.queries.page import Page
-from commerce_agent.domain.entities.note import Note
 from commerce_agent.domain.services.text.message_text import (
     describe,
     describe_attachment,
@@ -309,17 +308,6 @@ class ConversationQueries(Protocol):
         """Raises `ConversationNotFound`."""
         ...
 
-    async def list(
-        self,
-        tenant_id: TenantId,
-        which: ConversationFilter = NO_FILTER,
-        *,
-        limit: int = 50,
-        cursor: str | None = None,
-    ) -> Page[ConversationRow]:
-        """List conversations, most recent message first. Raises `BadCursor`, `BadLimit`."""
-        ...
-
     async def messages(
         self,
         tenant_id: TenantId,
@@ -332,46 +320,6 @@ class ConversationQueries(Protocol):
 
         Raises `ConversationNotFound`, `BadCursor`, `BadLimit`.
         """
-        ...
-
-    async def activity(
-        self,
-        tenant_id: TenantId,
-        conversation_id: ConversationId,
-        *,
-        limit: int = 50,
-        cursor: str | None = None,
-    ) -> Page[ActivityRow]:
-        """List the timeline entries, newest first.
-
-        Raises `ConversationNotFound`, `BadCursor`, `BadLimit`.
-        """
-        ...
-
-    async def notes(
-        self,
-        tenant_id: TenantId,
-        conversation_id: ConversationId,
-        *,
-        limit: int = 50,
-        cursor: str | None = None,
-    ) -> Page[Note]:
-        """List the internal notes, newest first.
-
-        Raises `ConversationNotFound`, `BadCursor`, `BadLimit`.
-        """
-        ...
-
-    async def participants(
-        self, tenant_id: TenantId, conversation_id: ConversationId
-    ) -> Sequence[ParticipantRow]:
-        """List the participants by name. Raises `ConversationNotFound`."""
-        ...
-
-    async def draft(
-        self, tenant_id: TenantId, conversation_id: ConversationId, member_id: UserId
-    ) -> DraftRow | None:
-        """Return a member's draft reply, if any. Raises `ConversationNotFound`."""
         ...
 
     async def get_turn(self, tenant_id: TenantId, reply_id: ReplyId) -> TurnRow:

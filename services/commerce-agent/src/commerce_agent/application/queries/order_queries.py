@@ -11,7 +11,6 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.ticket import PLATFORM
 from commerce_agent.domain.events.order_events import OrderCancelled
-from commerce_agent.domain.services.orders.progress import OrderFacts
 from commerce_agent.domain.services.payments.held_money import after_held
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
@@ -168,10 +167,6 @@ class TimelineEntry:
 class OrderOverviews(Protocol):
     """Read-only queries that join orders with customers and payments."""
 
-    async def get(self, tenant_id: TenantId, order_id: OrderId) -> OrderOverview:
-        """Raises `OrderNotFound`."""
-        ...
-
     async def get_many(
         self, tenant_id: TenantId, order_ids: Sequence[OrderId]
     ) -> Mapping[OrderId, OrderOverview]:
@@ -187,56 +182,10 @@ class OrderOverviews(Protocol):
         """
         ...
 
-    async def count(
-        self, tenant_id: TenantId, statuses: Sequence[OrderStatus]
-    ) -> Mapping[OrderStatus, int]:
-        """Count the placed orders in each status, without test orders, up to `MAX_COUNT`."""
-        ...
-
-    async def count_tabs(
-        self, tenant_id: TenantId, which: OrderFilter, *tabs: OrderTab
-    ) -> Mapping[OrderTab, int]:
-        """Count the filter's orders in each of these tabs, up to `MAX_COUNT`."""
-        ...
-
-    async def suggested_approval_limit(self, tenant_id: TenantId) -> int | None:
-        """Suggest the amount above which an order without prepayment should wait for staff."""
-        ...
-
-    async def uses_preparing(self, tenant_id: TenantId) -> bool:
-        """Check whether staff marked one of the shop's latest orders as being prepared."""
-        ...
-
-    async def find_replacement(self, order: Order) -> Order | None:
-        """Return the placed order that is a changed version of this one."""
-        ...
-
-    async def facts(
-        self, tenant_id: TenantId, found: Sequence[Order]
-    ) -> Mapping[OrderId, OrderFacts]:
-        """Return what `progress_of` needs to know about each of the orders."""
-        ...
-
     async def latest_chat(
         self, tenant_id: TenantId, customer_id: CustomerId
     ) -> ConversationId | None:
         """Return the chat in which the customer last wrote, if they have one."""
-        ...
-
-    async def timeline(self, tenant_id: TenantId, order_id: OrderId) -> Sequence[TimelineEntry]:
-        """Return what happened since the order was placed, oldest first."""
-        ...
-
-    async def unsettled_payments(
-        self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
-    ) -> Page[Payment]:
-        """List payments with unapplied money or a pending refund, oldest first. No test orders."""
-        ...
-
-    async def latest_payments(
-        self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
-    ) -> Page[Payment]:
-        """List payments that brought money, newest first."""
         ...
 
 

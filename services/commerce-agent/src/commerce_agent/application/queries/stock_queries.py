@@ -1,17 +1,13 @@
 """Read models of stock levels and their history."""
 
-from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Protocol
 from uuid import UUID
 
-from commerce_agent.application.queries.page import Page
-from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, Shelf, StockMode
+from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, StockMode
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.ids import OrderId, ProductId, VariantId
 from shared.kernel.exact import Exact
-from shared.kernel.ids import TenantId
 from shared.kernel.money import Price
 
 
@@ -74,45 +70,3 @@ class UnexplainedCount:
     units: Exact
     """Those that are missing, or negative, those that may be lost ones."""
     unit: Unit = NO_UNIT
-
-
-class StockQueries(Protocol):
-    """Read-only queries on stock. Costs are ``None`` without ``with_costs``."""
-
-    async def levels(
-        self,
-        tenant_id: TenantId,
-        *,
-        product_id: ProductId | None = None,
-        low: bool = False,
-        with_costs: bool = False,
-        limit: int = 50,
-        cursor: str | None = None,
-    ) -> Page[StockLevel]:
-        """List variants by SKU. Only those on sale can be low. Raises `BadCursor`, `BadLimit`."""
-        ...
-
-    async def shelves(
-        self, tenant_id: TenantId, product_ids: Collection[ProductId]
-    ) -> Mapping[VariantId, Shelf]:
-        """Return the units in the shop for each variant of these products."""
-        ...
-
-    async def history(
-        self,
-        tenant_id: TenantId,
-        product_id: ProductId,
-        *,
-        variant_id: VariantId | None = None,
-        with_costs: bool = False,
-        limit: int = 50,
-        cursor: str | None = None,
-    ) -> Page[StockMovement]:
-        """List a product's movements, newest first. Raises `BadCursor`, `BadLimit`."""
-        ...
-
-    async def unexplained_counts(
-        self, tenant_id: TenantId, skus: Collection[str]
-    ) -> Sequence[UnexplainedCount]:
-        """List each variant's latest movement, if it is a count that could change the profit."""
-        ...

@@ -1,43 +1,9 @@
 """The commerce agent's unit of work on PostgreSQL."""
 
 from datetime import datetime
-from types import TracebackType
 from typing import Any, Self
 
 from commerce_agent.application.event_handlers import handle_events
-from commerce_agent.application.ports.activity import ActivityLog
-from commerce_agent.application.ports.alerts import AlertPhones
-from commerce_agent.application.ports.bank_feeds import BankFeedStore
-from commerce_agent.application.ports.bank_lines import (
-    BankLineStore,
-    BankMatchStore,
-    QrisSettlementStore,
-)
-from commerce_agent.application.ports.broadcasts import BroadcastRecipients
-from commerce_agent.application.ports.catalogue import Stock
-from commerce_agent.application.ports.channels import ChannelHistory
-from commerce_agent.application.ports.conversations.message_store import MessageStore
-from commerce_agent.application.ports.conversations.notification_store import NotificationStore
-from commerce_agent.application.ports.conversations.participants import Participants
-from commerce_agent.application.ports.conversations.private_contacts import PrivateContactStore
-from commerce_agent.application.ports.conversations.send_store import SendStore
-from commerce_agent.application.ports.imports.import_changes import ImportChanges
-from commerce_agent.application.ports.inbound import Inbox, Intake, OutOfOrderEventStore
-from commerce_agent.application.ports.knowledge import UnansweredQuestions
-from commerce_agent.application.ports.model_health import ModelHealthStore
-from commerce_agent.application.ports.notifications import NotificationTemplateStore
-from commerce_agent.application.ports.payments.stores import (
-    PaymentAuditLog,
-    PaymentProofStore,
-    ReconciliationStore,
-    UnmatchedProofStore,
-)
-from commerce_agent.application.ports.readings import (
-    FileReadingStore,
-    ReadingFacts,
-    TranscriptStore,
-)
-from commerce_agent.application.ports.restore_review import RestoreReviewStore
 from commerce_agent.application.ports.turns.shop_agent import (
     Effect,
     EffectAlreadyApplied,
@@ -45,43 +11,10 @@ from commerce_agent.application.ports.turns.shop_agent import (
     Fenced,
     ToolResultStep,
 )
-from commerce_agent.application.ports.turns.store import JournalEntry, TurnSnapshotReader, TurnStore
-from commerce_agent.domain.repositories.ai_test_repository import AiTestRepository
-from commerce_agent.domain.repositories.broadcast_repository import BroadcastRepository
-from commerce_agent.domain.repositories.channel_repository import ChannelRepository
+from commerce_agent.application.ports.turns.store import JournalEntry
+from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.repositories.conversation_repository import (
-    ConversationRepository,
     Lease,
-    NoteRepository,
-)
-from commerce_agent.domain.repositories.courier_payout_repository import CourierPayoutRepository
-from commerce_agent.domain.repositories.customer_repository import CustomerRepository
-from commerce_agent.domain.repositories.expense_repository import ExpenseRepository
-from commerce_agent.domain.repositories.follow_up_repository import FollowUpRepository
-from commerce_agent.domain.repositories.knowledge_repository import KnowledgeRepository
-from commerce_agent.domain.repositories.label_repository import LabelRepository
-from commerce_agent.domain.repositories.money_account_repository import MoneyAccountRepository
-from commerce_agent.domain.repositories.order_repository import OrderRepository
-from commerce_agent.domain.repositories.payment_repository import (
-    PaymentAccountRepository,
-    PaymentRepository,
-)
-from commerce_agent.domain.repositories.price_list_repository import PriceListRepository
-from commerce_agent.domain.repositories.product_repository import ProductRepository
-from commerce_agent.domain.repositories.proposal_repository import ProposalRepository
-from commerce_agent.domain.repositories.quick_reply_repository import QuickReplyRepository
-from commerce_agent.domain.repositories.return_repository import ReturnRepository
-from commerce_agent.domain.repositories.shipment_repository import ShipmentRepository
-from commerce_agent.domain.repositories.supplier_debt_repository import SupplierDebtRepository
-from commerce_agent.domain.repositories.tenant_repository import MemberRepository, TenantRepository
-from commerce_agent.domain.repositories.ticket_repository import (
-    TicketBoardRepository,
-    TicketRepository,
-    TicketTemplateRepository,
-)
-from commerce_agent.domain.repositories.voucher_repository import VoucherRepository
-from commerce_agent.domain.repositories.whatsapp_template_repository import (
-    WhatsAppTemplateRepository,
 )
 from commerce_agent.domain.value_objects.ids import TurnId
 from commerce_agent.infrastructure.persistence.activity.log import SqlActivityLog
@@ -94,7 +27,7 @@ from commerce_agent.infrastructure.persistence.bank_lines.qris_settlements impor
 )
 from commerce_agent.infrastructure.persistence.bank_lines.repository import SqlBankLineStore
 from commerce_agent.infrastructure.persistence.base.lazy import (
-    LazyStore,
+    lazy_store,
     store_names,
     tenant_store,
     viewer_store,
@@ -198,88 +131,74 @@ def _intake(unit: Any) -> SqlIntake:
     )
 
 
-class SqlUnitOfWork:
+class SqlUnitOfWork(UnitOfWork):
     """SQL implementation of `UnitOfWork`.
 
-    Conversations that the filter ``seen`` hides are not found, nor is anything that belongs to
+    Conversations that ``visibility`` hides are not found, nor is anything that belongs to
     them. Every store that has a ``flush`` method is flushed, in the order of the declarations:
     declare a store below those whose rows it refers to.
     """
 
-    vouchers: LazyStore[VoucherRepository] = tenant_store(SqlVoucherRepository)
-    price_lists: LazyStore[PriceListRepository] = tenant_store(SqlPriceListRepository)
-    tenants: LazyStore[TenantRepository] = tenant_store(SqlTenantRepository)
-    channels: LazyStore[ChannelRepository] = tenant_store(SqlChannelRepository)
-    payment_accounts: LazyStore[PaymentAccountRepository] = tenant_store(
-        SqlPaymentAccountRepository
-    )
-    products: LazyStore[ProductRepository] = tenant_store(SqlProductRepository)
-    customers: LazyStore[CustomerRepository] = tenant_store(SqlCustomerRepository)
-    orders: LazyStore[OrderRepository] = tenant_store(SqlOrderRepository)
-    conversations: LazyStore[ConversationRepository] = viewer_store(SqlConversationRepository)
-    payments: LazyStore[PaymentRepository] = tenant_store(SqlPaymentRepository)
-    members: LazyStore[MemberRepository] = tenant_store(SqlMemberRepository)
-    notes: LazyStore[NoteRepository] = tenant_store(SqlNoteRepository)
-    labels: LazyStore[LabelRepository] = viewer_store(SqlLabelRepository)
-    quick_replies: LazyStore[QuickReplyRepository] = tenant_store(SqlQuickReplyRepository)
-    ticket_boards: LazyStore[TicketBoardRepository] = tenant_store(SqlTicketBoardRepository)
-    ticket_templates: LazyStore[TicketTemplateRepository] = tenant_store(
-        SqlTicketTemplateRepository
-    )
-    tickets: LazyStore[TicketRepository] = LazyStore(
-        lambda unit: SqlTicketRepository(unit.tx, unit.visibility)
-    )
-    knowledge: LazyStore[KnowledgeRepository] = tenant_store(SqlKnowledgeRepository)
-    whatsapp_templates: LazyStore[WhatsAppTemplateRepository] = tenant_store(
-        SqlWhatsAppTemplateRepository
-    )
-    follow_ups: LazyStore[FollowUpRepository] = tenant_store(SqlFollowUpRepository)
-    shipments: LazyStore[ShipmentRepository] = tenant_store(SqlShipmentRepository)
-    broadcasts: LazyStore[BroadcastRepository] = tenant_store(SqlBroadcastRepository)
-    returns: LazyStore[ReturnRepository] = tenant_store(SqlReturnRepository)
-    proposals: LazyStore[ProposalRepository] = viewer_store(SqlProposalRepository)
-    expenses: LazyStore[ExpenseRepository] = tenant_store(SqlExpenseRepository)
-    supplier_debts: LazyStore[SupplierDebtRepository] = tenant_store(SqlSupplierDebtRepository)
-    money_accounts: LazyStore[MoneyAccountRepository] = tenant_store(SqlMoneyAccountRepository)
-    bank_lines: LazyStore[BankLineStore] = tenant_store(SqlBankLineStore)
-    qris_settlements: LazyStore[QrisSettlementStore] = tenant_store(SqlQrisSettlementStore)
-    bank_matches: LazyStore[BankMatchStore] = tenant_store(SqlBankMatchStore)
-    courier_payouts: LazyStore[CourierPayoutRepository] = tenant_store(SqlCourierPayoutRepository)
-    stock: LazyStore[Stock] = tenant_store(UndoableStock)
-    import_changes: LazyStore[ImportChanges] = tenant_store(SqlImportChanges)
-    payment_proofs: LazyStore[PaymentProofStore] = tenant_store(SqlPaymentProofStore)
-    unmatched_proofs: LazyStore[UnmatchedProofStore] = tenant_store(SqlUnmatchedProofStore)
-    payment_log: LazyStore[PaymentAuditLog] = tenant_store(SqlPaymentAuditLog)
-    reconciliations: LazyStore[ReconciliationStore] = tenant_store(SqlReconciliations)
-    participants: LazyStore[Participants] = tenant_store(SqlParticipants)
-    broadcast_recipients: LazyStore[BroadcastRecipients] = LazyStore(
-        lambda unit: SqlBroadcastRecipients(unit.tx)
-    )
-    questions: LazyStore[UnansweredQuestions] = tenant_store(SqlUnansweredQuestions)
-    ai_tests: LazyStore[AiTestRepository] = viewer_store(SqlAiTestRepository)
-    messages: LazyStore[MessageStore] = tenant_store(SqlMessageStore)
-    out_of_order: LazyStore[OutOfOrderEventStore] = tenant_store(SqlOutOfOrderEventStore)
-    sends: LazyStore[SendStore] = LazyStore(lambda unit: SqlSendStore(unit.tx))
-    order_notifications: LazyStore[NotificationStore] = LazyStore(
-        lambda unit: SqlNotificationStore(unit.tx)
-    )
-    notification_templates: LazyStore[NotificationTemplateStore] = tenant_store(
-        SqlNotificationTemplateStore
-    )
-    turns: LazyStore[TurnStore] = tenant_store(SqlTurnStore)
-    reading_facts: LazyStore[ReadingFacts] = tenant_store(SqlReadingFacts)
-    file_readings: LazyStore[FileReadingStore] = tenant_store(SqlFileReadingStore)
-    transcripts: LazyStore[TranscriptStore] = tenant_store(SqlTranscriptStore)
-    turn_snapshots: LazyStore[TurnSnapshotReader] = tenant_store(SqlTurnSnapshotReader)
-    inbox: LazyStore[Inbox] = LazyStore(lambda unit: SqlInbox(unit.tx))
-    intake: LazyStore[Intake] = LazyStore(_intake)
-    history: LazyStore[ChannelHistory] = tenant_store(SqlChannelHistory)
-    private_contacts: LazyStore[PrivateContactStore] = tenant_store(SqlPrivateContactStore)
-    alert_phones: LazyStore[AlertPhones] = tenant_store(SqlAlertPhones)
-    restore_review: LazyStore[RestoreReviewStore] = tenant_store(SqlRestoreReviewStore)
-    model_health: LazyStore[ModelHealthStore] = tenant_store(SqlModelHealthStore)
-    bank_feeds: LazyStore[BankFeedStore] = tenant_store(SqlBankFeedStore)
-    activity: LazyStore[ActivityLog] = tenant_store(SqlActivityLog)
+    vouchers = tenant_store(SqlVoucherRepository)
+    price_lists = tenant_store(SqlPriceListRepository)
+    tenants = tenant_store(SqlTenantRepository)
+    channels = tenant_store(SqlChannelRepository)
+    payment_accounts = tenant_store(SqlPaymentAccountRepository)
+    products = tenant_store(SqlProductRepository)
+    customers = tenant_store(SqlCustomerRepository)
+    orders = tenant_store(SqlOrderRepository)
+    conversations = viewer_store(SqlConversationRepository)
+    payments = tenant_store(SqlPaymentRepository)
+    members = tenant_store(SqlMemberRepository)
+    notes = tenant_store(SqlNoteRepository)
+    labels = viewer_store(SqlLabelRepository)
+    quick_replies = tenant_store(SqlQuickReplyRepository)
+    ticket_boards = tenant_store(SqlTicketBoardRepository)
+    ticket_templates = tenant_store(SqlTicketTemplateRepository)
+    tickets = lazy_store(lambda unit: SqlTicketRepository(unit.tx, unit.visibility))
+    knowledge = tenant_store(SqlKnowledgeRepository)
+    whatsapp_templates = tenant_store(SqlWhatsAppTemplateRepository)
+    follow_ups = tenant_store(SqlFollowUpRepository)
+    shipments = tenant_store(SqlShipmentRepository)
+    broadcasts = tenant_store(SqlBroadcastRepository)
+    returns = tenant_store(SqlReturnRepository)
+    proposals = viewer_store(SqlProposalRepository)
+    expenses = tenant_store(SqlExpenseRepository)
+    supplier_debts = tenant_store(SqlSupplierDebtRepository)
+    money_accounts = tenant_store(SqlMoneyAccountRepository)
+    bank_lines = tenant_store(SqlBankLineStore)
+    qris_settlements = tenant_store(SqlQrisSettlementStore)
+    bank_matches = tenant_store(SqlBankMatchStore)
+    courier_payouts = tenant_store(SqlCourierPayoutRepository)
+    stock = tenant_store(UndoableStock)
+    import_changes = tenant_store(SqlImportChanges)
+    payment_proofs = tenant_store(SqlPaymentProofStore)
+    unmatched_proofs = tenant_store(SqlUnmatchedProofStore)
+    payment_log = tenant_store(SqlPaymentAuditLog)
+    reconciliations = tenant_store(SqlReconciliations)
+    participants = tenant_store(SqlParticipants)
+    broadcast_recipients = lazy_store(lambda unit: SqlBroadcastRecipients(unit.tx))
+    questions = tenant_store(SqlUnansweredQuestions)
+    ai_tests = viewer_store(SqlAiTestRepository)
+    messages = tenant_store(SqlMessageStore)
+    out_of_order = tenant_store(SqlOutOfOrderEventStore)
+    sends = lazy_store(lambda unit: SqlSendStore(unit.tx))
+    order_notifications = lazy_store(lambda unit: SqlNotificationStore(unit.tx))
+    notification_templates = tenant_store(SqlNotificationTemplateStore)
+    turns = tenant_store(SqlTurnStore)
+    reading_facts = tenant_store(SqlReadingFacts)
+    file_readings = tenant_store(SqlFileReadingStore)
+    transcripts = tenant_store(SqlTranscriptStore)
+    turn_snapshots = tenant_store(SqlTurnSnapshotReader)
+    inbox = lazy_store(lambda unit: SqlInbox(unit.tx))
+    intake = lazy_store(_intake)
+    history = tenant_store(SqlChannelHistory)
+    private_contacts = tenant_store(SqlPrivateContactStore)
+    alert_phones = tenant_store(SqlAlertPhones)
+    restore_review = tenant_store(SqlRestoreReviewStore)
+    model_health = tenant_store(SqlModelHealthStore)
+    bank_feeds = tenant_store(SqlBankFeedStore)
+    activity = tenant_store(SqlActivityLog)
 
     def __init__(
         self,
@@ -319,13 +238,8 @@ class SqlUnitOfWork:
             raise
         return self
 
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
-        await self.tx.__aexit__(kind, error, trace)
+    async def __aexit__(self, *failure: Any) -> None:
+        await self.tx.__aexit__(*failure)
 
     async def _enter_effect(self, effect: EffectKey) -> None:
         conversation = await self.conversations.find(effect.conversation_id)

@@ -2,13 +2,10 @@
 
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Protocol
 from uuid import UUID
 
-from commerce_agent.application.queries.page import Page
-from gateway.domain.entities.audit_entry import AuditCategory, AuditEntry, ExportKind
+from gateway.domain.entities.audit_entry import AuditCategory
 from shared.kernel.audit_actor import ActorKind
-from shared.kernel.ids import TenantId
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -23,18 +20,3 @@ class AuditFilter:
     since: datetime | None = None
     until: datetime | None = None
     """Exclusive."""
-
-
-class AuditLog(Protocol):
-    async def list(
-        self, tenant_id: TenantId, which: AuditFilter, *, limit: int, cursor: str | None = None
-    ) -> Page[AuditEntry]:
-        """List entries, newest first. Raises `BadCursor`, `BadLimit`."""
-        ...
-
-    async def record_export(self, tenant_id: TenantId, what: ExportKind, name: str = "") -> None:
-        """Record an export by the current actor. Call it before any data is handed out.
-
-        ``name`` is a report's. Filters are left out, because a search may name a customer.
-        """
-        ...

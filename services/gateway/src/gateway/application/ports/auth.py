@@ -33,8 +33,6 @@ class Account:
     password_hash: str = field(repr=False)
     """The password that the account was created with. It grants access to no shop."""
     active: bool
-    locked_for: timedelta | None = None
-    """The remaining lockout time after failed sign-ins."""
     memberships: Sequence[Membership] = ()
     """Usable memberships come first, ordered by shop name."""
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
-from typing import Protocol, TypeAlias
+from typing import TypeAlias
 from uuid import UUID
 
 from shared.kernel.errors import Conflict, Invalid
@@ -63,39 +63,3 @@ class KeyRecord:
 
 KeyRecordFactory: TypeAlias = Callable[[StoredResponse], KeyRecord]
 """Builds the record of one request's key. It does no I/O, so it can run in a transaction."""
-
-
-class IdempotencyStore(Protocol):
-    """A store of idempotency keys, which expire after one day.
-
-    Most requests claim their key with `begin` and end with `finish` or `forget`. Those that create
-    jobs call `find`, and commit a `KeyRecord` with the jobs, so a crash cannot separate the two.
-    """
-
-    async def find(self, attempt: IdempotentRequest) -> StoredResponse | None:
-        """Return an earlier request's response without claiming the key. Raises as `begin`."""
-        ...
-
-    async def record_factory(self, attempt: IdempotentRequest) -> KeyRecordFactory: ...
-
-    async def add(self, record: KeyRecord) -> None:
-        """Store the key of a request that changed nothing. Raises `KeyTaken`."""
-        ...
-
-    async def begin(self, attempt: IdempotentRequest) -> StoredResponse | None:
-        """Claim the key, or return the stored response of an earlier request.
-
-        Raises:
-            IdempotencyKeyReused: the key was used for a different request.
-            RequestInProgress: the first request has not finished.
-            OutcomeUnknown: the first request began over a minute ago and never finished.
-        """
-        ...
-
-    async def finish(self, attempt: IdempotentRequest, response: StoredResponse) -> None:
-        """Store the response for replay."""
-        ...
-
-    async def forget(self, attempt: IdempotentRequest) -> None:
-        """Release the key after a server-side failure, so that it can be retried."""
-        ...

@@ -7,7 +7,6 @@ from typing import Final, Protocol
 from commerce_agent.domain.entities.channels.channel import Channel
 from commerce_agent.domain.entities.member import Member
 from commerce_agent.domain.entities.tenant import Tenant
-from gateway.domain.value_objects.features import ShopFacts
 from shared.kernel.ids import TenantId
 
 FIRST_SALE_STEPS: Final = ("model", "catalogue", "payment", "shipping", "alerts", "whatsapp")
@@ -115,19 +114,3 @@ class DemoParts:
     """A method that is switched on uses a payment account in test mode."""
     lacks_delivery_fee: bool = False
     """The AI cannot finish an order for delivery without asking staff."""
-
-
-class SetupQueries(Protocol):
-    async def demo_parts(self, tenant_id: TenantId) -> DemoParts: ...
-
-    async def shop_facts(self, tenant_id: TenantId) -> ShopFacts: ...
-
-    async def unused_features(self, tenant_id: TenantId) -> frozenset[str]:
-        """Name the optional features that the shop has not started, as the menu names them."""
-        ...
-
-    async def progress(
-        self, tenant_id: TenantId, *, counts_agreed_fees: bool = True
-    ) -> SetupProgress:
-        """With ``counts_agreed_fees``, an owner who answers all chats needs no shipping fee."""
-        ...

@@ -18,13 +18,14 @@ from gateway.infrastructure.persistence.tables import audit_log as log
 from shared.kernel.audit_actor import ActorKind, AuditActor, Via
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
+from shared.persistence.mapping import from_row
 from shared.persistence.unit_of_work import Transaction
 
 _WRITE = text("SELECT audit_write(:tenant, :action, NULL, :subject, '{}')")
 
 
 class SqlAuditLog:
-    """Implements `AuditLog`."""
+    """Reads the audit log, and records exports in it."""
 
     def __init__(self, database: Database) -> None:
         self._database = database
@@ -32,6 +33,7 @@ class SqlAuditLog:
     async def list(
         self, tenant_id: TenantId, which: AuditFilter, *, limit: int, cursor: str | None = None
     ) -> Page[AuditEntry]:
+        """List entries, newest first. Raises `BadCursor`, `BadLimit`."""
         query = select(log).where(log.c.tenant_id == tenant_id, *_conditions(which))
         key = {"logged_at": log.c.created_at.desc(), "id": log.c.id.desc()}
         async with Transaction(self._database, tenant_id) as tx:
@@ -39,6 +41,10 @@ class SqlAuditLog:
         return page.map(_to_entry)
 
     async def record_export(self, tenant_id: TenantId, what: ExportKind, name: str = "") -> None:
+        """Record an export by the current actor. Call it before any data is handed out.
+
+        ``name`` is a report's. Filters are left out, because a search may name a customer.
+        """
         entry = {"tenant": tenant_id, "action": f"{what}.exported", "subject": name}
         async with Transaction(self._database, tenant_id) as tx:
             await tx.connection.execute(_WRITE, entry)
@@ -67,10 +73,9 @@ def _conditions(filters: AuditFilter) -> Iterator[ColumnElement[bool]]:
 
 def _to_entry(row: RowMapping) -> AuditEntry:
     details = dict(row["data"])
-    return AuditEntry(
-        id=row["id"],
-        created_at=row["created_at"],
-        action=row["action"],
+    return from_row(
+        AuditEntry,
+        row,
         actor=AuditActor(
             kind=ActorKind(row["actor_kind"]),
             id=row["actor_id"],
@@ -78,8 +83,6 @@ def _to_entry(row: RowMapping) -> AuditEntry:
             via=Via(row["via"]) if row["via"] else None,
             address=row["address"],
         ),
-        subject=row["subject"],
-        subject_id=row["subject_id"],
         changes=[FieldChange(**each) for each in details.pop("changes", ())],
         details=details,
     )

@@ -104,7 +104,11 @@ def record_arrays(records: Sequence[KeyRecord]) -> dict[str, object]:
 
 
 class SqlIdempotencyStore:
-    """Implements `IdempotencyStore`, batching a tenant's concurrent requests in one transaction."""
+    """Idempotency keys, which expire after a day. A tenant's concurrent requests share a commit.
+
+    Most requests claim their key with `begin` and end with `finish` or `forget`. Those that create
+    jobs call `find`, and commit a `KeyRecord` with the jobs, so a crash cannot separate the two.
+    """
 
     def __init__(
         self, database: Database, ciphers: TenantCiphers, pepper: SecretStr | None = None
@@ -119,6 +123,7 @@ class SqlIdempotencyStore:
         )
 
     async def find(self, attempt: IdempotentRequest) -> StoredResponse | None:
+        """Return an earlier request's response without claiming the key. Raises as `begin`."""
         earlier = await self._finds.submit(attempt.holder, attempt)
         return None if earlier is None else await self._replay(attempt, earlier)
 
@@ -135,11 +140,19 @@ class SqlIdempotencyStore:
         return partial(_to_record, attempt, await self._cipher(attempt))
 
     async def add(self, record: KeyRecord) -> None:
+        """Store the key of a request that changed nothing. Raises `KeyTaken`."""
         async with self._transaction(record.attempt.holder) as tx:
             await insert_keys(tx, [record])
             await tx.commit()
 
     async def begin(self, attempt: IdempotentRequest) -> StoredResponse | None:
+        """Claim the key, or return the stored response of an earlier request.
+
+        Raises:
+            IdempotencyKeyReused: the key was used for a different request.
+            RequestInProgress: the first request has not finished.
+            OutcomeUnknown: the first request began over a minute ago and never finished.
+        """
         earlier = await self._begins.submit(attempt.holder, attempt)
         return None if earlier is None else await self._replay(attempt, earlier)
 
@@ -169,6 +182,7 @@ class SqlIdempotencyStore:
         return outcomes
 
     async def finish(self, attempt: IdempotentRequest, response: StoredResponse) -> None:
+        """Store the response for replay."""
         record = _to_record(attempt, await self._cipher(attempt), response)
         await self._ends.submit(attempt.holder, record)
 
@@ -177,6 +191,7 @@ class SqlIdempotencyStore:
         return [None] * len(ended)
 
     async def forget(self, attempt: IdempotentRequest) -> None:
+        """Release the key after a server-side failure, so that it can be retried."""
         await self._write_with_retry(
             attempt.holder, _RELEASE, {"route": attempt.route, "key": attempt.key}
         )

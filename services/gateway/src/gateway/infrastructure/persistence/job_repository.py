@@ -49,6 +49,7 @@ from shared.messaging.fair_pick import CLOCK
 from shared.persistence.database import Database
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.driver.single_statement import SingleStatement
+from shared.persistence.mapping import from_row
 from shared.persistence.metadata import NOW
 from shared.persistence.outbox import enqueue_tasks_sql, event_rows, insert_events_sql, task_rows
 from shared.persistence.tables import job_attempts, job_batches, jobs
@@ -391,46 +392,14 @@ def _update_values(job: Job) -> dict[str, Any]:
 
 
 def _to_job(row: Mapping[Any, Any]) -> Job:
-    return Job(
+    return from_row(
+        Job,
+        row,
         id=JobId.of(row["id"]),
-        tenant_id=TenantId(row["tenant_id"]),
         prompt=Prompt(row["prompt"]),
-        config_name=row["config_name"],
-        template_name=row["template_name"],
-        created_at=row["created_at"],
-        deadline_at=row["deadline_at"],
-        updated_at=row["updated_at"],
         pipeline=Pipeline(row["pipeline"]),
-        context=row["context"],
-        variables=row["variables"],
-        needs_moderation=row["needs_moderation"],
-        agent_config_name=row["agent_config_name"],
-        fallback_on_error=row["fallback_on_error"],
-        stream=row["stream"],
-        priority=row["priority"],
-        metadata=row["metadata"],
-        callback_url=row["callback_url"],
         retry_of=None if row["retry_of"] is None else JobId.of(row["retry_of"]),
         batch_id=None if row["batch_id"] is None else UUID(str(row["batch_id"])),
         status=JobStatus(row["status"]),
-        run=row["run"],
         options=JobOptions.from_json(row.get("options")),
-        request_digest=row["request_digest"],
-        result=row["result"],
-        tool_calls=row["tool_calls"],
-        reasoning=row["reasoning"],
-        agent_type=row["agent_type"],
-        answered_by=row["answered_by"],
-        moderation=row["moderation"],
-        template_version=row["template_version"],
-        error=row["error"],
-        error_code=row["error_code"],
-        tokens_in=row["tokens_in"],
-        tokens_out=row["tokens_out"],
-        cost_nanos=row["cost_nanos"],
-        retry_count=row["retry_count"],
-        max_retries=row["max_retries"],
-        next_retry_at=row["next_retry_at"],
-        started_at=row["started_at"],
-        finished_at=row["finished_at"],
     )

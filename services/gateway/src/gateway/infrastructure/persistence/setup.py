@@ -104,7 +104,7 @@ _PROGRESS = text(
 
 
 class SqlSetup:
-    """Implements `SetupStore` and `SetupQueries`."""
+    """Implements `SetupStore` and `SqlSetup`."""
 
     def __init__(self, database: Database, *, sends_email: bool = False) -> None:
         self._database = database
@@ -194,11 +194,13 @@ class SqlSetup:
             return await load_shop_facts(tx.connection, tenant_id)
 
     async def unused_features(self, tenant_id: TenantId) -> frozenset[str]:
+        """Name the optional features that the shop has not started, as the menu names them."""
         return hidden_features(await self.shop_facts(tenant_id))
 
     async def progress(
         self, tenant_id: TenantId, *, counts_agreed_fees: bool = True
     ) -> SetupProgress:
+        """With ``counts_agreed_fees``, an owner who answers all chats needs no shipping fee."""
         values = {"tenant": tenant_id, "sends_email": self._sends_email}
         async with Transaction(self._database, tenant_id) as tx:
             row = (await tx.connection.execute(_PROGRESS, values)).mappings().one()

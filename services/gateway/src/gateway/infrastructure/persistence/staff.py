@@ -30,8 +30,7 @@ _MAX_IDLE = "interval '7 days'"
 _FIND_ACCOUNT = text(
     f"""
     SELECT u.id, u.password_hash AS first_hash, u.active, m.tenant_id, t.slug, m.password_hash,
-           m.name, f.confirmed_at IS NOT NULL AS has_second_factor,
-           CASE WHEN locked_until > platform_now() THEN locked_until - platform_now() END AS locked
+           m.name, f.confirmed_at IS NOT NULL AS has_second_factor
     FROM users u LEFT JOIN memberships m ON m.id = u.id LEFT JOIN tenants t ON t.id = m.tenant_id
     LEFT JOIN second_factors f ON f.tenant_id = m.tenant_id AND f.member_id = m.id
     WHERE u.email = :email
@@ -165,7 +164,6 @@ class SqlSessions:
             id=UserId(rows[0].id),
             password_hash=rows[0].first_hash,
             active=rows[0].active,
-            locked_for=rows[0].locked,
             memberships=[
                 from_row(Membership, row._mapping, user_id=row.id, tenant_slug=row.slug)
                 for row in rows

@@ -4,8 +4,7 @@ from collections.abc import AsyncIterator, Mapping
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from dataclasses import dataclass
 from datetime import timedelta
-from types import TracebackType
-from typing import Final, Self
+from typing import Any, Final, Self
 
 from sqlalchemy.ext.asyncio import AsyncConnection
 
@@ -66,13 +65,8 @@ class SqlJobUnitOfWork:
         self.retries = SqlJobRetryRepository(self._tx)
         return self
 
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
-        await self._tx.__aexit__(kind, error, trace)
+    async def __aexit__(self, *failure: Any) -> None:
+        await self._tx.__aexit__(*failure)
 
     async def add_keys(self, *keys: KeyRecord) -> None:
         await insert_keys(self._tx, keys)
@@ -131,13 +125,8 @@ class SqlLLMUnitOfWork:
         self.budget = SqlLLMBudgetRepository(connection, tenant_id)
         return self
 
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
-        await self._tx.__aexit__(kind, error, trace)
+    async def __aexit__(self, *failure: Any) -> None:
+        await self._tx.__aexit__(*failure)
 
     async def enqueue(self, task: Task) -> None:
         await self._tx.enqueue(task)

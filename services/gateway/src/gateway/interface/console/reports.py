@@ -12,7 +12,6 @@ from fastapi.responses import RedirectResponse
 from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.queries.conversation_queries import (
     ConversationFilter,
-    ConversationQueries,
     ConversationRow,
 )
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
@@ -24,6 +23,7 @@ from commerce_agent.application.services.reports.financial_summary import (
 from commerce_agent.application.services.reports.lost_sales import LostReason
 from commerce_agent.application.services.reports.report_service import Reports, ReportService
 from commerce_agent.domain.value_objects.reports.period import BadPeriod, Interval, Period
+from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.console.downloads import TranslatedFiles
@@ -89,7 +89,7 @@ async def _summary(
 
 
 async def _chats_of(
-    view: View, conversations: ConversationQueries, lost: Iterable[LostSalesRow]
+    view: View, conversations: SqlConversationQueries, lost: Iterable[LostSalesRow]
 ) -> dict[ConversationId, ConversationRow]:
     """Return the chats of the listed lost sales that the member may see."""
     ids = tuple(sale.conversation_id for row in lost for sale in row.latest)

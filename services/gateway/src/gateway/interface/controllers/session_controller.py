@@ -2,7 +2,7 @@
 
 from fastapi import APIRouter, BackgroundTasks, Request, Response
 
-from commerce_agent.application.ports.alerts import AlertSettings
+from commerce_agent.infrastructure.persistence.alerts.settings import SqlAlertSettings
 from gateway.application.ports.auth import Session
 from gateway.crm.dependencies import CurrentCaller, Service, get_container
 from gateway.domain.entities.staff import MembersOnly, TlsRequired
@@ -105,7 +105,7 @@ async def get_session(request: Request, caller: CurrentCaller) -> Session:
 
 @own.delete("/v1/sessions/current", status_code=204)
 async def sign_out(
-    request: Request, caller: CurrentCaller, alerts: Service[AlertSettings]
+    request: Request, caller: CurrentCaller, alerts: Service[SqlAlertSettings]
 ) -> Response:
     """Sign out: revoke the session token, and remove the alert devices that it added.
 

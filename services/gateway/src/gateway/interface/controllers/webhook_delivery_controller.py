@@ -5,9 +5,10 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends
 
-from commerce_agent.application.ports.webhooks import WebhookSecrets, WebhookSecretStatus
+from commerce_agent.application.ports.webhooks import WebhookSecretStatus
 from commerce_agent.application.queries.webhook_delivery_queries import DeliveryRow
 from commerce_agent.infrastructure.persistence.webhooks.queries import SqlWebhookDeliveries
+from commerce_agent.infrastructure.persistence.webhooks.secrets import SqlWebhookSecrets
 from gateway.crm.dependencies import CallerTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.api_route import ApiRoute
@@ -63,7 +64,7 @@ async def replay_delivery(
 
 @router.get("/v1/webhook-secret", response_model=WebhookSecretResponse)
 async def get_webhook_secret(
-    tenant: Reader, secrets: Service[WebhookSecrets]
+    tenant: Reader, secrets: Service[SqlWebhookSecrets]
 ) -> WebhookSecretStatus:
     """Get the status of the secret that signs job callbacks.
 
@@ -74,7 +75,7 @@ async def get_webhook_secret(
 
 @router.post("/v1/webhook-secret/rotate")
 async def rotate_webhook_secret(
-    tenant: Writer, secrets: Service[WebhookSecrets]
+    tenant: Writer, secrets: Service[SqlWebhookSecrets]
 ) -> NewWebhookSecret:
     """Create or rotate the secret that signs job callbacks.
 

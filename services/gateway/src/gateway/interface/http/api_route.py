@@ -13,7 +13,6 @@ from starlette.exceptions import HTTPException
 from starlette.responses import Response
 
 from gateway.application.ports.idempotency import (
-    IdempotencyStore,
     IdempotentRequest,
     KeyRecordFactory,
     KeyTaken,
@@ -25,6 +24,7 @@ from gateway.application.services.auth import bearer as authentication
 from gateway.crm.dependencies import current_caller, get_container
 from gateway.domain.entities.api_key import Caller, ConfirmationRequired
 from gateway.domain.entities.second_factor import TwoFactorRequired
+from gateway.infrastructure.persistence.idempotency import SqlIdempotencyStore
 from gateway.interface import errors
 from gateway.interface.currency import amounts_in, takes_money
 from gateway.interface.http.disconnect import CLIENT_HAS_LEFT
@@ -177,7 +177,7 @@ def idempotent_request(
 
 
 async def _handle_with_pending_key(
-    store: IdempotencyStore, attempt: IdempotentRequest, request: Request, handle: Handler
+    store: SqlIdempotencyStore, attempt: IdempotentRequest, request: Request, handle: Handler
 ) -> Response | StoredResponse:
     """Return an earlier response, or run a route that stores the key with its work."""
     if stored := await store.find(attempt):
@@ -197,7 +197,7 @@ async def _handle_with_pending_key(
 
 
 async def _handle_with_claim(
-    store: IdempotencyStore, attempt: IdempotentRequest, request: Request, handle: Handler
+    store: SqlIdempotencyStore, attempt: IdempotentRequest, request: Request, handle: Handler
 ) -> Response | StoredResponse:
     """Return an earlier response, or claim the key, run the route and store its response."""
     if stored := await store.begin(attempt):

@@ -77,8 +77,6 @@ class Completion:
 
     text: str
     tool_calls: tuple[ToolCall, ...] = ()
-    only_reasoning: bool = False
-    """True if the model produced only reasoning, which is worth one retry."""
     reasoning: str = ""
     """The block that `read_as_written` has removed from the text."""
 
@@ -100,18 +98,12 @@ def read_completion(message: "AIMessage", tool_names: Collection[str] = ()) -> C
     text, text_calls = _extract_calls(text)
     if not calls:
         calls = [call for call in text_calls if call[1] in tool_names]
-    return Completion(
-        text=text,
-        tool_calls=tuple(_with_ids(without_copies(calls))),
-        only_reasoning=bool(_reasoning_of(message, raw)) and not text and not calls,
-    )
+    return Completion(text=text, tool_calls=tuple(_with_ids(without_copies(calls))))
 
 
 def read_text(message: "AIMessage") -> Completion:
     """Parse a message from a model that had no tools. Any JSON in it stays in the text."""
-    raw = storable(_text_of(message.content))
-    text = strip_reasoning(raw)
-    return Completion(text=text, only_reasoning=bool(_reasoning_of(message, raw)) and not text)
+    return Completion(text=strip_reasoning(storable(_text_of(message.content))))
 
 
 def read_as_written(message: "AIMessage", *, has_inline_reasoning: bool) -> Completion:
@@ -227,17 +219,6 @@ def _text_of(content: str | list[Any]) -> str:
         elif isinstance(block, Mapping) and block.get("type") == "text":
             parts.append(str(block.get("text") or ""))
     return "".join(parts)
-
-
-def _reasoning_of(message: "AIMessage", raw: str) -> str:
-    for key in ("reasoning_content", "reasoning"):
-        if reasoning := message.additional_kwargs.get(key):
-            return str(reasoning)
-    if isinstance(message.content, list):
-        for block in message.content:
-            if isinstance(block, Mapping) and block.get("type") in ("thinking", "reasoning"):
-                return str(block)
-    return raw
 
 
 def _native_calls(message: "AIMessage") -> Iterator[_Call]:

@@ -38,6 +38,7 @@ from shared.persistence.database import (
 )
 from shared.persistence.driver.prepared import Prepared, Record
 from shared.persistence.driver.single_statement import SingleStatement
+from shared.persistence.mapping import from_row
 from shared.persistence.outbox import enqueue_tasks_sql, task_rows
 from shared.persistence.unit_of_work import Transaction
 
@@ -294,7 +295,15 @@ class _Completion(NamedTuple):
 
 
 class SqlJobStore:
-    """Implements `JobStore` in PostgreSQL."""
+    """Job state transitions.
+
+    Each method is one transaction. A method that ends a job finishes its queue claim in the same
+    transaction.
+
+    Raises:
+        ClaimLost: another worker holds the claim; nothing was changed.
+        DatabaseUnavailable: the outcome is unknown; the call is safe to repeat.
+    """
 
     def __init__(self, database: Database) -> None:
         self._database = database
@@ -306,6 +315,13 @@ class SqlJobStore:
         )
 
     async def start(self, claim: Claim, job_id: UUID) -> RunningJob | None:
+        """Mark the job PROCESSING and increment its run number.
+
+        Returns ``None``, and finishes the claim, if the job no longer needs to run.
+
+        Raises:
+            Postpone: a tenant limit is reached; this does not count as a retry.
+        """
         taken = await self._starts.submit(claim.tenant_id, _StartRequest(claim, job_id))
         if taken is not None:
             return taken
@@ -362,6 +378,7 @@ class SqlJobStore:
     async def complete(
         self, claim: Claim, job: RunningJob, record: RunRecord, *, text: str, agent_type: str
     ) -> Mapping[str, Any]:
+        """Mark the job COMPLETED and return its `shared.jobs.ENDED` columns."""
         values = _run_values(job, record)
         values.update(result=text, agent_type=agent_type, event="job.completed")
         values["tool_calls"] = record.tool_calls
@@ -423,6 +440,7 @@ class SqlJobStore:
         error: str,
         reserve: timedelta = timedelta(0),
     ) -> None:
+        """Schedule the next attempt. The job is RETRYING until then."""
         async with Transaction(self._database, job.tenant_id) as tx:
             changes = {
                 "delay": delay.total_seconds(),
@@ -451,6 +469,11 @@ class SqlJobStore:
             await tx.commit()
 
     async def stopped(self, claim: Claim, job: RunningJob, record: RunRecord) -> None:
+        """Record the usage of a run whose job was cancelled.
+
+        Raises:
+            ClaimLost: another run is processing the job; its queue task is left in place.
+        """
         async with Transaction(self._database, job.tenant_id) as tx:
             await _STOPPED.fetch(tx.connection, _single_run_params(_run_values(job, record)))
             if (await tx.connection.execute(_IS_OPEN, {"job": job.id})).scalar_one():
@@ -459,11 +482,16 @@ class SqlJobStore:
             await tx.commit()
 
     async def release(self, job: RunningJob, record: RunRecord) -> None:
+        """Requeue the job when its worker shuts down, and record the run's usage.
+
+        No retry is counted and the claim is left unchanged. Does nothing if the run is outdated.
+        """
         async with Transaction(self._database, job.tenant_id) as tx:
             await _RELEASE.fetch(tx.connection, _single_run_params(_run_values(job, record)))
             await tx.commit()
 
     async def outdated(self, runs: Collection[Run]) -> set[Run]:
+        """Return the runs whose jobs were cancelled or taken over by another run."""
         params = {"ids": [run.job_id for run in runs], "runs": [run.number for run in runs]}
         async with system_transaction(self._database, SystemRole.SWEEPER) as connection:
             return {Run(*row) for row in await connection.execute(_OUTDATED, params)}
@@ -521,28 +549,14 @@ def _limit_delay(row: Row[Any]) -> timedelta | None:
 
 
 def _running(claim: Claim, row: Record) -> RunningJob:
-    return RunningJob(
-        id=row["id"],
+    return from_row(
+        RunningJob,
+        row,
         tenant_id=claim.tenant_id,
-        run=row["run"],
-        prompt=row["prompt"],
-        config_name=row["config_name"],
-        template_name=row["template_name"],
         is_multi=row["pipeline"] == "multi",
-        context=row["context"],
-        variables=row["variables"],
-        needs_moderation=row["needs_moderation"],
-        agent_config_name=row["agent_config_name"],
-        fallback_on_error=row["fallback_on_error"],
-        stream=row["stream"],
-        priority=row["priority"],
-        retry_count=row["retry_count"],
-        max_retries=row["max_retries"],
-        has_callback=row["has_callback"],
         left=row["remaining"],
         reserve=timedelta(seconds=claim.payload.get(_RESERVE, 0)),
         options=JobOptions.from_json(row["options"]),
-        batch_id=row["batch_id"],
     )
 
 

@@ -11,9 +11,10 @@ from typing import Any, TypeAlias
 from uuid import UUID
 
 from llm_worker.application.dto.processing_dto import ProcessingRequest, ProcessingResult, RunRecord
-from llm_worker.application.ports.jobs import JobNotifier, JobStore, Run, RunningJob
+from llm_worker.application.ports.jobs import JobNotifier, Run, RunningJob
 from llm_worker.application.services.processing_service import ProcessingService, TextStream
 from llm_worker.domain.services.job_retry import FALLBACK_TIME, GiveUp, TryAgain, decide_retry
+from llm_worker.infrastructure.persistence.jobs import SqlJobStore
 from shared.kernel.errors import DomainError, Invalid
 from shared.kernel.tasks import Claim, ClaimLost
 from shared.messaging.cancellation import cancel_and_wait
@@ -51,7 +52,7 @@ class UnreadableJobTask(Invalid):
 class RunningJobs:
     """Tracks this process's running jobs and stops those that were cancelled or taken over."""
 
-    store: JobStore
+    store: SqlJobStore
     _running: dict[asyncio.Timeout, Run] = field(default_factory=dict)
     """Keyed by timeout, since a worker that lost a lease may have two runs of the same job."""
 
@@ -102,7 +103,7 @@ class MessageHandler:
     Model errors are never raised: they fail the job or schedule a retry.
     """
 
-    store: JobStore
+    store: SqlJobStore
     news: JobNotifier
     processing: ProcessingService
     running: RunningJobs

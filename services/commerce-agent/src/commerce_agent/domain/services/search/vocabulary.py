@@ -163,19 +163,6 @@ class CatalogueVocabulary:
             return terms
         return tuple(replace(term, denied_by=self._negating_categories(term)) for term in terms)
 
-    def names_product(self, words: Iterable[str], *, besides: str) -> bool:
-        """Check whether a word names a product, category or variant that ``besides`` does not."""
-        known = self._words
-        allowed = set(words_of(besides))
-        for word in words_of(" ".join(words)):
-            stem = word if word in known else word.removesuffix("nya")
-            if stem in STOP_WORDS and len(stem) > 1:  # "M" and "S" are sizes
-                continue
-            meant = {each for phrase in self._term((stem,)).phrases for each in phrase} & known
-            if meant and allowed.isdisjoint(meant):
-                return True
-        return False
-
     def named_goods(self, text: str) -> list[str]:
         """List the runs of catalogue words in a text that begin a name or stand as in one.
 

@@ -59,7 +59,7 @@ _SUBJECTS: Final = text(
 
 
 class SqlActivityQueries(SqlQueries):
-    """SQL implementation of `ActivityQueries`."""
+    """Reads the activity that a caller may see."""
 
     async def list(
         self,
@@ -70,6 +70,7 @@ class SqlActivityQueries(SqlQueries):
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[ActivityRow]:
+        """List the newest first. Raises `BadLimit`, `BadCursor`."""
         query = _filtered(_select(tenant_id, viewer), tenant_id, wanted)
         key = {"at": activities.c.created_at.desc(), "id": activities.c.id.desc()}
         async with Transaction(self._database, tenant_id) as tx:
@@ -78,6 +79,7 @@ class SqlActivityQueries(SqlQueries):
         return Page(rows, page.next_cursor)
 
     async def get(self, tenant_id: TenantId, viewer: Undoer, activity_id: UUID) -> ActivityRow:
+        """Raises `ActivityNotFound`."""
         query = _select(tenant_id, viewer).filter_by(id=activity_id)
         async with Transaction(self._database, tenant_id) as tx:
             found = (await tx.connection.execute(query)).mappings().first()
@@ -87,10 +89,12 @@ class SqlActivityQueries(SqlQueries):
         return row
 
     async def has_steps(self, tenant_id: TenantId, activity_id: UUID) -> bool:
+        """Check whether a request has committed anything that can be undone."""
         steps = select(activity_steps.c.id).filter_by(tenant_id=tenant_id, activity_id=activity_id)
         return (await self._execute(tenant_id, steps.limit(1))).first() is not None
 
     async def standing_parts(self, tenant_id: TenantId, batch_id: UUID) -> Sequence[UUID]:
+        """Return a batch's activities that have a step which is not undone, the newest first."""
         steps = activity_steps.c
         query = (
             select(activities.c.id)

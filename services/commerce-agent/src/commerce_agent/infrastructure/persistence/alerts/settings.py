@@ -51,13 +51,18 @@ _DEVICE_COLUMNS: Final = [push_subscriptions.c[each.name] for each in fields(Dev
 
 @dataclass(frozen=True, slots=True)
 class SqlAlertSettings:
-    """Implements `AlertSettings`."""
+    """Each member's choices and devices.
+
+    ``language`` is the one in which the member is using the console. Alerts use it unless the
+    member has chosen a language.
+    """
 
     database: Database
     keys: KeyRing
     hosts: AllowedHosts
 
     async def public_key(self, tenant_id: TenantId) -> str:
+        """Return the shop's VAPID public key in base64url. The first call generates it."""
         async with Transaction(self.database, tenant_id) as tx:
             key = await ensure_sender(tx, self.keys)
             await tx.commit()
@@ -82,6 +87,7 @@ class SqlAlertSettings:
         phone: str | None,
         language: Language | None = None,
     ) -> AlertPreferences:
+        """Replace a member's choices. Raises `BadPhone`, `AlertPhoneNotAllowed`."""
         number = parse_phone(phone) if phone and phone.strip() else None
         muted = [kind.value for kind in AlertKind if kind not in kinds]
         role = select(memberships.c.role).filter_by(tenant_id=tenant_id, id=member_id)
@@ -94,6 +100,7 @@ class SqlAlertSettings:
         return AlertPreferences(kinds=frozenset(kinds), phone=number)
 
     async def customer_with(self, tenant_id: TenantId, phone: str | None) -> CustomerId | None:
+        """Return the customer who has this number."""
         if phone is None:
             return None
         async with Transaction(self.database, tenant_id) as tx:
@@ -101,6 +108,7 @@ class SqlAlertSettings:
         return None if found is None else CustomerId(found)
 
     async def devices(self, tenant_id: TenantId, member_id: UserId) -> Sequence[Device]:
+        """List a member's devices, oldest first."""
         query = (
             select(*_DEVICE_COLUMNS)
             .filter_by(tenant_id=tenant_id, member_id=member_id)
@@ -119,6 +127,11 @@ class SqlAlertSettings:
         name: str = "",
         language: Language | None = None,
     ) -> Device:
+        """Add a device or renew it. Beyond ten devices, the member's oldest is removed.
+
+        Raises:
+            BadPushSubscription: the platform may not call the endpoint.
+        """
         if reason := self.hosts.rejection_reason(subscription.endpoint):
             raise BadPushSubscription(reason, field="endpoint")
         devices = push_subscriptions
@@ -154,6 +167,7 @@ class SqlAlertSettings:
         return device
 
     async def unsubscribe(self, tenant_id: TenantId, member_id: UserId, device_id: UUID) -> None:
+        """Remove one of the member's devices. Raises `DeviceNotFound`."""
         statement = delete(push_subscriptions).filter_by(
             tenant_id=tenant_id, member_id=member_id, id=device_id
         )
@@ -165,6 +179,10 @@ class SqlAlertSettings:
     async def sign_out(
         self, tenant_id: TenantId, member_id: UserId, session_token: str, *, endpoint: str = ""
     ) -> None:
+        """Remove the devices that a session added, and the member's one at ``endpoint``.
+
+        A device outlives a session that only expires, so a browser also names its own.
+        """
         device = push_subscriptions.c
         statement = (
             delete(push_subscriptions)
@@ -178,6 +196,11 @@ class SqlAlertSettings:
             await tx.commit()
 
     async def send_test(self, tenant_id: TenantId, member_id: UserId) -> int:
+        """Queue a test alert to each device and to the phone, and return how many.
+
+        Raises:
+            NowhereToAlert: the member has no device and no phone that the shop can write to.
+        """
         async with Transaction(self.database, tenant_id) as tx:
             member = (await recipients(tx)).get(member_id)
             if member is None:

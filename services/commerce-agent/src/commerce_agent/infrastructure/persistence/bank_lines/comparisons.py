@@ -314,11 +314,16 @@ class SqlBankComparisonQueries(SqlQueries):
     async def missing_entries(
         self, tenant_id: TenantId, account_id: MoneyAccountId, *, limit: int, cursor: str | None
     ) -> Page[RecordedEntry]:
+        """List the entries that the bank does not show within the days of its lines, newest first.
+
+        Raises `MoneyAccountNotFound`, `BadCursor`, `BadLimit`.
+        """
         return await self._missing(tenant_id, account_id, limit, cursor, only_receipts=False)
 
     async def missing_receipts(
         self, tenant_id: TenantId, account_id: MoneyAccountId, *, limit: int
     ) -> Sequence[RecordedEntry]:
+        """List the newest of `BankComparison.missing_receipts`. Raises `MoneyAccountNotFound`."""
         page = await self._missing(tenant_id, account_id, limit, None, only_receipts=True)
         return page.data
 
@@ -348,6 +353,7 @@ class SqlBankComparisonQueries(SqlQueries):
         return Page(data=tuple(map(to_entry, page.data)), next_cursor=page.next_cursor)
 
     async def entries_near(self, line: BankLine, *, limit: int) -> Sequence[RecordedEntry]:
+        """List unlinked entries that can be all or a part of a line, the likeliest first."""
         entries = select_unlinked_entries(
             line.tenant_id,
             line.account_id,
@@ -395,6 +401,7 @@ class SqlBankComparisonQueries(SqlQueries):
     async def paid_orders(
         self, tenant_id: TenantId, line_ids: Collection[UUID]
     ) -> Mapping[UUID, Sequence[PaidOrder]]:
+        """Return, by line, the orders on which its receipts were entered."""
         link = bank_line_links.c
         query = (
             select(link.line_id, orders.c.id, orders.c.number)

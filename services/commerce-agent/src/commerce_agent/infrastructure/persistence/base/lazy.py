@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 from functools import cache
-from typing import Any, Protocol
+from typing import Any, Protocol, cast
 
 from sqlalchemy.ext.asyncio import AsyncConnection
 
@@ -44,13 +44,18 @@ def store_names(unit: type) -> tuple[str, ...]:
     return tuple(name for name, each in members.items() if isinstance(each, LazyStore))
 
 
-def tenant_store[S](kind: Callable[[AsyncConnection, TenantId], S]) -> LazyStore[S]:
+def lazy_store[S](make: Callable[[Unit], S]) -> S:
+    """Declare a `LazyStore`. It is typed as the store, so that mypy compares that with its port."""
+    return cast(S, LazyStore(make))
+
+
+def tenant_store[S](kind: Callable[[AsyncConnection, TenantId], S]) -> S:
     """Declare a lazy store over all of the tenant's rows."""
-    return LazyStore(lambda unit: kind(unit.tx.connection, unit.tx.tenant_id))
+    return lazy_store(lambda unit: kind(unit.tx.connection, unit.tx.tenant_id))
 
 
 def viewer_store[S](
     kind: Callable[[AsyncConnection, TenantId, VisibilityFilter], S],
-) -> LazyStore[S]:
+) -> S:
     """Declare a lazy store that applies the unit of work's visibility filter."""
-    return LazyStore(lambda unit: kind(unit.tx.connection, unit.tx.tenant_id, unit.visibility))
+    return lazy_store(lambda unit: kind(unit.tx.connection, unit.tx.tenant_id, unit.visibility))

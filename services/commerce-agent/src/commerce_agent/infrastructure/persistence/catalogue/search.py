@@ -50,16 +50,22 @@ from shared.persistence.unit_of_work import Transaction
 
 
 class SqlSearchSynonyms:
-    """SQL implementation of `SearchSynonyms`. Each call is its own transaction."""
+    """A tenant's search synonyms, which map customers' words to the catalogue's."""
 
     def __init__(self, database: Database) -> None:
         self._database = database
 
     async def get(self, tenant_id: TenantId) -> Mapping[str, Sequence[str]]:
+        """Return each term with its synonyms."""
         async with Transaction(self._database, tenant_id) as tx:
             return await synonyms_of(tx.connection, tenant_id)
 
     async def put(self, tenant_id: TenantId, synonyms: Mapping[str, Sequence[str]]) -> None:
+        """Add synonyms, replacing existing entries for the same terms.
+
+        Raises:
+            BadText: a word is empty, too long or unreadable.
+        """
         rows = [
             {
                 "tenant_id": tenant_id,
@@ -214,12 +220,6 @@ class SqlCatalogueSearch:
             values["categories"] = [category]
         async with Transaction(self._database, tenant_id, tuning=_PLAN_EACH_TIME) as tx:
             return await _page(tx.connection, oldest_first_statement(category is not None), values)
-
-    async def names_product(
-        self, tenant_id: TenantId, words: Sequence[str], *, besides: str
-    ) -> bool:
-        known = await self._vocabulary(tenant_id)
-        return known.names_product(words, besides=besides)
 
     async def named_goods(self, tenant_id: TenantId, text: str) -> list[str]:
         known = await self._vocabulary(tenant_id)

@@ -21,7 +21,7 @@ from shared.kernel.ids import TenantId
 async def read_shelves(
     connection: AsyncConnection, tenant_id: TenantId, product_ids: Collection[ProductId]
 ) -> dict[VariantId, Shelf]:
-    """Do as `StockQueries.shelves`, in one statement, so that a payment is counted once."""
+    """Do as `SqlStockQueries.shelves`, in one statement, so that a payment is counted once."""
     moves = MOVEMENT
     # The ledger, unlike the order's lines, knows of restocked and made-to-order units.
     paid = (

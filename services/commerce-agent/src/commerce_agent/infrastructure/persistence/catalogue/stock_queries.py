@@ -63,7 +63,7 @@ _MOVEMENTS = select(
 
 
 class SqlStockQueries(SqlQueries):
-    """SQL implementation of `StockQueries`. Each call is its own transaction."""
+    """Read-only queries on stock. Costs are ``None`` without ``with_costs``."""
 
     async def levels(
         self,
@@ -75,6 +75,7 @@ class SqlStockQueries(SqlQueries):
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[StockLevel]:
+        """List variants by SKU. Only those on sale can be low. Raises `BadCursor`, `BadLimit`."""
         query = _LEVELS.where(variants.c.tenant_id == tenant_id)
         if product_id is not None:
             query = query.where(variants.c.product_id == product_id)
@@ -97,6 +98,7 @@ class SqlStockQueries(SqlQueries):
     async def shelves(
         self, tenant_id: TenantId, product_ids: Collection[ProductId]
     ) -> Mapping[VariantId, Shelf]:
+        """Return the units in the shop for each variant of these products."""
         async with Transaction(self._database, tenant_id) as tx:
             return await read_shelves(tx.connection, tenant_id, product_ids)
 
@@ -110,6 +112,7 @@ class SqlStockQueries(SqlQueries):
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[StockMovement]:
+        """List a product's movements, newest first. Raises `BadCursor`, `BadLimit`."""
         wanted = [variants.c.tenant_id == tenant_id, variants.c.product_id == product_id]
         if variant_id is not None:
             wanted.append(variants.c.id == variant_id)
@@ -137,6 +140,7 @@ class SqlStockQueries(SqlQueries):
     async def unexplained_counts(
         self, tenant_id: TenantId, skus: Collection[str]
     ) -> Sequence[UnexplainedCount]:
+        """List each variant's latest movement, if it is a count that could change the profit."""
         moves = stock_movements.alias().c
         latest = (
             select(moves.id)

@@ -227,6 +227,7 @@ class SqlConversationQueries(SqlQueries):
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[ConversationRow]:
+        """List conversations, most recent message first. Raises `BadCursor`, `BadLimit`."""
         paging = Paging(limit, cursor, at=parse_timestamp, id=UUID)
         statement, wanted = list_statement(which, self._visibility)
         values = {"tenant": tenant_id, **wanted, **_page_values(paging)}
@@ -257,6 +258,10 @@ class SqlConversationQueries(SqlQueries):
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[ActivityRow]:
+        """List the timeline entries, newest first.
+
+        Raises `ConversationNotFound`, `BadCursor`, `BadLimit`.
+        """
         paging = Paging(limit, cursor, id=UUID)
         values = {"tenant": tenant_id, "conversation": str(conversation_id), **_page_values(paging)}
         await self.get(tenant_id, conversation_id)
@@ -274,6 +279,10 @@ class SqlConversationQueries(SqlQueries):
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[Note]:
+        """List the internal notes, newest first.
+
+        Raises `ConversationNotFound`, `BadCursor`, `BadLimit`.
+        """
         query = select(notes).filter_by(tenant_id=tenant_id, conversation_id=conversation_id)
         await self.get(tenant_id, conversation_id)
         page = await self._select_page(tenant_id, query, limit, cursor, id=notes.c.id.desc())
@@ -282,6 +291,7 @@ class SqlConversationQueries(SqlQueries):
     async def participants(
         self, tenant_id: TenantId, conversation_id: ConversationId
     ) -> Sequence[ParticipantRow]:
+        """List the participants by name. Raises `ConversationNotFound`."""
         await self.get(tenant_id, conversation_id)
         params = {"tenant": tenant_id, "conversation": conversation_id}
         rows = (await self._execute(tenant_id, _PARTICIPANTS, params)).all()
@@ -290,6 +300,7 @@ class SqlConversationQueries(SqlQueries):
     async def draft(
         self, tenant_id: TenantId, conversation_id: ConversationId, member_id: UserId
     ) -> DraftRow | None:
+        """Return a member's draft reply, if any. Raises `ConversationNotFound`."""
         await self.get(tenant_id, conversation_id)
         query = select(drafts.c.body, drafts.c.updated_at).filter_by(
             tenant_id=tenant_id, conversation_id=conversation_id, member_id=member_id

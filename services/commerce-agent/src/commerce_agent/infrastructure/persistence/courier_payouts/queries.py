@@ -20,9 +20,10 @@ from shared.persistence.unit_of_work import Transaction
 
 
 class SqlCourierPayoutQueries(SqlQueries):
-    """SQL implementation of `CourierPayoutQueries`."""
+    """Read-only queries on couriers' payouts."""
 
     async def get(self, tenant_id: TenantId, payout_id: CourierPayoutId) -> CourierPayout:
+        """Raises `CourierPayoutNotFound`."""
         query = select(courier_payouts).filter_by(tenant_id=tenant_id, id=payout_id)
         row = (await self._execute(tenant_id, query)).mappings().first()
         if row is None:
@@ -38,6 +39,7 @@ class SqlCourierPayoutQueries(SqlQueries):
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[CourierPayout]:
+        """List payouts, the newest first, also reversed ones. Raises `BadCursor`, `BadLimit`."""
         query = select(courier_payouts).filter_by(tenant_id=tenant_id)
         if courier_id is not None:
             query = query.filter_by(courier_account_id=courier_id)
@@ -48,5 +50,6 @@ class SqlCourierPayoutQueries(SqlQueries):
         return page.map(to_payout)
 
     async def parcels(self, tenant_id: TenantId) -> Sequence[CodParcel]:
+        """List the parcels that a payout can name: delivered ones, then those on the road."""
         async with Transaction(self._database, tenant_id) as tx:
             return await read_parcels(tx.connection, tenant_id)

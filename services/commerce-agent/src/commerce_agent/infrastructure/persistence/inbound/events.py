@@ -22,6 +22,7 @@ from shared.channels.webhooks import SOURCES
 from shared.kernel.ids import ChannelId, InboxId, new_id
 from shared.kernel.tasks import Queue, Task
 from shared.persistence.driver.prepared import Prepared
+from shared.persistence.mapping import from_row
 from shared.persistence.metadata import sql_list
 from shared.persistence.tables import inbox_events
 from shared.persistence.unit_of_work import Transaction
@@ -138,15 +139,10 @@ class SqlInbox:
 
 def to_received_event(row: Mapping[str, Any], *, may_be_private: bool = False) -> ReceivedEvent:
     """Read a row of ``inbox_events``."""
-    return ReceivedEvent(
-        id=row["id"],
-        sequence=row["sequence"],
-        endpoint_id=row["endpoint_id"],
-        body=row["body"],
-        headers=row["headers"],
-        received_at=row["received_at"],
+    return from_row(
+        ReceivedEvent,
+        row,
         is_settled=row["state"] != "received",
-        source=row["source"],
         may_be_private=may_be_private,
     )
 

@@ -271,6 +271,7 @@ class SqlOrderOverviews(SqlQueries):
     """SQL implementation of `OrderOverviews`. Each call is its own transaction."""
 
     async def get(self, tenant_id: TenantId, order_id: OrderId) -> OrderOverview:
+        """Raises `OrderNotFound`."""
         found = await self.get_many(tenant_id, [order_id])
         if not found:
             raise OrderNotFound
@@ -302,6 +303,7 @@ class SqlOrderOverviews(SqlQueries):
     async def count(
         self, tenant_id: TenantId, statuses: Sequence[OrderStatus]
     ) -> Mapping[OrderStatus, int]:
+        """Count the placed orders in each status, without test orders, up to `MAX_COUNT`."""
         counts = (_count(tenant_id, orders.c.status == e, ~orders.c.is_test) for e in statuses)
         row = (await self._execute(tenant_id, select(*counts))).one()
         return dict(zip(statuses, row, strict=True))
@@ -309,6 +311,7 @@ class SqlOrderOverviews(SqlQueries):
     async def count_tabs(
         self, tenant_id: TenantId, which: OrderFilter, *tabs: OrderTab
     ) -> Mapping[OrderTab, int]:
+        """Count the filter's orders in each of these tabs, up to `MAX_COUNT`."""
         async with Transaction(self._database, tenant_id) as tx:
             where = await order_conditions(
                 tx.connection, tenant_id, replace(which, tab=None, include_opening_balances=True)
@@ -317,6 +320,7 @@ class SqlOrderOverviews(SqlQueries):
             return dict(zip(tabs, (await tx.connection.execute(query)).one(), strict=True))
 
     async def suggested_approval_limit(self, tenant_id: TenantId) -> int | None:
+        """Suggest the amount above which an order without prepayment should wait for staff."""
         latest_totals = (
             select(orders.c.total)
             .where(orders.c.tenant_id == tenant_id, orders.c.confirmed_at.is_not(None))
@@ -332,6 +336,7 @@ class SqlOrderOverviews(SqlQueries):
         return suggested_limit(totals.all(), prices.all())
 
     async def uses_preparing(self, tenant_id: TenantId) -> bool:
+        """Check whether staff marked one of the shop's latest orders as being prepared."""
         recent = _latest(tenant_id).limit(_RECENT_ORDERS).subquery()
         is_booked = select(shipments).filter_by(tenant_id=tenant_id, order_id=recent.c.id).exists()
         # Booking a courier also marks its order, without staff choosing the step.
@@ -343,6 +348,7 @@ class SqlOrderOverviews(SqlQueries):
         return bool((await self._execute(tenant_id, query)).scalar_one())
 
     async def find_replacement(self, order: Order) -> Order | None:
+        """Return the placed order that is a changed version of this one."""
         async with Transaction(self._database, order.tenant_id) as tx:
             found = await read_orders(tx.connection, order.tenant_id, select_replacement(order))
         return next(iter(found), None)
@@ -350,6 +356,7 @@ class SqlOrderOverviews(SqlQueries):
     async def facts(
         self, tenant_id: TenantId, found: Sequence[Order]
     ) -> Mapping[OrderId, OrderFacts]:
+        """Return what `progress_of` needs to know about each of the orders."""
         async with Transaction(self._database, tenant_id) as tx:
             return await read_facts(tx.connection, tenant_id, found)
 
@@ -366,6 +373,7 @@ class SqlOrderOverviews(SqlQueries):
         return None if found is None else ConversationId(found)
 
     async def timeline(self, tenant_id: TenantId, order_id: OrderId) -> Sequence[TimelineEntry]:
+        """Return what happened since the order was placed, oldest first."""
         events = domain_events.c
         query = (
             select(events.name, events.body, events.occurred_at, events.caller_name)
@@ -383,14 +391,9 @@ class SqlOrderOverviews(SqlQueries):
     async def unsettled_payments(
         self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
     ) -> Page[Payment]:
+        """List payments with unapplied money or a pending refund, oldest first. No test orders."""
         real = f"({UNSETTLED}) AND NOT {of_test_order('payments')}"
         return await self._payments(tenant_id, real, limit, cursor, oldest_first=True)
-
-    async def latest_payments(
-        self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
-    ) -> Page[Payment]:
-        has_money = "captured > 0 or status = 'reversed'"
-        return await self._payments(tenant_id, has_money, limit, cursor, oldest_first=False)
 
     async def _payments(
         self, tenant_id: TenantId, where: str, limit: int, cursor: str | None, *, oldest_first: bool

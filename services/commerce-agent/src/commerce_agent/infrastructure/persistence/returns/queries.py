@@ -47,9 +47,10 @@ _PHOTO_PATHS = """
 
 
 class SqlReturnQueries(SqlQueries):
-    """SQL implementation of `ReturnQueries`. Each call is its own transaction."""
+    """Read-only queries on returns."""
 
     async def get(self, tenant_id: TenantId, return_id: ReturnId) -> Return:
+        """Raises `ReturnNotFound`."""
         query = select(returns).filter_by(tenant_id=tenant_id, id=return_id)
         row = (await self._execute(tenant_id, query)).mappings().first()
         if row is None:
@@ -67,6 +68,7 @@ class SqlReturnQueries(SqlQueries):
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[ReturnOverview]:
+        """List returns, newest first. ``order_id`` is their order or their replacement."""
         query = _OVERVIEWS.where(returns.c.tenant_id == tenant_id)
         own = returns.c
         if statuses:
@@ -84,6 +86,7 @@ class SqlReturnQueries(SqlQueries):
     async def photo_paths(
         self, tenant_id: TenantId, return_id: ReturnId, viewer: Viewer | None
     ) -> Mapping[MessageId, str]:
+        """Return the stored files of a return's photos, from the chats that the viewer may open."""
         query = VisibilityFilter.by(viewer).query(_PHOTO_PATHS)
         rows = await self._execute(tenant_id, query, {"tenant": tenant_id, "id": return_id})
         return {photo_id: path for photo_id, path in rows if path}
@@ -91,6 +94,7 @@ class SqlReturnQueries(SqlQueries):
     async def counts(
         self, tenant_id: TenantId, *, only_open: bool = False
     ) -> Mapping[ReturnStatus, int]:
+        """Count the returns of each status, or of each open one."""
         zeros = {each: 0 for each in ReturnStatus if each.is_open or not only_open}
         query = select(returns.c.status, func.count()).filter_by(tenant_id=tenant_id)
         query = query.where(returns.c.status.in_(zeros), text(f"NOT {of_test_order('returns')}"))

@@ -51,6 +51,7 @@ from shared.kernel.demo import DEMO_SLUGS, SELF_TEST_SHOP
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, SystemRole
+from shared.persistence.mapping import from_row
 from shared.persistence.tables import off_server_backup, saved_recovery_keys, tenants
 from shared.persistence.unit_of_work import Transaction
 
@@ -273,37 +274,23 @@ def to_restore(row: Mapping[Any, Any]) -> RestoreReview | None:
 def to_tenant(row: Mapping[Any, Any]) -> Tenant:
     """Build a tenant from its row."""
     first_products = tuple(map(UUID, row["storefront"].get("first_products", ())))
-    return Tenant(
-        id=TenantId(row["id"]),
-        slug=row["slug"],
-        name=row["name"],
+    return from_row(
+        Tenant,
+        row,
         wrapped_key=bytes(row["wrapped_key"]),
         status=TenantStatus(row["status"]),
         is_being_deleted=row.get("deleting_since") is not None,
-        currency=row["currency"],
-        timezone=row["timezone"],
         language=Language(row["language"]),
         profile=to_profile(row["profile"]),
-        llm_config_name=row["llm_config_name"],
-        checking_model=row["checking_model"],
-        checking_off=row["checking_off"],
         selling=to_selling(row["selling"]),
         tax=_to_tax(row["tax"]),
         payment_settings=to_payment_settings(row["payment_settings"]),
         service=to_service(row["service"]),
         delivery=to_delivery_rules(row["delivery"]),
         follow_ups=to_follow_up_rules(row["follow_up_rules"]),
-        storefront_enabled=row["storefront_enabled"],
         storefront=StorefrontSettings(**row["storefront"] | {"first_products": first_products}),
         return_policy=ReturnPolicy(**row["return_policy"]),
-        cost_rates=row["cost_rates"],
-        earlier_cost_rates=row["earlier_cost_rates"],
         custom_tools=to_custom_tools(row["custom_tools"]),
-        ai_paused_at=row["ai_paused_at"],
-        forgets_quiet_chats=row["forgets_quiet_chats"],
-        proposals_off=row["proposals_off"],
-        ai_paused_by=row["ai_paused_by"],
         restore=to_restore(row),
         agent_rights=frozenset(right for right in Right if right in row["agent_rights"]),
-        version=row["version"],
     )

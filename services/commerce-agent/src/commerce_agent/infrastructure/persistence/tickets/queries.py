@@ -8,7 +8,6 @@ from sqlalchemy import (
     ColumnElement,
     RowMapping,
     Select,
-    func,
     literal_column,
     or_,
     select,
@@ -76,13 +75,6 @@ class SqlTicketQueries(SqlQueries):
         query = self._tickets(tenant_id, *wanted)
         page = await self._select_page(tenant_id, query, limit, cursor, id=tickets.c.id.desc())
         return page.map(to_ticket)
-
-    async def unsolved(self, tenant_id: TenantId) -> int:
-        """Count the unsolved tickets, without those of test customers."""
-        unsolved = self._tickets(tenant_id, tickets.c.status.in_(UNSOLVED), _IS_REAL)
-        counted = unsolved.with_only_columns(func.count().label("count"))
-        [row] = await self._select(tenant_id, counted)
-        return int(row["count"])
 
     async def on_board(
         self,

@@ -49,6 +49,7 @@ from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.infrastructure.persistence.llm_usage import BUDGET_SPENT_SQL
 from shared.channels.events import BROADCAST_LIST
 from shared.persistence.driver.prepared import Prepared, Record
+from shared.persistence.mapping import from_row
 from shared.persistence.tables import ACTIVITY
 
 _TURNS_WITHIN: Final = timedelta(hours=1)
@@ -189,8 +190,9 @@ class SqlTurnSnapshotReader(TenantStore):
         [row] = found
         tenant = to_tenant(row)
         questions = to_sent_questions(row["questions"] or ())
-        return TurnSnapshot(
-            now=row["now"],
+        return from_row(
+            TurnSnapshot,
+            row,
             tenant=tenant,
             features=ShopFeatures(
                 labels=tuple(row["labels"]),
@@ -211,17 +213,10 @@ class SqlTurnSnapshotReader(TenantStore):
             ),
             open_turn=_open_turn(row),
             waiting=tuple(_waiting(*each) for each in row["waiting"] or ()),
-            stamp=row["stamp"],
             history=None if row["stamp"] == known_stamp else _history(row["history"] or ()),
             handles=tuple(handle_from_json(handle) for handle in row["handles"]),
             asked=to_pending_recap(row["asked"], questions) if row["asked"] else None,
             questions=questions,
-            recent_replies=row["recent_replies"],
-            recent_turns=row["recent_turns"],
-            is_over_budget=row["is_over_budget"],
-            inbox_is_behind=row["inbox_is_behind"],
-            has_mode=row["has_mode"],
-            has_stale_state=row["has_stale_state"],
         )
 
     async def catalogue(self, max_variants: int) -> tuple[ListedVariant, ...]:

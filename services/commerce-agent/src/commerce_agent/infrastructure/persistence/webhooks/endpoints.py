@@ -93,7 +93,7 @@ _ADVANCE_CURSOR = text(
 
 @dataclass(frozen=True, slots=True)
 class SqlWebhookEndpoints:
-    """SQL implementation of `WebhookEndpoints`."""
+    """One tenant's endpoints, each method in a transaction of its own."""
 
     database: Database
     keys: KeyRing
@@ -101,6 +101,7 @@ class SqlWebhookEndpoints:
     """If set, a URL that can never be called is rejected when it is saved."""
 
     async def list(self, tenant_id: TenantId) -> Sequence[EndpointRow]:
+        """List all endpoints, oldest first."""
         query = (
             select(*_ENDPOINT_COLUMNS)
             .where(webhook_endpoints.c.tenant_id == tenant_id)
@@ -110,12 +111,19 @@ class SqlWebhookEndpoints:
             return [_endpoint(row) for row in await tx.connection.execute(query)]
 
     async def get(self, tenant_id: TenantId, endpoint_id: UUID) -> EndpointRow:
+        """Raises `WebhookEndpointNotFound`."""
         async with Transaction(self.database, tenant_id) as tx:
             return await _read(tx, endpoint_id)
 
     async def create(
         self, tenant_id: TenantId, *, url: str, events: Sequence[str], description: str = ""
     ) -> tuple[str, EndpointRow]:
+        """Subscribe a URL to future events. The secret is returned only this once.
+
+        Raises:
+            BadWebhookUrl, UnknownEvent: nothing is created.
+            TooManyEndpoints: the shop has reached the limit.
+        """
         endpoint_id = new_id()
         secret = new_standard_secret()
         values = {
@@ -145,6 +153,11 @@ class SqlWebhookEndpoints:
         *,
         expected_version: int | None = None,
     ) -> EndpointRow:
+        """Update an endpoint. Re-enabling it clears its failures, and it receives only new events.
+
+        Raises:
+            WebhookEndpointNotFound, VersionConflict, BadWebhookUrl, UnknownEvent: nothing changed.
+        """
         wanted = {
             "url": None if changes.url is None else _validate_url(changes.url, self.hosts),
             "description": changes.description,
@@ -171,6 +184,7 @@ class SqlWebhookEndpoints:
         return endpoint
 
     async def remove(self, tenant_id: TenantId, endpoint_id: UUID) -> None:
+        """Delete an endpoint with its delivery log. Raises `WebhookEndpointNotFound`."""
         async with Transaction(self.database, tenant_id) as tx:
             await _read(tx, endpoint_id, lock=True)
             await tx.connection.execute(
@@ -181,6 +195,7 @@ class SqlWebhookEndpoints:
     async def rotate_secret(
         self, tenant_id: TenantId, endpoint_id: UUID
     ) -> tuple[str, EndpointRow]:
+        """Create a new secret, returned only this once. The old one also signs for a day."""
         secret = new_standard_secret()
         async with Transaction(self.database, tenant_id) as tx:
             await _read(tx, endpoint_id, lock=True)
@@ -206,6 +221,7 @@ class SqlWebhookEndpoints:
         return secret, endpoint
 
     async def ping(self, tenant_id: TenantId, endpoint_id: UUID) -> DeliveryRow:
+        """Send the endpoint a ``webhook.ping``. Raises `WebhookEndpointNotFound`."""
         async with Transaction(self.database, tenant_id) as tx:
             endpoint = await _read(tx, endpoint_id)
             inserted = await tx.connection.execute(
@@ -227,6 +243,13 @@ class SqlWebhookEndpoints:
     async def replay_failed(
         self, tenant_id: TenantId, endpoint_id: UUID, *, since: datetime
     ) -> int:
+        """Resend failed deliveries, and events missed while disabled, since ``since``.
+
+        At most 1,000 of each are queued, oldest first. Returns their number.
+
+        Raises:
+            WebhookEndpointNotFound: there is no such endpoint.
+        """
         failed = (
             select(webhook_deliveries.c.id)
             .filter_by(tenant_id=tenant_id, endpoint_id=endpoint_id, state="failed")

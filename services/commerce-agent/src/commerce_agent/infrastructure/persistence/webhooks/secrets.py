@@ -47,16 +47,18 @@ _ROTATE = text(
 
 @dataclass(frozen=True, slots=True)
 class SqlWebhookSecrets:
-    """SQL implementation of `WebhookSecrets`."""
+    """The secrets that sign a tenant's webhooks."""
 
     database: Database
     keys: KeyRing
 
     async def status(self, tenant_id: TenantId) -> WebhookSecretStatus:
+        """Return the secret's metadata, never the secret itself."""
         async with Transaction(self.database, tenant_id) as tx:
             return await _status(tx.connection, tenant_id)
 
     async def rotate(self, tenant_id: TenantId) -> tuple[str, WebhookSecretStatus]:
+        """Create a new secret, returned only once. The old one signs for `ROTATION_OVERLAP`."""
         secret = new_standard_secret()
         params = {"tenant": tenant_id}
         async with Transaction(self.database, tenant_id) as tx:

@@ -4,9 +4,9 @@ from collections.abc import Collection
 
 from fastapi import Response
 
-from commerce_agent.application.queries.stock_queries import StockQueries
 from commerce_agent.domain.value_objects.catalogue.stock import Shelf
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
+from commerce_agent.infrastructure.persistence.catalogue.stock_queries import SqlStockQueries
 from gateway.interface.console.forms import done
 from gateway.interface.console.view import View
 from gateway.interface.formatting.values import quantity
@@ -38,7 +38,7 @@ def counting_warning(*, counts: bool) -> str:
 
 
 async def counts_saved(
-    view: View, queries: StockQueries, skus: Collection[str], message: str
+    view: View, queries: SqlStockQueries, skus: Collection[str], message: str
 ) -> Response:
     """Confirm new counts, and ask about those that may have lost or found units."""
     saved = done(message)

@@ -6,13 +6,10 @@ from datetime import datetime
 from functools import partial
 from uuid import UUID
 
-from commerce_agent.application.queries.conversation_queries import (
-    ActivityRow,
-    ConversationQueries,
-    MessageRow,
-)
+from commerce_agent.application.queries.conversation_queries import ActivityRow, MessageRow
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.note import Note
+from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
 from shared.kernel.ids import ConversationId, TenantId
 
 
@@ -28,7 +25,7 @@ class TimelineEntry:
 
 
 async def load_timeline(
-    queries: ConversationQueries,
+    queries: SqlConversationQueries,
     tenant_id: TenantId,
     conversation_id: ConversationId,
     count: int,

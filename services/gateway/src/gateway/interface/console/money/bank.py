@@ -13,10 +13,7 @@ from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.ports.cash_book import Balances
-from commerce_agent.application.queries.bank_comparisons import (
-    BankComparison,
-    BankComparisonQueries,
-)
+from commerce_agent.application.queries.bank_comparisons import BankComparison
 from commerce_agent.application.queries.bank_line_queries import BankLineFilter, BankLineQueries
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE, Page
 from commerce_agent.application.services.bank_lines.matching.comparisons import (
@@ -34,6 +31,9 @@ from commerce_agent.domain.value_objects.bank_readings import (
     LineSource,
 )
 from commerce_agent.domain.value_objects.ids import MoneyAccountId
+from commerce_agent.infrastructure.persistence.bank_lines.comparisons import (
+    SqlBankComparisonQueries,
+)
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
 from gateway.interface.console.pricing.fields import parse_positive
@@ -187,7 +187,7 @@ def _filter_of(show: str, comparison: BankComparison) -> BankLineFilter:
 
 async def _arrivals(
     view: View,
-    queries: BankComparisonQueries,
+    queries: SqlBankComparisonQueries,
     lines: BankLineQueries,
     comparison: BankComparison,
     balances: Balances,

@@ -5,12 +5,12 @@ from typing import Annotated, TypedDict
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.queries.order_queries import OrderOverviews
 from commerce_agent.domain.entities.orders.decisions import Answer, Decision
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.text import BadText
+from commerce_agent.infrastructure.persistence.orders.queries import SqlOrderOverviews
 from commerce_agent.infrastructure.persistence.work.kinds.money import PAYMENT_QUESTIONS
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, done, errors_on
@@ -99,7 +99,7 @@ async def decide(
 
 
 async def _record_paid(
-    view: View, overviews: OrderOverviews, order_id: OrderId, form: AnswerForm
+    view: View, overviews: SqlOrderOverviews, order_id: OrderId, form: AnswerForm
 ) -> Response:
     """Record the amount that the question named."""
     if form.method is None:

@@ -13,7 +13,7 @@ from pydantic import Field
 from starlette.responses import Response
 
 from commerce_agent.application.ports.catalogue import OutOfStock
-from commerce_agent.application.queries.order_queries import OrderFilter, OrderOverviews
+from commerce_agent.application.queries.order_queries import OrderFilter
 from commerce_agent.application.services.orders.receipts import NewReceipt
 from commerce_agent.application.services.payments.booking import AlreadyPaid, ReceiptOptions
 from commerce_agent.application.services.payments.payment_service import NothingToPay
@@ -35,6 +35,7 @@ from commerce_agent.domain.value_objects.bank_readings import UNKNOWN_TIME
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import ManualMethod
+from commerce_agent.infrastructure.persistence.orders.queries import SqlOrderOverviews
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, parse_money
 from gateway.interface.console.orders.pages import receipts_of
@@ -216,7 +217,7 @@ async def record_shared(view: CurrentView, form: Annotated[SharedForm, Form()]) 
 
 
 async def ticked_orders(
-    view: View, overviews: OrderOverviews, order_ids: Sequence[OrderId]
+    view: View, overviews: SqlOrderOverviews, order_ids: Sequence[OrderId]
 ) -> list[Order]:
     """Load the field ``order``'s orders, oldest first. Raises `FieldError`, `OrderNotFound`."""
     if not order_ids:

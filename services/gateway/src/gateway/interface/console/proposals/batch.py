@@ -10,11 +10,7 @@ from uuid import UUID
 from fastapi import Form, Response
 from pydantic import Field, StringConstraints
 
-from commerce_agent.application.queries.activity_queries import (
-    ActivityFilter,
-    ActivityQueries,
-    ActivityRow,
-)
+from commerce_agent.application.queries.activity_queries import ActivityFilter, ActivityRow
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from commerce_agent.application.services.orders.delivery_confirmations import DeliveryConfirmations
 from commerce_agent.application.services.proposals.acceptance import Acceptance
@@ -24,6 +20,7 @@ from commerce_agent.domain.entities.proposals.content import ProposedOrder
 from commerce_agent.domain.entities.proposals.proposal import Proposal
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.tenants.role import Right
+from commerce_agent.infrastructure.persistence.activity.queries import SqlActivityQueries
 from commerce_agent.infrastructure.persistence.orders.undelivered import SqlUndeliveredQueries
 from gateway.application.services.conversations.proposal_rights import require_may_accept
 from gateway.domain.entities.api_key import Scope
@@ -163,7 +160,7 @@ async def due_for_delivery(
     return due
 
 
-async def last_batch(view: View, activity: ActivityQueries) -> list[ActivityRow]:
+async def last_batch(view: View, activity: SqlActivityQueries) -> list[ActivityRow]:
     """Return what the latest tap of this evening has recorded."""
     wanted = ActivityFilter(since=utc_now() - _SHOWN_FOR, only_batches=True)
     page = await activity.list(view.tenant_id, view.caller.undoer, wanted, limit=MAX_PAGE_SIZE)

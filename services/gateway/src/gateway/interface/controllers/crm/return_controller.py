@@ -6,7 +6,6 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Request, Response
 
-from commerce_agent.application.queries.return_queries import ReturnQueries
 from commerce_agent.application.services.returns.counter_returns import (
     CounterReturnService,
 )
@@ -14,6 +13,7 @@ from commerce_agent.application.services.returns.return_service import ReturnSer
 from commerce_agent.domain.entities.order_return import Return, ReturnStatus
 from commerce_agent.domain.value_objects.ids import CustomerId, MessageId, OrderId, ReturnId
 from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
+from commerce_agent.infrastructure.persistence.returns.queries import SqlReturnQueries
 from gateway.application.services.conversations.attachments import NoSuchFile
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, get_container
 from gateway.domain.entities.api_key import Caller, Right, Scope
@@ -59,7 +59,7 @@ Returns = Service[ReturnService]
 @router.get("")
 async def list_returns(
     tenant: Reader,
-    queries: Service[ReturnQueries],
+    queries: Service[SqlReturnQueries],
     caller: CurrentCaller,
     status: ReturnStatus | None = None,
     order_id: OrderId | None = None,
@@ -146,7 +146,7 @@ async def list_returnable_units(
 async def get_return(
     return_id: ReturnId,
     tenant: Reader,
-    queries: Service[ReturnQueries],
+    queries: Service[SqlReturnQueries],
     response: Response,
     caller: CurrentCaller,
 ) -> Return:
@@ -251,7 +251,7 @@ async def receive_return(
     tenant: Writer,
     caller: CurrentCaller,
     returns: Returns,
-    queries: Service[ReturnQueries],
+    queries: Service[SqlReturnQueries],
 ) -> Return:
     """Record the parcel's arrival, and restock the units that are not written off.
 

@@ -6,8 +6,9 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Response
 
-from commerce_agent.application.ports.webhooks import EndpointChanges, EndpointRow, WebhookEndpoints
+from commerce_agent.application.ports.webhooks import EndpointChanges, EndpointRow
 from commerce_agent.application.queries.webhook_delivery_queries import DeliveryRow
+from commerce_agent.infrastructure.persistence.webhooks.endpoints import SqlWebhookEndpoints
 from commerce_agent.infrastructure.persistence.webhooks.queries import SqlWebhookDeliveries
 from gateway.crm.dependencies import CallerTenant, Service
 from gateway.domain.entities.api_key import Scope
@@ -34,7 +35,7 @@ Writer = Annotated[TenantId, Depends(CallerTenant(Scope.WEBHOOKS_WRITE))]
 
 @router.get("", response_model=list[EndpointResponse])
 async def list_endpoints(
-    tenant: Reader, endpoints: Service[WebhookEndpoints]
+    tenant: Reader, endpoints: Service[SqlWebhookEndpoints]
 ) -> Sequence[EndpointRow]:
     """List all webhook endpoints, oldest first."""
     return await endpoints.list(tenant)
@@ -42,7 +43,10 @@ async def list_endpoints(
 
 @router.post("", status_code=201, responses=errors(409))
 async def create_endpoint(
-    body: EndpointCreate, tenant: Writer, endpoints: Service[WebhookEndpoints], response: Response
+    body: EndpointCreate,
+    tenant: Writer,
+    endpoints: Service[SqlWebhookEndpoints],
+    response: Response,
 ) -> NewEndpointResponse:
     """Register a webhook endpoint.
 
@@ -59,7 +63,7 @@ async def create_endpoint(
 
 @router.get("/{endpoint_id}", response_model=EndpointResponse)
 async def get_endpoint(
-    endpoint_id: UUID, tenant: Reader, endpoints: Service[WebhookEndpoints], response: Response
+    endpoint_id: UUID, tenant: Reader, endpoints: Service[SqlWebhookEndpoints], response: Response
 ) -> EndpointRow:
     """Get a webhook endpoint with its subscribed events and state."""
     endpoint = await endpoints.get(tenant, endpoint_id)
@@ -72,7 +76,7 @@ async def update_endpoint(
     endpoint_id: UUID,
     body: EndpointUpdate,
     tenant: Writer,
-    endpoints: Service[WebhookEndpoints],
+    endpoints: Service[SqlWebhookEndpoints],
     expected: common.ExpectedVersion,
     response: Response,
 ) -> EndpointRow:
@@ -89,7 +93,7 @@ async def update_endpoint(
 
 @router.delete("/{endpoint_id}", status_code=204)
 async def delete_endpoint(
-    endpoint_id: UUID, tenant: Writer, endpoints: Service[WebhookEndpoints]
+    endpoint_id: UUID, tenant: Writer, endpoints: Service[SqlWebhookEndpoints]
 ) -> None:
     """Delete a webhook endpoint and its delivery log."""
     await endpoints.remove(tenant, endpoint_id)
@@ -97,7 +101,7 @@ async def delete_endpoint(
 
 @router.post("/{endpoint_id}/rotate-secret")
 async def rotate_endpoint_secret(
-    endpoint_id: UUID, tenant: Writer, endpoints: Service[WebhookEndpoints]
+    endpoint_id: UUID, tenant: Writer, endpoints: Service[SqlWebhookEndpoints]
 ) -> NewEndpointResponse:
     """Rotate a webhook endpoint's signing secret.
 
@@ -109,7 +113,7 @@ async def rotate_endpoint_secret(
 
 @router.post("/{endpoint_id}/ping", status_code=202, response_model=DeliveryResponse)
 async def ping_endpoint(
-    endpoint_id: UUID, tenant: Writer, endpoints: Service[WebhookEndpoints]
+    endpoint_id: UUID, tenant: Writer, endpoints: Service[SqlWebhookEndpoints]
 ) -> DeliveryRow:
     """Send a `webhook.ping` event to an endpoint. The result appears in its delivery log."""
     return await endpoints.ping(tenant, endpoint_id)
@@ -119,7 +123,7 @@ async def ping_endpoint(
 async def list_endpoint_deliveries(
     endpoint_id: UUID,
     tenant: Reader,
-    endpoints: Service[WebhookEndpoints],
+    endpoints: Service[SqlWebhookEndpoints],
     deliveries: Service[SqlWebhookDeliveries],
     limit: common.Limit = 50,
     cursor: common.Cursor = None,
@@ -135,7 +139,7 @@ async def list_endpoint_deliveries(
 
 @router.post("/{endpoint_id}/replay", status_code=202)
 async def replay_endpoint(
-    endpoint_id: UUID, body: ReplaySince, tenant: Writer, endpoints: Service[WebhookEndpoints]
+    endpoint_id: UUID, body: ReplaySince, tenant: Writer, endpoints: Service[SqlWebhookEndpoints]
 ) -> ReplayResponse:
     """Replay the events that a webhook endpoint missed since a given time.
 

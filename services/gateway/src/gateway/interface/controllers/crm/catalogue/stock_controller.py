@@ -8,11 +8,11 @@ from fastapi import APIRouter, Depends, Query
 from pydantic import Field
 
 from commerce_agent.application.queries.product_queries import ProductQueries
-from commerce_agent.application.queries.stock_queries import StockQueries
 from commerce_agent.application.services.stock import ReceivedGoods, StockService
 from commerce_agent.domain.entities.catalogue.variant import MAX_STOCK
 from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, StockMode
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from commerce_agent.infrastructure.persistence.catalogue.stock_queries import SqlStockQueries
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
@@ -122,7 +122,7 @@ class StockSettingsBody(RequestBody):
 async def list_stock(
     tenant: Reader,
     caller: CurrentCaller,
-    queries: Service[StockQueries],
+    queries: Service[SqlStockQueries],
     product_id: ProductId | None = None,
     low: Annotated[bool, Query(description="Only variants at their limit or below.")] = False,
     limit: Limit = 50,
@@ -146,7 +146,7 @@ async def list_stock_movements(
     tenant: Reader,
     caller: CurrentCaller,
     products: Service[ProductQueries],
-    queries: Service[StockQueries],
+    queries: Service[SqlStockQueries],
     variant_id: VariantId | None = None,
     limit: Limit = 50,
     cursor: Cursor = None,

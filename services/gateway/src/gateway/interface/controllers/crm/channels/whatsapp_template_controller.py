@@ -6,7 +6,6 @@ from typing import Annotated, Literal
 from fastapi import APIRouter, Depends
 from pydantic import Field
 
-from commerce_agent.application.queries.conversation_queries import ConversationQueries
 from commerce_agent.application.services.whatsapp_templates import (
     ChatTemplates,
     TemplateChoice,
@@ -22,6 +21,7 @@ from commerce_agent.domain.services.customer_texts.order_notifications import No
 from commerce_agent.domain.value_objects.ids import OrderId, WhatsAppTemplateId
 from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.domain.value_objects.whatsapp_templates import MAX_BUTTONS, TemplateContent
+from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
@@ -244,7 +244,7 @@ async def preview_whatsapp_template(
 async def get_service_window(
     conversation_id: ConversationId,
     tenant: ChatReader,
-    chats: Service[ConversationQueries],
+    chats: Service[SqlConversationQueries],
     templates: Service[ChatTemplates],
 ) -> ServiceWindowResponse:
     """Get the 24-hour window. Outside it, any message but a template fails as `window_closed`."""

@@ -7,7 +7,6 @@ from fastapi import APIRouter, Depends, Header, Query, Response
 
 from commerce_agent.application.queries.conversation_queries import (
     ConversationFilter,
-    ConversationQueries,
     ConversationRow,
     InboxView,
 )
@@ -20,6 +19,7 @@ from commerce_agent.domain.value_objects.conversation_state import ConversationS
 from commerce_agent.domain.value_objects.ids import LabelId, UserId
 from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
+from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
 from gateway.application.services.conversations.attachments import ChatFiles
 from gateway.application.services.conversations.reply_trace import ReplyTraceService
 from gateway.crm.dependencies import (
@@ -64,7 +64,7 @@ Writer = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_WRITE))]
 @router.get("")
 async def list_conversations(
     tenant: Reader,
-    rows: Service[ConversationQueries],
+    rows: Service[SqlConversationQueries],
     caller: CurrentCaller,
     limit: Limit = 50,
     cursor: Cursor = None,
@@ -128,7 +128,7 @@ async def update_conversations(
 async def get_conversation(
     conversation_id: ConversationId,
     tenant: Reader,
-    rows: Service[ConversationQueries],
+    rows: Service[SqlConversationQueries],
     response: Response,
 ) -> ConversationRow:
     """Get a conversation."""
@@ -171,7 +171,7 @@ async def create_note(
 async def list_notes(
     conversation_id: ConversationId,
     tenant: Reader,
-    rows: Service[ConversationQueries],
+    rows: Service[SqlConversationQueries],
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> PageOf[NoteResponse]:
@@ -184,7 +184,7 @@ async def list_notes(
 async def list_activity(
     conversation_id: ConversationId,
     tenant: Reader,
-    rows: Service[ConversationQueries],
+    rows: Service[SqlConversationQueries],
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> PageOf[ActivityResponse]:
@@ -200,7 +200,7 @@ async def list_activity(
 async def list_messages(
     conversation_id: ConversationId,
     tenant: Reader,
-    rows: Service[ConversationQueries],
+    rows: Service[SqlConversationQueries],
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> PageOf[MessageResponse]:
@@ -281,7 +281,7 @@ async def take_over(
     tenant: Writer,
     caller: CurrentCaller,
     conversations: Service[ConversationService],
-    rows: Service[ConversationQueries],
+    rows: Service[SqlConversationQueries],
 ) -> ConversationRow:
     """Take a conversation over from the AI.
 
@@ -302,7 +302,7 @@ async def return_to_ai(
     tenant: Writer,
     caller: CurrentCaller,
     conversations: Service[ConversationService],
-    rows: Service[ConversationQueries],
+    rows: Service[SqlConversationQueries],
 ) -> ConversationRow:
     """Return a conversation to the AI.
 

@@ -7,13 +7,10 @@ from typing import Annotated
 from fastapi import APIRouter, Depends
 from pydantic import Field
 
-from commerce_agent.application.queries.conversation_queries import (
-    ConversationQueries,
-    DraftRow,
-    ParticipantRow,
-)
+from commerce_agent.application.queries.conversation_queries import DraftRow, ParticipantRow
 from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.domain.value_objects.ids import UserId
+from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
 from gateway.application.services.conversations.presence import (
     Presence,
     PresenceActivity,
@@ -66,7 +63,7 @@ Writer = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_WRITE))]
 
 @router.get("/participants", response_model=list[ParticipantResponse])
 async def list_participants(
-    conversation_id: ConversationId, tenant: Reader, rows: Service[ConversationQueries]
+    conversation_id: ConversationId, tenant: Reader, rows: Service[SqlConversationQueries]
 ) -> Sequence[ParticipantRow]:
     """List a conversation's participants, sorted by name.
 
@@ -86,7 +83,7 @@ async def add_participant(
     tenant: Writer,
     caller: CurrentCaller,
     inbox: Service[InboxService],
-    rows: Service[ConversationQueries],
+    rows: Service[SqlConversationQueries],
 ) -> Sequence[ParticipantRow]:
     """Add a member to a conversation's participants.
 
@@ -112,7 +109,7 @@ async def remove_participant(
 async def list_presence(
     conversation_id: ConversationId,
     tenant: Reader,
-    rows: Service[ConversationQueries],
+    rows: Service[SqlConversationQueries],
     presence: Service[Presence],
 ) -> Sequence[PresentMember]:
     """List the members who are viewing or typing in a conversation, sorted by name."""
@@ -127,7 +124,7 @@ async def update_presence(
     tenant: Reader,
     member: SignedInMember,
     caller: CurrentCaller,
-    rows: Service[ConversationQueries],
+    rows: Service[SqlConversationQueries],
     presence: Service[Presence],
 ) -> Sequence[PresentMember]:
     """Report that you are viewing or typing in a conversation.
@@ -146,7 +143,7 @@ async def get_draft(
     conversation_id: ConversationId,
     tenant: Reader,
     member: SignedInMember,
-    rows: Service[ConversationQueries],
+    rows: Service[SqlConversationQueries],
 ) -> DraftRow | DraftResponse:
     """Get your private reply draft. Returns 403 `members_only` for an API key."""
     return await rows.draft(tenant, conversation_id, member) or DraftResponse()

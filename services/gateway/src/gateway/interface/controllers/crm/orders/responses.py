@@ -7,9 +7,9 @@ from typing import Annotated
 
 from fastapi import Depends
 
-from commerce_agent.application.queries.order_queries import OrderOverviews
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.orders.progress import OrderFacts, progress_of
+from commerce_agent.infrastructure.persistence.orders.queries import SqlOrderOverviews
 from gateway.crm.dependencies import CurrentCaller, Service
 from gateway.domain.entities.api_key import Caller
 from gateway.interface.schemas.orders import OrderResponse
@@ -22,7 +22,7 @@ class OrderResponses:
     """Orders as one caller may see them."""
 
     caller: Caller
-    overviews: OrderOverviews
+    overviews: SqlOrderOverviews
 
     async def one(self, order: Order) -> OrderResponse:
         [response] = await self.many([order])
@@ -48,7 +48,9 @@ class OrderResponses:
         return response
 
 
-async def _responses(caller: CurrentCaller, overviews: Service[OrderOverviews]) -> OrderResponses:
+async def _responses(
+    caller: CurrentCaller, overviews: Service[SqlOrderOverviews]
+) -> OrderResponses:
     return OrderResponses(caller, overviews)
 
 

@@ -7,13 +7,15 @@ from uuid import UUID
 from fastapi import APIRouter, Depends
 from pydantic import Field
 
-from commerce_agent.application.queries.courier_payouts import CourierPayoutQueries
 from commerce_agent.application.services.courier_payouts import CourierPayoutService, NewPayout
 from commerce_agent.domain.value_objects.ids import (
     CourierPayoutId,
     MoneyAccountId,
     OrderId,
     PaymentId,
+)
+from commerce_agent.infrastructure.persistence.courier_payouts.queries import (
+    SqlCourierPayoutQueries,
 )
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
@@ -140,7 +142,7 @@ async def record_courier_payout(
 @router.get("/courier-payouts")
 async def list_courier_payouts(
     tenant: Recorder,
-    payouts: Service[CourierPayoutQueries],
+    payouts: Service[SqlCourierPayoutQueries],
     courier_account_id: MoneyAccountId | None = None,
     payment_id: PaymentId | None = None,
     limit: Limit = 50,
@@ -155,7 +157,7 @@ async def list_courier_payouts(
 
 @router.get("/courier-payouts/{payout_id}")
 async def get_courier_payout(
-    payout_id: CourierPayoutId, tenant: Recorder, payouts: Service[CourierPayoutQueries]
+    payout_id: CourierPayoutId, tenant: Recorder, payouts: Service[SqlCourierPayoutQueries]
 ) -> CourierPayoutResponse:
     """Get a courier's payout."""
     return CourierPayoutResponse.model_validate(await payouts.get(tenant, payout_id))

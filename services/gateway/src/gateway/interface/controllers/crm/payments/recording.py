@@ -6,11 +6,11 @@ from typing import Annotated
 
 from fastapi import Depends
 
-from commerce_agent.application.queries.order_queries import OrderOverviews
 from commerce_agent.application.services.orders.receipts import NewReceipt
 from commerce_agent.domain.entities.orders.errors import OrderNotFound
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.payments import ManualMethod
+from commerce_agent.infrastructure.persistence.orders.queries import SqlOrderOverviews
 from gateway.crm.dependencies import CurrentCaller, Service
 from gateway.domain.entities.api_key import Right, Scope
 from shared.kernel.ids import TenantId
@@ -20,7 +20,7 @@ from shared.kernel.money import Money
 @dataclass(frozen=True, slots=True)
 class Recording:
     caller: CurrentCaller
-    overviews: Service[OrderOverviews]
+    overviews: Service[SqlOrderOverviews]
 
     async def new_receipt(
         self,

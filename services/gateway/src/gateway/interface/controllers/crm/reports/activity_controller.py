@@ -9,7 +9,6 @@ from pydantic import Field
 
 from commerce_agent.application.queries.activity_queries import (
     ActivityFilter,
-    ActivityQueries,
     ActivityRow,
     SubjectType,
 )
@@ -18,6 +17,7 @@ from commerce_agent.application.services.activity.undoing import Remainder
 from commerce_agent.application.services.reports.figures import Amount
 from commerce_agent.domain.entities.activity.step import StoredStep
 from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.infrastructure.persistence.activity.queries import SqlActivityQueries
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
@@ -99,7 +99,7 @@ class UndoResponse(ResponseBody):
 async def list_shop_activity(
     tenant: Reader,
     caller: CurrentCaller,
-    activity: Service[ActivityQueries],
+    activity: Service[SqlActivityQueries],
     subject_id: Annotated[
         UUID | None, Query(description="An order, payment, proposal or other record.")
     ] = None,
@@ -121,7 +121,7 @@ async def list_shop_activity(
 
 @router.get("/activity/{activity_id}", responses=errors(404))
 async def get_shop_activity(
-    tenant: Reader, activity_id: UUID, caller: CurrentCaller, activity: Service[ActivityQueries]
+    tenant: Reader, activity_id: UUID, caller: CurrentCaller, activity: Service[SqlActivityQueries]
 ) -> ShopActivityResponse:
     """Get one activity."""
     return ShopActivityResponse.of(await activity.get(tenant, caller.undoer, activity_id))

@@ -2,11 +2,13 @@
 
 from fastapi import APIRouter
 
-from commerce_agent.application.queries.bank_comparisons import BankComparisonQueries
 from commerce_agent.application.services.bank_lines.matching.comparisons import (
     BankComparisonService,
 )
 from commerce_agent.domain.value_objects.ids import MoneyAccountId
+from commerce_agent.infrastructure.persistence.bank_lines.comparisons import (
+    SqlBankComparisonQueries,
+)
 from gateway.crm.dependencies import Service
 from gateway.interface.controllers.crm.payments.bank_line_controller import BankReader, BankRecorder
 from gateway.interface.errors import errors
@@ -18,7 +20,7 @@ router = APIRouter(
     prefix="/v1/crm/tenants/{tenant_id}/bank-comparisons", tags=["payments"], route_class=ApiRoute
 )
 
-Comparisons = Service[BankComparisonQueries]
+Comparisons = Service[SqlBankComparisonQueries]
 
 
 @router.get("")

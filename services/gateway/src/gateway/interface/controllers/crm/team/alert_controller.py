@@ -7,8 +7,8 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Request
 from pydantic import Field
 
-from commerce_agent.application.ports.alerts import AlertSettings
 from commerce_agent.domain.value_objects.alert import AlertKind, PushSubscription
+from commerce_agent.infrastructure.persistence.alerts.settings import SqlAlertSettings
 from gateway.crm.dependencies import PathTenant, Service, SignedInMember
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
@@ -95,7 +95,7 @@ Shop = Annotated[TenantId, Depends(PathTenant(Scope.MEMBERS_READ))]
 
 @router.get("")
 async def get_alert_settings(
-    tenant: Shop, member: SignedInMember, alerts: Service[AlertSettings]
+    tenant: Shop, member: SignedInMember, alerts: Service[SqlAlertSettings]
 ) -> AlertSettingsResponse:
     """Get what you are alerted to, your devices and the shop's public key for Web Push."""
     preferences = await alerts.preferences(tenant, member)
@@ -111,7 +111,10 @@ async def get_alert_settings(
 
 @router.put("")
 async def set_alert_preferences(
-    body: AlertPreferencesBody, tenant: Shop, member: SignedInMember, alerts: Service[AlertSettings]
+    body: AlertPreferencesBody,
+    tenant: Shop,
+    member: SignedInMember,
+    alerts: Service[SqlAlertSettings],
 ) -> AlertSettingsResponse:
     """Choose your alerts.
 
@@ -127,7 +130,7 @@ async def add_alert_device(
     body: PushSubscriptionBody,
     tenant: Shop,
     member: SignedInMember,
-    alerts: Service[AlertSettings],
+    alerts: Service[SqlAlertSettings],
 ) -> DeviceResponse:
     """Send your alerts to a browser by Web Push.
 
@@ -144,7 +147,7 @@ async def add_alert_device(
 
 @router.delete("/devices/{device_id}", status_code=204)
 async def remove_alert_device(
-    device_id: UUID, tenant: Shop, member: SignedInMember, alerts: Service[AlertSettings]
+    device_id: UUID, tenant: Shop, member: SignedInMember, alerts: Service[SqlAlertSettings]
 ) -> None:
     """Stop sending your alerts to a device."""
     await alerts.unsubscribe(tenant, member, device_id)
@@ -152,7 +155,7 @@ async def remove_alert_device(
 
 @router.post("/test", status_code=202, responses=errors(409))
 async def send_test_alert(
-    tenant: Shop, member: SignedInMember, alerts: Service[AlertSettings]
+    tenant: Shop, member: SignedInMember, alerts: Service[SqlAlertSettings]
 ) -> TestAlertResponse:
     """Send a test alert to your devices and phone. Returns 409 `nowhere_to_alert` without any."""
     return TestAlertResponse(queued=await alerts.send_test(tenant, member))
