@@ -9,7 +9,6 @@ from uuid import UUID
 
 from shared.channels.addresses import ChatAddress
 from shared.channels.lockouts import Lockout
-from shared.kernel.record import Frozen
 
 BROADCAST_LIST: Final = "broadcast_list"
 """Content key that marks a message sent through a broadcast list. Its value is WhatsApp's id."""
@@ -39,7 +38,8 @@ class ContentType(StrEnum):
     """Not decrypted or not available. The readable message may follow under the same id."""
 
 
-class ChannelEvent(Frozen):
+@dataclass(frozen=True, kw_only=True, slots=True)
+class ChannelEvent:
     """Base class of all channel events."""
 
     session: str
@@ -49,6 +49,7 @@ class ChannelEvent(Frozen):
     """
 
 
+@dataclass(frozen=True, kw_only=True, slots=True)
 class MessageEvent(ChannelEvent):
     """A message in a one-to-one chat."""
 
@@ -88,6 +89,7 @@ class MessageEvent(ChannelEvent):
         return self.content_type is not ContentType.UNKNOWN or self.text is not None
 
 
+@dataclass(frozen=True, kw_only=True, slots=True)
 class DownloadStartedEvent(ChannelEvent):
     """A customer's message has arrived, and WAHA reports it once it has downloaded its file."""
 
@@ -96,6 +98,7 @@ class DownloadStartedEvent(ChannelEvent):
     alternate: str | None = field(default=None, compare=False)
 
 
+@dataclass(frozen=True, kw_only=True, slots=True)
 class EditedEvent(ChannelEvent):
     """A message was edited."""
 
@@ -112,6 +115,7 @@ class EditedEvent(ChannelEvent):
     """The id of the edit itself, if the channel gives it one."""
 
 
+@dataclass(frozen=True, kw_only=True, slots=True)
 class RevokedEvent(ChannelEvent):
     """A message was deleted for everyone."""
 
@@ -123,6 +127,7 @@ class RevokedEvent(ChannelEvent):
     alternate: str | None = None
 
 
+@dataclass(frozen=True, kw_only=True, slots=True)
 class ReactionEvent(ChannelEvent):
     """A reaction to a message."""
 
@@ -138,6 +143,7 @@ class ReactionEvent(ChannelEvent):
     alternate: str | None = None
 
 
+@dataclass(frozen=True, kw_only=True, slots=True)
 class AckEvent(ChannelEvent):
     """A delivery or read receipt. The highest level wins, whatever the order of arrival."""
 
@@ -158,6 +164,7 @@ class Pricing:
     subtype: str | None = None
 
 
+@dataclass(frozen=True, kw_only=True, slots=True)
 class StatusEvent(AckEvent):
     """A receipt that settles a send: it proves that the message went out, or that it failed."""
 
@@ -173,6 +180,7 @@ class StatusEvent(AckEvent):
     occurred_at: datetime | None = None
 
 
+@dataclass(frozen=True, kw_only=True, slots=True)
 class AddressChangedEvent(ChannelEvent):
     """A customer moved their WhatsApp account to a new number or user id."""
 
@@ -187,6 +195,7 @@ class AddressChangedEvent(ChannelEvent):
     sent_at: datetime | None = None
 
 
+@dataclass(frozen=True, kw_only=True, slots=True)
 class MarketingPreferenceEvent(ChannelEvent):
     """A customer stopped or resumed the shop's marketing messages in WhatsApp itself."""
 
@@ -196,10 +205,12 @@ class MarketingPreferenceEvent(ChannelEvent):
     sent_at: datetime | None = None
 
 
+@dataclass(frozen=True, kw_only=True, slots=True)
 class TemplatesChangedEvent(ChannelEvent):
     """The provider approved, rejected, paused or reclassified a message template."""
 
 
+@dataclass(frozen=True, kw_only=True, slots=True)
 class SessionStatusEvent(ChannelEvent):
     """A session's status changed. WAHA may deliver an old status after a newer one."""
 
@@ -222,6 +233,7 @@ class SessionStatusEvent(ChannelEvent):
     up to ``until``. ``None`` if the event does not say."""
 
 
+@dataclass(frozen=True, kw_only=True, slots=True)
 class LockoutEvent(ChannelEvent):
     """WhatsApp refused to connect the session."""
 
@@ -229,12 +241,14 @@ class LockoutEvent(ChannelEvent):
     until: datetime | None = None
 
 
+@dataclass(frozen=True, kw_only=True, slots=True)
 class MessagingLimitEvent(ChannelEvent):
     """The provider changed how many customers the business may write to first in 24 hours."""
 
     limit: int
 
 
+@dataclass(frozen=True, kw_only=True, slots=True)
 class IgnoredEvent(ChannelEvent):
     """An event that needs no processing."""
 
