@@ -137,3 +137,9 @@ class BankComparisonQueries(Protocol):
     async def has_parcels_on_the_road(self, tenant_id: TenantId) -> bool:
         """Check for shipped COD parcels that nobody has marked as delivered."""
         ...
+
+    async def paid_orders(
+        self, tenant_id: TenantId, line_ids: Collection[UUID]
+    ) -> Mapping[UUID, Sequence[PaidOrder]]:
+        """Return, by line, the orders on which its receipts were entered."""
+        ...
