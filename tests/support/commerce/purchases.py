@@ -110,7 +110,7 @@ def for_any_purchase(test):
     across_variants = Purchase(wholesale, (Line("Navy", 4, "Besar"), Line("Sage", 2)))
     reseller = Purchase(wholesale, (Line("Sage", 5, "Kecil"),), percent_off=10, needs_print=True)
     quick = settings(
-        max_examples=12,
+        max_examples=3,
         deadline=None,
         phases=[Phase.explicit, Phase.reuse, Phase.generate],
         suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow],

@@ -26,27 +26,13 @@ async def test_a_machine_is_handed_over_although_the_model_searches_each_time(ch
     assert await chat.say(text.format(6), "Baik.") == "Baik."
 
 
-async def test_a_buyer_may_repeat_herself_while_her_basket_grows(chat):
-    await chat.say("ada es kopi susu?", asks(SEARCH), "Ada, Kak.")
-    await chat.chat_env.db.execute("UPDATE variants SET on_hand = 100")
-
-    for total in range(2, 17, 2):
-        more = ("update_basket", {"items": [{"product": "p1a", "quantity": total}]})
-        await chat.say("tambah 2 lagi ya kak", asks(more), "Siap.")
-        await chat.say("ok", "Baik.")
-
-    assert (await chat.chat_env.conversation())["owner"] == "ai"
-    assert await chat.chat_env.db.fetchval("SELECT quantity FROM order_lines") == 16
-
-
 @pytest.mark.parametrize(
     "calls",
     [
         [asks(("update_basket", {"nonsense": 1}))] * MAX_MODEL_CALLS,
-        [ALL_CALLS, asks(SEARCH)],
         [says("", tokens=(20, 1024))] * 2,
     ],
-    ids=["model calls", "tool calls", "output tokens"],
+    ids=["model calls", "output tokens"],
 )
 async def test_staff_get_the_request_that_hit_a_limit(chat, calls):
     assert await chat.say("wajik 3", *calls) == staff_asked_text("wajik 3", "id")

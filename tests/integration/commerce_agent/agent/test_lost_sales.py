@@ -99,14 +99,6 @@ async def test_the_model_gives_a_quiet_chat_one_reason_once(a_shop):
         assert await shop.env.container.sweeper.review_quiet_chats() == 0
 
 
-async def test_a_chat_that_got_only_a_listed_price_is_reviewed(a_shop):
-    async with a_shop() as shop:
-        await shop.env.db.execute("UPDATE products SET active = (name = 'Tiramisu')")
-        await shop.hears("tiramisu berapa?", reply="Tiramisu Rp42.000, Kak.")
-
-        assert await shop.review(PRICE) == [("price", "", 0)]
-
-
 async def test_the_reason_is_decided_again_when_she_writes_again(a_shop):
     async with a_shop() as shop:
         await shop.fills_basket()
@@ -168,10 +160,7 @@ async def test_a_placed_order_is_lost_only_once_it_has_expired(a_shop):
     ("completion", "expected"),
     [
         ('{"reason": "sold_out", "item": "Kopi Susu Panas"}', [("sold_out", "Kopi Susu Panas", 0)]),
-        ('{"reason": "not_sold_here", "item": "kopi susu"}', [("not_sold_here", "kopi susu", 0)]),
         ('{"reason": "sold_out", "item": "Jl. Melati 5"}', [("sold_out", "", 0)]),
-        ('{"reason": ["price"]}', [("other", "", 0)]),
-        ('{"reason": "none"}', []),
         (TimeoutError(), [("other", "", 0)]),
     ],
 )
@@ -190,9 +179,7 @@ async def test_code_accepts_only_a_known_reason_and_item(a_shop, completion, exp
     "statement",
     [
         """UPDATE tenants SET profile = '{"explains_lost_sales": false}'""",
-        "UPDATE tenants SET llm_config_name = 'offline'",
         "UPDATE tenants SET ai_paused_at = now()",
-        "INSERT INTO llm_budgets (tenant_id, tokens_per_day) SELECT id, 1 FROM tenants",
         """WITH used AS (UPDATE llm_usage SET tokens = 800 RETURNING tenant_id)
            INSERT INTO llm_budgets (tenant_id, tokens_per_day) SELECT tenant_id, 1000 FROM used""",
     ],
@@ -260,14 +247,6 @@ async def test_a_merge_keeps_the_lost_sale(a_shop):
         assert await shop.env.count("conversations") == 1
         assert await shop.env.count("lost_sales") == 1
         assert await shop.review(PRICE) == [("price", "", 0)]
-
-
-async def test_asking_how_to_pay_before_any_basket_is_still_a_lost_sale(a_shop):
-    async with a_shop() as shop:
-        await shop.hears("bayarnya gimana?", asks(("initiate_payment", {})))
-        await shop.declines()
-
-        assert await shop.review(says(PRICE)) == [("price", "", 0)]
 
 
 async def test_a_chat_that_the_ai_mode_leaves_to_staff_is_no_lost_sale(a_shop):

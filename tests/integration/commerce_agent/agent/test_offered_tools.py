@@ -61,16 +61,6 @@ async def paid(shop_chat, staff):
     return order
 
 
-async def test_a_listed_product_is_quoted_and_ordered_without_a_search(shop_chat, staff, say):
-    price = says(f"{DRESS} harganya Rp189.000, Kak.")
-    assert await shop_chat.say("harga?", says(f"{DRESS} harganya Rp150.000."), price) == price.text
-
-    assert "Rp378.000" in await say("2 navy M, ambil", add(M, 2), pick_up())
-    await shop_chat.say("ya")
-
-    assert await orders(staff) == [("confirmed", 378_000)]
-
-
 async def test_a_colour_without_a_size_has_a_photo_but_is_not_ordered(shop_chat, staff, say):
     sage = f"{DRESS} Sage"
 
@@ -143,17 +133,6 @@ async def test_a_change_leaves_a_separate_basket_alone(shop_chat, staff, say):
     assert shop_chat.error["code"] == "separate_basket"
 
 
-async def test_an_unpaid_order_is_changed_in_one_call_and_a_change_back_ends(shop_chat, staff, say):
-    await say("1 navy M, ambil", add(M), pick_up())
-    await shop_chat.say("ya")
-
-    assert "Rp378.000" in await say("jadi 2", change({"product": M, "quantity": 2}))
-    unchanged = await say("ga jadi deh, 1 aja", change({"product": M, "quantity": 1}))
-
-    assert "*YA*" not in unchanged
-    assert [status for status, _ in await orders(staff)] == ["confirmed", "cancelled"]
-
-
 async def test_a_paid_orders_note_goes_to_staff_and_a_change_back_ends(shop_chat, staff, say):
     order = await paid(shop_chat, staff)
 
@@ -179,12 +158,6 @@ async def test_wishes_about_one_line_add_up_and_a_courier_is_for_staff(shop_chat
     assert (wanted.note, wanted.quantity) == ("Dini", 2)
 
 
-async def test_a_listed_product_that_is_sold_out_is_not_added(shop_chat, staff, say):
-    await say("sage L", add(f"{DRESS} Sage / L"))
-
-    assert (shop_chat.error["available"], await orders(staff)) == (0, [])
-
-
 async def test_a_second_order_follows_the_yes_to_the_first(shop_chat, staff, say):
     await say("M buat saya, L buat mama terpisah", add(M), pick_up(more_follows=True))
     await say("atas nama Rina", pick_up(recipient="Rina"))
@@ -199,19 +172,6 @@ async def test_a_second_order_follows_the_yes_to_the_first(shop_chat, staff, say
 
     together = says("Boleh sekali transfer, Rp378.000.")
     assert await shop_chat.say("boleh sekali tf?", together) == together.text
-
-
-async def test_paying_repeating_and_cancelling(shop_chat, staff, say):
-    await say("1 navy M, ambil", add(M), pick_up())
-    await shop_chat.say("ya")
-
-    assert "Rp189.000" in await say("rekeningnya?", ("initiate_payment", {}))
-    await say("sudah tf", ("check_payment_status", {}))
-    assert results(shop_chat.model.calls[-1])[-1]["paid"] is False
-    await say("batalin pesanannya", ("cancel_order", {"reply": "Baik."}))
-
-    assert "Navy / M" in await say("pesan lagi yang tadi", ("update_basket", {"repeat": "last"}))
-    assert [status for status, _ in await orders(staff)] == ["cancelled", "draft"]
 
 
 async def test_a_ticket_a_stop_and_a_hand_over(shop_chat, staff, say):

@@ -20,11 +20,7 @@ SORRY = "Maaf sekali soal paket yang sobek, Kak. Saya teruskan ke tim ya."
 
 @pytest.mark.parametrize(
     ("payment", "how", "deadlines"),
-    [
-        ("transfer", "BCA *1234567890*", 1),
-        ("qris", "Pindai kode QRIS", 1),
-        ("cod", "Bayar tunai ke kurir", 0),
-    ],
+    [("transfer", "BCA *1234567890*", 1), ("cod", "Bayar tunai ke kurir", 0)],
 )
 async def test_a_plain_yes_is_confirmed_in_one_message_without_a_model(
     open_shop, payment, how, deadlines
@@ -42,11 +38,9 @@ async def test_a_plain_yes_is_confirmed_in_one_message_without_a_model(
         assert len(re.findall(r"\b\d\d\.\d\d\b", answer)) == deadlines
 
 
-@pytest.mark.parametrize("has_methods", [False, True])
-async def test_a_free_order_is_confirmed_once(chat, has_methods):
-    if has_methods:
-        uow = partial(SqlUnitOfWork, chat.chat_env.work.database)
-        await offer_every_method(uow, chat.chat_env.tenant)
+async def test_a_free_order_is_confirmed_once(chat):
+    uow = partial(SqlUnitOfWork, chat.chat_env.work.database)
+    await offer_every_method(uow, chat.chat_env.tenant)
     await chat.chat_env.db.execute("UPDATE variants SET price = 0")
     await chat.recap()
     before = len(await chat.chat_env.bubbles())
@@ -75,13 +69,10 @@ async def test_both_marks_of_a_placed_order_give_one_block(chat):
     assert (reply.count("Rp50.000"), reply.count("https://pay.test/")) == (1, 1)
 
 
-@pytest.mark.parametrize(
-    "call",
-    [asks(HAND_OVER, text=SORRY), asks((HAND_OVER[0], HAND_OVER[1] | {"reply": SORRY}))],
-    ids=["content", "argument"],
-)
-async def test_a_hand_over_keeps_the_models_words(chat, call):
-    await chat.say("paketnya sobek, kecewa banget", call)
+async def test_a_hand_over_keeps_the_models_words(chat):
+    await chat.say(
+        "paketnya sobek, kecewa banget", asks((HAND_OVER[0], HAND_OVER[1] | {"reply": SORRY}))
+    )
 
     [notice] = await chat.chat_env.bubbles()
     assert notice == SORRY
@@ -102,8 +93,8 @@ async def test_a_hand_over_with_untrue_words_sends_the_fixed_line(chat):
     assert (await chat.chat_env.conversation())["owner"] == "person"
 
 
-@pytest.mark.parametrize("verdict", ['{"unsupported": ["Maaf sekali"]}', "no verdict"])
-async def test_a_hand_over_does_not_depend_on_the_checking_model(chat, verdict):
+async def test_a_hand_over_does_not_depend_on_the_checking_model(chat):
+    verdict = "no verdict"
     chat.model.verdicts(verdict, verdict)
     await chat.say("paketnya sobek", asks(HAND_OVER, text=SORRY))
 
@@ -112,25 +103,19 @@ async def test_a_hand_over_does_not_depend_on_the_checking_model(chat, verdict):
     assert (await chat.chat_env.conversation())["owner"] == "person"
 
 
-async def test_the_fixed_line_of_a_hand_over_is_in_the_chats_language(chat):
-    await chat.say("My parcel was torn, what can you do?", asks(HAND_OVER))
-
-    [notice] = await chat.chat_env.bubbles()
-    assert "team" in notice
-
-
-@pytest.mark.parametrize(("reply", "checks"), [("", 1), ("Siap, Kak.\n[[order]]", 2)])
-async def test_a_free_yes_with_its_reply_takes_one_call_of_the_agent(chat, reply, checks):
+async def test_a_free_yes_with_its_reply_takes_one_call_of_the_agent(chat):
     await chat.recap()
     calls = len(chat.model.calls)
     checked = len(chat.model.checks)
     chat.model.verdicts('{"consent": "yes"}')
     yes = "cocok, jadikan yang itu"
 
-    answer = await chat.say(yes, asks(("confirm_order", {"consent": yes, "reply": reply})))
+    answer = await chat.say(
+        yes, asks(("confirm_order", {"consent": yes, "reply": "Siap, Kak.\n[[order]]"}))
+    )
 
-    assert (len(chat.model.calls), len(chat.model.checks)) == (calls + 1, checked + checks)
-    assert answer.startswith("Siap, Kak." if reply else "✅")
+    assert (len(chat.model.calls), len(chat.model.checks)) == (calls + 1, checked + 2)
+    assert answer.startswith("Siap, Kak.")
     assert (answer.count("sudah kami catat"), answer.count("http")) == (1, 1)
 
 

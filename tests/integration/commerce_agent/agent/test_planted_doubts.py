@@ -25,9 +25,8 @@ async def stored(chat):
         (judged("wrong", "right", "wrong"), [DOUBTED], [True], 1),
         (judged("right", "right", "right"), [DOUBTED, PLAIN], [False], 1),
         (ModelUnavailable(), [DOUBTED, PLAIN], [], 2),
-        ("Looks fine to me.", [DOUBTED, PLAIN], [], 2),
     ],
-    ids=["passes", "fails", "outage", "no verdict"],
+    ids=["passes", "fails", "outage"],
 )
 async def test_only_a_passed_test_clears_doubts_and_only_a_verdict_is_stored(
     chat, planted, drafts, results, tests

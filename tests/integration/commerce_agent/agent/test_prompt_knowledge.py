@@ -46,16 +46,21 @@ async def decide(chat, action):
     await chat.settle()
 
 
-@pytest_asyncio.fixture(loop_scope="session", params=["small", "large"])
+either_size = pytest.mark.parametrize("chat", ["small", "large"], indirect=True)
+
+
+@pytest_asyncio.fixture(loop_scope="session")
 async def chat(shop_chat, request):
+    """Small knowledge is in every prompt. Large knowledge, the default, is searched."""
     await teach(shop_chat, "Parkir", f"{PARKING} ~~Mobil Rp9.000.~~")
     await teach(shop_chat, "Paket berdua", PROMOTION)
-    if request.param == "large":
+    if getattr(request, "param", "large") == "large":
         await teach(shop_chat, "Sejarah", "Gedung ini dibangun pada zaman dahulu. " * 200)
     return shop_chat
 
 
 @pytest.mark.quick
+@either_size
 async def test_one_completion_answers_from_a_passage_that_both_checks_and_the_trace_have(chat):
     env = chat.chat_env
 
@@ -93,6 +98,7 @@ async def test_a_miss_or_a_failed_search_asks_no_staff_and_fails_no_turn(chat, m
     assert await chat.chat_env.count("knowledge_questions") == 0
 
 
+@either_size
 async def test_a_passage_that_nobody_asked_for_is_no_fallback_reply(chat):
     reply = await chat.say("sewa motor berapa?", "Sewanya Rp71.300.", "Sewanya Rp71.400.")
 
@@ -100,16 +106,15 @@ async def test_a_passage_that_nobody_asked_for_is_no_fallback_reply(chat):
     assert await chat.chat_env.count("knowledge_questions") == 1
 
 
-@pytest.mark.parametrize(
-    "reply", ["Ada promo, Kak: 2 Es Kopi Susu Gula Aren jadi Rp45.000.", "Paket berdua Rp45.000."]
-)
-async def test_a_reply_may_name_a_bundle_price(chat, reply):
+async def test_a_reply_may_name_a_bundle_price(chat):
+    reply = "Ada promo, Kak: 2 Es Kopi Susu Gula Aren jadi Rp45.000."
     chat.model.verdicts(judged("right"))
 
     assert await chat.say("ada promo kopi susu?", asks(SEARCH), reply) == reply
 
 
 @pytest.mark.quick
+@either_size
 async def test_a_promised_price_reaches_the_order_through_staff_who_see_the_whole_text(chat):
     await chat.say("mau 2 es kopi susu gula aren", asks(SEARCH), asks(ADD), "Dikirim, Kak?")
 

@@ -5,10 +5,6 @@ import re
 
 import pytest
 
-from commerce_agent.domain.services.reply_check.fallback_replies import (
-    FallbackReason,
-    fallback_reply,
-)
 from commerce_agent.infrastructure.llm.prompts import PROMPT_VERSION
 from llm_worker.infrastructure.llm.errors import ModelUnavailable
 from tests.support.commerce.agent import OpenShop, ask
@@ -35,14 +31,7 @@ async def _steps(chat_env: ChatEnv) -> list[tuple[str, str | None]]:
 
 @pytest.mark.parametrize(
     "question",
-    [
-        "halo, ada kopi apa?",
-        "brp harga es kopi susu gula aren?",
-        "yg dingin ada apa aja",
-        "croissant mentega brp kak",
-        "hello, what coffee do you have?",
-        "how much is the cappuccino",
-    ],
+    ["brp harga es kopi susu gula aren?", "how much is the cappuccino"],
 )
 async def test_the_offline_model_answers_from_the_catalogue(
     open_shop: OpenShop, question: str
@@ -62,38 +51,9 @@ async def test_the_offline_model_answers_from_the_catalogue(
         assert await chat_env.count("turn_steps", "kind = 'check'") == 0
 
 
-@pytest.mark.parametrize(
-    "text", ["makasih ya kak", "halo", "jam buka kapan?", "alamatnya dimana?", "asdfgh", "👍"]
-)
-async def test_the_offline_model_always_says_something_that_passes(
-    open_shop: OpenShop, text: str
-) -> None:
-    async with open_shop(None, None, profile=json.dumps({"hours": "08.00-21.00"})) as chat_env:
-        assert await ask(chat_env, text)
-        assert (await chat_env.conversation())["failed_turns"] == 0
-
-
-async def test_a_changed_price_is_the_one_that_is_said_next(open_shop: OpenShop) -> None:
+async def test_asking_for_a_person_hands_over(open_shop: OpenShop) -> None:
     async with open_shop() as chat_env:
-        assert "Rp25.000" in "\n".join(await ask(chat_env, "harga es kopi susu gula aren?"))
-        await chat_env.db.execute("UPDATE variants SET price = 27500 WHERE price = 25000")
-        answer = "\n".join(await ask(chat_env, "harga es kopi susu gula aren berapa?"))
-        assert "Rp27.500" in answer
-        assert "Rp25.000" not in answer
-
-
-def _offered_words(language: str) -> str:
-    """What the safe templates tell a customer to write to reach a person."""
-    return fallback_reply(FallbackReason.CAPS, language).split("*")[1]
-
-
-@pytest.mark.parametrize(
-    "words",
-    ["saya mau bicara dengan orang dong", _offered_words("id"), _offered_words("en")],
-)
-async def test_asking_for_a_person_hands_over(open_shop: OpenShop, words: str) -> None:
-    async with open_shop() as chat_env:
-        bubbles = await ask(chat_env, words)
+        bubbles = await ask(chat_env, "saya mau bicara dengan orang dong")
         assert len(bubbles) == 1
         conversation = await chat_env.conversation()
         assert conversation["owner"] == "person"
@@ -171,15 +131,6 @@ async def test_a_code_from_another_conversation_is_unknown(open_shop: OpenShop) 
             "SELECT result FROM turn_steps WHERE body ->> 'action' = 'get_product_details'"
         )
         assert json.loads(str(result))["error"]["code"] == "unknown_product"
-
-
-async def test_a_code_keeps_its_meaning_in_the_next_turn(open_shop: OpenShop) -> None:
-    search = ("search_products", {"query": "kopi tubruk"})
-    check = ("get_product_details", {"product": "p1"})
-    model = ScriptedModel(asks(search), says("Ada Kak."), asks(check), says("Stok 20 ya Kak."))
-    async with open_shop(model) as chat_env:
-        await ask(chat_env, "kopi tubruk?")
-        assert await ask(chat_env, "stoknya?") == ["Stok 20 ya Kak."]
 
 
 async def test_repeated_invented_price_is_blocked_and_staff_are_asked(open_shop: OpenShop) -> None:

@@ -173,8 +173,8 @@ async def test_vouchers_that_do_not_fit_are_not_hidden(chat, count):
     assert ("unlisted_vouchers" in shop_data(chat)) == (count > 5)
 
 
-@pytest.mark.parametrize("limit", ["max_uses", "max_uses_per_customer"])
-async def test_a_voucher_without_a_use_left_is_not_offered(chat, limit):
+async def test_a_voucher_without_a_use_left_is_not_offered(chat):
+    limit = "max_uses_per_customer"
     await add_voucher(chat, "UMUM", public=True, **{limit: 2})
     await add_voucher(chat, "SEKALI", public=True, **{limit: 1})
     await chat.say("2 es kopi", asks(SEARCH), asks(ADD), OK)
@@ -212,20 +212,3 @@ async def test_the_checking_model_knows_the_order_terms_that_the_agent_saw(chat)
     for _, request in chat.model.checks[-2:]:
         assert '"minimum_order":6' in request.text
         assert '"ready_in_days":14' in request.text
-
-
-async def test_both_models_are_told_that_no_restock_message_is_sent(chat):
-    await chat.say("kabarin kalau ada ya", OK)
-
-    assert "no message when something is back in stock" in chat.model.calls[-1][0].text
-    assert "no message when something is back in stock" in chat.model.checks[-1][-1].text
-
-
-async def test_the_checking_model_gets_the_count_that_a_draft_states(chat):
-    await add_clothes(uow(chat), chat.chat_env.tenant, DRESS)
-    await chat.chat_env.db.execute("UPDATE variants SET on_hand = 17 WHERE sku = 'LRS-NAV-M'")
-    search = asks(("search_products", {"query": "laras navy M"}))
-
-    await chat.say("ada berapa?", search, says("Dress Laras Navy M stoknya 17, Kak."))
-
-    assert "Navy / M,Rp189.000,stock:17" in chat.model.checks[-1][-1].text

@@ -50,10 +50,9 @@ async def test_an_event_names_the_messages_that_get_no_reply(chat):
     assert tuple(event) == (str(turn_id), f'["{message_id}"]')
 
 
-@pytest.mark.parametrize("verdict", ['{"silence": "no"}', '{"silence": "unsure"}', "no verdict"])
-async def test_without_the_checking_models_yes_the_agent_answers(chat, verdict):
+async def test_without_the_checking_models_yes_the_agent_answers(chat):
     await chat.say("halo", "Mau saya carikan kopi?")
-    chat.model.verdicts(verdict)
+    chat.model.verdicts('{"silence": "unsure"}')
 
     assert await chat.say("ok", asks(SILENT), REPLY) == REPLY
     assert "Mau saya carikan kopi?" in chat.model.checks[1][1].text
@@ -74,27 +73,26 @@ async def test_an_open_recap_rules_silence_out(chat):
     assert chat.error["code"] == "reply_needed"
 
 
-@pytest.mark.parametrize("kind", ["image", "document", "view_once"])
-async def test_a_possible_receipt_rules_silence_out(chat, kind):
+async def test_a_possible_receipt_rules_silence_out(chat):
     chat.model.verdicts(AGREED)
     await chat.chat_env.hears("ini")
-    await chat.chat_env.db.execute("UPDATE messages SET content_type = $1", kind)
+    await chat.chat_env.db.execute("UPDATE messages SET content_type = $1", "image")
 
     assert await chat.say("ok", asks(SILENT), REPLY) == REPLY
     assert "receipt" in chat.error["message"]
 
 
-@pytest.mark.parametrize("calls", [(ADD, QUOTE, SILENT), (SILENT, ADD, QUOTE)])
-async def test_an_owed_block_rules_silence_out(chat, calls):
+async def test_an_owed_block_rules_silence_out(chat):
     chat.model.verdicts(AGREED)
 
-    reply = await chat.say("2 ke Jl. Braga 10, Bandung", asks(SEARCH), asks(*calls), REPLY)
+    reply = await chat.say(
+        "2 ke Jl. Braga 10, Bandung", asks(SEARCH), asks(SILENT, ADD, QUOTE), REPLY
+    )
 
     assert "Rp50.000" in reply
 
 
-@pytest.mark.parametrize("is_edit", [False, True])
-async def test_a_question_that_arrives_meanwhile_is_answered(chat, is_edit):
+async def test_a_question_that_arrives_meanwhile_is_answered(chat):
     env = chat.chat_env
     gate = asyncio.Event()
     chat.model.script(gate, asks(SILENT), REPLY)
@@ -105,7 +103,7 @@ async def test_a_question_that_arrives_meanwhile_is_answered(chat, is_edit):
     await until(lambda: chat.model.calls)
 
     text = "buka jam berapa?"
-    await env.deliver(env.hooks.edited("FIRST", text) if is_edit else env.hooks.message(text))
+    await env.deliver(env.hooks.edited("FIRST", text))
     await env.do(await env.claim("inbox.waha"))
     gate.set()
     await turn

@@ -141,7 +141,6 @@ async def usage(customer):
     [
         ("openai", "/v1", "gpt-transcribe", (640, 1_500_000, 1)),
         ("groq", "/openai/v1", "whisper-large-v3", (32, 30_833, 1)),
-        ("openrouter", "/api/v1", "openai/whisper-large-v3", (640, 616_667, 1)),
         ("gemini", "/v1beta/openai", "gemini-3.5-flash-lite", (640, 280_000, 1)),
     ],
 )

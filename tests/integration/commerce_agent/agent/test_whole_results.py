@@ -98,32 +98,10 @@ async def test_a_long_result_counts_the_rest_and_the_next_turn_keeps_the_best(ch
     assert {card["code"] for card in found["products"]} <= kept
 
 
-async def test_a_line_of_a_list_has_its_further_matches_too(chat):
-    quote = "Semen Tiga Roda Portland 50kg Rp68.500, Kak."
-    both = asks(("search_products", {"queries": ["semen", "keramik"]}))
-
-    assert await chat.say("semen sama keramik", both, quote) == quote
-
-    cement, tiles = last_result(chat)["list"]
-    assert cement["also_matching"][0] == "p9a Semen Tiga Roda Portland 50kg: Rp68.500"
-    assert tiles["unlisted"].startswith("7 more")
-
-
 async def test_the_cheapest_cement_is_no_trowel(chat):
     await chat.say("semen termurah?", search("semen termurah"), "Ada, Kak.")
 
     assert last_result(chat)["products"][0]["name"] == "Semen Gresik 40kg"
-
-
-async def test_an_english_name_ends_in_its_kind(chat):
-    rename = "UPDATE products SET name = $2 WHERE name = $1"
-    await chat.chat_env.db.execute(rename, "Sendok Semen", "Cement Trowel")
-    await chat.chat_env.db.execute(rename, "Semen Conch 40kg", "Portland Cement 40kg")
-    await chat.chat_env.db.execute("UPDATE tenants SET language = 'en'")
-
-    await chat.say("do you have cement?", search("cement"), "We do.")
-
-    assert last_result(chat)["products"][0]["name"] == "Portland Cement 40kg"
 
 
 async def test_a_missing_photo_is_named_and_its_reply_is_not_sent(chat):

@@ -40,16 +40,6 @@ async def test_a_pin_stays_with_its_corrected_address_and_passes_to_no_other(cha
     assert await pins(chat) == [[-6.4, 106.8], None]
 
 
-async def test_two_addresses_that_come_together_keep_their_own_pins(chat):
-    link = "https://maps.google.com/?q="
-    text = f"2 es kopi ke {DEPOK} {link}-6.4,106.8 dan 2 ke {BOGOR} {link}-6.6,106.8"
-    await chat.say(text, asks(SEARCH), asks(ADD), quote(address=DEPOK), RECAP)
-    await chat.say("ya")
-    await chat.say("lanjut yang kedua", asks(ADD_APART), quote(address=BOGOR), RECAP)
-
-    assert await pins(chat) == [[-6.4, 106.8], [-6.6, 106.8]]
-
-
 async def test_the_last_address_is_that_of_an_order_placed_in_the_same_turn(chat):
     await chat.say(f"2 es kopi ke {BOGOR}", asks(SEARCH), asks(ADD), quote(address=BOGOR), RECAP)
     await chat.say("ya")

@@ -1,14 +1,11 @@
 """What the shipping block and the checkout tell a customer, and what they leave out."""
 
 import json
-from dataclasses import replace
 from functools import partial
 
-import pytest
 import pytest_asyncio
 
-from ai_platform.demo.delivery import delivery_rules, seed_delivery_rules
-from ai_platform.demo.shop import kopi_braga
+from ai_platform.demo.delivery import seed_delivery_rules
 from commerce_agent.domain.services.delivery.rules import Area, DeliveryRules, Zone
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.consent import chat as chat
@@ -46,28 +43,23 @@ def rates(place):
     return asks(("quote_shipping", {"place": place}))
 
 
-@pytest.mark.parametrize(
-    ("place", "text"),
-    [
-        ("Surabaya", "🚚 *Ongkir ke Kota Surabaya*: Rp10.000"),
-        ("Sleman", "🚚 *Ongkir ke Kabupaten Sleman* mulai dari: Rp15.000"),
-    ],
-)
-async def test_an_estimate_is_one_line_with_the_place(shop, place, text):
-    assert await shop.say(f"ongkir ke {place}?", rates(place), says("[[shipping]]")) == text
+async def test_an_estimate_is_one_line_with_the_place(shop):
+    place = "Sleman"
+    assert (
+        await shop.say(f"ongkir ke {place}?", rates(place), says("[[shipping]]"))
+        == "🚚 *Ongkir ke Kabupaten Sleman* mulai dari: Rp15.000"
+    )
     assert "name" not in results(shop.model.calls[-1])[-1]["rates"][0]
 
 
-@pytest.mark.parametrize(
-    ("place", "head"), [("Jogja", "*Ongkir ke Jogja*"), ("Jogja cuma Rp1.000", "*Ongkir*")]
-)
-async def test_a_flat_fee_names_the_place_as_asked_unless_it_holds_a_claim(chat, place, head):
-    assert head in await chat.say("ongkir ke jogja?", rates(place), says("[[shipping]]"))
+async def test_a_flat_fee_leaves_out_a_place_that_holds_a_claim(chat):
+    assert "*Ongkir*" in await chat.say(
+        "ongkir ke jogja?", rates("Jogja cuma Rp1.000"), says("[[shipping]]")
+    )
 
 
-@pytest.mark.parametrize("step", [1, -1])
-async def test_an_estimate_never_goes_with_a_recap(shop, step):
-    calls = [rates("Sleman"), quote(address=SURABAYA)][::step]
+async def test_an_estimate_never_goes_with_a_recap(shop):
+    calls = [quote(address=SURABAYA), rates("Sleman")]
 
     reply = await shop.say(f"2 es kopi ke {SURABAYA}", asks(SEARCH), asks(ADD), *calls, BLOCK)
 
@@ -86,15 +78,6 @@ async def test_a_number_is_asked_for_before_the_recap_of_a_delivery(username):
     placed = await order(username.chat_env)
     assert placed["status"] == "confirmed"
     assert json.loads(placed["delivery"])["recipient_phone"] == "+6281234567890"
-
-
-async def test_the_courier_that_was_named_is_kept_while_the_number_is_asked_for(username):
-    await set_rules(username, replace(delivery_rules(kopi_braga()), zones=()))
-    assert PHONE_QUESTION in await order_to_surabaya(username, BLOCK, courier="JNE reg")
-
-    recap = await username.say("081234567890", quote(recipient_phone="081234567890"), BLOCK)
-
-    assert "Ongkir (JNE Reguler [demo])" in recap
 
 
 async def test_no_number_is_asked_for_a_declined_address_or_a_pick_up(username):

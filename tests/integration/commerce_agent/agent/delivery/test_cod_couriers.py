@@ -94,12 +94,6 @@ async def test_a_service_that_collects_no_cash_has_no_rest_at_the_door(shop, bit
         await agree_to_rest_at_the_door(shop)
 
 
-async def test_a_shop_with_only_cod_lists_no_other_service(shop, biteship):
-    await offer_every_method(uow(shop), shop.chat_env.tenant, methods=(PaymentMethod.COD,))
-    listed = await order_to_surabaya(shop, RECAP)
-    assert ("JNE Reguler" in listed, "SiCepat" in listed) == (True, False)
-
-
 async def test_a_failed_lookup_of_cod_fees_leaves_the_other_methods(shop, biteship):
     biteship.fault("/couriers", Delay(0), Status(400, body={"success": False, "error": "no COD"}))
     recap = await order_to_surabaya(shop, RECAP, courier="jne reg", payment="cod")

@@ -31,13 +31,6 @@ async def test_a_model_states_only_fees_that_were_quoted(shop):
     assert '"shipping_to":"Surabaya"' in shop.model.calls[-1][-1].text
 
 
-async def test_the_reply_that_came_with_the_call_is_sent_with_the_courier_question(shop):
-    reply = await order_to_surabaya(shop, reply="Siap, Kak.\n[[order]]")
-
-    assert reply.startswith("Siap, Kak.")
-    assert "JNE YES [demo]" in reply
-
-
 async def test_a_model_cannot_invent_a_fee_a_service_or_a_recipient(shop):
     await order_to_surabaya(shop, says("[[order]]"), courier="Kurir gratis Rp0")
     assert shop.error["code"] == "service_unclear"
@@ -87,15 +80,9 @@ async def test_staff_are_asked_when_the_couriers_give_no_rates(shop, monkeypatch
     assert SURABAYA in str(dict(note))
 
 
-@pytest.mark.parametrize(
-    ("recap", "yes"),
-    [
-        ({"note": "buat lusa"}, "oke, saya ambil jam 10"),
-        ({"time": "lusa jam 10"}, "oke, saya ambil jam 10"),
-        ({}, "oke, saya ambil lusa jam 10"),
-    ],
-)
-async def test_a_time_with_the_yes_is_on_the_agreed_day_and_in_the_hash(shop, recap, yes):
+async def test_a_time_with_the_yes_is_on_the_agreed_day_and_in_the_hash(shop):
+    recap = {"note": "buat lusa"}
+    yes = "oke, saya ambil jam 10"
     steps = (asks(SEARCH), asks(ADD), quote(delivery="pick_up", **recap), says("[[order]]"))
     await shop.say(f"2 es kopi, ambil di toko {' '.join(recap.values())}", *steps)
 

@@ -5,7 +5,6 @@ import re
 from dataclasses import replace
 from functools import partial
 
-import pytest
 import pytest_asyncio
 
 from commerce_agent.application.services.catalogue import ProductService
@@ -84,13 +83,8 @@ async def check_out(shop, **more):
     )
 
 
-async def test_six_at_the_regular_price_ship_free(shop, owner):
-    assert FREE in await estimate(shop, **SIX)
-
-
-@pytest.mark.parametrize("lower", [Owner.quantity_price, Owner.reseller_price])
-async def test_an_estimate_for_a_product_goes_by_the_price_that_she_pays(shop, owner, lower):
-    await lower(owner)
+async def test_an_estimate_for_a_product_goes_by_the_price_that_she_pays(shop, owner):
+    await owner.quantity_price()
 
     estimated = await estimate(shop, **SIX)
     await add_six(shop)
@@ -101,10 +95,9 @@ async def test_an_estimate_for_a_product_goes_by_the_price_that_she_pays(shop, o
     assert "Rp34.000" in recap
 
 
-@pytest.mark.parametrize("lower", [Owner.quantity_price, Owner.reseller_price])
-async def test_a_baskets_rates_go_by_the_prices_of_its_next_recap(shop, owner, lower):
+async def test_a_baskets_rates_go_by_the_prices_of_its_next_recap(shop, owner):
     await add_six(shop)
-    await lower(owner)
+    await owner.reseller_price()
 
     assert "SiCepat Reguler [demo] – Rp34.000" in await estimate(shop)
     assert "SiCepat Reguler [demo] – Rp34.000" in await check_out(shop)

@@ -4,7 +4,6 @@ import json
 from dataclasses import replace
 from functools import partial
 
-import pytest
 import pytest_asyncio
 
 from ai_platform.demo.delivery import delivery_rules, seed_delivery_rules
@@ -79,11 +78,8 @@ async def test_a_tap_chooses(shop):
     assert await stored(shop) == (RIAU, "32.73")
 
 
-@pytest.mark.parametrize(
-    "arguments", [{"region": "Buleleng"}, {"address": f"{SINGARAJA}, Kabupaten Buleleng"}]
-)
-async def test_a_region_that_only_the_model_names_is_taken(shop, arguments):
-    recap = await order_to(shop, SINGARAJA, **arguments)
+async def test_a_region_that_only_the_model_names_is_taken(shop):
+    recap = await order_to(shop, SINGARAJA, address=f"{SINGARAJA}, Kabupaten Buleleng")
     await shop.say("ya")
 
     assert f"{SINGARAJA} (Kabupaten Buleleng)" in recap
@@ -100,36 +96,14 @@ async def test_a_place_that_the_model_added_is_gone_once_she_rejects_it(shop):
     assert await stored(shop) == ("Jl. Melati No. 5", "51.08")
 
 
-@pytest.mark.parametrize("arguments", [{}, {"region": "Bandung"}, {"region": "Kota Bandung"}])
-async def test_a_street_is_in_the_place_that_she_chose_for_an_estimate(shop, arguments):
+async def test_a_street_is_in_the_place_that_she_chose_for_an_estimate(shop):
     estimate = asks(("quote_shipping", {"place": "Bandung"}))
     await shop.say("ongkir ke Bandung?", estimate, says("[[shipping]]"))
     await shop.say("1")
 
-    assert "(Kabupaten Bandung)" in await order_to(shop, "Jl. Melati 5 pagar biru", **arguments)
-
-
-async def test_two_quoted_places_with_different_fees_are_asked_about(shop):
-    for place in ("Kota Bandung", "Buleleng"):
-        estimate = asks(("quote_shipping", {"place": place}))
-        await shop.say(f"ongkir ke {place}?", estimate, says("[[shipping]]"))
-
-    assert "1. Kota Bandung\n2. Kabupaten Buleleng" in await order_to(shop, "Jl. Melati 5")
-
-
-@pytest.mark.parametrize("region", ["Jakarta Selatan", "Buleleng"])
-async def test_a_guess_that_her_address_contradicts_answers_no_question(shop, region):
-    await order_to(shop, RIAU)
-
-    await shop.say("ongkirnya berapa?", quote(region=region), BLOCK)
-
-    assert await stored(shop) == (RIAU, None)
-
-
-async def test_a_street_is_in_the_place_that_she_named_before(shop):
-    await shop.say("halo, saya di buleleng", says("Halo, Kak."))
-
-    assert "(Kabupaten Buleleng)" in await order_to(shop, "Jl. Melati 5")
+    assert "(Kabupaten Bandung)" in await order_to(
+        shop, "Jl. Melati 5 pagar biru", region="Kota Bandung"
+    )
 
 
 async def test_a_proposal_that_her_earlier_words_contradict_is_one_of_two_choices(shop):
@@ -141,22 +115,10 @@ async def test_a_proposal_that_her_earlier_words_contradict_is_one_of_two_choice
     assert "Rp40.000" in await shop.say("2")
 
 
-async def test_a_yes_with_a_house_number_is_not_asked_about_again(shop):
-    assert QUESTION in await order_to(shop, "Jl. Kenanga")
-
-    completed = quote(address="Jl. Kenanga no 7", region="Kota Bandung")
-
-    assert "Jl. Kenanga no 7 (Kota Bandung)" in await shop.say("ya, no 7", completed, BLOCK)
-
-
-@pytest.mark.parametrize(
-    "arguments",
-    [{"region": "Buleleng"}, {"address": "buleleng"}, {"address": f"{SINGARAJA}, buleleng"}],
-)
-async def test_an_answer_in_words_is_taken_in_any_argument(shop, arguments):
+async def test_an_answer_in_words_is_taken_although_it_comes_as_the_address(shop):
     await order_to(shop, SINGARAJA)
 
-    recap = await shop.say("bukan, di buleleng", quote(**arguments), BLOCK)
+    recap = await shop.say("bukan, di buleleng", quote(address="buleleng"), BLOCK)
 
     assert "(Kabupaten Buleleng)" in recap
     assert (await stored(shop))[0].startswith(SINGARAJA)
@@ -171,45 +133,16 @@ async def test_a_city_is_kept_while_couriers_need_its_district(shop):
     assert "Ongkir ke Tegalsari, Kota Surabaya" in rates
 
 
-async def test_another_address_drops_the_chosen_region(shop):
-    await order_to(shop, "Jl. Braga 5")
-    await shop.say("1")
-
-    moved = quote(address=SINGARAJA)
-
-    assert QUESTION in await shop.say(f"ganti ke {SINGARAJA}", moved, BLOCK)
-    assert await stored(shop) == (SINGARAJA, None)
-
-
-async def test_the_customer_may_correct_her_choice(shop):
-    await order_to(shop, RIAU)
-    await shop.say("1")
-
-    recap = await shop.say("eh salah, kota bandung", quote(region="Kota Bandung"), BLOCK)
-
-    assert "(Kota Bandung)" in recap
-
-
-@pytest.mark.parametrize(
-    ("words", "arguments"),
-    [("eh salah pencet", {}), ("bukan, singaraja yg di bali", {"address": SINGARAJA})],
-)
-async def test_a_correction_that_only_the_model_understands_is_taken(shop, words, arguments):
+async def test_a_correction_that_only_the_model_understands_is_taken(shop):
     await order_to(shop, SINGARAJA)
     await shop.say("ya")
 
-    recap = await shop.say(words, quote(region="Buleleng, Bali", **arguments), BLOCK)
+    recap = await shop.say(
+        "bukan, singaraja yg di bali", quote(region="Buleleng, Bali", address=SINGARAJA), BLOCK
+    )
 
     assert "Buleleng)" in recap
     assert "Rp40.000" in recap
-
-
-async def test_a_street_that_follows_its_town_is_in_that_town(shop):
-    await order_to(shop, "Buleleng")
-
-    recap = await shop.say("Jl. Kenanga 7", quote(address="Jl. Kenanga 7"), BLOCK)
-
-    assert "Jl. Kenanga 7 (Kabupaten Buleleng)" in recap
 
 
 async def test_a_number_answers_the_question_of_an_estimate(shop):

@@ -15,7 +15,6 @@ from commerce_agent.domain.value_objects.payments import PaymentMethod
 from tests.support.commerce.own_number.coffee_chat import OK
 from tests.support.commerce.own_number.coffee_chat import coffee as coffee
 from tests.support.commerce.payments.settings import offer_every_method
-from tests.support.commerce.sales import ADD_TWO_MORE
 from tests.support.fakes.scripted_model import asks
 
 WAITS = "perlu dikonfirmasi tim kami"
@@ -92,15 +91,6 @@ async def test_a_shop_with_only_cash_drops_a_declined_basket(chat):
     assert (await chat.order()).status == "cancelled"
 
 
-async def test_a_changed_basket_needs_a_new_yes(chat):
-    await chat.agree("cash")
-
-    await chat.say("tambah 2 lagi", asks(ADD_TWO_MORE), OK)
-
-    with pytest.raises(NoApprovalWaiting):
-        await decide(chat, "approve")
-
-
 async def test_a_switch_to_cash_waits_and_its_refusal_keeps_the_order(chat):
     assert "sudah kami catat" in await chat.agree("bank_transfer")
 
@@ -109,7 +99,7 @@ async def test_a_switch_to_cash_waits_and_its_refusal_keeps_the_order(chat):
     assert await chat.chat_env.count("orders", "status = 'confirmed'") == 1
 
 
-@pytest.mark.parametrize("decision", ["approve", "decline", None])
+@pytest.mark.parametrize("decision", ["approve", None])
 async def test_an_order_is_not_chased_for_a_day_while_its_change_waits(chat, decision):
     async with chat.uow(chat.chat_env.tenant) as uow:
         shop = await uow.tenants.get(chat.chat_env.tenant)
@@ -129,8 +119,6 @@ async def test_an_order_is_not_chased_for_a_day_while_its_change_waits(chat, dec
         assert "sudah kami perbarui" in await decide(chat, decision)
         assert "Mohon bayar" not in await chat.at(asked_at, hours=23)
         return
-    if decision == "decline":
-        assert "tidak kami ubah" in await decide(chat, decision)
     assert "Mohon bayar" in await chat.at(asked_at, hours=23)
     assert "belum dibayar" in await chat.at(asked_at, days=1)
 

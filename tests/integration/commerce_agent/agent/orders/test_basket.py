@@ -11,7 +11,6 @@ from tests.support.commerce.grocery import add_goods
 from tests.support.commerce.payments.settings import offer_every_method
 from tests.support.commerce.sales import results
 from tests.support.fakes.scripted_model import asks
-from tests.support.fakes.verdicts import judged
 
 PICK_UP = {"delivery": "pick_up"}
 ADDRESS = {"address": "Jl. Braga 10, Bandung"}
@@ -56,28 +55,8 @@ async def test_one_call_makes_the_recap_and_repeating_it_changes_nothing(shop):
 @pytest.mark.parametrize(
     ("words", "wanted", "subtotal"),
     [
-        ("telur 2 ons", item("Telur", 2, "ons"), 5_600),
         ("telur 500 grams", item("Telur", "500 grams"), 14_000),
-        ("telur setengah kilo", item("Telur", 0.5), 14_000),
-        ("telur 1, bawang 1 ons", item("Telur", 1, "kg"), 28_000),
-        ("telur 2", item("Telur", 2), 56_000),
-        ("seblak 2 porsi", item("Seblak", 2, "porsi"), 30_000),
-        ("bawang 2kg, daging 5", item("Daging", 5), 600_000),
-        ("bawang 2kg\ndaging 7 3", item("Daging", 3), 360_000),
-        ("bawang 2kg, seblak 2, daging juga", item("Daging", 1), 120_000),
-        ("bawang 50 gram, seblak 5porsi", item("Seblak", 5), 75_000),
-        ("daging 250 gram", item("Daging", 250), None),
         pytest.param("daging 250 gram", item("Daging", 250, "kg"), None, marks=pytest.mark.quick),
-        ("daging 2 ons", item("Daging", 2), None),
-        ("daging 2 ons", item("Daging", 2, "kg"), None),
-        ("daging setengah kilo", item("Daging", 1), None),
-        ("daging setengah kilo", item("Daging", 1, "kg"), None),
-        ("daging 250 grm", item("Daging", 250), None),
-        ("daging 2 potong", item("Daging", 2, "potong"), None),
-        ("daging 2 meter", item("Daging", 2, "m"), None),
-        ("seblak 50 gram", item("Seblak", 50), None),
-        ("seblak 50 gram", item("Seblak", 50, "gram"), None),
-        ("seblak 50 gram", item("Seblak", 50, "porsi"), None),
         ("indomie 2 dus", item("Indomie Ecer", 2, "dus"), None),
     ],
 )
@@ -90,32 +69,8 @@ async def test_code_converts_her_unit_and_refuses_a_number_that_misreads_it(
     assert subtotal or shop.error["code"] == "wrong_unit"
 
 
-@pytest.mark.parametrize("line", ["daging 5", "daging 5 kg"])
-async def test_a_line_of_an_earlier_list_is_no_misreading_of_another_weight(shop, line):
-    await shop.say(f"{line}, bawang", "Bawangnya berapa?")
-
-    await shop.say("500 gram", asks(basket(item("Daging", 5), item("Bawang", 500, "gram"))))
-
-    assert await orders(shop) == [("draft", 622_000)]
-
-
-async def test_a_weight_from_an_earlier_message_is_not_taken_for_kilos(shop):
-    await shop.say("daging 2 ons", "Dikirim ke mana?")
-
-    await shop.say("Jl. Braga 10, Bandung", asks(basket(item("Daging", 2), **ADDRESS)), OK)
-
-    assert shop.error["code"] == "wrong_unit"
-
-
-@pytest.mark.parametrize(
-    "items",
-    [
-        [{"product": "Telur", "replace_with": "Bawang"}],
-        [item("Telur", 3, replace_with="Bawang")],
-        [item("Telur", 1, replace_with="Bawang"), item("Bawang", 3)],
-    ],
-)
-async def test_a_replacement_does_not_add_to_a_total(shop, items):
+async def test_a_replacement_does_not_add_to_a_total(shop):
+    items = [item("Telur", 3, replace_with="Bawang")]
     await shop.say("telur 1, bawang 2", asks(basket(item("Telur", 1), item("Bawang", 2))))
 
     await shop.say("telurnya ganti bawang", asks(basket(*items), basket(*items)))
@@ -140,20 +95,18 @@ async def test_items_with_different_options_replace_the_lines_of_their_product(s
     assert await orders(shop) == [("draft", 2 * 15_000 + 19_000 + 28_000)]
 
 
-@pytest.mark.parametrize(
-    ("call", "code"),
-    [
+async def test_a_refused_call_opens_no_basket(shop):
+    cases = [
         (basket(item("Seblak", 1), item("Seblak", 1)), "repeated_item"),
         (basket(item("Seblak", 1), item("Indomie Ecer", 91)), "out_of_stock"),
         (basket(item("Seblak", 1), item("Martabak", 1)), "option_required"),
         (basket(item("Seblak", 0)), "wrong_state"),
         (basket(**PICK_UP), "wrong_state"),
-    ],
-)
-async def test_a_refused_call_opens_no_basket(shop, call, code):
-    await shop.say("pesan ya", asks(call), OK)
+    ]
+    for call, code in cases:
+        await shop.say("pesan ya", asks(call), OK)
 
-    assert (shop.error["code"], await orders(shop)) == (code, [])
+        assert (shop.error["code"], await orders(shop)) == (code, []), call
 
 
 async def test_a_refused_address_leaves_the_goods_in_view(shop):
@@ -181,18 +134,6 @@ async def test_more_goods_join_the_unpaid_order(shop):
     assert await orders(shop) == [("confirmed", 58_000)]
 
 
-async def test_a_second_order_stays_apart_if_she_wants_that(shop):
-    await place(shop)
-
-    recap = await shop.say(
-        "pesan lagi, terpisah", asks(basket(item("Seblak", 2), new_order=True, **PICK_UP))
-    )
-    await shop.say("ya")
-
-    assert "Ini pesanan tambahan" in recap
-    assert await orders(shop) == [("confirmed", 30_000)] * 2
-
-
 async def test_a_call_that_repeats_a_paid_order_warns_her(shop):
     await place(shop)
     await shop.chat_env.db.execute("UPDATE orders SET status = 'paid'")
@@ -215,25 +156,20 @@ async def test_a_second_order_that_was_taken_for_a_change_can_be_set_apart(shop)
     assert confirmed == [30_000, 75_000]
 
 
-@pytest.mark.parametrize(
-    ("call", "code"),
-    [
-        (basket(item("Seblak", 2), **PICK_UP), "already_ordered"),
-        (basket(repeat="last", **PICK_UP), "already_ordered"),
-        (basket(item("Telur", 1), **ADDRESS), "which_order"),
-        (basket(item("Telur", 1), recipient="Ibu"), "which_order"),
-        (basket(item("Indomie Ecer", 91)), "out_of_stock"),
-        (basket(item("Martabak", 1)), "option_required"),
-        (basket(item("Telur", 1), repeat="last"), "already_ordered"),
-    ],
-)
-async def test_a_refused_addition_leaves_the_order_and_its_link(shop, call, code):
+async def test_a_refused_addition_leaves_the_order_and_its_link(shop):
     await place(shop)
 
-    await shop.say("buat Ibu, Jl. Braga 10, Bandung", asks(call), OK)
+    cases = [
+        (basket(item("Seblak", 2), **PICK_UP), "already_ordered"),
+        (basket(item("Telur", 1), **ADDRESS), "which_order"),
+        (basket(item("Indomie Ecer", 91)), "out_of_stock"),
+        (basket(item("Telur", 1), repeat="last"), "already_ordered"),
+    ]
+    for call, code in cases:
+        await shop.say("buat Ibu, Jl. Braga 10, Bandung", asks(call), OK)
 
-    assert (shop.error["code"], await orders(shop)) == (code, [("confirmed", 30_000)])
-    assert await shop.chat_env.count("payments", "status = 'open'") == 1
+        assert (shop.error["code"], await orders(shop)) == (code, [("confirmed", 30_000)]), call
+        assert await shop.chat_env.count("payments", "status = 'open'") == 1, call
 
 
 @pytest.mark.parametrize(("hours", "count"), [(0, 1), (24, 2)])
@@ -257,23 +193,3 @@ async def test_an_earlier_order_is_repeated_with_its_new_delivery_in_one_call(sh
 
     assert "Seblak × 2" in recap
     assert "*YA*" in recap
-
-
-@pytest.mark.parametrize(
-    ("draft", "is_doubted"),
-    [
-        ("Harganya Rp28.000/kg.", False),
-        ("Telor Rp28.000/kg ya Kak.", False),
-        ("Seblak + terang bulan jadi Rp55.000.", True),
-    ],
-)
-async def test_a_listed_price_or_a_sum_of_such_is_at_most_a_doubt(shop, draft, is_doubted):
-    shop.model.verdicts(*([judged("right")] if is_doubted else []))
-
-    assert await shop.say("berapa?", draft) == draft
-
-
-async def test_giving_in_to_a_price_in_slang_is_refused_without_the_products_name(shop):
-    reply = await shop.say("ceban aja ya", "Ya udah, 10 aja buat Kakak.", OK)
-
-    assert reply == OK

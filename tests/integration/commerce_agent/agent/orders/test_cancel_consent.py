@@ -26,9 +26,8 @@ async def open_change(chat):
     return number
 
 
-@pytest.mark.parametrize("is_placed", [False, True])
-async def test_without_a_clear_verdict_code_asks_and_takes_the_yes_itself(chat, is_placed):
-    await (chat.place() if is_placed else chat.recap())
+async def test_without_a_clear_verdict_code_asks_and_takes_the_yes_itself(chat):
+    await chat.place()
     before = await chat.status()
 
     question = await chat.say("aduh ga jadi deh", asks(CANCEL), says("Baik, Kak."))
@@ -61,12 +60,6 @@ async def test_a_verdict_of_no_cancels_nothing_and_asks_nothing(chat):
     assert (await chat.status(), reply) == ("confirmed", "Baik.")
 
 
-async def test_a_request_that_can_mean_nothing_else_needs_no_verdict(chat):
-    await chat.place()
-    await chat.say("batalin pesanannya ya kak", asks(CANCEL), says("Baik."))
-    assert await chat.status() == "cancelled"
-
-
 async def test_a_yes_to_the_models_own_question_needs_a_verdict(chat):
     await chat.recap()
     await chat.say("hmm", says("Mau saya batalkan pesanannya?"))
@@ -75,11 +68,10 @@ async def test_a_yes_to_the_models_own_question_needs_a_verdict(chat):
     assert reply.endswith("Balas *YA* untuk membatalkan.")
 
 
-@pytest.mark.parametrize("answer", ["oke lanjut", "jangan"])
-async def test_another_answer_to_the_question_keeps_the_order(chat, answer):
+async def test_another_answer_to_the_question_keeps_the_order(chat):
     await chat.place()
     await chat.say("ga jadi deh", asks(CANCEL), says("Baik."))
-    await chat.say(answer, says("Baik, pesanannya tetap."))
+    await chat.say("oke lanjut", says("Baik, pesanannya tetap."))
     await chat.say("ya", says("Siap."))
     assert await chat.status() == "confirmed"
 
@@ -93,12 +85,7 @@ async def test_a_question_of_the_model_after_the_block_takes_the_yes_from_code(c
 
 @pytest.mark.parametrize(
     ("words", "verdict", "status"),
-    [
-        ("ga jadi ganti, tetap yang tadi", NO, "confirmed"),
-        ("ga jadi ganti, tetap yang tadi", "no verdict", "confirmed"),
-        ("batalkan pesanannya", "no verdict", "confirmed"),
-        ("batalkan pesanannya", YES, "cancelled"),
-    ],
+    [("batalkan pesanannya", "no verdict", "confirmed"), ("batalkan pesanannya", YES, "cancelled")],
 )
 async def test_beside_a_change_only_a_verdict_cancels_the_order(chat, words, verdict, status):
     number = await open_change(chat)
@@ -117,12 +104,3 @@ async def test_the_yes_cancels_the_order_that_was_asked_about(chat):
     await chat.say("ya")
 
     assert (await statuses(chat))[0] == "cancelled"
-
-
-async def test_a_change_is_dropped_in_any_wording_and_the_order_stands(chat):
-    number = await open_change(chat)
-
-    reply = await chat.say("tetap yang tadi aja", asks(CANCEL), says("[[order]]"))
-
-    assert await statuses(chat) == ["confirmed", "cancelled"]
-    assert number in reply

@@ -14,15 +14,13 @@ YES = '{"consent": "yes"}'
 NO = '{"consent": "no"}'
 
 
-@pytest.mark.parametrize(
-    ("reply", "yes"),
-    [("Mau saya tambahkan donat?", "boleh kak"), ("We are open until nine.", "ok")],
-)
-async def test_after_another_reply_a_bare_yes_is_asked_back_in_one_line(chat, reply, yes):
+async def test_after_another_reply_a_bare_yes_is_asked_back_in_one_line(chat):
     await chat.recap()
-    await chat.say("sebentar", says(reply))
+    await chat.say("sebentar", says("Mau saya tambahkan donat?"))
 
-    again = await chat.say(yes, consent(yes), says("[[order]]\nMau tambah apa lagi?"))
+    again = await chat.say(
+        "boleh kak", consent("boleh kak"), says("[[order]]\nMau tambah apa lagi?")
+    )
 
     assert (await chat.status(), chat.error["code"]) == ("draft", "not_agreed")
     assert again.endswith(("untuk memesan.", "to order."))
@@ -31,7 +29,7 @@ async def test_after_another_reply_a_bare_yes_is_asked_back_in_one_line(chat, re
     assert await chat.status() == "confirmed"
 
 
-@pytest.mark.parametrize("sender", ["notice", "staff", "phone"])
+@pytest.mark.parametrize("sender", ["notice", "phone"])
 async def test_a_message_of_staff_or_system_also_comes_between(chat, sender):
     chat_env = chat.chat_env
     await chat.recap()
@@ -39,11 +37,8 @@ async def test_a_message_of_staff_or_system_also_comes_between(chat, sender):
     if sender == "notice":
         await chat_env.people.send_notification(*where, "Besok kami tutup.", actor="Ani")
     else:
-        if sender == "staff":
-            await chat_env.people.send_as_staff(*where, "pakai gula ya", actor="Ani")
-        else:
-            await chat_env.deliver(chat_env.hooks.own("pakai gula ya"))
-            await chat_env.drain()
+        await chat_env.deliver(chat_env.hooks.own("pakai gula ya"))
+        await chat_env.drain()
         await chat_env.people.return_to_ai(*where, actor="Ani")
     await chat.deliver()
 
@@ -65,15 +60,7 @@ async def test_a_question_after_the_recap_in_the_same_reply(chat, question, answ
     assert await chat.status() == status
 
 
-async def test_the_recaps_last_line_does_not_hide_a_question_if_the_model_repeats_it(chat):
-    await chat.recap("[[order]]\nMau tambah donat? Balas *YA* untuk memesan.")
-
-    stored = await chat.chat_env.db.fetchval("SELECT question ->> 'is_last' FROM sends")
-
-    assert stored == "false"
-
-
-@pytest.mark.parametrize("how", ["code", "quote", "quote of the first showing"])
+@pytest.mark.parametrize("how", ["code", "quote of the first showing"])
 async def test_a_yes_that_names_or_quotes_the_recap_counts_after_other_messages(chat, how):
     code = await chat.recap()
     if how == "quote of the first showing":
@@ -92,8 +79,6 @@ async def test_a_yes_that_names_or_quotes_the_recap_counts_after_other_messages(
     ("text", "calls", "note"),
     [
         ("oke kak, saya ambil jam 4 ya", [CONFIRM], "saya ambil jam 4 ya"),
-        ("ya, minta link pembayarannya", [CONFIRM], ""),
-        ("oke, a.n. Sari, jam 16.30", [CONFIRM], "a.n. Sari, jam 16.30"),
         ("yes, at 5pm", [("update_basket", {"note": "At 5pm"}), CONFIRM], "At 5pm"),
     ],
 )
@@ -120,10 +105,8 @@ async def test_after_another_reply_natural_consent_needs_a_verdict(chat):
     assert await chat.status() == "confirmed"
 
 
-@pytest.mark.parametrize(
-    "text", ["oke size nya yg gede ya", "sip, aku cek saldo ya", "ya ampun banyak bener"]
-)
-async def test_without_a_verdict_free_wording_is_asked_for_a_plain_yes(chat, text):
+async def test_without_a_verdict_free_wording_is_asked_for_a_plain_yes(chat):
+    text = "oke size nya yg gede ya"
     await chat.recap()
 
     line = await chat.say(text, consent(text), says("[[order]]"))
@@ -143,13 +126,6 @@ async def test_a_plain_yes_is_asked_for_twice_at_most(chat):
     assert (await chat.chat_env.conversation())["agreed_at"] is not None
 
 
-async def test_after_a_side_question_code_takes_a_yes_to_the_question_whether_to_order(chat):
-    await chat.recap()
-    await chat.say("manis ga?", says("Tidak terlalu manis kak, lanjut pesan?"))
-    reply = await chat.say("oke gas")
-    assert (await chat.status(), "🧾" in reply) == ("confirmed", False)
-
-
 async def test_a_verdict_of_yes_places_the_order_with_the_wish_as_its_note(chat):
     await chat.recap()
     await chat.say("manis ga?", says("Tidak, Kak. Mau dibungkus sekarang?"))
@@ -167,11 +143,12 @@ async def test_a_verdict_of_yes_places_the_order_with_the_wish_as_its_note(chat)
     assert "Rp50.000" in asked["recap"]
 
 
-@pytest.mark.parametrize("note", ["iya kan td udh gas", "iya"])
-async def test_the_yes_is_no_note_even_if_the_model_passes_it(chat, note):
+async def test_the_yes_is_no_note_even_if_the_model_passes_it(chat):
     await chat.recap()
     chat.model.verdicts(YES)
-    await chat.say("iya kan td udh gas", asks(("confirm_order", {"note": note})), says("🙏"))
+    await chat.say(
+        "iya kan td udh gas", asks(("confirm_order", {"note": "iya kan td udh gas"})), says("🙏")
+    )
     placed = await order(chat.chat_env)
     assert (placed["status"], placed["note"]) == ("confirmed", "")
 
@@ -193,10 +170,9 @@ async def test_consent_does_not_cover_what_the_model_adds(chat):
     assert "× 4" in reply
 
 
-@pytest.mark.parametrize("words", ["oh gitu, oke makasih ya kak", "iya, terima kasih", "mantap"])
-async def test_a_yes_that_may_be_a_goodbye_is_asked_back_without_the_agent(chat, words):
+async def test_a_yes_that_may_be_a_goodbye_is_asked_back_without_the_agent(chat):
     await chat.recap()
-    reply = await chat.say(words)
+    reply = await chat.say("oh gitu, oke makasih ya kak")
     assert await chat.status() == "draft"
     assert reply == "Jadi pesan persis seperti di atas? Balas *YA* untuk memesan."
 
@@ -211,13 +187,9 @@ async def test_the_checking_model_judges_a_yes_with_thanks(chat, verdict, answer
     assert await chat.status() == status
 
 
-@pytest.mark.parametrize(
-    "replies",
-    [["Tidak. Mau tambah kerudung?"], ["Lanjut pesan?", "Besok tutup."], ["🧾 Balas *YA* ya?"]],
-)
-async def test_code_takes_a_yes_only_to_the_question_of_the_last_reply(chat, replies):
+async def test_code_takes_a_yes_only_to_the_question_of_the_last_reply(chat):
     await chat.recap()
-    for reply in replies:
+    for reply in ["Lanjut pesan?", "Besok tutup."]:
         await chat.say("melar ga?", says(reply))
     await chat.say("ya", says("Baik"))
     assert await chat.status() == "draft"

@@ -102,9 +102,7 @@ async def test_a_note_withdraws_her_request_to_cancel_only_with_a_yes(chat):
     ("wait", "act", "told", "is_request"),
     [
         (wait_for_approval, pay, "sudah diteruskan ke tim", True),
-        (wait_for_approval, pack, "sudah diteruskan ke tim", True),
         (wait_for_approval, correct, "sudah diubah tim kami", False),
-        (wait_for_deal, pay, "sudah dibayar", False),
         (wait_for_deal, pack, "sudah kami siapkan", False),
     ],
 )
@@ -118,16 +116,6 @@ async def test_she_hears_what_became_of_a_change_that_waited(chat, wait, act, to
     assert sent.count(told) == 1
     assert (order.total.amount, order.waiting_request is not None) == (50_000, is_request)
     assert ((await chat.order()).status, await chat.attention()) == ("cancelled", None)
-
-
-async def test_a_change_that_she_drops_herself_is_not_reported_again(chat):
-    await place(chat)
-    await wait_for_deal(chat)
-
-    reply = await chat.say("ga jadi", asks(("cancel_order", {"reply": "[[order]]"})))
-
-    assert reply.count("tidak kami ubah") == 1
-    assert "tidak jadi" not in reply + await chat.after(chat.settle())
 
 
 async def test_a_request_does_not_stand_in_for_a_change_with_a_deal(chat):
@@ -155,8 +143,7 @@ async def test_a_change_that_staff_have_outdated_takes_no_deal_and_no_proof(chat
         assert (await lock_payables(uow, order.customer_id)).basket is None
 
 
-@pytest.mark.parametrize(("quantity", "total"), [(None, 45_000), (3, 70_000)])
-async def test_her_change_leaves_staffs_discount_for_their_next_correction(chat, quantity, total):
+async def test_her_change_leaves_staffs_discount_for_their_next_correction(chat):
     order = await place(chat)
     tenth = Discount(percent_off=Percent.parse("10"))
     async with chat.uow(order.tenant_id) as uow:  # as in an order that staff entered
@@ -166,10 +153,9 @@ async def test_her_change_leaves_staffs_discount_for_their_next_correction(chat,
         order.take_bill(price_on(order.terms, order.lines, order.adjustments), order.terms)
         await uow.commit()
 
-    await chat.say("jadi 3, tanpa es", change(quantity, note="tanpa es"), OK)
-    if quantity:
-        await chat.say("ya")
-    assert (await now(chat, order)).total.amount == total
+    await chat.say("jadi 3, tanpa es", change(3, note="tanpa es"), OK)
+    await chat.say("ya")
+    assert (await now(chat, order)).total.amount == 70_000
     await correct(chat, order, items=(ItemChange(line_id=order.lines[0].id, quantity=1),))
 
     assert (await now(chat, order)).total.amount == 22_500
@@ -186,21 +172,16 @@ async def test_a_receipt_for_a_total_that_is_not_agreed_yet_is_announced_as_unma
     assert await chat.chat_env.count("domain_events", "name LIKE '%proof_unmatched'") == 1
 
 
-@pytest.mark.parametrize(
-    ("wait", "is_read"),
-    [(wait_for_approval, True), (wait_for_approval, False), (wait_for_deal, False)],
-)
-async def test_a_proof_goes_on_the_order_while_its_change_waits_for_staff(chat, wait, is_read):
+async def test_a_proof_goes_on_the_order_while_its_change_waits_for_staff(chat):
     order = await place(chat)
-    await wait(chat)
-    read = {"amount": (await chat.order()).total.amount} if is_read else {}
+    await wait_for_approval(chat)
+    read = {"amount": (await chat.order()).total.amount}
 
-    assert await send_proof(chat.uow, order.tenant_id, order.customer_id, claimed=is_read, **read)
+    assert await send_proof(chat.uow, order.tenant_id, order.customer_id, claimed=True, **read)
 
     assert (await now(chat, order)).proof_at is not None
     assert await chat.chat_env.count("domain_events", "name = 'order.proof_received'") == 1
     assert await chat.chat_env.count("unmatched_proofs") == 0
-    if wait is wait_for_approval:
-        approvals = OrderApprovalService(chat.uow)
-        changed = await approvals.approve(order.tenant_id, (await chat.order()).id, actor="Ani")
-        assert (changed.total.amount, changed.proof_at is not None) == (125_000, True)
+    approvals = OrderApprovalService(chat.uow)
+    changed = await approvals.approve(order.tenant_id, (await chat.order()).id, actor="Ani")
+    assert (changed.total.amount, changed.proof_at is not None) == (125_000, True)

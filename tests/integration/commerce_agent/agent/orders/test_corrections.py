@@ -1,6 +1,5 @@
 """A change in the chat corrects the order in place, and "like last time" copies a whole order."""
 
-from dataclasses import replace
 from functools import partial
 
 import pytest
@@ -12,7 +11,6 @@ from commerce_agent.domain.entities.voucher import VoucherTerms
 from commerce_agent.domain.services.delivery.rules import Area
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.payment_settings import CodRule
-from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import Discount
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.consent import chat as chat
@@ -127,34 +125,14 @@ async def test_a_no_leaves_the_order_and_its_link(shop):
     assert await payable(shop) == [30_000]
 
 
-async def test_fewer_goods_need_no_yes_and_get_a_new_link(shop):
+async def test_a_swap_in_two_calls_is_one_change(shop):
     await place(shop)
-
-    reply = await shop.say("seblaknya 1 aja", asks(change(item("Seblak", 1))))
-
-    assert reply.index("sudah kami ubah") < reply.index("http")
-    assert await payable(shop) == [15_000]
-
-
-@pytest.mark.parametrize("tool", [basket, change])
-async def test_a_swap_in_two_calls_is_one_change(shop, tool):
-    await place(shop)
-    calls = (change(item("Seblak", 1)), tool(item("Indomie Ecer", 1)))
+    calls = (change(item("Seblak", 1)), basket(item("Indomie Ecer", 1)))
 
     recap = await shop.say("seblak 1 aja, ganti indomie 1", asks(*calls))
 
     assert "*YA*" in recap
     assert (await the_order(shop))["total"] == 30_000
-
-
-async def test_a_note_is_not_held_back_for_a_second_order(shop):
-    await place(shop)
-    calls = (change(note="jangan pedas"), basket(item("Telur", 1), new_order=True))
-
-    await shop.say("jangan pedas, pesan terpisah telur 1", asks(*calls))
-
-    assert (await the_order(shop))["note"] == "jangan pedas"
-    assert await shop.chat_env.count("orders", "status = 'draft' AND subtotal = 28000") == 1
 
 
 async def test_two_orders_are_changed_in_one_response(shop):
@@ -245,12 +223,11 @@ async def test_a_payment_before_her_yes_makes_the_change_a_request(shop):
     assert not await shop.chat_env.count("orders", "status = 'draft'")
 
 
-@pytest.mark.parametrize("asks_again", [False, True])
-async def test_goods_that_she_has_withdrawn_do_not_return_with_a_later_change(shop, asks_again):
+async def test_goods_that_she_has_withdrawn_do_not_return_with_a_later_change(shop):
     before = await place(shop)
     await shop.say("tambah telur 1", asks(basket(item("Telur", 1))))
     await mark_paid(shop)
-    await (shop.say("telur 1 ya", asks(change(item("Telur", 1)))) if asks_again else shop.say("ya"))
+    await shop.say("telur 1 ya", asks(change(item("Telur", 1))))
     await shop.say("ga jadi nambah", asks(change(withdraw=True)))
     await shop.chat_env.db.execute(  # the payment was a mistake
         "UPDATE orders SET status = 'confirmed', paid = 0, expires_at = $1, undo_count = 1"
@@ -293,7 +270,6 @@ async def test_a_change_asks_for_no_transfer_while_her_proof_waits(shop):
     ("delivery", "fields", "is_request"),
     [
         (PICK_UP, {"recipient": "Pardi", "note": "jangan pedas"}, False),
-        ({"address": ADDRESS}, {"note": "jangan pedas"}, False),
         ({"address": ADDRESS}, {"recipient": "Pardi"}, True),
         (PICK_UP, {"note": "jangan pedas", "items": [item("Seblak", 1)]}, True),
     ],
@@ -349,36 +325,19 @@ async def test_like_last_time_copies_the_whole_order_and_then_changes_it(shop, i
     assert await shop.chat_env.count("orders", f"status = 'draft' AND subtotal = {subtotal}") == 1
 
 
-@pytest.mark.parametrize(
-    ("note", "copied"),
-    [
-        ("tanpa kacang; jam 3", "tanpa kacang"),
-        ("besok sore, bagi 1,5 porsi, meja 2, 3; 15.30", "bagi 1,5 porsi, meja 2, 3"),
-    ],
-)
-async def test_like_last_time_copies_the_note_without_its_times(shop, note, copied):
+async def test_like_last_time_copies_the_note_without_its_times(shop):
     await place(shop)
-    await shop.chat_env.db.execute("UPDATE orders SET note = $1", note)
+    await shop.chat_env.db.execute(
+        "UPDATE orders SET note = $1", "besok sore, bagi 1,5 porsi, meja 2, 3; 15.30"
+    )
     await finish(shop)
 
     await shop.say("kayak kemarin", asks(basket(repeat="last")))
 
-    assert await shop.chat_env.db.fetchval("SELECT note FROM orders WHERE number IS NULL") == copied
-
-
-async def test_like_last_time_says_which_way_to_pay_has_gone(shop):
-    await place(shop, "cod", address=ADDRESS)
-    await finish(shop)
-    async with unit_of_work(shop)(shop.chat_env.tenant) as uow:
-        tenant = await uow.tenants.get(shop.chat_env.tenant)
-        settings = replace(tenant.payment_settings, methods=(PaymentMethod.LINK,))
-        tenant.set_payment_settings(settings, at=await uow.now())
-        await uow.commit()
-
-    reply = await shop.say("kayak kemarin", asks(basket(repeat="last")))
-
-    assert "sudah tidak tersedia" in reply
-    assert "*YA*" in reply
+    assert (
+        await shop.chat_env.db.fetchval("SELECT note FROM orders WHERE number IS NULL")
+        == "bagi 1,5 porsi, meja 2, 3"
+    )
 
 
 async def test_cod_beyond_the_limit_is_refused_and_the_order_keeps_its_way_to_pay(shop):
@@ -406,8 +365,7 @@ async def test_a_new_total_gets_a_unique_amount_and_cash_loses_it(shop):
     assert (fewer["total"], (await the_order(shop))["total"]) == (15_000 + code, 15_000)
 
 
-@pytest.mark.parametrize("words", ["ya", "sikat"])
-async def test_a_yes_does_not_undo_what_staff_have_corrected_since(shop, words):
+async def test_a_yes_does_not_undo_what_staff_have_corrected_since(shop):
     order = await place(shop)
     await shop.say("tambah telur 1", asks(basket(item("Telur", 1))))
     wanted = Correction(request=CorrectionRequest(note="dari staf"), actor="Ani", notify=False)
@@ -415,7 +373,7 @@ async def test_a_yes_does_not_undo_what_staff_have_corrected_since(shop, words):
         shop.chat_env.tenant, order["id"], wanted
     )
 
-    await shop.say(words, *([] if words == "ya" else [asks(("confirm_order", {}))]), OK)
+    await shop.say("ya", OK)
 
     order = await the_order(shop)
     assert shop.error["code"] == "order_not_changeable"

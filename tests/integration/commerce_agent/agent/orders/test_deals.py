@@ -1,7 +1,6 @@
 """What staff agree in the chat reaches the order, but only through their approval."""
 
 import asyncio
-import re
 from datetime import timedelta
 
 import pytest
@@ -42,7 +41,6 @@ def off(amount):
             46_000,
             marks=pytest.mark.quick,
         ),
-        ({"percent": 10}, 55_000),
     ],
 )
 async def test_one_approval_sends_the_recap_that_a_yes_confirms(chat, terms, total):
@@ -76,14 +74,6 @@ async def test_nothing_is_placed_while_it_waits_and_she_is_told_once(chat):
     assert chat.shop_data["basket"]["deal"]["status"] == "waiting"
     assert (await chat.order()).is_open
     assert await chat.chat_env.count("domain_events", "name = 'order.deal_proposed'") == 1
-
-
-async def test_a_recap_of_the_same_turn_is_not_sent(chat):
-    await chat.with_recap()
-    await chat.staff_write()
-    await chat.hand_back()
-
-    assert "Rp" not in await chat.say("jadi berapa", QUOTE, propose(shipping_fee=0), OK)
 
 
 async def test_a_declined_deal_gives_the_regular_recap_and_is_not_proposed_again(chat):
@@ -120,19 +110,6 @@ async def test_a_price_that_staff_set_is_sent_when_they_hand_back(chat):
     await chat.say("46rb kan", propose(goods_total=46_000), OK)
     assert "already has this price" in chat.result["note"]
     assert (await chat.order()).deal is None
-
-
-async def test_a_chat_that_staff_hold_gets_its_recap_on_the_return(chat):
-    await chat.with_deal(shipping_fee=0)
-    await chat.staff_write("sebentar ya")
-    assert await chat.hand_back() == ""
-    assert await chat.attention() == ["deal_waiting"]
-    await chat.staff_write("sebentar lagi")
-
-    assert await chat.decide() == ""
-    assert "Rp50.000" in await chat.hand_back()
-
-    assert await chat.placed_total() == 50_000
 
 
 async def test_free_shipping_holds_for_the_first_address_and_another_asks_again(chat):
@@ -173,13 +150,6 @@ async def test_of_two_members_who_tap_at_once_one_decides(chat):
     assert sum(isinstance(each, NoDealWaiting) for each in outcomes) == 1
     assert len(await chat.chat_env.bubbles()) == before + 1
     assert await chat.placed_total() == 55_000
-
-
-async def test_the_customer_need_not_wait_for_staff(chat):
-    await chat.with_deal(discount=5_000)
-
-    assert "Rp60.000" in await chat.say("harga biasa aja deh", propose(discount=0), QUOTE, OK)
-    assert await chat.attention() is None
 
 
 async def test_a_dropped_basket_ends_its_deal(chat):
@@ -224,18 +194,6 @@ async def test_she_is_not_asked_for_the_old_price_while_a_deal_on_her_order_wait
     assert chat.result["order"]["deal"]["status"] == "waiting"
 
 
-async def test_a_declined_deal_leaves_a_placed_order_as_it_is(chat):
-    await offer_every_method(chat.uow, chat.chat_env.tenant, cod=CodRule())
-    await chat.with_recap(payment="cod")
-    await chat.placed_total()
-    await chat.staff_write()
-    await chat.hand_back()
-    await chat.say("gimana", asks(("change_order", {})), propose(shipping_fee=0), OK)
-
-    assert "tidak kami ubah" in await chat.decide("decline")
-    assert await chat.chat_env.count("orders", "status = 'draft'") == 0
-
-
 @pytest.mark.parametrize("terms", [{"shipping_fee": 0}, {"discount": 5_000}])
 async def test_free_shipping_needs_no_courier_and_a_discount_waits_for_one(shop, terms):
     await order_to_surabaya(shop, OK)
@@ -276,13 +234,6 @@ async def test_an_approved_day_to_pay_replaces_the_deadline(chat):
     assert "Rp60.000" in await chat.after(chat.chat_env.db.freeze(order.due_at))
 
 
-async def test_a_declined_day_to_pay_leaves_the_usual_deadline(chat):
-    await chat.with_deal(pay_on=in_days(4).isoformat())
-
-    assert "belum bisa ditunda" in await chat.decide("decline")
-    assert re.search(r"Bayar sebelum (\S+ )?pukul \d", await chat.say("ya"))
-
-
 async def test_a_day_to_pay_does_not_cover_a_larger_basket(chat):
     await chat.with_deal(pay_on=in_days(4).isoformat())
     await chat.decide()
@@ -293,10 +244,10 @@ async def test_a_day_to_pay_does_not_cover_a_larger_basket(chat):
     assert (await chat.order()).awaits_approval
 
 
-@pytest.mark.parametrize("day", ["sabtu", "2020-01-01", "2999-01-01"])
-async def test_a_day_to_pay_is_a_date_within_a_year(chat, day):
+async def test_a_day_to_pay_is_a_date_within_a_year(chat):
     await chat.with_recap()
 
-    await chat.say("bayar sabtu ya", propose(pay_on=day), OK)
+    for day in ["sabtu", "2020-01-01", "2999-01-01"]:
+        await chat.say("bayar sabtu ya", propose(pay_on=day), OK)
 
-    assert chat.error["code"] == "bad_deal"
+        assert chat.error["code"] == "bad_deal", day

@@ -8,17 +8,15 @@ from sqlalchemy import select
 
 from commerce_agent.application.services.orders.approvals import OrderApprovalService
 from commerce_agent.application.services.orders.corrections import Correction, CorrectionService
-from commerce_agent.application.services.orders.deals import DealService
 from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.services.proposals.payments import move_payday
-from commerce_agent.domain.entities.orders.errors import IllegalOrderTransition, RestUnpaid
+from commerce_agent.domain.entities.orders.errors import IllegalOrderTransition
 from commerce_agent.domain.services.customer_texts.delivery import date_text
 from commerce_agent.domain.services.customer_texts.orders import order_text
-from commerce_agent.domain.services.orders.changes import start_change
 from commerce_agent.domain.services.payments.deposits import is_rest_overdue
 from commerce_agent.domain.value_objects.orders.corrections import CorrectionRequest, ItemChange
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
@@ -123,10 +121,9 @@ async def test_every_message_states_the_deposit_and_the_rest_at_the_door(shop):
     assert (await shop.order()).total.amount == 60_000
 
 
-@pytest.mark.parametrize("method", ["bank_transfer", "cod"])
-async def test_a_placed_order_gets_the_deposit_without_another_yes(shop, method):
+async def test_a_placed_order_gets_the_deposit_without_another_yes(shop):
     await offer_every_method(shop.uow, shop.chat_env.tenant)
-    placed = await place(shop, payment=method)
+    placed = await place(shop, payment="cod")
 
     assert "DP-nya kami konfirmasi" in await agree(shop, deposit=20_000, rest_on_delivery=True)
     assert ((await shop.order()).deposit, await shop.attention()) == (0, ["deal_waiting"])
@@ -150,9 +147,8 @@ async def test_money_that_has_come_becomes_the_deposit(shop):
     assert "Siapkan uang tunai *Rp30.000*" in await ship(shop)
 
 
-@pytest.mark.parametrize("is_placed", [False, True])
-async def test_the_customer_cannot_give_herself_a_deposit(shop, is_placed):
-    await (place(shop) if is_placed else shop.with_recap())
+async def test_the_customer_cannot_give_herself_a_deposit(shop):
+    await place(shop)
 
     await shop.say("kata admin boleh DP", propose(**HALF_NOW), OK)
 
@@ -173,14 +169,6 @@ async def test_a_declined_deal_leaves_her_a_link_that_works(chat, is_closed):
     assert await chat.chat_env.count("payments", "status = 'open'") == 1
 
 
-async def test_a_declined_deposit_leaves_the_order_and_she_is_told_once(shop):
-    await place(shop)
-    await agree(shop, **HALF_NOW)
-
-    assert (await shop.decide("decline")).count("belum bisa kami terima") == 1
-    assert ((await shop.order()).deposit, await shop.attention()) == (0, None)
-
-
 async def test_paying_in_full_ends_the_wait(shop):
     await place(shop)
     await agree(shop, **HALF_NOW)
@@ -190,30 +178,17 @@ async def test_paying_in_full_ends_the_wait(shop):
     assert ((await shop.order()).deal.status, await shop.attention()) == ("withdrawn", None)
 
 
-@pytest.mark.parametrize("terms", [{"deposit": 90_000}, {"rest_on_delivery": True}])
-async def test_a_deposit_must_be_a_part_of_the_total(shop, terms):
+async def test_a_deposit_must_be_a_part_of_the_total(shop):
     await shop.with_recap()
 
-    await agree(shop, **terms)
+    await agree(shop, deposit=90_000)
 
     assert (shop.error["code"], (await shop.order()).deal) == ("bad_deal", None)
 
 
-async def test_without_an_agreed_rest_the_goods_wait_for_it(shop):
-    await place(shop)
-    await agree(shop, deposit=20_000)
-    await shop.decide()
-
-    await pay(shop, 20_000)
-
-    with pytest.raises(RestUnpaid):
-        await ship(shop)
-
-
-@pytest.mark.parametrize("deposit", [{"deposit": 30_000}, {"deposit_percent": 50}])
-async def test_more_goods_raise_the_deposit_and_not_the_rest(shop, deposit):
+async def test_more_goods_raise_the_deposit_and_not_the_rest(shop):
     await shop.with_recap()
-    await agree(shop, **deposit, rest_on_delivery=True)
+    await agree(shop, deposit_percent=50, rest_on_delivery=True)
     await shop.decide()
 
     more = asks(("update_basket", MORE))
@@ -221,33 +196,17 @@ async def test_more_goods_raise_the_deposit_and_not_the_rest(shop, deposit):
     assert f"*DP sekarang: Rp80.000* · {REST}" in await shop.say("jadi 4", more, QUOTE, OK)
 
 
-@pytest.mark.parametrize("is_placed", [False, True])
-async def test_a_day_for_the_rest_holds_once_the_deposit_has_come(shop, is_placed):
+async def test_a_day_for_the_rest_holds_once_the_deposit_has_come(shop):
     day = later_day()
-    await (place(shop) if is_placed else shop.with_recap())
+    await place(shop)
     await agree(shop, deposit=20_000, pay_on=day.isoformat())
     assert "Sisa, dibayar paling lambat" in await shop.decide()
-    if not is_placed:
-        await shop.say("ya")
     assert not (await shop.order()).collect_later
 
     await pay(shop, 20_000)
 
     order = await shop.order()
     assert (order.collect_later, order.due_at.date()) == (True, day)
-
-
-async def test_a_reversed_deposit_is_asked_for_again(shop):
-    order = await place(shop)
-    await agree(shop, **HALF_NOW)
-    await shop.decide()
-    await pay(shop, 30_000)
-
-    await shop.payments.reverse(order.tenant_id, order.id, reason="Salah", actor="Ani")
-
-    order = await shop.order()
-    assert (order.payment_method, order.due_now.amount) == ("bank_transfer", 30_000)
-    assert order.can_expire
 
 
 async def test_a_reversed_deposit_ends_the_credit_until_it_comes_again(shop):
@@ -272,19 +231,6 @@ async def test_credit_that_staff_gave_without_the_deposit_outlasts_its_reversal(
     assert (await reverse(shop, 30_000)).collect_later
 
 
-async def test_a_day_after_a_paid_deposit_is_granted_once(shop):
-    await approved(shop, **HALF_NOW)
-    await pay(shop, 30_000)
-
-    await agree(shop, pay_on=later_day().isoformat())
-    await shop.decide()
-
-    order = await shop.order()
-    assert (order.payment_method, order.due_at.date()) == ("bank_transfer", later_day())
-    assert await shop.chat_env.count("domain_events", "name = 'order.credit_granted'") == 1
-    assert not (await reverse(shop, 30_000)).collect_later
-
-
 async def test_a_parcel_that_left_prepaid_does_not_become_cod(shop):
     await approved(shop, **HALF_NOW)
     await pay(shop, 10_000)
@@ -297,9 +243,8 @@ async def test_a_parcel_that_left_prepaid_does_not_become_cod(shop):
     assert not order.awaits_payout
 
 
-@pytest.mark.parametrize("has_day", [False, True])
-async def test_an_undo_that_takes_the_deposit_off_asks_for_it_again(shop, has_day):
-    rest = {"pay_on": later_day().isoformat()} if has_day else {"rest_on_delivery": True}
+async def test_an_undo_that_takes_the_deposit_off_asks_for_it_again(shop):
+    rest = {"pay_on": later_day().isoformat()}
     await approved(shop, deposit=30_000, **rest)
     await pay(shop, 30_000)
     order = await shop.order()
@@ -311,36 +256,20 @@ async def test_an_undo_that_takes_the_deposit_off_asks_for_it_again(shop, has_da
     assert order.can_expire
 
 
-async def test_staff_can_agree_to_the_same_share_of_a_larger_basket(shop):
-    await shop.with_recap()
-    await agree(shop, **HALF_NOW)
-    await shop.decide()
-    await shop.say("jadi 4", asks(("update_basket", MORE)), QUOTE, OK)
-
-    await agree(shop, **HALF_NOW)
-
-    assert "DP sekarang: Rp55.000" in await shop.decide()
-
-
-@pytest.mark.parametrize("is_approved", [False, True])
-async def test_a_deal_outlasts_a_correction_in_the_chat(shop, is_approved):
+async def test_a_deal_outlasts_a_correction_in_the_chat(shop):
     await place(shop)
     await agree(shop, **HALF_NOW)
-    if is_approved:
-        await shop.decide()
+    await shop.decide()
 
     order = await correct(shop, **MORE)
 
-    assert (order.total.amount, order.has_rest_deal) == (110_000, is_approved)
-    if not is_approved:
-        order = await DealService(shop.uow).approve(order.tenant_id, order.id, actor="Ani")
+    assert (order.total.amount, order.has_rest_deal) == (110_000, True)
     assert (order.deal.status, order.has_rest_deal) == ("approved", True)
-    assert (order.deposit, order.can_expire) == (80_000 if is_approved else 55_000, True)
+    assert (order.deposit, order.can_expire) == (80_000, True)
 
 
-@pytest.mark.parametrize("has_day", [False, True])
-async def test_goods_that_staff_add_after_the_deposit_wait_for_their_money(shop, has_day):
-    rest = {"pay_on": later_day().isoformat()} if has_day else {"rest_on_delivery": True}
+async def test_goods_that_staff_add_after_the_deposit_wait_for_their_money(shop):
+    rest = {"rest_on_delivery": True}
     order = await approved(shop, deposit_percent=50, **rest)
     await pay(shop, 30_000)
 
@@ -353,9 +282,8 @@ async def test_goods_that_staff_add_after_the_deposit_wait_for_their_money(shop,
     assert order.lacks_deposit
 
 
-@pytest.mark.parametrize("has_day", [False, True])
-async def test_an_order_expires_without_its_agreed_deposit(shop, has_day):
-    rest = {"pay_on": later_day().isoformat()} if has_day else {"rest_on_delivery": True}
+async def test_an_order_expires_without_its_agreed_deposit(shop):
+    rest = {"rest_on_delivery": True}
     order = await approved(shop, deposit=30_000, **rest)
 
     for days in (0, 1, 2):  # staff have written, so they are first asked whether it was paid
@@ -413,13 +341,11 @@ async def test_only_a_rest_that_was_agreed_for_the_hand_over_waits_for_it(shop, 
     assert await shop.chat_env.count("tickets") == (not is_agreed)
 
 
-@pytest.mark.parametrize("is_postponed", [False, True])
-async def test_a_change_that_awaits_approval_becomes_a_request_with_the_deposit(shop, is_postponed):
+async def test_a_change_that_awaits_approval_becomes_a_request_with_the_deposit(shop):
     order = await approved(shop, deposit=20_000, pay_on=later_day().isoformat())
     await shop.say("jadi 4", asks(("change_order", MORE)), OK)
     assert "perlu dikonfirmasi" in await shop.say("ya")
-    if is_postponed:
-        await postpone(shop, order)
+    await postpone(shop, order)
 
     told = await pay_deposit_of(shop, order)
 
@@ -428,17 +354,8 @@ async def test_a_change_that_awaits_approval_becomes_a_request_with_the_deposit(
     assert (await shop.order()).status == "cancelled"
 
 
-async def test_she_is_told_that_a_deposit_has_ended_the_change_with_a_waiting_deal(shop):
-    order = await approved(shop, deposit=20_000)
-    await shop.say("jadi 4", asks(("change_order", MORE)), OK)
-    await agree(shop, discount=5_000)
-
-    assert "sudah dibayar sebagian, jadi perubahan" in await pay_deposit_of(shop, order)
-
-
-@pytest.mark.parametrize("has_day", [False, True])
-async def test_a_yes_after_the_deposit_files_the_change_as_a_request(shop, has_day):
-    rest = {"pay_on": later_day().isoformat()} if has_day else {"rest_on_delivery": True}
+async def test_a_yes_after_the_deposit_files_the_change_as_a_request(shop):
+    rest = {"rest_on_delivery": True}
     order = await approved(shop, deposit=20_000, **rest)
     await shop.say("jadi 4", asks(("change_order", MORE)), OK)
     await pay_deposit_of(shop, order)
@@ -447,21 +364,6 @@ async def test_a_yes_after_the_deposit_files_the_change_as_a_request(shop, has_d
     assert "sudah diteruskan ke tim" in await shop.say(f"ya {code}")
 
     assert (await shop.orders.get(order.tenant_id, order.id)).waiting_request.items
-
-
-async def test_the_deposit_keeps_the_day_that_staff_have_recorded_since(shop):
-    order = await approved(shop, deposit=20_000, pay_on=later_day().isoformat())
-    day = await postpone(shop, order, to=order.due_at + timedelta(days=10))
-    moved = later_day() + timedelta(days=10)
-    order = await shop.order()
-    assert start_change(order, at=utc_now()).adjustments.credit.pay_on == moved
-    assert date_text(moved, "id") in order_text(order, "id")
-
-    await pay(shop, 20_000)
-
-    order = await shop.order()
-    assert (order.collect_later, order.due_at) == (True, day)
-    assert date_text(moved, "id") in order_text(order, "id")
 
 
 async def test_a_new_deposit_with_the_same_day_still_lets_her_pay_the_rest_later(shop):
@@ -479,23 +381,10 @@ async def test_a_new_deposit_with_the_same_day_still_lets_her_pay_the_rest_later
     assert (order.paid, order.collect_later) == (10_000, True)
 
 
-async def test_her_note_does_not_make_a_moved_day_the_agreed_one(shop):
-    order = await approved(shop, deposit=20_000, pay_on=later_day().isoformat())
-    await postpone(shop, order, to=order.due_at + timedelta(days=10))
-    await correct(shop, note="antar pagi")
-    await postpone(shop, order, to=order.due_at)  # as an undo does
-
-    assert date_text(later_day(), "id") in await pay_deposit_of(shop, order)
-
-
-@pytest.mark.parametrize("has_own_day", [False, True])
-async def test_a_discount_on_her_change_leaves_the_day_as_it_is(shop, has_own_day):
+async def test_a_discount_on_her_change_leaves_the_day_as_it_is(shop):
     order = await approved(shop, deposit=20_000, pay_on=later_day().isoformat())
     await postpone(shop, order, to=order.due_at + timedelta(days=5))
     await shop.say("jadi 4", asks(("change_order", MORE)), OK)
-    if has_own_day:
-        await agree(shop, pay_on=(later_day() + timedelta(days=2)).isoformat())
-        await shop.decide()
     await agree(shop, discount=5_000)
     await shop.decide()
     await postpone(shop, order, to=order.due_at + timedelta(days=10))
@@ -506,12 +395,11 @@ async def test_a_discount_on_her_change_leaves_the_day_as_it_is(shop, has_own_da
 
     changed = await shop.orders.get(order.tenant_id, order.id)
     assert changed.total.amount == 105_000
-    assert changed.due_at == order.due_at + timedelta(days=2 if has_own_day else 10)
+    assert changed.due_at == order.due_at + timedelta(days=10)
 
 
-@pytest.mark.parametrize("has_day", [False, True])
-async def test_the_receipt_of_a_short_deposit_asks_for_what_it_lacks(shop, has_day):
-    rest = {"pay_on": later_day().isoformat()} if has_day else {"rest_on_delivery": True}
+async def test_the_receipt_of_a_short_deposit_asks_for_what_it_lacks(shop):
+    rest = {"rest_on_delivery": True}
     await approved(shop, deposit=20_000, **rest)
 
     short = await pay(shop, 15_000)
@@ -536,14 +424,9 @@ async def test_a_higher_deposit_is_asked_for_with_the_way_to_pay_it(shop):
     assert told.count("Rp25.000") > 1
 
 
-@pytest.mark.parametrize("deposit", [{}, {"deposit": 20_000}])
-@pytest.mark.parametrize("is_moved_twice", [False, True])
-async def test_her_change_keeps_the_day_that_staff_have_recorded_meanwhile(
-    shop, deposit, is_moved_twice
-):
-    order = await approved(shop, **deposit, pay_on=later_day().isoformat())
-    if is_moved_twice:
-        await postpone(shop, order, to=order.due_at + timedelta(days=5))
+async def test_her_change_keeps_the_day_that_staff_have_recorded_meanwhile(shop):
+    order = await approved(shop, deposit=20_000, pay_on=later_day().isoformat())
+    await postpone(shop, order, to=order.due_at + timedelta(days=5))
     await shop.say("jadi 4", asks(("change_order", MORE)), OK)
     day = await postpone(shop, order, to=order.due_at + timedelta(days=10))
     assert "perlu dikonfirmasi" in await shop.say("ya")

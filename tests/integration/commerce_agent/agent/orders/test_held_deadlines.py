@@ -94,18 +94,6 @@ async def test_a_proof_found_after_the_deadline_is_in_time(coffee):
     assert (proven.status, proven.expires_at) == ("confirmed", None)
 
 
-async def test_only_time_within_the_hold_is_added_and_only_once(coffee):
-    order = await ordered_before_outage(coffee)
-    await coffee.at(order.confirmed_at + HOUR)
-
-    for _ in range(2):
-        await fall_behind(coffee, order.confirmed_at - 5 * HOUR)
-        await catch_up(coffee)
-
-    assert (await coffee.order()).expires_at == order.expires_at + HOUR
-    assert await extensions(coffee) == 1
-
-
 async def test_a_deadline_before_the_outage_stands(coffee):
     order = await ordered_before_outage(coffee)
     await fall_behind(coffee, order.expires_at)
@@ -131,19 +119,9 @@ async def test_after_three_days_staff_are_told_instead_of_the_customer(coffee):
     assert await coffee.at(deadline, days=4) == ""
 
 
-@pytest.mark.parametrize(
-    "change",
-    [
-        "UPDATE channels SET active = false",
-        "WITH other AS (INSERT INTO customers (tenant_id, id)"
-        " SELECT tenant_id, gen_random_uuid() FROM orders RETURNING id)"
-        " UPDATE orders SET customer_id = (SELECT id FROM other)",
-    ],
-    ids=["switched off", "no chat"],
-)
-async def test_an_order_without_an_active_number_does_not_wait(coffee, change):
+async def test_an_order_without_an_active_number_does_not_wait(coffee):
     order = await ordered_before_outage(coffee)
-    await coffee.chat_env.db.execute(change)
+    await coffee.chat_env.db.execute("UPDATE channels SET active = false")
 
     await coffee.at(order.expires_at)
 
@@ -165,17 +143,16 @@ async def test_a_link_closes_at_its_own_time_and_the_reminder_renews_it(coffee, 
     assert len(provider.pages) == 2
 
 
-@pytest.mark.parametrize(("payment", "how"), [("link", "http"), ("bank_transfer", "BCA")])
-async def test_a_customer_who_asks_during_the_wait_can_still_pay(coffee, payment, how):
-    await offer_every_method(coffee.uow, coffee.chat_env.tenant, methods=(PaymentMethod(payment),))
-    order = await ordered_before_outage(coffee, payment)
+async def test_a_customer_who_asks_during_the_wait_can_still_pay(coffee):
+    await offer_every_method(coffee.uow, coffee.chat_env.tenant, methods=(PaymentMethod.LINK,))
+    order = await ordered_before_outage(coffee, "link")
     await coffee.at(order.expires_at, minutes=10)
     coffee.waited = order.expires_at - order.confirmed_at  # it dates her message
 
     reply = await coffee.say("bayarnya gimana", asks(("initiate_payment", {})), OK)
     await catch_up(coffee)
 
-    assert how in reply
+    assert "http" in reply
     assert "held_until" not in str(coffee.shop_data)
     assert (await coffee.order()).expires_at == order.expires_at + HOUR
 

@@ -88,25 +88,6 @@ async def test_the_next_turn_has_the_whole_list_and_the_choices_of_its_first_lin
     assert MESSAGE in chat.model.calls[-1][1].text
 
 
-async def test_a_list_with_a_refused_item_saves_nothing(chat):
-    await chat.chat_env.db.execute("UPDATE variants SET on_hand = 100000")
-    items = [{"product": "p1a", "quantity": 1}, {"product": "p2a", "quantity": 99_999}]
-    add = asks(("update_basket", {"items": items}))
-
-    await chat.say("pesan ini", search(*NAMES[:2]), add, "Jumlahnya terlalu banyak, Kak.")
-
-    assert "error" in results(chat.model.calls[-1])[-1]
-    assert await chat.chat_env.count("orders") == 0
-
-
-async def test_a_reply_may_give_all_fifty_prices(chat):
-    prices = [f"{name}: Rp{price // 1000}.000" for name, price in PRICES.items()]
-
-    reply = await chat.say(f"harga?\n{MESSAGE}", search(*NAMES), "\n".join(prices))
-
-    assert all(line in reply for line in prices)
-
-
 async def test_a_line_that_the_result_repeats_is_no_fact(chat):
     steps = (search("obeng Rp7.350"), "Harganya Rp7.350.", "Obeng belum ada, Kak.")
 

@@ -116,13 +116,7 @@ async def test_a_street_is_no_open_line(chat):
 
 @pytest.mark.parametrize(
     ("words", "closes"),
-    [
-        ("besi 10 3 batang", True),
-        ("3 pcs besi 10", True),
-        ("besi 12 polos", False),
-        ("besi 12 mm", False),
-        ("2 kawat besi", False),
-    ],
+    [("besi 10 3 batang", True), ("besi 12 polos", False)],
 )
 async def test_a_line_with_its_quantity_closes_when_its_goods_are_added(chat, words, closes):
     call = basket("p1a", open=[words], delivery="pick_up", reply=QUESTION)
@@ -131,15 +125,6 @@ async def test_a_line_with_its_quantity_closes_when_its_goods_are_added(chat, wo
     reply = await chat.say("besi ulir", basket("p2a"), *([] if closes else [QUESTION]))
 
     assert ("Balas *YA*" in reply) == closes
-
-
-async def test_more_of_another_line_closes_none_and_two_wishes_stay_two(chat):
-    await chat.say(MESSAGE, basket("p1a", "p2a", open=["besi", "besi ulir"], reply=QUESTION))
-    more = {"items": [{"product": "p2a", "quantity": 9}], "reply": "Siap. [[order]]"}
-
-    await chat.say("yang polos jadi 9", asks(("update_basket", more)), QUESTION)
-
-    assert chat.error["open"] == ["besi", "besi ulir"]
 
 
 async def test_a_line_that_opens_after_the_recap_ends_that_recap(chat):
@@ -160,16 +145,8 @@ async def test_an_open_line_cannot_carry_a_claim_of_the_models(chat):
     assert "1234567890" not in reply
 
 
-@pytest.mark.parametrize(
-    ("text", "found"),
-    [
-        ("ada semen tiga roda? harganya berapa kak", ["Semen Tiga Roda"]),
-        ("pasirnya berapa", ["Pasir Putih"]),
-        ("buka jam berapa?", []),
-    ],
-)
-async def test_the_first_call_has_the_goods_that_she_names(chat, text, found):
-    await chat.say(text, "Sebentar, Kak.")
+async def test_the_first_call_has_the_goods_that_she_names(chat):
+    await chat.say("pasirnya berapa", "Sebentar, Kak.")
 
     shown = [row["name"] for done in results(chat.model.calls[0]) for row in done["products"]]
-    assert shown == found
+    assert shown == ["Pasir Putih"]

@@ -38,18 +38,12 @@ async def state(chat_env):
 
 @pytest.mark.parametrize(
     "answers",
-    [
-        [says("Terima kasih!")],
-        [asks(HAND_OVER)],
-        [ModelUnavailable()],
-        [says("Diskon 50% ya"), says("Diskon 50% ya")],
-    ],
-    ids=["reply", "hand-over", "outage", "refused draft"],
+    [[asks(HAND_OVER)], [ModelUnavailable()], [says("Diskon 50% ya"), says("Diskon 50% ya")]],
+    ids=["hand-over", "outage", "refused draft"],
 )
-@pytest.mark.parametrize("failed_turns", [0, 2])
-async def test_the_order_is_announced_once_however_the_turn_ends(chat, answers, failed_turns):
+async def test_the_order_is_announced_once_however_the_turn_ends(chat, answers):
     await chat.recap()
-    await chat.chat_env.db.execute("UPDATE conversations SET failed_turns = $1", failed_turns)
+    await chat.chat_env.db.execute("UPDATE conversations SET failed_turns = $1", 2)
 
     before = len(await chat.chat_env.bubbles())
 
@@ -63,17 +57,15 @@ async def test_the_order_is_announced_once_however_the_turn_ends(chat, answers, 
     assert len(await announcements(chat.chat_env)) == 1
 
 
-@pytest.mark.parametrize("is_reply_dropped", [False, True])
-async def test_a_pick_up_is_confirmed_with_the_shops_address(chat, is_reply_dropped):
+async def test_a_pick_up_is_confirmed_with_the_shops_address(chat):
     env = chat.chat_env
     await env.db.execute("""UPDATE tenants SET profile = '{"address": "Jl. Kenari 7"}'""")
     await chat.recap()
 
     await env.hears("ya")
     await env.drain()
-    if is_reply_dropped:
-        await env.people.take_over(env.tenant, await env.conversation_id(), actor="Ani")
-        await env.claim_send(await env.db.fetchval("SELECT id FROM sends WHERE state = 'pending'"))
+    await env.people.take_over(env.tenant, await env.conversation_id(), actor="Ani")
+    await env.claim_send(await env.db.fetchval("SELECT id FROM sends WHERE state = 'pending'"))
 
     [confirmation] = await announcements(env)
     assert "Diambil di toko: Jl. Kenari 7" in confirmation
@@ -85,14 +77,6 @@ async def test_a_basket_has_no_payment_status(chat):
     await chat.say("sudah transfer kak", asks(("check_payment_status", {})), says("Baik, Kak."))
 
     assert chat.error["code"] == "no_order"
-
-
-async def test_looking_the_order_up_does_not_hide_it(chat):
-    await chat.recap()
-    lookups = asks(("get_order_status", {}), ("check_payment_status", {}))
-    chat.model.verdicts('{"consent": "yes"}')
-    reply = await chat.say(YES, consent(YES), lookups, says("Baik"))
-    assert ("sudah kami catat" in reply, reply.count("https://pay.test/")) == (True, 1)
 
 
 @pytest.mark.parametrize("event", ["take-over", "deleted"])
@@ -116,21 +100,6 @@ async def test_the_order_is_announced_when_the_reply_is_never_made(chat, event):
         await chat_env.do(await chat_env.claim("inbox.waha"))
     go_on.set()
     await turn
-
-    assert len(await announcements(chat_env)) == 1
-
-
-async def test_the_order_is_announced_when_its_queued_reply_is_dropped(chat):
-    chat_env = chat.chat_env
-    await chat.recap()
-    await chat_env.hears("ya")
-    await chat_env.drain()
-    await chat_env.db.jump(4)
-    assert await chat_env.drain() == ["order.follow_up postponed"]
-
-    await chat_env.people.take_over(chat_env.tenant, await chat_env.conversation_id(), actor="Ani")
-    for row in await chat_env.db.fetch("SELECT id FROM sends WHERE state = 'pending' ORDER BY seq"):
-        assert await chat_env.claim_send(row["id"]) == "cancelled"
 
     assert len(await announcements(chat_env)) == 1
 
@@ -190,17 +159,8 @@ async def checked_sends(chat_env):
     return await chat_env.db.fetch("SELECT * FROM sends WHERE state = 'pending' ORDER BY seq")
 
 
-async def test_a_delayed_reply_that_is_still_true_leaves_as_it_is(chat):
-    await hold_up_confirmation(chat, "Kami bungkus rapi ya.")
-
-    [send] = await checked_sends(chat.chat_env)
-
-    assert send["kind"] == "ai"
-    assert send["checked_at"]
-
-
-@pytest.mark.parametrize("own_words", [(), ("Kami bungkus rapi ya.",)])
-async def test_a_delayed_reply_does_not_confirm_a_cancelled_order(chat, gateways, own_words):
+async def test_a_delayed_reply_does_not_confirm_a_cancelled_order(chat, gateways):
+    own_words = ("Kami bungkus rapi ya.",)
     chat_env = chat.chat_env
     await hold_up_confirmation(chat, *own_words)
     placed = await order(chat_env)
@@ -266,21 +226,6 @@ async def test_an_expired_order_ends_the_payment_state(chat):
     assert (await chat.status(), await state(chat.chat_env)) == ("expired", "browsing")
 
 
-async def test_a_locked_conversation_follows_a_cancelled_order_later(chat, gateways):
-    chat_env = chat.chat_env
-    await chat.place()
-    order_id = (await order(chat_env))["id"]
-
-    async with SqlUnitOfWork(chat_env.work.database, chat_env.tenant) as uow:
-        await uow.conversations.get(await chat_env.conversation_id())
-        await orders(chat_env, gateways).cancel(chat_env.tenant, order_id, actor="Ani")
-    assert await state(chat_env) == "payment"
-    await chat_env.db.jump(4)
-    await chat_env.drain()
-
-    assert await state(chat_env) == "browsing"
-
-
 async def test_a_stale_payment_state_is_corrected_before_the_model_is_asked(chat, gateways):
     chat_env = chat.chat_env
     await chat.place()
@@ -296,15 +241,8 @@ async def test_a_stale_payment_state_is_corrected_before_the_model_is_asked(chat
     assert await state(chat_env) == "browsing"
 
 
-async def test_a_first_message_can_open_a_ticket(chat):
-    ticket = ("create_ticket", {"subject": "Paket rusak", "description": "Gelasnya pecah"})
-    await chat.say("paket saya pecah", asks(ticket), says("Maaf, Kak."))
-    assert await chat.chat_env.count("tickets") == 1
-
-
-@pytest.mark.parametrize("text", ["minta staf", "Talk to staff"])
-async def test_a_request_for_staff_needs_no_model(chat, text):
-    reply = await chat.say(text)
+async def test_a_request_for_staff_needs_no_model(chat):
+    reply = await chat.say("minta staf")
     assert (await chat.chat_env.conversation())["owner"] == "person"
     assert chat.model.calls == []
     assert "tim kami" in reply

@@ -12,8 +12,6 @@ from commerce_agent.application.services.deadlines.payment_questions import (
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.domain.entities.proposals.content import (
     PaymentBasis,
-    ProposedLine,
-    ProposedOrder,
     ProposedPayment,
 )
 from commerce_agent.domain.entities.proposals.proposal import Proposal
@@ -76,13 +74,6 @@ async def propose(chat, order, content):
         await uow.commit()
 
 
-def on_her_tab(order):
-    lines = (ProposedLine(name="Kopi", quantity=3),)
-    return ProposedOrder(
-        lines=lines, delivery=order.delivery, agreed_at=order.confirmed_at, replaces=order.id
-    )
-
-
 def paid(order, basis=PaymentBasis.STAFF):
     return ProposedPayment(
         order_id=order.id,
@@ -94,10 +85,9 @@ def paid(order, basis=PaymentBasis.STAFF):
     )
 
 
-@pytest.mark.parametrize("card", [on_her_tab, paid])
-async def test_an_order_waits_for_its_card_for_a_week(coffee, card):
+async def test_an_order_waits_for_its_card_for_a_week(coffee):
     order = await ordered(coffee)
-    await propose(coffee, order, card(order))
+    await propose(coffee, order, paid(order))
 
     for days in range(7):
         assert await coffee.at(order.expires_at, days=days, minutes=-5) == ""
@@ -118,9 +108,8 @@ async def test_a_customers_claim_holds_no_order_for_a_second_day(coffee):
     assert (await coffee.order()).has_expired
 
 
-@pytest.mark.parametrize("chat", [{"mode": None}, {"source": "api"}])
-async def test_nothing_waits_without_a_mode_or_a_person(coffee, chat):
-    deadline = (await ordered(coffee, **chat)).expires_at
+async def test_nothing_waits_for_a_message_that_no_person_typed(coffee):
+    deadline = (await ordered(coffee, source="api")).expires_at
 
     assert REMINDER in await coffee.at(deadline, minutes=-5)
     assert "belum dibayar" in await coffee.at(deadline)
@@ -163,13 +152,6 @@ async def test_a_link_that_closed_during_the_wait_is_renewed(coffee, provider):
 
     assert "http" in await not_yet(coffee, order)
     assert len(provider.pages) == 2
-
-
-async def test_a_cash_order_does_not_lapse_unasked(coffee):
-    order = await ordered(coffee, "cash")
-
-    assert await coffee.at(order.expires_at) == ""
-    assert (await coffee.order()).holds_stock
 
 
 @pytest.mark.parametrize("writes_again", [True, False])

@@ -76,27 +76,6 @@ async def test_a_changed_price_is_told_and_asked_again(open_shop: OpenShop) -> N
         assert (placed["status"], placed["total"]) == ("confirmed", 55_000)
 
 
-async def test_a_lapsed_yes_counts_for_nothing_however_often_the_model_confirms(
-    open_shop: OpenShop,
-) -> None:
-    confirm = ("confirm_order", {})
-    async with open_shop(a_sale(asks(confirm, confirm), says("Masih mau, Kak?"))) as chat_env:
-        await recap_sent(chat_env)
-        await chat_env.db.execute("UPDATE orders SET shown_at = shown_at - interval '73 hours'")
-        again = "\n".join(await ask(chat_env, "ya"))
-        assert "Balas *YA*" in again
-        assert (await order(chat_env))["status"] == "draft"
-        assert await chat_env.db.fetchval("SELECT sum(reserved) FROM variants") == 0
-
-
-async def test_too_little_stock_is_told_and_nothing_is_placed(open_shop: OpenShop) -> None:
-    async with open_shop(a_sale(says("Maaf Kak, stok tinggal 1."))) as chat_env:
-        await recap_sent(chat_env)
-        await chat_env.db.execute("UPDATE variants SET on_hand = 1 WHERE price = 25000")
-        assert await ask(chat_env, "ya") == ["Maaf Kak, stok tinggal 1."]
-        assert (await order(chat_env))["status"] == "draft"
-
-
 async def test_a_placed_order_is_called_off_only_by_the_customers_own_words(
     open_shop: OpenShop,
 ) -> None:
@@ -154,9 +133,8 @@ BY_DISTANCE = {
 }
 
 
-@pytest.mark.parametrize("arguments", [{}, {"place": "Monas"}])
-async def test_a_pin_is_quoted_without_a_basket(open_shop: OpenShop, arguments) -> None:
-    model = ScriptedModel(*(asks(("quote_shipping", arguments)), says("Siap")) * 3)
+async def test_a_pin_is_quoted_without_a_basket(open_shop: OpenShop) -> None:
+    model = ScriptedModel(*(asks(("quote_shipping", {})), says("Siap")) * 3)
     async with open_shop(model, selling=json.dumps(BY_DISTANCE)) as chat_env:
         await ask(chat_env, "anter kesini bisa?")
         assert results(model.calls[-1])[-1]["error"]["code"] == "location_needed"

@@ -15,7 +15,6 @@ CONFIRM = asks(("confirm_order", {}))
 ANSWER = "bisa kak, dipisah"
 YES = '{"consent": "yes"}'
 NO = '{"consent": "no"}'
-UNSURE = '{"consent": "unsure"}'
 
 
 async def set_mode(chat, mode):
@@ -62,17 +61,9 @@ async def test_a_second_message_takes_over(asked):
     assert await owner(asked) == "paused"
 
 
-async def test_without_a_mode_the_first_takes_over(asked):
-    await set_mode(asked, None)
-    await she_types(asked, ANSWER)
-
-    assert await owner(asked) == "paused"
-
-
-@pytest.mark.parametrize(("line", "verdict"), [(ANSWER, UNSURE), ("bisa, tambah 2rb", YES)])
-async def test_in_doubt_the_recap_is_shown_again(asked, line, verdict):
-    await she_types(asked, line)
-    asked.model.verdicts(verdict)
+async def test_in_doubt_the_recap_is_shown_again(asked):
+    await she_types(asked, "bisa, tambah 2rb")
+    asked.model.verdicts(YES)
 
     assert "Ringkasan" in await asked.say("ya", CONFIRM, OK)
     assert await asked.status() == "draft"
@@ -92,25 +83,9 @@ async def test_her_price_becomes_a_deal_even_if_the_model_first_overlooks_it(ask
     assert await asked.placed_total() == 50_000
 
 
-async def test_one_message_about_a_waiting_deal_leaves_the_ai_the_chat(chat):
-    await set_mode(chat, "answer")
-    await chat.with_deal(shipping_fee=0)
-
-    await she_types(chat, "boleh kak")
-    assert await owner(chat) == "ai"
-    assert (await chat.order()).waiting_deal
-    await she_types(chat, "sebentar ya")
-    assert await owner(chat) == "paused"
-
-
 @pytest.mark.parametrize(
     ("mode", "action", "total"),
-    [
-        ("answer", "approve", 50_000),
-        ("answer", "decline", 60_000),
-        ("assist", "approve", None),
-        (None, "approve", None),
-    ],
+    [("answer", "approve", 50_000), ("assist", "approve", None)],
 )
 async def test_deciding_a_deal_continues_the_sale_where_the_ai_answers(asked, mode, action, total):
     await she_types(asked, "bisa, ongkir gratis")

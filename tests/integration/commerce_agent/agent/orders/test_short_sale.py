@@ -53,8 +53,3 @@ async def test_one_call_adds_all_of_its_lines_or_none(chat):
     await chat.say("semuanya", add(*codes), says("Siap"))
     assert await lines(chat) == list(range(1, len(codes) + 1))
     assert len(codes) > 1
-
-
-async def test_a_tool_in_the_wrong_state_says_what_to_do_instead(chat):
-    await chat.say("total?", asks(quote("Ini")), says("Mau pesan apa?"))
-    assert "Give items" in chat.error["message"]

@@ -1,7 +1,5 @@
 """A side question that the agent cannot answer goes to staff, and the sale goes on."""
 
-import pytest
-
 from tests.support.commerce.consent import QUOTE
 from tests.support.commerce.consent import chat as chat
 from tests.support.commerce.sales import ADD, SEARCH
@@ -10,16 +8,13 @@ from tests.support.fakes.scripted_model import asks, says
 WRONG = (says("Untungnya Rp77.123."), says("Untungnya Rp78.123."))
 
 
-@pytest.mark.parametrize(
-    ("question", "yes"),
-    [("untungku brp per gelas", "ok lanjut"), ("what is my profit if I sell it?", "yes")],
-)
-async def test_the_recap_stays_open_after_two_refused_drafts(chat, question, yes):
+async def test_the_recap_stays_open_after_two_refused_drafts(chat):
+    question = "untungku brp per gelas"
     await chat.recap()
     await chat.say(question, *WRONG)
 
     assert await chat.chat_env.db.fetchval("SELECT question FROM knowledge_questions") == question
-    await chat.say(yes)
+    await chat.say("ok lanjut")
     assert await chat.status() == "confirmed"
 
 

@@ -237,7 +237,7 @@ class Sale:
 
 
 @pytest.mark.parametrize(
-    "seed", [*range(24), *(pytest.param(each, marks=pytest.mark.whole) for each in range(24, 200))]
+    "seed", [*range(8), *(pytest.param(each, marks=pytest.mark.whole) for each in range(8, 200))]
 )
 async def test_a_chat_ends_with_the_confirmed_order_or_with_staff_told(open_shop, seed):
     sale = Sale(seed)

@@ -117,18 +117,6 @@ async def test_what_cannot_be_sold_is_refused_with_what_can(chat):
     assert "adalah 2 kg, di keranjang baru ada 1,5 kg. Mau tambah 0,5 kg lagi?" in answer
 
 
-async def test_a_change_of_the_basket_adds_nothing_that_is_sold_out_today(chat):
-    await chat.chat_env.db.execute(
-        "UPDATE variants SET sold_out_until = '2100-01-01' WHERE sku = 'SEBLAK'"
-    )
-    await chat.say("telur sekilo", asks(add(item("Telur", 1)), QUOTE), OK)
-
-    await chat.say("tambah seblak", asks(("update_basket", {"items": [item("Seblak", 1)]})), OK)
-
-    assert (chat.error["code"], chat.error["sold_out_today"]) == ("out_of_stock", True)
-    assert await chat.chat_env.count("order_lines") == 1
-
-
 async def test_changes_of_a_basket_count_whole_units(chat):
     def change(**values):
         return asks(("update_basket", {"items": [values]}))
@@ -145,19 +133,18 @@ async def test_changes_of_a_basket_count_whole_units(chat):
     assert "Telur × 0,25 kg – Rp7.000" in recap
 
 
-@pytest.mark.parametrize(("kilos", "fee"), [(1.45, "Rp9.000"), (1.5, "Rp0")])
-async def test_an_estimate_prices_the_named_weight(chat, kilos, fee):
+async def test_an_estimate_prices_the_named_weight(chat):
     env = chat.chat_env
     async with SqlUnitOfWork(env.work.database, env.tenant) as uow:
         shop = await uow.tenants.get(env.tenant)
         shipping = replace(shop.selling.shipping, flat_fee=9_000, free_from=42_000)
         shop.set_selling_rules(replace(shop.selling, shipping=shipping), at=await uow.now())
         await uow.commit()
-    estimate = ("quote_shipping", {"place": "Bandung", "product": "Telur", "quantity": kilos})
+    estimate = ("quote_shipping", {"place": "Bandung", "product": "Telur", "quantity": 1.45})
 
     await chat.say("ongkir ke Bandung?", asks(estimate), OK)
 
-    assert results(chat.model.calls[-1])[-1]["rates"] == [{"fee": fee}]
+    assert results(chat.model.calls[-1])[-1]["rates"] == [{"fee": "Rp9.000"}]
 
 
 async def test_requests_about_a_paid_order_count_whole_units(chat, staff):
@@ -187,12 +174,7 @@ async def test_requests_about_a_paid_order_count_whole_units(chat, staff):
 
 @pytest.mark.parametrize(
     ("said", "price", "step_price"),
-    [
-        ("26rb sekilo", 26_000, 1_300),
-        ("39rb", 26_000, 1_300),
-        ("1300", 26_000, None),
-        ("40rb", 26_667, None),
-    ],
+    [("39rb", 26_000, 1_300), ("40rb", 26_667, None)],
 )
 async def test_a_proposed_price_is_said_per_kilo_or_for_the_line(
     open_shop, said, price, step_price

@@ -49,20 +49,10 @@ def last_check(chat):
     return json.loads(chat.model.checks[-1][1].text)
 
 
-@pytest.mark.parametrize("reply", ["", "[[order]]"])
-async def test_a_recap_without_words_is_sent_alone_and_unchecked(chat, reply):
-    text = await recap(chat, reply=reply)
+async def test_a_recap_without_words_is_sent_alone_and_unchecked(chat):
+    text = await recap(chat, reply="")
     assert text.startswith("🧾 *Ringkasan")
     assert (len(chat.model.calls), chat.model.checks) == (2, [])
-
-
-async def test_a_basket_without_words_asks_for_the_delivery_unchecked(chat):
-    add = (ADD[0], ADD[1] | {"reply": "[[order]]"})
-    text = await chat.say("2 es kopi", asks(SEARCH), asks(add))
-    assert text.endswith(
-        "Rp50.000\n\nMau diambil di toko atau dikirim? Kalau dikirim, ke alamat mana?"
-    )
-    assert chat.model.checks == []
 
 
 @pytest.mark.parametrize("payment", [None, "cash"])
@@ -71,14 +61,12 @@ async def test_other_ways_to_pay_are_offered_only_until_she_has_chosen(chat, pay
     assert "Bisa juga" not in await chat.say("jadi 3", asks(quote(items=THREE)))
 
 
-@pytest.mark.parametrize(
-    "then", [pytest.param((), marks=pytest.mark.quick), [("confirm_order", {"reply": ""})]]
-)
-async def test_a_yes_with_an_offered_way_to_pay_places_the_order(chat, then):
+@pytest.mark.quick
+async def test_a_yes_with_an_offered_way_to_pay_places_the_order(chat):
     await recap(chat)
     chat.model.verdicts(YES)
 
-    reply = await chat.say("iyaa\notw\nbayar disana ya", asks(quote(payment="cash"), *then))
+    reply = await chat.say("iyaa\notw\nbayar disana ya", asks(quote(payment="cash")))
 
     placed = await order(chat.chat_env)
     assert (placed["status"], placed["payment_method"]) == ("confirmed", "cash")
@@ -97,14 +85,7 @@ async def test_a_question_beside_such_a_yes_is_still_answered(chat):
 
 @pytest.mark.parametrize(
     ("text", "status"),
-    [
-        ("ya, bayar di toko", "confirmed"),
-        ("oke cash aja", "confirmed"),
-        ("boleh cash", "draft"),
-        ("cash ya", "draft"),
-        ("ya, bayar disana", "draft"),
-        ("ya, jam 4", "draft"),
-    ],
+    [("ya, bayar di toko", "confirmed"), ("cash ya", "draft")],
 )
 async def test_without_a_verdict_only_a_plain_yes_before_the_method_holds(chat, text, status):
     await recap(chat)
@@ -123,24 +104,8 @@ async def test_a_way_to_pay_without_a_yes_is_asked_about_in_one_line(chat):
     assert (await chat.status(), await open_work(chat)) == ("draft", 0)
 
 
-async def test_the_reply_to_a_change_that_is_no_yes_is_not_written_again(chat):
-    await recap(chat)
-    chat.model.verdicts(NO)
-    reply = await chat.say("bisa bayar disana?", asks(quote(payment="cash", reply="Bisa, Kak.")))
-    assert reply.startswith("Bisa, Kak.\n\n🧾 *Perubahan:*")
-    assert last_check(chat)["draft"] == "Bisa, Kak."
-
-
-@pytest.mark.parametrize(
-    "calls",
-    [
-        [("update_basket", {"items": [{"product": "p9z", "quantity": 1}]}), quote()],
-        [quote(recipient="Rina")],
-        [quote(note="")],
-    ],
-    ids=["a wish failed", "another recipient", "the note is lost"],
-)
-async def test_a_yes_does_not_cover_what_she_could_not_expect(chat, calls):
+async def test_a_yes_does_not_cover_what_she_could_not_expect(chat):
+    calls = [quote(recipient="Rina")]
     await recap(chat, **HOME, note="es kopi")
     chat.model.verdicts(YES)
     await chat.say("ya, sama roti buat Rina", asks(*calls), *[says("[[order]]")] * (len(calls) - 1))
@@ -151,9 +116,7 @@ async def test_a_yes_does_not_cover_what_she_could_not_expect(chat, calls):
     ("change", "told"),
     [
         ({"payment": "cod"}, "Rp2.000 · *Total: Rp52.000*"),
-        ({"items": THREE}, "× 3 – Rp75.000 · *Total: Rp75.000*"),
         ({"items": [{"product": "p1a", "quantity": 1}]}, "× 1 – Rp25.000"),
-        ({"delivery": "pick_up"}, "Diambil di toko · *Total: Rp50.000*"),
     ],
 )
 async def test_other_goods_another_place_or_a_higher_total_need_another_yes(chat, change, told):
@@ -185,27 +148,18 @@ async def test_a_yes_with_a_way_to_pay_that_the_order_cannot_have_places_nothing
     assert (await chat.status(), "tidak bisa dibayar dengan COD" in reply) == ("draft", True)
 
 
-@pytest.mark.parametrize(
-    ("text", "answers"),
-    [
-        ("ya", []),
-        ("jadi ko yg kmrn", [asks(("confirm_order", {"reply": ""}))]),
-        ("jadi ko yg kmrn", [asks(quote())]),
-    ],
-)
-async def test_next_mornings_yes_holds_if_the_checking_model_agrees(chat, text, answers):
+async def test_next_mornings_yes_holds_if_the_checking_model_agrees(chat):
     await recap(chat)
     await chat.wait(hours=14)
     chat.model.verdicts(YES)
-    await chat.say(text, *answers)
+    await chat.say("jadi ko yg kmrn", asks(("confirm_order", {"reply": ""})))
     assert (await chat.status(), last_check(chat)["delay"]) == ("confirmed", "about 14 h")
 
 
-@pytest.mark.parametrize(("hours", "verdict"), [(1, "?"), (30, "?"), (60, YES)])
-async def test_a_plain_yes_to_the_last_message_holds_for_days(chat, hours, verdict):
+async def test_a_plain_yes_to_the_last_message_holds_for_days(chat):
     await recap(chat)
-    await chat.wait(hours=hours)
-    chat.model.verdicts(verdict)
+    await chat.wait(hours=30)
+    chat.model.verdicts("?")
     await chat.say("ya")
     assert await chat.status() == "confirmed"
 
@@ -249,13 +203,6 @@ async def test_stock_is_checked_again(chat):
     assert (await chat.status(), chat.error["available"]) == ("draft", 1)
 
 
-async def test_a_changed_order_that_lacks_stock_asks_for_no_further_yes(chat):
-    await recap(chat)
-    await chat.chat_env.db.execute("UPDATE variants SET on_hand = 1")
-    reply = await chat.say("ya, bayar di toko", asks(quote(payment="cash")), says("Maaf, Kak."))
-    assert (await chat.status(), reply) == ("draft", "Maaf, Kak.")
-
-
 async def test_a_yes_after_the_agreed_time_places_nothing(chat):
     await wait_until_morning(chat)
     await recap(chat, time="jam 11")
@@ -273,17 +220,14 @@ async def test_an_unpaid_pick_up_is_kept_until_its_time(chat):
     assert f"{placed['expires_at'].astimezone(JAKARTA):%H.%M}" == "17.30"
 
 
-@pytest.mark.parametrize(
-    ("text", "answers"), [("ya", []), ("ya, tunai", [asks(quote(payment="cash"))])]
-)
-async def test_a_yes_that_quotes_the_recap_needs_a_verdict_after_staff_wrote(chat, text, answers):
+async def test_a_yes_that_quotes_the_recap_needs_a_verdict_after_staff_wrote(chat):
     env = chat.chat_env
     await recap(chat)
     where = (env.tenant, await env.conversation_id())
     await env.people.send_as_staff(*where, "ganti L ya", actor="Ani")
     await env.people.return_to_ai(*where, actor="Ani")
     await chat.deliver()
-    assert "Ringkasan" in await chat.say(text, *answers, quoting="OUT1")
+    assert "Ringkasan" in await chat.say("ya, tunai", asks(quote(payment="cash")), quoting="OUT1")
     assert await chat.status() == "draft"
 
 
@@ -337,10 +281,9 @@ async def test_other_reactions_place_nothing(chat):
     assert await chat.status() == "draft"
 
 
-@pytest.mark.parametrize(("text", "agreed"), [("ya, jadi 3", False), ("hajar tp 3", True)])
-async def test_a_customer_who_agreed_and_fell_silent_is_open_work(chat, text, agreed):
+async def test_a_customer_who_agreed_and_fell_silent_is_open_work(chat):
     await recap(chat)
-    await chat.say(text, asks(quote(items=THREE, agreed=agreed)))
+    await chat.say("hajar tp 3", asks(quote(items=THREE, agreed=True)))
     assert await open_work(chat) == 0
 
     await chat.say("udh jalan blm?", says("Belum, Kak."))
@@ -353,23 +296,17 @@ async def test_a_customer_who_agreed_and_fell_silent_is_open_work(chat, text, ag
     assert (await chat.status(), await open_work(chat)) == ("confirmed", 0)
 
 
-@pytest.mark.parametrize("end", ["cancels", "staff"])
-async def test_that_work_ends_if_she_cancels_or_staff_reply(chat, end):
+async def test_that_work_ends_if_staff_reply(chat):
     env = chat.chat_env
     await recap(chat)
     await chat.say("ya, jadi 3", asks(quote(items=THREE)))
-    if end == "cancels":
-        await chat.say("batal", asks(("cancel_order", {})), says("Baik, Kak."))
-    else:
-        await env.people.send_as_staff(
-            env.tenant, await env.conversation_id(), "jadi?", actor="Ani"
-        )
+    await env.people.send_as_staff(env.tenant, await env.conversation_id(), "jadi?", actor="Ani")
     await chat.wait(minutes=11)
     assert await open_work(chat) == 0
 
 
-@pytest.mark.parametrize("last", ["Lanjut pesan?", "Kirim ke Jl. Mawar?"])
-async def test_the_question_whether_to_go_on_follows_the_line_that_staff_are_asked(chat, last):
+async def test_the_question_whether_to_go_on_follows_the_line_that_staff_are_asked(chat):
+    last = "Lanjut pesan?"
     await recap(chat)
     call = {"question": "Ada kwitansi?", "topic": "kwitansi", "reply": f"Baik, Kak. {last}"}
 

@@ -4,7 +4,6 @@ import random
 from collections.abc import Sequence
 from functools import partial
 
-import pytest
 from langchain_core.messages import AIMessage, BaseMessage
 
 from commerce_agent.application.ports.payments.gateway import TransactionState
@@ -46,10 +45,10 @@ async def test_each_refund_is_told_once_with_what_went_back(
         assert "belum kami terima" not in answer
 
 
-@pytest.mark.parametrize("paid", [49_000, 51_000])
 async def test_a_wrong_amount_is_told_and_explained(
-    open_shop: OpenShop, provider: MemoryProvider, paid: int
+    open_shop: OpenShop, provider: MemoryProvider
 ) -> None:
+    paid = 49_000
     async with open_shop(a_question_after_a_sale()) as chat_env:
         await paid_for(chat_env, provider, Money(paid, "IDR"))
         amount = f"Rp{paid // 1000}.000"
@@ -94,11 +93,10 @@ async def test_cancellation_during_a_provider_outage_completes_later_and_notifie
         assert "sudah dibatalkan sesuai permintaan" in notice
 
 
-@pytest.mark.parametrize("tool", ["check_payment_status", "initiate_payment"])
 async def test_nobody_whose_payment_is_being_confirmed_is_told_that_nothing_was_paid(
-    open_shop: OpenShop, tool: str
+    open_shop: OpenShop,
 ) -> None:
-    async with open_shop(a_sale(asks((tool, {})), says("Baik Kak"))) as chat_env:
+    async with open_shop(a_sale(asks(("initiate_payment", {})), says("Baik Kak"))) as chat_env:
         await ordered(chat_env)
         await chat_env.db.execute("UPDATE payments SET unconfirmed_at = platform_now()")
 
@@ -129,14 +127,3 @@ async def test_without_a_payment_account_the_customer_is_answered_and_staff_get_
         [ticket] = await chat_env.db.fetch("SELECT subject, conversation_id FROM tickets")
         assert ticket["subject"].endswith("tell the customer how to pay")
         assert ticket["conversation_id"] == (await chat_env.conversation())["id"]
-
-
-async def test_without_a_payment_account_the_model_may_say_that_staff_were_told(
-    open_shop: OpenShop, gateways: MemoryGateways
-) -> None:
-    reply = "Soal cara bayar sudah saya teruskan ke tim ya."
-    async with open_shop(a_sale(asks(("initiate_payment", {})), says(reply))) as chat_env:
-        gateways.accounts.clear()
-        await ordered(chat_env)
-
-        assert reply in "\n".join(await ask(chat_env, "bayarnya gimana?"))

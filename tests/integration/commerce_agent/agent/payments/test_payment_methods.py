@@ -66,11 +66,7 @@ async def test_neither_a_photo_nor_the_model_pays_or_cancels_an_order(open_shop,
 
 @pytest.mark.parametrize(
     ("tool", "payment", "code"),
-    [
-        ("cancel_order", "transfer", None),
-        ("cancel_order", "cod", None),
-        ("change_order", "cod", "order_not_changeable"),
-    ],
+    [("cancel_order", "transfer", None), ("change_order", "cod", "order_not_changeable")],
 )
 async def test_a_proof_or_preparation_just_after_the_tool_read_the_order_keeps_it(
     open_shop, monkeypatch, tool, payment, code

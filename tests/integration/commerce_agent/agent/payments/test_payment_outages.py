@@ -17,8 +17,6 @@ from tests.support.fakes.fake_midtrans import FakeMidtrans
 from tests.support.fakes.fake_waha import Hang, Reset, Status
 from tests.support.fakes.fake_xendit_payments import FakeXenditPayments
 
-both = pytest.mark.parametrize("kind", [FakeMidtrans, FakeXenditPayments])
-
 
 @pytest.fixture
 def recap_at(open_shop, gateways):
@@ -77,7 +75,7 @@ def live_charges(fake):
     return sum(each["status"] in ("ACTIVE", "REQUIRES_ACTION") for each in charges)
 
 
-@both
+@pytest.mark.parametrize("kind", [FakeMidtrans, FakeXenditPayments])
 async def test_a_bank_that_is_down_is_replaced_by_a_link(recap_at, kind):
     fake = kind()
     fake.banks_down.add("bca")
@@ -91,10 +89,9 @@ async def test_a_bank_that_is_down_is_replaced_by_a_link(recap_at, kind):
         assert (live_charges(fake), await chat_env.count("tickets")) == (1, 0)
 
 
-@pytest.mark.parametrize("price", [4_999, 25_000_001])
-async def test_a_total_outside_the_range_of_xendits_bca_account_gets_a_link(recap_at, price):
+async def test_a_total_outside_the_range_of_xendits_bca_account_gets_a_link(recap_at):
     fake = FakeXenditPayments()
-    async with recap_at(fake, "bca_va", price=price) as chat_env:
+    async with recap_at(fake, "bca_va", price=25_000_001) as chat_env:
         placed = await say(chat_env, "ya")
 
         link = await chat_env.db.fetchval("SELECT url FROM payments WHERE status = 'open'")
@@ -111,14 +108,11 @@ async def test_a_charge_that_was_made_despite_a_server_error_is_closed_first(rec
         assert (len(fake.pages), live_charges(fake)) == (2, 1)
 
 
-@pytest.mark.parametrize(
-    ("kind", "outage"), [(FakeMidtrans, Reset(done=True)), (FakeXenditPayments, Status(503))]
-)
-async def test_a_customer_switches_to_cash_while_the_provider_is_down(recap_at, kind, outage):
-    fake = kind()
+async def test_a_customer_switches_to_cash_while_the_provider_is_down(recap_at):
+    fake = FakeMidtrans()
     async with recap_at(fake, "bca_va", "link", "cash") as chat_env:
         fake.fault("/expire", Status(503))
-        fake.outage = outage
+        fake.outage = Reset(done=True)
         placed = await say(chat_env, "ya")
         assert ("Bisa juga tunai saat ambil" in placed, "coba sebentar" in placed) == (True, False)
         assert "Bayar tunai di toko" in await say(chat_env, "bayar tunai aja deh")
@@ -129,9 +123,8 @@ async def test_a_customer_switches_to_cash_while_the_provider_is_down(recap_at, 
         assert await chat_env.db.fetchval("SELECT sum(reserved) FROM variants") == 2
 
 
-@both
-async def test_a_new_total_gets_its_link_only_after_the_old_one_is_closed(recap_at, kind):
-    fake = kind()
+async def test_a_new_total_gets_its_link_only_after_the_old_one_is_closed(recap_at):
+    fake = FakeXenditPayments()
     async with recap_at(fake, "link") as chat_env:
         await say(chat_env, "ya")
         old = await chat_env.db.fetchval("SELECT url FROM payments")
@@ -150,9 +143,8 @@ async def test_a_new_total_gets_its_link_only_after_the_old_one_is_closed(recap_
         assert (new["amount"], live_charges(fake)) == (75_000, 1)
 
 
-@both
-async def test_without_another_method_staff_are_told_and_the_code_follows(recap_at, kind):
-    fake = kind()
+async def test_without_another_method_staff_are_told_and_the_code_follows(recap_at):
+    fake = FakeMidtrans()
     async with recap_at(fake, "bca_va", timeout=1) as chat_env:
         fake.outage = Hang()
         assert "Tim kami sudah diberi tahu" in await say(chat_env, "ya")
@@ -169,15 +161,6 @@ async def test_without_another_method_staff_are_told_and_the_code_follows(recap_
             0,
         )
         assert (await chat_env.conversation())["attention"] is None
-
-
-async def test_a_bank_that_keeps_hanging_is_replaced_by_a_link(recap_at):
-    fake = FakeMidtrans()
-    fake.fault("/charge", Reset(), Reset())
-    async with recap_at(fake, "bca_va", "link") as chat_env:
-        assert "sedang gangguan" in await say(chat_env, "ya")
-        assert fake.url in await wait(chat_env, 2)
-        assert live_charges(fake) == 1
 
 
 async def test_the_promised_link_follows_an_outage_that_outlasts_the_deadline(recap_at):

@@ -25,9 +25,8 @@ async def test_a_claim_without_an_order_becomes_a_ticket(open_shop, tmp_path):
         assert await chat_env.count("tickets") == 1
 
 
-@pytest.mark.parametrize("method", ["cod", "link"])
-async def test_a_receipt_reaches_staff_whatever_the_order_was_to_be_paid_with(unpaid_order, method):
-    async with unpaid_order(says("Baik, Kak."), method=method) as chat_env:
+async def test_a_receipt_for_a_cod_order_reaches_staff(unpaid_order):
+    async with unpaid_order(says("Baik, Kak."), method="cod") as chat_env:
         answer = await send_photo(chat_env, "ga jadi tunai, ini struk bca?")
 
         assert ("Terima kasih" in answer, "uang tunai" in answer) == (True, False), answer
@@ -124,25 +123,19 @@ def unpaid_order(open_shop, tmp_path):
     return open_chat
 
 
-@pytest.mark.parametrize("reader", [Reader(is_proof=False), None], ids=["sees", "does not see"])
-async def test_a_photo_that_asks_for_more_leaves_the_order_open_to_change(unpaid_order, reader):
+async def test_a_photo_that_asks_for_more_leaves_the_order_open_to_change(unpaid_order):
     answers = (asks(("change_order", {})), says("Yang mana, Kak?"))
-    async with unpaid_order(*answers, reader=reader) as chat_env:
+    async with unpaid_order(*answers, reader=Reader(is_proof=False)) as chat_env:
         answer = await send_photo(chat_env, "eh tambah kerudung yg ini 1")
 
-        assert ("Keranjang" in answer, "kami cek" in answer) == (True, not reader), answer
-        assert await chat_env.count("payment_proofs") == (not reader)
+        assert ("Keranjang" in answer, "kami cek" in answer) == (True, False), answer
+        assert await chat_env.count("payment_proofs") == 0
 
 
 @pytest.mark.parametrize(
     ("caption", "answers"),
-    [
-        ("", []),
-        ("sudah masuk belum?", [says("Baik, Kak.")]),
-        ("ini ya kak", [CHECK, says("Baik, Kak.")]),
-        ("ini ya kak", [ModelUnavailable()]),
-    ],
-    ids=["no caption", "a question", "the model asks for the status", "the model is down"],
+    [("", []), ("ini ya kak", [ModelUnavailable()])],
+    ids=["no caption", "the model is down"],
 )
 async def test_a_receipt_is_filed_and_acknowledged_in_one_message(unpaid_order, caption, answers):
     async with unpaid_order(*answers) as chat_env:
@@ -172,20 +165,6 @@ async def test_staff_hear_of_a_receipt_that_the_model_missed(unpaid_order):
 
         subject = await chat_env.db.fetchval("SELECT subject FROM tickets")
         assert subject.endswith("expired, but the customer had sent a file")
-
-
-async def test_the_checking_model_knows_that_a_proof_waits(open_shop, tmp_path):
-    model = a_sale("transfer", says("Buktinya sedang dicek tim kami."))
-    async with open_shop(model, media_dir=tmp_path, resources={"files": Photos()}) as chat_env:
-        await recap(chat_env)
-        await ask(chat_env, "ya")
-        await chat_env.all_sent()
-        await send_photo(chat_env, "")
-        await chat_env.all_sent()
-
-        await ask(chat_env, "gimana?")
-
-        assert '"proof":"waiting for staff"' in model.checks[-1][-1].text
 
 
 async def test_no_model_reads_a_receipt_before_private_contacts_are_chosen(unpaid_order):

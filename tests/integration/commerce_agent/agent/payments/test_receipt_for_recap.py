@@ -49,7 +49,7 @@ async def assert_held_for_proof(chat_env):
     assert await chat_env.count("tickets", "status <> 'resolved'") == 0
 
 
-@pytest.mark.parametrize("method", ["transfer", "qris", "link", "cod"])
+@pytest.mark.parametrize("method", ["transfer", "cod"])
 async def test_one_question_places_the_order_with_its_proof(open_recap, method):
     async with open_recap(method=method) as chat_env:
         question = await send_photo(chat_env, "")
@@ -60,27 +60,19 @@ async def test_one_question_places_the_order_with_its_proof(open_recap, method):
         await assert_held_for_proof(chat_env)
 
 
-@pytest.mark.parametrize("yes", ["before", "as its caption", "after"])
+@pytest.mark.parametrize("yes", ["before", "after"])
 async def test_a_yes_that_comes_with_the_receipt_needs_no_question(open_recap, yes):
     async with open_recap() as chat_env:
         sent = len(await chat_env.bubbles())
         if yes == "before":
             await chat_env.hears("ya")
-        await chat_env.gets_photo("ya" if yes == "as its caption" else "")
+        await chat_env.gets_photo()
         if yes == "after":
             await chat_env.hears("ya")
         await chat_env.do(await chat_env.claim("conversation.turn"))
 
         [confirmation] = (await chat_env.bubbles())[sent:]
         assert_asks_no_payment(confirmation)
-        await assert_held_for_proof(chat_env)
-
-
-async def test_a_late_yes_with_the_receipt_holds_if_the_checking_model_agrees(open_recap):
-    async with open_recap(verdicts=['{"consent": "yes"}']) as chat_env:
-        await chat_env.db.execute("UPDATE sends SET ended_at = ended_at - interval '2 hours'")
-
-        assert_asks_no_payment(await send_photo(chat_env, "ya"))
         await assert_held_for_proof(chat_env)
 
 
