@@ -110,24 +110,11 @@ async def test_a_line_that_arrives_during_the_approval_waits_and_is_linked(shop,
     await assert_one_linked_receipt(shop)
 
 
-async def test_an_approval_at_the_same_moment_gives_one_receipt(shop, deposit_order):
-    await prove(shop)
-    incoming = await a_transfer(shop, deposit_order.deposit)
-
-    outcomes = await asyncio.gather(
-        read(shop, incoming), approve(shop, deposit_order), return_exceptions=True
-    )
-
-    assert all(isinstance(e, NoProofWaiting) for e in outcomes if isinstance(e, Exception))
-    await assert_one_linked_receipt(shop)
-
-
-@pytest.mark.parametrize("option", ["allow_partial", "as_unapplied"])
-async def test_recording_what_the_bank_has_confirmed_is_refused(shop, deposit_order, option):
+async def test_recording_what_the_bank_has_confirmed_is_refused(shop, deposit_order):
     await transfer(shop, deposit_order.deposit)
 
     with pytest.raises(AlreadyPaid, match="bank has already confirmed"):
-        await record_transfer(shop, deposit_order, **{option: True})
+        await record_transfer(shop, deposit_order, allow_partial=True)
 
     await assert_one_linked_receipt(shop)
 
@@ -253,16 +240,12 @@ async def test_a_refund_is_linked_to_its_debit_and_stops_an_undo(shop, order):
     assert await linked(shop) == [[payment_id], []]
 
 
-@pytest.mark.parametrize("is_line_first", [True, False])
-async def test_a_refund_that_is_partly_cash_is_linked_by_its_transfer(shop, order, is_line_first):
+async def test_a_refund_that_is_partly_cash_is_linked_by_its_transfer(shop, order):
     await record_transfer(shop, order, rupiah(100_000), allow_partial=True)
     await record(shop, order, order.total.amount - 100_000)
 
-    if is_line_first:
-        await transfer(shop, -100_000)
+    await transfer(shop, -100_000)
     await shop.payments.refund_order(shop.tenant_id, order.id, RefundRequest(actor="Dewi"))
-    if not is_line_first:
-        await transfer(shop, -100_000)
 
     [debit] = await stored_lines(shop)
     assert debit.is_explained

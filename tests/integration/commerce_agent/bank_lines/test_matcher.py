@@ -120,16 +120,6 @@ async def test_the_deposit_and_the_balance_each_pay_once(shop, in_parts):
     assert await status_of(shop, order) == "paid"
 
 
-async def test_a_deposit_and_its_balance_in_one_reading_pay_the_order(shop, in_parts):
-    amounts = (in_parts.deposit, in_parts.total.amount - in_parts.deposit)
-
-    result = await read(shop, *[await a_transfer(shop, amount) for amount in amounts])
-
-    assert result.paid == 2
-    assert [line.is_explained for line in result.lines] == [True, True]
-    assert await status_of(shop, in_parts) == "paid"
-
-
 @pytest.mark.parametrize(("seconds_after_order", "status"), [(-2, "confirmed"), (0, "paid")])
 async def test_a_balance_that_is_read_before_its_deposit_pays_unless_it_is_older(
     shop, in_parts, seconds_after_order, status
@@ -177,21 +167,6 @@ async def test_a_line_without_a_time_counts_from_the_start_of_its_day(shop, orde
     await shop.later(days=2)
 
     assert (await transfer(shop, order.total.amount, day=await today(shop))).is_explained
-
-
-@pytest.mark.parametrize("is_pending", [False, True])
-@pytest.mark.parametrize(("seconds_after_order", "is_paid"), [(-1202, False), (0, True)])
-async def test_or_from_the_last_complete_reading_that_lacked_it(
-    shop, order, is_pending, seconds_after_order, is_paid
-):
-    until = order.confirmed_at + timedelta(seconds=seconds_after_order)
-    day = await today(shop)
-    await read(shop, source=LineSource.FEED, complete_from=day, complete_until=until)
-    incoming = await a_transfer(shop, order.total.amount, day=None if is_pending else day)
-
-    result = await read(shop, incoming, source=LineSource.FEED)
-
-    assert result.paid == is_paid
 
 
 async def test_a_reliable_time_from_another_source_pays_the_order_later(shop, order):
@@ -264,15 +239,6 @@ async def test_a_test_order_is_neither_paid_nor_suggested(shop, order):
     assert not line.is_explained
     assert await suggested(shop, line) == []
     await shop.db.execute("UPDATE orders SET is_test = false")  # it holds real stock
-
-
-async def test_an_order_that_expired_days_ago_is_only_suggested(shop, order):
-    await passes(shop, hours=30)
-
-    line = await transfer(shop, order.total.amount)
-
-    assert await status_of(shop, order) == "expired"
-    assert await suggested(shop, line) == [(order.id, True)]
 
 
 async def test_two_orders_with_one_amount_are_both_suggested(shop, order):

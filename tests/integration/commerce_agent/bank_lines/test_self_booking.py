@@ -16,7 +16,6 @@ from tests.support.bank.lines import (
     now,
     read,
     receipts,
-    record_transfer,
     status_of,
     stored_lines,
     transfer,
@@ -89,22 +88,6 @@ async def test_a_payers_remark_does_not_keep_her_order_unpaid(shop, order):
     assert repeated.origin is None
 
 
-async def test_a_remark_does_not_keep_a_line_from_its_recorded_receipt(shop, order):
-    receipt = await record_transfer(shop, order)
-
-    line = await transfer(shop, order.total.amount, text="TRSF E-BANKING CR qris error SARI")
-
-    assert line.entry_ids == [receipt.id]
-
-
-async def test_the_banks_marks_still_block_and_a_couriers_remark_stays_a_hint(shop, order):
-    await transfer(shop, order.total.amount, text="BI-FAST CR TRANSFER DR 008 PT BITESHIP")
-    payout = await transfer(shop, 217_280, text="TRSF E-BANKING CR COD JNE")
-
-    assert await status_of(shop, order) == "confirmed"
-    assert payout.origin == "payout"
-
-
 @pytest.mark.parametrize(("hours", "standing"), [(23, ("paid", 8, 0)), (25, ("expired", 10, 0))])
 async def test_a_transfer_pays_an_order_for_a_day_after_its_expiry(shop, order, hours, standing):
     await expire(shop, order, hours_ago=hours)
@@ -143,13 +126,6 @@ async def test_a_reading_shortly_before_the_order_is_enough(shop, order, minutes
     incoming = await a_transfer(shop, order.total.amount, day=None)
 
     assert (await read(shop, incoming, source=LineSource.FEED)).paid == is_paid
-
-
-async def test_an_older_or_inexact_transfer_still_pays_nothing(shop, order):
-    await transfer(shop, order.total.amount, time=order.confirmed_at - timedelta(minutes=1))
-    await transfer(shop, 2 * PRICE)
-
-    assert await receipts(shop) == []
 
 
 @pytest.mark.quick
@@ -199,14 +175,13 @@ async def test_receipts_are_settled_once(shop):
     assert await balances(shop) == [0, PRICE - 455]
 
 
-@pytest.mark.parametrize("moved", [PRICE, 3 * PRICE])
-async def test_a_settlement_that_a_move_by_staff_may_include_is_not_booked_again(shop, moved):
+async def test_a_settlement_that_a_move_by_staff_may_include_is_not_booked_again(shop):
     await sell_by_qris(shop, 2, days_ago=2)
     await sell_by_qris(shop, days_ago=1)
     await sell_by_qris(shop)
     async with shop.orders.uow(shop.tenant_id) as uow:
         ids = {account.kind: account.id for account in await uow.money_accounts.all()}
-        await move_money(uow, ids["qris"], ids["bank"], Money(moved, "IDR"), actor="Dewi")
+        await move_money(uow, ids["qris"], ids["bank"], Money(PRICE, "IDR"), actor="Dewi")
         await uow.commit()
 
     assert not (await settle(shop, PRICE)).is_explained

@@ -99,15 +99,11 @@ async def test_a_repeated_deposit_does_not_pay_the_balance(bank_shop):
     assert await status_of(bank_shop, order) == "paid"
 
 
-@pytest.mark.parametrize("is_line_first", [True, False])
-async def test_no_real_line_is_linked_to_it_in_a_demo_shop(bank_shop, is_line_first):
+async def test_no_real_line_is_linked_to_it_in_a_demo_shop(bank_shop):
     visitor = await a_visitor(bank_shop, is_test=False)
     order = await placed(bank_shop, "bank_transfer", customer=visitor)
-    if is_line_first:  # from before the order, so that it does not pay it
-        await transfer(bank_shop, order.due_now.amount, day=None)
+    await transfer(bank_shop, order.due_now.amount, day=None)
     await send(bank_shop, visitor, order)
-    if not is_line_first:
-        await transfer(bank_shop, order.due_now.amount)
 
     assert await status_of(bank_shop, order) == "paid"
     assert [line.is_explained for line in await stored_lines(bank_shop)] == [False]

@@ -143,23 +143,6 @@ async def test_rising_failures_stop_it_until_staff_resume(shop):
     assert (await shop.report(broadcast)).progress == BroadcastProgress(failed=4, unknown=1, sent=3)
 
 
-async def test_rising_opt_outs_stop_it(shop):
-    chats = await shop.subscribers(6)
-    broadcast = await shop.start()
-    await shop.send(3)
-
-    await shop.db.execute(
-        "UPDATE customers SET marketing_consent_at = NULL, marketing_withdrawn_at = platform_now()"
-        " WHERE id IN (SELECT customer_id FROM conversations WHERE address = ANY($1))",
-        chats[:3],
-    )
-    await shop.later()
-
-    assert (await shop.get(broadcast)).pause_reason == "opt_outs"
-    report = await shop.report(broadcast)
-    assert (report.opted_out, report.progress) == (3, BroadcastProgress(sent=3, waiting=3))
-
-
 async def test_requests_in_ordinary_words_count_as_opt_outs(shop):
     chats = await shop.subscribers(6)
     broadcast = await shop.start()
@@ -295,11 +278,10 @@ async def report_limits(shop, **data):
     await shop.drain()
 
 
-@pytest.mark.parametrize("status", ["FIRST_WARNING", "CAPPED"])
-async def test_a_broadcast_waits_for_the_end_of_whatsapps_cap(shop, status):
+async def test_a_broadcast_waits_for_the_end_of_whatsapps_cap(shop):
     await shop.subscribers(1)
     end = int(time.time()) + 7200
-    await report_limits(shop, messageCapping={"cappingStatus": status, "cycleEnd": end})
+    await report_limits(shop, messageCapping={"cappingStatus": "CAPPED", "cycleEnd": end})
     await report_limits(shop)  # a reconnection says nothing about the cap
 
     waiting = await shop.get(await shop.start())

@@ -138,24 +138,25 @@ async def test_many_products_come_in_the_order_asked_for(
     assert await queries.get_many(tenant.id, []) == ()
 
 
-@pytest.mark.parametrize("limit", [0, -1, 201, 10**9])
-async def test_a_page_of_no_size_is_refused(database: Database, limit: int) -> None:
+async def test_a_page_of_no_size_is_refused(database: Database) -> None:
     tenant_id = TenantId(new_id())
-    for queries in (SqlProductQueries, SqlCustomerQueries, SqlChannelQueries):
+    for limit in [0, -1, 201, 10**9]:
+        for queries in (SqlProductQueries, SqlCustomerQueries, SqlChannelQueries):
+            with pytest.raises(BadLimit):
+                await queries(database).list(tenant_id, limit=limit)
         with pytest.raises(BadLimit):
-            await queries(database).list(tenant_id, limit=limit)
-    with pytest.raises(BadLimit):
-        await SqlTenantQueries(database).list(limit=limit)
+            await SqlTenantQueries(database).list(limit=limit)
 
 
-@pytest.mark.parametrize("cursor", ["x", "", "e30", encode_cursor(id="x"), encode_cursor(at="1")])
-async def test_a_cursor_of_no_list_is_refused(database: Database, cursor: str) -> None:
+async def test_a_cursor_of_no_list_is_refused(database: Database) -> None:
     tenant_id = TenantId(new_id())
-    for queries in (SqlProductQueries, SqlCustomerQueries, SqlChannelQueries):
+    cases = ["x", "", "e30", encode_cursor(id="x"), encode_cursor(at="1")]
+    for cursor in cases:
+        for queries in (SqlProductQueries, SqlCustomerQueries, SqlChannelQueries):
+            with pytest.raises(BadCursor):
+                await queries(database).list(tenant_id, cursor=cursor)
         with pytest.raises(BadCursor):
-            await queries(database).list(tenant_id, cursor=cursor)
-    with pytest.raises(BadCursor):
-        await SqlTenantQueries(database).list(cursor=cursor)
+            await SqlTenantQueries(database).list(cursor=cursor)
 
 
 async def test_customers_come_newest_first_with_their_addresses(
@@ -185,9 +186,14 @@ async def test_customers_come_newest_first_with_their_addresses(
     assert second.next_cursor is None
 
 
-@pytest.mark.parametrize(
-    ("search", "expected"),
-    [
+async def test_customers_are_found_by_part_of_name_or_number(
+    sql_shop: Shop, database: Database
+) -> None:
+    tenant = await sql_shop.a_tenant()
+    await sql_shop.customers.create(tenant.id, name="Siti Aminah", phone="081234567890")
+    await sql_shop.customers.create(tenant.id, name="100% Kopi")
+
+    cases = [
         ("siti", ["Siti Aminah"]),
         ("AMIN", ["Siti Aminah"]),
         ("0812-3456", ["Siti Aminah"]),
@@ -197,18 +203,11 @@ async def test_customers_come_newest_first_with_their_addresses(
         ("\0", ["100% Kopi", "Siti Aminah"]),
         ("  ", ["100% Kopi", "Siti Aminah"]),
         ("\\", []),
-    ],
-)
-async def test_customers_are_found_by_part_of_name_or_number(
-    sql_shop: Shop, database: Database, search: str, expected: list[str]
-) -> None:
-    tenant = await sql_shop.a_tenant()
-    await sql_shop.customers.create(tenant.id, name="Siti Aminah", phone="081234567890")
-    await sql_shop.customers.create(tenant.id, name="100% Kopi")
+    ]
+    for search, expected in cases:
+        page = await SqlCustomerQueries(database).list(tenant.id, CustomerFilter(search=search))
 
-    page = await SqlCustomerQueries(database).list(tenant.id, CustomerFilter(search=search))
-
-    assert [row.name for row in page.data] == expected
+        assert [row.name for row in page.data] == expected, search
 
 
 async def test_a_channel_shows_that_it_has_secrets_and_never_them(

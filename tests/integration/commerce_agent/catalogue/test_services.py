@@ -146,20 +146,20 @@ async def test_a_waha_channel_needs_a_server_and_a_simulator_none(shop: Shop) ->
     assert [c.name for c in await shop.channels.list(tenant.id)] == ["B"]
 
 
-@pytest.mark.parametrize("key", ["", "a\nb", "clé", "x" * 501])
-async def test_an_api_key_that_no_header_can_carry_is_refused(shop: Shop, key: str) -> None:
+async def test_an_api_key_that_no_header_can_carry_is_refused(shop: Shop) -> None:
     tenant = await shop.a_tenant()
 
-    with pytest.raises(BadText):
-        await shop.channels.create(
-            tenant.id,
-            kind=ChannelKind.WAHA,
-            name="A",
-            session="a",
-            base_url="http://waha:3000",
-            api_key=key,
-        )
-    assert await shop.channels.list(tenant.id) == ()
+    for key in ["", "a\nb", "clé", "x" * 501]:
+        with pytest.raises(BadText):
+            await shop.channels.create(
+                tenant.id,
+                kind=ChannelKind.WAHA,
+                name="A",
+                session="a",
+                base_url="http://waha:3000",
+                api_key=key,
+            )
+        assert await shop.channels.list(tenant.id) == (), key
 
 
 async def test_a_product_gets_its_shops_currency_or_none_is_made(shop: Shop) -> None:

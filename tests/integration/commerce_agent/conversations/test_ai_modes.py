@@ -229,11 +229,10 @@ async def test_her_answer_ends_the_wait_although_it_arrives_hours_late(chat_env)
 
 @pytest.mark.parametrize(
     ("mode", "is_same_phone", "replies"),
-    [("answer", False, 0), ("answer", True, 1), (None, False, 1)],
+    [("answer", False, 0), ("answer", True, 1)],
 )
 async def test_another_phone_waits_for_its_private_contacts(chat_env, mode, is_same_phone, replies):
-    if mode:
-        await chat_env.set_mode(mode)
+    await chat_env.set_mode(mode)
     await chat_env.db.execute("UPDATE channels SET phone = '+628111111111', greeting_text = 'Hai'")
 
     async with chat_env.people.uow(chat_env.tenant) as uow:

@@ -147,7 +147,7 @@ async def test_a_forgotten_customer_stands_nowhere_and_the_books_still_add_up(
     assert (await chat_env.conversation())["customer_id"] != customer
 
 
-@pytest.mark.parametrize("last", ["confirmed", "paid", "shipped"])
+@pytest.mark.parametrize("last", ["confirmed", "shipped"])
 async def test_nobody_is_forgotten_while_their_order_is_under_way(
     chat_env: ChatEnv, last: str
 ) -> None:

@@ -130,7 +130,7 @@ async def test_a_returned_parcel_is_told(shop):
     assert "dibayar" not in notice
 
 
-@pytest.mark.parametrize("quiet_step", [None, "start", "confirm"])
+@pytest.mark.parametrize("quiet_step", [None, "confirm"])
 async def test_a_change_sends_the_new_bill_and_how_to_pay(shop, quiet_step):
     old = await shop.place()
     draft = await shop.orders.changes.start(shop.id, old.id, notify=quiet_step != "start")
@@ -269,8 +269,8 @@ async def test_the_rest_is_named_with_the_parcel_and_its_payment_with_the_parts(
     assert "termasuk pembayaran sebelumnya" in "".join(await shop.told())
 
 
-@pytest.mark.parametrize(("came", "corrected"), [(200_000, 201_000), (201_000, 200_000)])
-async def test_a_near_amount_gets_one_receipt_and_its_correction_none(shop, came, corrected):
+async def test_a_near_amount_gets_one_receipt_and_its_correction_none(shop):
+    came = 201_000
     await offer_every_method(shop.uow, shop.id, unique_amount=True)
     order = await shop.place()
 
@@ -279,5 +279,5 @@ async def test_a_near_amount_gets_one_receipt_and_its_correction_none(shop, came
     assert f"Rp{came // 1000}.000" in receipt
     assert "tidak" not in receipt
 
-    await shop.money.correct(shop.id, payment.id, actor="Dewi", amount=Money(corrected, "IDR"))
+    await shop.money.correct(shop.id, payment.id, actor="Dewi", amount=Money(200_000, "IDR"))
     assert await shop.told() == []

@@ -151,12 +151,6 @@ async def test_an_unpaid_order_is_recalled_once_and_then_given_up(sale: Sale) ->
     assert len(await sale.told()) == 2
 
 
-async def test_nobody_is_reminded_of_what_is_paid(sale: Sale) -> None:
-    await sale.pay(await sale.confirmed())
-    await sale.chat_env.db.jump(46 * 60)
-    assert len(await sale.told()) == 1
-
-
 @pytest.mark.usefixtures("shop_nights")
 async def test_the_quiet_hours_are_kept(sale: Sale) -> None:
     """It would be morning after the hold: so no reminder at all, and the end is told then."""

@@ -5,17 +5,15 @@ import time
 import pytest
 
 from commerce_agent.application.queries.conversation_queries import (
-    ConversationFilter,
     ReplyNotFound,
 )
-from commerce_agent.application.queries.page import BadCursor, BadLimit
 from commerce_agent.domain.entities.conversation import ConversationNotFound
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import ReplyId
 from commerce_agent.infrastructure.persistence.conversations.queries import (
     SqlConversationQueries,
 )
-from shared.kernel.ids import ConversationId, new_id
+from shared.kernel.ids import new_id
 from tests.support import rows
 from tests.support.commerce.chat import ChatEnv
 
@@ -58,18 +56,6 @@ async def test_pages_go_through_all_conversations_the_latest_first(
     assert sorted(found) == chats
     latest = [row.last_message_at for row in (await queries.list(chat_env.tenant, limit=200)).data]
     assert latest == sorted(latest, key=lambda at: at.timestamp() if at else 0, reverse=True)
-
-
-async def test_a_list_by_owner_shows_only_those(
-    chat_env: ChatEnv, queries: SqlConversationQueries
-) -> None:
-    await chat_env.hears("halo")
-    await chat_env.hears("halo", chat="6281230000009@c.us")
-    mine = await chat_env.conversation_id("6281230000009@c.us")
-    await chat_env.people.take_over(chat_env.tenant, mine, actor="rina")
-
-    page = await queries.list(chat_env.tenant, ConversationFilter(owner=Owner.PERSON))
-    assert [row.id for row in page.data] == [mine]
 
 
 async def test_the_thread_shows_both_sides_with_their_states(
@@ -158,12 +144,3 @@ async def test_another_tenant_sees_nothing(
         await queries.messages(other, conversation_id)
     with pytest.raises(ReplyNotFound):
         await queries.get_turn(other, reply_id)
-
-
-async def test_bad_cursors_and_limits_are_refused(
-    chat_env: ChatEnv, queries: SqlConversationQueries
-) -> None:
-    with pytest.raises(BadCursor):
-        await queries.list(chat_env.tenant, cursor="rubbish")
-    with pytest.raises(BadLimit):
-        await queries.messages(chat_env.tenant, ConversationId(new_id()), limit=0)

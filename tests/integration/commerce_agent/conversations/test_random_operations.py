@@ -183,7 +183,9 @@ async def everything_was_done_once(chat_env: ChatEnv) -> None:
         assert said - numbers <= revoked, "a message is answered and not marked so"
 
 
-@pytest.mark.parametrize("seed", range(8))
+@pytest.mark.parametrize(
+    "seed", [*range(2), *(pytest.param(each, marks=pytest.mark.whole) for each in range(2, 8))]
+)
 async def test_random_operations_leave_every_message_answered_once(
     chat_env: ChatEnv, seed: int
 ) -> None:

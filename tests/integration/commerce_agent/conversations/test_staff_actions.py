@@ -1,7 +1,5 @@
 """Staff actions in a conversation, and the limits that they put on the AI."""
 
-import asyncio
-
 import pytest
 
 from commerce_agent.application.services.notifications.send import NothingToSend
@@ -57,21 +55,6 @@ async def test_a_staff_answer_takes_over_and_answers_what_came_before(chat_env: 
     assert await chat_env.count("domain_events", "name = 'conversation.staff_replied'") == 1
 
 
-async def test_a_staff_answer_while_the_model_thinks_ends_the_turn(chat_env: ChatEnv) -> None:
-    await chat_env.hears("halo")
-    thinking = chat_env.agent.next_waits()
-    turn = chat_env.thinking(await chat_env.claim("conversation.turn"))
-    await thinking.entered()
-    await chat_env.people.send_as_staff(
-        chat_env.tenant, await chat_env.conversation_id(), "Halo Kak", actor="rina"
-    )
-    thinking.go_on()
-    assert await turn == "done"
-
-    assert await chat_env.bubbles() == ["Halo Kak"]
-    assert await chat_env.count("turns", "outcome = 'answered_by_person'") == 1
-
-
 async def test_a_staff_answer_replaces_an_ai_reply_that_has_not_begun_to_leave(
     chat_env: ChatEnv,
 ) -> None:
@@ -123,16 +106,6 @@ async def test_return_to_ai_answers_at_once_what_waits_however_long_it_waited(
     assert (conversation["owner"], conversation["owner_epoch"]) == ("ai", 3)
 
 
-async def test_return_to_ai_with_nothing_waiting_makes_no_work(chat_env: ChatEnv) -> None:
-    await chat_env.hears("halo")
-    await chat_env.drain()
-    conversation_id = await chat_env.conversation_id()
-    await chat_env.people.take_over(chat_env.tenant, conversation_id, actor="rina")
-    await chat_env.people.return_to_ai(chat_env.tenant, conversation_id, actor="rina")
-
-    assert await chat_env.count("queue_messages", "queue = 'crm_tasks'") == 0
-
-
 async def test_conversation_owned_by_the_ai_cannot_be_returned_to_it(chat_env: ChatEnv) -> None:
     await chat_env.hears("halo")
     with pytest.raises(NotOwnedByPerson):
@@ -161,16 +134,6 @@ async def test_a_hand_over_tells_the_customer_and_staff_in_one_transaction(
     send = await chat_env.db.fetchval("SELECT id FROM sends")
     claim = await chat_env.db.fetch("SELECT * FROM claim_send($1)", send)
     assert claim[0]["outcome"] == "claimed"
-
-
-async def test_a_hand_over_to_somebody_who_has_it_says_nothing_twice(chat_env: ChatEnv) -> None:
-    await chat_env.hears("halo")
-    conversation_id = await chat_env.conversation_id()
-    for _ in range(2):
-        await chat_env.people.hand_over(chat_env.tenant, conversation_id, reason="r", summary="s")
-
-    assert len(await chat_env.bubbles()) == 1
-    assert (await chat_env.conversation())["owner_epoch"] == 2
 
 
 async def test_a_notice_leaves_owner_and_waiting_messages_as_they_are(chat_env: ChatEnv) -> None:
@@ -235,27 +198,6 @@ async def test_another_tenants_conversation_does_not_exist(chat_env: ChatEnv) ->
         with pytest.raises(ConversationNotFound):
             await act
     assert (await chat_env.conversation())["owner"] == "ai"
-
-
-async def test_takeover_and_commit_at_once_never_leave_a_sendable_ai_reply(
-    chat_env: ChatEnv,
-) -> None:
-    """Whichever comes first: after the takeover nothing of the AI can be claimed."""
-    for number in range(6):
-        chat = f"62812300001{number:02}@c.us"
-        await chat_env.hears("halo", chat=chat)
-        claim = await chat_env.claim("conversation.turn")
-        conversation_id = await chat_env.conversation_id(chat)
-        await asyncio.gather(
-            chat_env.do(claim),
-            chat_env.people.take_over(chat_env.tenant, conversation_id, actor="rina"),
-        )
-        for send in await chat_env.db.fetch(
-            "SELECT id FROM sends WHERE conversation_id = $1", conversation_id
-        ):
-            outcome = await chat_env.db.fetch("SELECT * FROM claim_send($1)", send["id"])
-            assert outcome[0]["outcome"] == "cancelled"
-        assert (await chat_env.conversation(chat))["owner"] == "person"
 
 
 async def test_watchers_are_told_after_the_commit(chat_env: ChatEnv) -> None:

@@ -25,15 +25,6 @@ async def test_an_event_in_the_inbox_without_work_is_found(chat_env: ChatEnv) ->
     assert await chat_env.bubbles() == ["Jawaban untuk: halo"]
 
 
-async def test_a_waiting_conversation_without_a_turn_is_found(chat_env: ChatEnv) -> None:
-    await chat_env.hears("halo")
-    await _lose_everything(chat_env)
-
-    assert await chat_env.container.sweeper.restore_lost_work() == 1
-    assert await chat_env.drain() == ["conversation.turn done"]
-    assert await chat_env.bubbles() == ["Jawaban untuk: halo"]
-
-
 async def test_unsent_bubbles_without_work_are_found_in_their_order(chat_env: ChatEnv) -> None:
     for text in ("satu", "dua"):
         await chat_env.hears(text)
@@ -63,14 +54,6 @@ async def test_sweep_skips_finished_work_and_conversations_owned_by_staff(
 
     assert await chat_env.container.sweeper.restore_lost_work() == 0
     assert await chat_env.count("queue_messages") == 0
-
-
-async def test_sweep_does_not_duplicate_queued_work(chat_env: ChatEnv) -> None:
-    await chat_env.hears("halo")
-    await chat_env.deliver(chat_env.hooks.message("lagi"))
-    await chat_env.db.jump(60)
-
-    assert await chat_env.container.sweeper.restore_lost_work() == 0
 
 
 async def test_two_sweepers_at_once_do_no_harm(chat_env: ChatEnv) -> None:

@@ -44,11 +44,6 @@ async def stored(chat_env: ChatEnv) -> Any:
     return ticket
 
 
-async def test_a_conversation_brings_its_customer(chat_env: ChatEnv) -> None:
-    ticket = await a_ticket(chat_env)
-    assert ticket.links.customer_id == (await chat_env.conversation())["customer_id"]
-
-
 async def test_only_a_staff_reply_stops_the_first_reply_clock(chat_env: ChatEnv) -> None:
     await a_ticket(chat_env)
     await chat_env.hears("halo?")

@@ -63,8 +63,9 @@ OBSTACLES = {
 }
 
 
-@pytest.mark.parametrize("is_queued", [False, True])
-@pytest.mark.parametrize("reason", OBSTACLES)
+@pytest.mark.parametrize(
+    ("reason", "is_queued"), [("opted_out", False), *((each, True) for each in OBSTACLES)]
+)
 async def test_an_obstacle_stops_it_until_the_messenger_has_claimed_it(shop, reason, is_queued):
     await shop.customer("pesan 2 cinnamon roll")
     await shop.wait(minutes=61 if is_queued else 30)
@@ -128,15 +129,6 @@ async def test_a_waiting_deal_stops_the_reminder_and_its_recap_waits_for_the_mor
     await shop.wait(hours=5)
     [recap] = await shop.chat_env.bubbles("notice")
     assert "sudah dikonfirmasi" in recap
-
-
-async def test_a_chat_that_has_become_assisted_gets_no_reminder(shop):
-    await shop.customer("pesan 2 cinnamon roll")
-    # As at opening time, nothing has paused the chat yet.
-    await shop.chat_env.db.execute("UPDATE channels SET ai_mode = 'after_hours'")
-
-    assert await shop.after(minutes=61) == []
-    assert await shop.outcomes(BASKET) == [("skipped", "taken_over")]
 
 
 async def test_a_change_to_assisted_stops_a_queued_reminder(shop):

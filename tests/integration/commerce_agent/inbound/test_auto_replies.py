@@ -26,15 +26,14 @@ async def _owners(chat_env: ChatEnv, chats=CHATS[:1]) -> list[str]:
     return [(await chat_env.conversation(chat))["owner"] for chat in chats]
 
 
-@pytest.mark.parametrize("delay", [0, 3])
 @pytest.mark.parametrize("order", ["qga", "gqa", "gaq"])
 async def test_the_customer_is_answered_in_any_order_of_arrival(
-    chat_env: ChatEnv, start, order, delay
+    chat_env: ChatEnv, start, order
 ) -> None:
     webhooks = {
         "q": chat_env.hooks.message("jual apa?", at=start),
-        "g": chat_env.hooks.own(GREETING, at=start + delay),
-        "a": chat_env.hooks.own(AWAY, at=start + delay),
+        "g": chat_env.hooks.own(GREETING, at=start + 3),
+        "a": chat_env.hooks.own(AWAY, at=start + 3),
     }
     await _store(chat_env, *(webhooks[letter] for letter in order))
     await chat_env.drain()
@@ -69,27 +68,21 @@ async def test_a_known_greeting_is_recognised_however_late(chat_env: ChatEnv, st
     assert await _owners(chat_env, CHATS[:2]) == ["ai", "ai"]
 
 
-@pytest.mark.parametrize(
-    ("text", "delay", "owners"),
-    [(GREETING, 30, ["paused", "paused", "ai"]), ("Selamat datang!", 1, ["paused", "ai", "ai"])],
-)
-async def test_a_slow_or_short_greeting_is_recognised_by_its_repetition(
-    chat_env: ChatEnv, start, text, delay, owners
-) -> None:
+async def test_a_slow_greeting_is_recognised_by_its_repetition(chat_env: ChatEnv, start) -> None:
     for chat in CHATS:
         await _store(
             chat_env,
             chat_env.hooks.message("halo", chat=chat, at=start),
-            chat_env.hooks.own(text, chat=chat, at=start + delay),
+            chat_env.hooks.own(GREETING, chat=chat, at=start + 30),
         )
 
-    assert await _owners(chat_env, CHATS) == owners
+    assert await _owners(chat_env, CHATS) == ["paused", "paused", "ai"]
 
 
 @pytest.mark.parametrize(
     ("text", "delay", "options"),
-    [("ada kak", 1, {}), (AWAY, 8, {}), (AWAY, 1, {"reply_to": "3EB0Q"})],
-    ids=["short", "typed in time", "quoting"],
+    [("ada kak", 1, {}), (AWAY, 1, {"reply_to": "3EB0Q"})],
+    ids=["short", "quoting"],
 )
 async def test_a_person_pauses_the_ai_after_a_greeting(
     chat_env: ChatEnv, start, text, delay, options

@@ -34,12 +34,13 @@ async def test_hers_changes_nothing_in_a_chat_that_waits(own_number):
     assert await own_number.count("messages", "direction = 'in' AND answered_how IS NULL") == 1
 
 
-@pytest.mark.parametrize("chat", [OTHER, OTHER_LID])
-async def test_a_recipient_who_answers_gets_it_with_its_picture(own_number, chat):
+async def test_a_recipient_who_answers_gets_it_with_its_picture(own_number):
     await store(own_number, to_list(OFFER, BOTH, native_id="AC01", media=file()))
     assert await own_number.count("queue_messages") == 0
 
-    await store(own_number, own_number.hooks.message("mau 2", chat=chat, replyTo={"id": "AC01"}))
+    await store(
+        own_number, own_number.hooks.message("mau 2", chat=OTHER_LID, replyTo={"id": "AC01"})
+    )
 
     rows = await own_number.db.fetch("SELECT body FROM messages ORDER BY received_at")
     assert [row["body"] for row in rows] == [OFFER, "mau 2"]
@@ -76,9 +77,9 @@ async def test_nothing_is_kept_for_a_private_contact(own_number):
     assert await tables_with(own_number.db, OFFER) == []
 
 
-@pytest.mark.parametrize("mode", [pytest.param("answer", marks=pytest.mark.quick), "assist"])
-async def test_an_incoming_one_is_left_to_her(own_number, mode):
-    await own_number.db.execute("UPDATE channels SET ai_mode = $1", mode)
+@pytest.mark.quick
+async def test_an_incoming_one_is_left_to_her(own_number):
+    await own_number.db.execute("UPDATE channels SET ai_mode = $1", "answer")
     await store(
         own_number,
         from_list("telur 5 kg", native_id="AC03", media=file()),

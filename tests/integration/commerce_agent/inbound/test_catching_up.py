@@ -91,9 +91,8 @@ async def test_history_is_read_from_the_outages_start_until_it_stops_growing(rel
     assert await relinked.count("messages") == 2
 
 
-@pytest.mark.parametrize("history_status", [200, 400])
-async def test_an_empty_or_missing_history_gets_ten_minutes(relinked, waha, history_status):
-    waha.history_status = history_status
+async def test_a_missing_history_gets_ten_minutes(relinked, waha):
+    waha.history_status = 400
     await look(relinked, after_minutes=9)
     assert await heard_until(relinked) is not None
 

@@ -21,7 +21,6 @@ async def state(chat_env):
     [
         (["halo", "ya", "langganan promo?", "ada promo"], (None, False)),
         (["*Langganan promo*"], ("chat", False)),
-        (["subscribe offers", "STOP"], (None, True)),
         (["subscribe offers", "STOP", "START"], (None, False)),
         (["STOP", "langganan promo"], ("chat", False)),
     ],

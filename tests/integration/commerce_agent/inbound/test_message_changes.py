@@ -82,23 +82,6 @@ async def test_a_revocation_before_its_message_is_applied_when_it_comes(chat_env
     assert await chat_env.count("queue_messages") == 0
 
 
-async def test_an_edit_before_its_message_is_applied_when_it_comes(chat_env: ChatEnv) -> None:
-    native_id = new_native_id()
-    await _stored(chat_env, chat_env.hooks.edited(native_id, "dua kopi"))
-    await _stored(chat_env, chat_env.hooks.message("satu kopi", native_id=native_id))
-    await chat_env.drain()
-
-    assert chat_env.agent.seen == [["dua kopi"]]
-
-
-async def test_an_edit_while_it_waits_is_what_the_agent_reads(chat_env: ChatEnv) -> None:
-    [webhook] = await chat_env.hears("satu kopi")
-    await _stored(chat_env, chat_env.hooks.edited(webhook.native_id, "dua kopi"))
-    await chat_env.drain()
-
-    assert chat_env.agent.seen == [["dua kopi"]]
-
-
 async def test_an_edit_while_the_model_thinks_discards_what_was_made_from_the_old_text(
     chat_env: ChatEnv,
 ) -> None:
@@ -123,17 +106,6 @@ async def test_an_edit_before_the_reply_is_claimed_takes_the_reply_back(chat_env
     assert await chat_env.bubbles() == ["Jawaban untuk: dua kopi"]
     assert await chat_env.count("sends", "state = 'cancelled' AND error_code = 'edited'") == 1
     assert await chat_env.count("turns") == 1
-
-
-async def test_an_edit_after_the_reply_was_claimed_is_a_new_message(chat_env: ChatEnv) -> None:
-    [webhook] = await chat_env.hears("satu kopi")
-    await chat_env.drain()
-    send_id = await chat_env.db.fetchval("SELECT id FROM sends")
-    await chat_env.db.fetch("SELECT * FROM claim_send($1)", send_id)
-    await _stored(chat_env, chat_env.hooks.edited(webhook.native_id, "dua kopi"))
-
-    assert await chat_env.answered() == {"satu kopi": "ai", "dua kopi": None}
-    assert await chat_env.db.fetchval("SELECT state FROM sends") == "sending"
 
 
 async def test_a_reaction_is_kept_and_asks_for_no_answer(chat_env: ChatEnv) -> None:

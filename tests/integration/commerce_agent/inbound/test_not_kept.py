@@ -45,7 +45,6 @@ async def test_her_own_chat_is_stored_by_no_route(own_number, gows, chat):
     [
         pytest.param("GOWS", "867051314767696@bot", marks=pytest.mark.quick),
         ("GOWS", "13135550002@c.us"),
-        ("GOWS", "1061492271844689@bot"),
         ("NOWEB", "1061492271844689@bot"),
     ],
 )

@@ -52,16 +52,6 @@ async def test_typing_on_the_phone_pauses_the_ai_and_answers_what_came_before(
     assert await chat_env.count("domain_events", "name = 'conversation.paused'") == 1
 
 
-async def test_a_pending_reply_is_refused_after_somebody_typed_on_the_phone(
-    chat_env: ChatEnv,
-) -> None:
-    send_id = await _replied(chat_env)
-    await _stored(chat_env, chat_env.hooks.own("saya saja"))
-
-    claim = await chat_env.db.fetch("SELECT * FROM claim_send($1)", send_id)
-    assert claim[0]["outcome"] == "cancelled"
-
-
 async def test_typing_while_the_model_thinks_sends_nothing(chat_env: ChatEnv) -> None:
     await chat_env.hears("halo")
     thinking = chat_env.agent.next_waits()

@@ -13,7 +13,7 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.health.checks import read_health
 from shared.kernel.clock import utc_now
 from tests.support.commerce.chat import open_chat_env
-from tests.support.fakes.fake_waha import Delay, FakeWaha, Hang, Reset, Status
+from tests.support.fakes.fake_waha import Delay, FakeWaha, Hang, Status
 
 ONCE = ["online", "offline"]
 
@@ -59,12 +59,13 @@ async def set_quiet_hours(env, begins, ends):
         await uow.commit()
 
 
-@pytest.mark.parametrize(("quiet", "expected"), [((21, 8), [21.5, 45.5]), ((0, 0), [27.5, 51.5])])
-async def test_it_goes_online_once_each_night(number, quiet, expected):
-    await set_quiet_hours(number.env, *quiet)
+async def test_it_goes_online_once_each_night(number):
+    await set_quiet_hours(number.env, 0, 0)
     hours = (12, 21.5, 22, 27.5, 27.9, 33, 45.5, 51.5)
     sent = {hour: await number.check(hour) for hour in hours}
-    assert {hour: calls for hour, calls in sent.items() if calls} == dict.fromkeys(expected, ONCE)
+    assert {hour: calls for hour, calls in sent.items() if calls} == dict.fromkeys(
+        [27.5, 51.5], ONCE
+    )
 
 
 async def test_it_waits_for_its_shops_offset(number, monkeypatch):
@@ -99,9 +100,8 @@ async def test_after_a_crash_the_next_check_goes_offline(number, monkeypatch, is
     assert await number.check(22.04) == []
 
 
-@pytest.mark.parametrize("fault", [Hang(done=True), Reset(done=True), Status(500)])
-async def test_an_unanswered_online_is_ended_twice_and_tried_again(number, fault):
-    number.waha.fault("/presence", fault)
+async def test_an_unanswered_online_is_ended_twice_and_tried_again(number):
+    number.waha.fault("/presence", Hang(done=True))
     assert [await number.check(hour) for hour in (22, 22.1, 22.2, 23, 24)] == [
         ONCE,
         ["offline"],

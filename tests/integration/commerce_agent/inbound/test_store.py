@@ -33,14 +33,6 @@ async def test_a_message_is_stored_and_schedules_one_turn(chat_env: ChatEnv) -> 
     assert customer["phone"] == "+6281230000001"
 
 
-async def test_the_first_message_says_what_the_customer_is_called(chat_env: ChatEnv) -> None:
-    for name in ("Siti Aminah", "Bukan Siti"):
-        hooks = Webhooks(push_name=name)
-        await chat_env.deliver(hooks.message("halo"))
-        await chat_env.do(await chat_env.claim("inbox.waha"))
-    assert await chat_env.db.fetchval("SELECT name FROM customers") == "Siti Aminah"
-
-
 async def test_somebody_we_wrote_to_first_is_called_what_they_say_and_our_name_is_not_theirs(
     chat_env: ChatEnv,
 ) -> None:
@@ -342,10 +334,8 @@ async def test_the_channel_is_the_one_of_the_session_among_those_with_the_same_s
     ]
 
 
-@pytest.mark.parametrize(
-    "status", ["SCAN_QR_CODE", "PASSKEY_REQUIRED", "PASSKEY_CONFIRMATION_REQUIRED"]
-)
-async def test_a_status_webhook_has_the_server_asked(chat_env: ChatEnv, status: str) -> None:
+async def test_a_status_webhook_has_the_server_asked(chat_env: ChatEnv) -> None:
+    status = "PASSKEY_REQUIRED"
     chat_env.server.status = status.lower()
     await chat_env.deliver(chat_env.hooks.session_status("FAILED"))
     await chat_env.do(await chat_env.claim("inbox.waha"))

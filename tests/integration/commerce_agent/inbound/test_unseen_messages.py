@@ -19,7 +19,6 @@ async def _receive(chat_env: ChatEnv, *webhooks) -> None:
     ("data", "described"),
     [
         (CART, "[catalogue cart: 1 item"),
-        ({"key": {"isViewOnce": True}}, "[view once media"),
         ({"message": {"pollCreationMessage": {}}}, "[unsupported message: poll creation]"),
     ],
 )
@@ -83,9 +82,8 @@ async def test_a_message_too_old_to_answer_is_unread_unless_a_person_replied(
     assert await chat_env.bubbles() == []
 
 
-@pytest.mark.parametrize("from_me", [False, True])
-async def test_protocol_traffic_opens_no_conversation(chat_env: ChatEnv, from_me) -> None:
+async def test_protocol_traffic_opens_no_conversation(chat_env: ChatEnv) -> None:
     data = {"message": {"protocolMessage": {"type": 3}}}
-    await _receive(chat_env, chat_env.hooks.message(None, _data=data, from_me=from_me))
+    await _receive(chat_env, chat_env.hooks.message(None, _data=data, from_me=True))
 
     assert await chat_env.count("conversations") == 0

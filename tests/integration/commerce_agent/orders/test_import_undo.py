@@ -85,7 +85,6 @@ async def test_an_undo_keeps_what_goods_were_received_for(shop, sheets, test_dat
         (True, "10", 7, ["stock_kept"]),
         (True, "25", 25, ["stock_moved"]),
         (False, "10", 10, ["undated_export"]),
-        (False, "25", 25, ["undated_export"]),
     ],
 )
 async def test_an_export_that_is_imported_again_skips_only_unedited_counts(

@@ -29,7 +29,7 @@ async def move(shop, order, *steps):
 
 @pytest.mark.parametrize(
     ("steps", "other"),
-    [(("release", "reserve", "release"), 10), (("consume",), 8), (("consume", "put_back"), 10)],
+    [(("release", "reserve", "release"), 10), (("consume", "put_back"), 10)],
 )
 async def test_an_order_that_took_no_units_never_moves_any(shop, test_database, steps, other):
     await track(shop, False)

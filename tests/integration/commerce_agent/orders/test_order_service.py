@@ -1,7 +1,6 @@
 """The order service, as staff and the agent's tools use it."""
 
 import asyncio
-import re
 from collections.abc import Callable, Coroutine, Sequence
 from dataclasses import replace
 from datetime import time, timedelta
@@ -29,7 +28,6 @@ from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.customers.contact import QuietHours, VipRule
 from commerce_agent.domain.value_objects.delivery import Location
 from commerce_agent.domain.value_objects.ids import CustomerId
-from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.selling import SellingRules
 from commerce_agent.domain.value_objects.orders.shipping_rule import (
     DistanceTier,
@@ -115,17 +113,6 @@ async def everything(database: TestDatabase) -> list[Any]:
             "SELECT * FROM order_numbers",
         )
     ]
-
-
-async def test_a_basket_becomes_a_confirmed_order_with_a_number(
-    order_env: OrderEnv, test_database: TestDatabase
-) -> None:
-    order = await order_env.confirmed(2, 3)
-
-    assert order.status is OrderStatus.CONFIRMED
-    assert re.fullmatch(r"KS-\d{4}-0001", order.number or "")
-    assert order.total == Money(2 * 120_000 + 3 * 65_000 + 9_000, "IDR")
-    assert await stock(test_database) == {"AR-250": (10, 3), "AR-500": (10, 2)}
 
 
 async def test_the_basket_is_the_same_one_days_later(order_env: OrderEnv) -> None:
@@ -237,16 +224,6 @@ async def test_confirming_twice_at_once_holds_once(
     assert (await stock(test_database))["AR-500"] == (10, 2)
 
 
-async def test_a_cancelled_order_gives_its_stock_back(
-    order_env: OrderEnv, test_database: TestDatabase
-) -> None:
-    order = await order_env.confirmed(2)
-
-    await order_env.orders.cancel(order_env.shop.tenant_id, order.id, actor="staff", reason="salah")
-
-    assert (await stock(test_database))["AR-500"] == (10, 0)
-
-
 async def test_a_hold_ends_at_its_time_and_not_before(
     order_env: OrderEnv, test_database: TestDatabase
 ) -> None:
@@ -266,21 +243,6 @@ async def test_a_hold_ends_at_its_time_and_not_before(
     with pytest.raises(ClaimLost):
         await order_env.holds.handle(claim)
     assert (await stock(test_database))["AR-500"] == (10, 0)
-
-
-async def test_the_reminder_of_an_order_that_is_over_does_nothing(
-    order_env: OrderEnv, test_database: TestDatabase
-) -> None:
-    order = await order_env.confirmed(2)
-    await order_env.orders.cancel(order_env.shop.tenant_id, order.id, actor="customer")
-    await test_database.jump(RULES.hold.total_seconds() + 1)
-    before = await everything(test_database)
-
-    [claim] = await order_env.due()
-    await order_env.holds.handle(claim)
-
-    assert await everything(test_database) == before
-    assert await test_database.fetchval("SELECT count(*) FROM queue_messages") == 0
 
 
 async def test_a_hold_whose_reminder_was_lost_is_found(

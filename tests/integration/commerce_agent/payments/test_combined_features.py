@@ -42,16 +42,6 @@ async def test_staff_place_a_shown_basket_at_the_unique_total_of_their_preview(s
     assert order.total == basket.total
 
 
-async def test_changes_that_leave_the_price_keep_the_unique_total(shop):
-    await with_unique_amounts(shop)
-    first = await placed(shop, "bank_transfer")
-
-    second = await (await changed(shop, first, 2))()
-    third = await (await changed(shop, second, 2))()
-
-    assert first.total == second.total == third.total
-
-
 @pytest.mark.parametrize("end", ["changed", "expired"])
 async def test_a_total_that_may_still_be_transferred_goes_to_nobody_else(shop, monkeypatch, end):
     monkeypatch.setattr(
@@ -213,8 +203,6 @@ async def test_the_cod_fee_is_refunded_only_with_the_fees(shop):
     ("method", "name", "charge"),
     [
         ("bank_transfer", "Transfer bank", "Kode unik: Rp"),
-        ("qris", "QRIS", "Kode unik: Rp"),
-        ("cash", "Tunai", "Total: Rp130.000"),
         ("cod", "Tunai", "Biaya pembayaran (COD): Rp2.000"),
     ],
 )

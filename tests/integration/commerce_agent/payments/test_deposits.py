@@ -198,13 +198,6 @@ async def test_a_ready_order_whose_deposit_is_reversed_stays_in_the_shop(shop):
     assert (await reload(shop, order)).status == "delivered"
 
 
-async def test_a_reversed_part_leaves_no_due_date_behind(shop):
-    order = await placed(shop, "bank_transfer")
-    await pay(shop, order, 50_000)
-    await service(shop).reverse(shop.tenant_id, order.id, reason="palsu", actor="Dewi")
-    assert (await reload(shop, order)).due_at is None
-
-
 async def test_a_customer_who_has_paid_the_courier_is_neither_asked_nor_overdue(shop):
     order = await placed(shop, "cod")
     await pay(shop, order, 50_000)

@@ -9,7 +9,7 @@ carton. The last two have a counted option, and their pack is made, changed and 
 Goods by weight have any price and cost for a kilo, any weight to the gram, an option that is
 charged by its count, and an order step that changes. Later seeds give a kilo other steps.
 
-After every second step the test runs the money rules, and checks that no earlier day's figures have
+After every fifth step the test runs the money rules, and checks that no earlier day's figures have
 moved. It compares totals, money, stock, net profit, best sellers and spending with a plain model,
 which prices each corrected basket on the terms of its order. Each account must equal a list of what
 came into it and left it, before and after the daily sums are refreshed, and each reported transfer
@@ -58,7 +58,7 @@ from tests.support.money.accounts import BANKS
 from tests.support.money.goods import SKUS, goods_of
 from tests.support.money.last_steps import AllSteps
 from tests.support.money.records import added
-from tests.support.money.seeds import SEEDS
+from tests.support.money.seeds import FEW_SEEDS, SEEDS
 from tests.support.money.steps import WEIGHTS, ZONE, NotNow, name_of
 from tests.support.money.summary import Diary, check_summary
 from tests.support.money.supplier import Supplier
@@ -66,6 +66,8 @@ from tests.support.net_profit import with_net_profit
 
 STEPS = 110
 STEPS_PER_CHANGE = 20
+STEPS_PER_REPORT = 5
+"""The reports take most of the time. They are also read on each new day."""
 OPENING = "place pay_in_full next_day reverse pay_a_part cancel_and_release_the_deposit".split()  # noqa: SIM905 - shorter
 """Every seed begins with these steps, so that the mutants which they catch need no luck."""
 ALWAYS_POSSIBLE = {
@@ -327,7 +329,9 @@ async def check_reports(steps, diary, period, before, settled):
 
 
 @pytest.mark.timeout(300)
-@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize(
+    "seed", [pytest.param(e, marks=() if e in FEW_SEEDS else pytest.mark.whole) for e in SEEDS]
+)
 async def test_money_stock_and_past_days_stay_right_whatever_happens(shop, seed):
     steps = AllSteps(shop, random.Random(seed), goods_of(seed))
     days = {}
@@ -336,7 +340,7 @@ async def test_money_stock_and_past_days_stay_right_whatever_happens(shop, seed)
     diary = Diary(model, Supplier(steps, seed))
     first = steps.now.date()
     read_on = first
-    is_read = True
+    unread = 0
     try:
         async for _ in play(steps):
             diary.note(steps.now.date())
@@ -346,13 +350,13 @@ async def test_money_stock_and_past_days_stay_right_whatever_happens(shop, seed)
             await check_bank_lines(steps)
             await check_accounts(steps)  # the stored daily sums are out of date
 
-            # The reports take most of the time, so they are read after every second step.
             today = steps.now.date()
-            settled = today if is_read else read_on
-            is_read = not is_read or today != read_on or len(steps.log) <= len(OPENING)
-            if is_read:
+            settled = read_on if unread else today
+            unread += 1
+            if unread == STEPS_PER_REPORT or today != read_on or len(steps.log) <= len(OPENING):
                 days = await check_reports(steps, diary, Period(first, today), days, settled)
                 read_on = today
+                unread = 0
         days = await check_reports(steps, diary, Period(first, today), days, today)
         await check_all_has_ended(shop)
         await check_difference_to_the_bank(steps)

@@ -21,7 +21,6 @@ from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.payments import PaymentProvider
 from commerce_agent.domain.value_objects.text import BadText
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from shared.kernel.errors import DomainError
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.security.crypto import KeyRing
@@ -124,9 +123,13 @@ async def _accounts_of(db: TestDatabase, tenant: TenantId) -> list[Any]:
     return list(await db.fetch(query, tenant))
 
 
-@pytest.mark.parametrize(
-    ("fields", "error"),
-    [
+async def test_invalid_account_is_refused_and_not_stored(
+    accounts: PaymentAccountService,
+    test_database: TestDatabase,
+) -> None:
+    tenant = await rows.a_tenant(test_database)
+
+    cases = [
         ({"provider": PaymentProvider.SANDBOX, "is_production": True}, BadPaymentAccount),
         ({"is_production": True}, BadPaymentAccount),  # the key is one of the test environment
         (
@@ -137,20 +140,12 @@ async def _accounts_of(db: TestDatabase, tenant: TenantId) -> list[Any]:
         ({"secret_key": ""}, BadText),
         ({"secret_key": "kunci\r\nx-evil: 1"}, BadText),
         ({"webhook_secret": "é"}, BadText),
-    ],
-)
-async def test_invalid_account_is_refused_and_not_stored(
-    accounts: PaymentAccountService,
-    test_database: TestDatabase,
-    fields: dict[str, Any],
-    error: type[DomainError],
-) -> None:
-    tenant = await rows.a_tenant(test_database)
+    ]
+    for fields, error in cases:
+        with pytest.raises(error):
+            await accounts.create(tenant, **MIDTRANS | fields)
 
-    with pytest.raises(error):
-        await accounts.create(tenant, **MIDTRANS | fields)
-
-    assert await _accounts_of(test_database, tenant) == []
+        assert await _accounts_of(test_database, tenant) == [], fields
 
 
 async def test_an_account_is_the_shops_own_and_its_name_used_once(

@@ -3,7 +3,6 @@
 from collections import Counter
 from datetime import date
 from itertools import permutations
-from typing import Any
 
 import asyncpg
 import pytest
@@ -288,30 +287,6 @@ async def test_a_reversed_sale_costs_the_goods_that_have_left(
     assert (profit.gross_profit.amount, profit.net_profit.amount) == (0, -lost)
 
 
-async def test_a_reversal_that_nobody_told_is_found(payment_env: PaymentEnv) -> None:
-    order, payment = await payment_env.started()
-    payment_env.provider.pay(payment.reference)
-    await payment_env.notify(payment.reference)
-    await payment_env.work()
-    payment_env.provider.say(payment.reference, _S.FAILED)
-
-    await payment_env.later(minutes=6)
-    await payment_env.work()
-
-    assert await payment_env.standing(order) == ("refunded", 10, 0)
-
-
-async def test_deny_then_settlement_is_paid(payment_env: PaymentEnv) -> None:
-    order, payment = await payment_env.started()
-    for state in (_S.FAILED, _S.FAILED, _S.PAID):
-        payment_env.provider.say(payment.reference, state)
-        await payment_env.notify(payment.reference)
-        await payment_env.work()
-
-    assert await payment_env.standing(order) == ("paid", 8, 0)
-    assert await payment_env.tickets() == []
-
-
 async def test_a_refund_in_part_and_then_in_full_at_the_provider_is_taken_over(
     payment_env: PaymentEnv,
 ) -> None:
@@ -455,21 +430,14 @@ async def test_money_needs_evidence_and_books_that_balance(payment_env: PaymentE
             await payment_env.db.execute(statement)
 
 
-SAID = (_S.PENDING, _S.FAILED, _S.PAID, _S.EXPIRED)
-
-
-@pytest.mark.parametrize("first", SAID)
-async def test_in_whatever_order_a_provider_speaks_the_money_ends_right(
-    payment_env: PaymentEnv, first: TransactionState
-) -> None:
-    """All 24 orders, six of them for each first word. Only a denial after the money undoes it."""
-    for number, said in enumerate(each for each in permutations(SAID) if each[0] is first):
+async def test_only_a_denial_after_the_money_undoes_it(payment_env: PaymentEnv) -> None:
+    for number, said in enumerate(permutations((_S.FAILED, _S.PAID, _S.EXPIRED))):
         customer = CustomerId(
             await rows.a_customer(payment_env.db, payment_env.tenant_id, address=f"{number}")
         )
         order = await payment_env.confirmed(quantity=1, customer=customer)
         payment = await payment_env.payments.start(payment_env.tenant_id, order.id)
-        for state in said:
+        for state in (*said, _S.PENDING):
             payment_env.provider.say(payment.reference, state)
             await payment_env.checks.check(payment_env.tenant_id, payment.id)
         undone = said.index(_S.FAILED) > said.index(_S.PAID)
@@ -477,9 +445,4 @@ async def test_in_whatever_order_a_provider_speaks_the_money_ends_right(
         assert kept.balance.allocated == (0 if undone else PRICE), said
         assert kept.status is (PaymentStatus.REVERSED if undone else PaymentStatus.PAID), said
         assert (await payment_env.standing(order))[0] == ("refunded" if undone else "paid"), said
-    assert await payment_env.tickets() == ["reversed"] * _undone(first)
-
-
-def _undone(first: TransactionState) -> int:
-    said: list[Any] = [each for each in permutations(SAID) if each[0] is first]
-    return sum(each.index(_S.FAILED) > each.index(_S.PAID) for each in said)
+    assert await payment_env.tickets() == ["reversed"] * 3

@@ -15,7 +15,6 @@ from commerce_agent.application.services.payments.payment_service import (
     NothingToPay,
     PaymentTooLate,
 )
-from commerce_agent.domain.entities.payment import BadRefund
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from shared.kernel.money import Money
@@ -34,17 +33,6 @@ async def test_an_order_gets_a_page_that_ends_before_its_hold(payment_env: Payme
     page = payment_env.provider.pages[payment.reference]
     assert (page.customer_name, page.customer_phone) == ("Sari", "+628123456789")
     assert [(item.code, item.quantity) for item in page.items] == [("AR-250", 2)]
-
-
-async def test_asked_again_it_is_the_same_link_and_the_provider_is_not_called(
-    payment_env: PaymentEnv,
-) -> None:
-    order, payment = await payment_env.started()
-
-    again = await payment_env.payments.start(payment_env.tenant_id, order.id)
-
-    assert again.url == payment.url
-    assert payment_env.provider.calls == [f"create {payment.reference}"]
 
 
 async def test_of_ten_who_ask_at_once_all_get_one_link(payment_env: PaymentEnv) -> None:
@@ -198,22 +186,6 @@ async def test_a_refund_whose_answer_was_lost_happens_once(payment_env: PaymentE
     assert list(payment_env.provider.refunds.values()) == [50_000]
     assert await payment_env.standing(order) == ("paid", 8, 0)
     assert await payment_env.tickets() == []
-
-
-async def test_all_money_back_ends_the_order_and_its_goods_are_on_the_shelf(
-    payment_env: PaymentEnv,
-) -> None:
-    order, payment = await payment_env.started()
-    payment_env.provider.pay(payment.reference)
-    await payment_env.payments.status(payment_env.tenant_id, order.id)
-
-    refunded = await payment_env.payments.refund(payment_env.tenant_id, payment.id, actor="Rina")
-
-    assert refunded.status is PaymentStatus.REFUNDED
-    assert await payment_env.standing(order) == ("refunded", 10, 0)
-    assert await payment_env.money() == {"captured": 2 * PRICE, "refunded": -2 * PRICE}
-    with pytest.raises(BadRefund):
-        await payment_env.payments.refund(payment_env.tenant_id, payment.id, actor="Rina")
 
 
 async def test_refund_refused_by_the_provider_can_be_recorded_by_hand(

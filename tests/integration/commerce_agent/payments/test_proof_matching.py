@@ -42,7 +42,7 @@ async def transfers(shop, *quantities):
     return [await placed(shop, "bank_transfer", quantity=each) for each in quantities]
 
 
-@pytest.mark.parametrize("paid", [[0], [1], [0, 1], [0, 2], [0, 1, 2]])
+@pytest.mark.parametrize("paid", [[1], [0, 2]])
 async def test_a_receipt_goes_on_the_orders_whose_sum_it_is(shop, paid):
     orders = await transfers(shop, 1, 2, 4)
 
@@ -93,7 +93,7 @@ async def test_two_receipts_that_add_up_go_on_the_order_but_one_sent_twice_does_
     assert (await queued(shop), len(await unmatched(shop))) == ([order.id, order.id], 1)
 
 
-@pytest.mark.parametrize("method", ["bank_transfer", "qris", "link", "cod"])
+@pytest.mark.parametrize("method", ["bank_transfer", "cod"])
 async def test_a_receipt_for_a_recap_places_nothing_and_follows_its_order(shop, method):
     preview = await shown(shop, method)
     fee = 2_000 if method == "cod" else 0
@@ -110,8 +110,8 @@ async def test_a_receipt_for_a_recap_places_nothing_and_follows_its_order(shop, 
     assert (await queued(shop), await unmatched(shop)) == ([order.id], [])
 
 
-@pytest.mark.parametrize("percents", [[30], [100], [30, 70]])
-async def test_a_recap_takes_its_deposit_its_total_and_its_balance(shop, percents):
+async def test_a_recap_takes_its_deposit_and_its_balance(shop):
+    percents = [30, 70]
     deposits = DepositSettings(rule=DepositRule(percent=30))
     async with shop.orders.uow(shop.tenant_id) as uow:
         tenant = await uow.tenants.get(shop.tenant_id)

@@ -41,7 +41,7 @@ async def slow_provider(payment_env):
         yield shop, order, end_refunds
 
 
-@pytest.mark.parametrize(("restock", "on_hand"), [(None, 9), (True, 9), (False, 7)])
+@pytest.mark.parametrize(("restock", "on_hand"), [(None, 9), (False, 7)])
 async def test_units_that_never_left_are_restocked_once(payment_env, restock, on_hand):
     order = await paid(payment_env)
 

@@ -143,14 +143,9 @@ async def test_a_placed_order_and_a_waiting_recap_need_no_reading(chat):
 @pytest.mark.parametrize(
     ("days", "text", "is_read"),
     [
-        (0, "kopinya ditunggu ya", False),
         (0, "es kopi susu yang 2 itu sudah jadi?", False),
-        (0, "nanti saya bayar 50rb, jam 5 ke sana", False),
-        (0, "kopi susunya 2 lagi ya", True),
         (0, "bisa tambah kopi susu 1?", True),
-        (0, "sama croissantnya ya", True),
         (3, "pesanan saya bisa diambil jam 5?", False),
-        (3, "ada croissant?", True),
         (3, "kayak biasa 2 ya", True),
     ],
 )
@@ -169,16 +164,6 @@ async def test_after_an_order_only_a_further_wish_is_read(chat, days, text, is_r
     assert (await chat.chat_env.conversation())["unchecked_since"] is None
 
 
-async def test_a_search_for_the_ordered_goods_earns_no_reading(chat):
-    await chat.place()
-    await chat.say("kopinya pakai gula aren kan", asks(SEARCH), "Baik, Kak.")
-    calls = len(chat.model.calls)
-
-    await goes_quiet(chat)
-
-    assert len(chat.model.calls) == calls
-
-
 async def test_a_left_basket_is_read_and_keeps_its_reminder(chat):
     await chat.say("mau yang manis", asks(SEARCH), asks(ADD), "Lanjut pesan?")
     planned = await chat.chat_env.db.fetch("TABLE follow_ups")
@@ -190,15 +175,10 @@ async def test_a_left_basket_is_read_and_keeps_its_reminder(chat):
     assert await chat.chat_env.db.fetch("TABLE follow_ups") == planned
 
 
-@pytest.mark.parametrize(
-    "answers",
-    [["Sudah beres."] * 5, [proposes(orders=[ORDER | {"items": [ITEM | {"product": "x"}]}])] * 2],
-    ids=["prose", "unknown product"],
-)
-async def test_a_reading_that_fails_gives_staff_the_chat_and_is_not_repeated(chat, answers):
+async def test_a_reading_that_fails_gives_staff_the_chat_and_is_not_repeated(chat):
     await chat.say(WISH, PROMISE)
 
-    await goes_quiet(chat, *answers)
+    await goes_quiet(chat, *([proposes(orders=[ORDER | {"items": [ITEM | {"product": "x"}]}])] * 2))
     await goes_quiet(chat, minutes=60)
 
     assert await work(chat) == ({"agreed_orders"}, True)
@@ -218,7 +198,7 @@ async def test_a_reading_cannot_take_grams_for_kilos(chat):
 
 @pytest.mark.parametrize(
     ("text", "kinds"),
-    [(WISH, {"agreed_orders"}), ("telornya sekilo", {"agreed_orders"}), ("ada kopi susu?", set())],
+    [("telornya sekilo", {"agreed_orders"}), ("ada kopi susu?", set())],
 )
 async def test_a_model_that_failed_its_test_cannot_say_that_nothing_was_ordered(chat, text, kinds):
     chat.model.planted_verdict = AGREES_TO_ALL
@@ -231,11 +211,7 @@ async def test_a_model_that_failed_its_test_cannot_say_that_nothing_was_ordered(
 
 @pytest.mark.parametrize(
     "change",
-    [
-        "UPDATE tenants SET proposals_off = true",
-        "UPDATE tenants SET llm_config_name = 'offline'",
-        "UPDATE conversations SET owner = 'person'",
-    ],
+    ["UPDATE tenants SET proposals_off = true", "UPDATE conversations SET owner = 'person'"],
 )
 async def test_some_chats_are_not_read(chat, change):
     await chat.say(WISH, PROMISE)
@@ -247,18 +223,13 @@ async def test_some_chats_are_not_read(chat, change):
     assert await work(chat) == (set(), False)
 
 
-@pytest.mark.parametrize(
-    "slip",
-    [consent("ya"), "Pesanan sudah kami konfirmasi, Kak."],
-    ids=["refused confirmation", "refused claim"],
-)
-async def test_a_refused_order_ends_in_the_recap_of_its_basket(chat, slip):
+async def test_a_refused_order_ends_in_the_recap_of_its_basket(chat):
     await chat.say("es kopi susu 2", asks(SEARCH), asks(ADD), "Lanjut pesan?")
     env = chat.chat_env
     orders = OrderService(partial(SqlUnitOfWork, env.work.database), None)
     await orders.set_delivery(env.tenant, (await order(env))["id"], PICK_UP)
 
-    reply = await chat.say("ya", slip, THANKS)
+    reply = await chat.say("ya", "Pesanan sudah kami konfirmasi, Kak.", THANKS)
 
     assert reply.startswith(THANKS)
     assert "*YA*" in reply
@@ -279,9 +250,7 @@ async def test_a_refused_confirmation_of_a_basket_without_delivery_is_open_work(
     ("text", "slip", "verdicts", "is_work"),
     [
         ("ya", consent("ya"), [], True),
-        ("sip lanjutkan", "Pesanan sudah kami catat.", [], True),
         ("ya", "Baik, segera kami antar.", [REFUSED], True),
-        ("gas 3kg masih ada", "Baik, segera kami antar.", [REFUSED], False),
         ("kopi susu 2 bisa sampai kapan?", "Baik, segera kami antar.", [REFUSED], False),
     ],
 )

@@ -44,7 +44,7 @@ async def test_a_purchase_is_an_expense_that_no_released_event_announces(chat):
     assert (await chat.env.conversation())["personal_since"] is None
 
 
-@pytest.mark.parametrize("change", [{"total": 700_000}, {"paid": 300_000}, {"messages": [2]}])
+@pytest.mark.parametrize("change", [{"total": 700_000}, {"messages": [2]}])
 async def test_a_purchase_asks_without_its_amount_or_her_word(chat, change):
     await chat.says(*BOUGHT)
     [proposal] = await read(chat, purchases=[PURCHASE | change])

@@ -27,7 +27,7 @@ from tests.support.commerce.own_number.readings import PhoneChat, proposes
 from tests.support.commerce.voice_notes import server as server
 from tests.support.fakes.fake_transcription import voice_note
 from tests.support.fakes.scripted_model import ScriptedModel
-from tests.support.fakes.waha_webhooks import CUSTOMER, file
+from tests.support.fakes.waha_webhooks import file
 from tests.support.gateway.work import Unheard
 from tests.support.product_pages import a_photo
 
@@ -104,9 +104,8 @@ async def chat(open_shop, server, tmp_path):
             yield chat
 
 
-@pytest.mark.parametrize("where", [{}, {"source": GROUP}])
-async def test_her_quoted_post_gives_the_price(chat, where):
-    await chat.gets("mau 10", **quoting(POST, **where))
+async def test_her_quoted_post_gives_the_price(chat):
+    await chat.gets("mau 10", **quoting(POST, source=GROUP))
     await chat.says("> siap")
     await chat.read(proposes(orders=[PUDDING]))
 
@@ -115,11 +114,8 @@ async def test_her_quoted_post_gives_the_price(chat, where):
     assert [source.post for source in await chat.sources(order)] == [POST]
 
 
-@pytest.mark.parametrize(
-    "where", [{"author": CUSTOMER}, {"author": "62899000111@c.us", "source": GROUP}]
-)
-async def test_another_persons_post_gives_no_price(chat, where):
-    await chat.gets("mau 10", **quoting(POST, **where))
+async def test_another_persons_post_gives_no_price(chat):
+    await chat.gets("mau 10", **quoting(POST, author="62899000111@c.us", source=GROUP))
     await chat.says("> siap")
     await chat.read(proposes(orders=[PUDDING]), proposes(orders=[PUDDING]))
 

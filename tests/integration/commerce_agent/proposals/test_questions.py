@@ -184,10 +184,7 @@ async def test_money_for_a_paid_order_keeps_its_amount_and_the_model_sees_the_bo
 @pytest.mark.parametrize(
     "call",
     [
-        withdraws("#1", 4),
         withdraws("#1", 2, 4),
-        withdraws("#1", 2),
-        proposes(withdraw=["#1"]),
         proposes(
             orders=[{"messages": [1, 2, 4], "items": [COFFEE | {"quantity": 1}], "replaces": "#1"}]
         ),

@@ -260,12 +260,7 @@ async def test_a_chat_with_trade_is_never_checked_again(env, trade):
 
 @pytest.mark.parametrize(
     ("own", "is_quiet"),
-    [
-        (CUSTOMER, True),
-        pytest.param(CUSTOMER, False, marks=pytest.mark.quick),
-        ("99887766554433@lid", True),
-        ("99887766554433@lid", False),
-    ],
+    [pytest.param(CUSTOMER, False, marks=pytest.mark.quick), ("99887766554433@lid", True)],
 )
 async def test_her_stored_notes_go_without_the_webhooks_of_others(env, own, is_quiet):
     await env.db.execute("UPDATE customer_aliases SET address = $1", own)

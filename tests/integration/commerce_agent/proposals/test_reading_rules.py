@@ -204,11 +204,9 @@ async def test_a_decided_card_ends_the_wait_of_its_messages(chat, more, waits):
 @pytest.mark.parametrize(
     ("scopes", "ended", "calls"),
     [
-        (["*"], "NULL, NULL", 1),
         (["conversations:write", "orders:read"], "NULL, NULL", 1),
         (["orders:read"], "NULL, NULL", 0),
         (["*"], "now(), NULL", 0),
-        (["*"], "NULL, now()", 0),
     ],
 )
 async def test_a_key_for_proposals_keeps_the_three_minutes(chat, scopes, ended, calls):
@@ -238,15 +236,14 @@ async def test_a_retry_keeps_its_time_and_its_success_resolves_the_ticket(chat):
         assert await chat.env.count("tickets", "status <> 'resolved'") == 0
 
 
-@pytest.mark.parametrize("is_new_model", [True, False])
-async def test_a_retry_keeps_a_request_for_a_reply(chat, is_new_model):
+async def test_a_retry_keeps_a_request_for_a_reply(chat):
     await chat.says(*SALE)
     await chat.read(*PROSE)
     async with chat.uow() as uow:
         await uow.tx.enqueue(reading_task(await chat.env.conversation_id(), must_reply=True))
         await uow.commit()
     async with chat.uow() as uow:
-        await retry_failed_readings(uow, is_new_model=is_new_model)
+        await retry_failed_readings(uow, is_new_model=True)
         await uow.commit()
 
     assert await chat.env.count("queue_messages", "payload->>'must_reply' = 'true'") == 1

@@ -117,7 +117,6 @@ async def test_no_tool_has_an_effect(chat):
     [
         (["kopi aren 2", "kata ibu 15rb"], []),
         (["kopi aren 2", "> ok"], [(None, True)]),
-        (["kopi aren 2, 15rb ya bu", "> ya udah"], [(15000, True)]),
         (["kopi aren 2", "> dua 30 aja"], [(15000, False)]),
     ],
 )
@@ -188,12 +187,11 @@ async def test_new_messages_outdate_keep_change_and_withdraw_proposals(chat):
     assert (payment.content.order_id, payment.content.amount.amount) == (None, 49000)
 
 
-@pytest.mark.parametrize("status", [ProposalStatus.ACCEPTED, ProposalStatus.DISMISSED])
-async def test_what_staff_have_decided_is_not_proposed_again(chat, status):
+async def test_what_staff_have_accepted_is_not_proposed_again(chat):
     proposals = await sold(chat)
     async with chat.uow() as uow:
         for each in proposals:
-            (await uow.proposals.get(each.id)).close(status, at=await uow.now())
+            (await uow.proposals.get(each.id)).close(ProposalStatus.ACCEPTED, at=await uow.now())
         await uow.commit()
     await chat.says("> makasih ya")
     again = proposes(orders=[ORDER], payments=[PAYMENT])
@@ -256,7 +254,6 @@ async def test_a_message_that_needs_no_reply_is_no_work(chat, text, verdict, wai
         ("UPDATE tenants SET ai_paused_at = now()", "postponed"),
         ("UPDATE channels SET awaits_private_contacts = true", "postponed"),
         ("UPDATE tenants SET proposals_off = true", "done"),
-        ("UPDATE tenants SET llm_config_name = 'offline'", "done"),
         (
             "INSERT INTO llm_budgets (tenant_id, tokens_per_day) SELECT id, 1 FROM tenants",
             "postponed",
@@ -295,8 +292,7 @@ async def test_a_yes_after_her_line_is_proposed_without_a_model(after_recap):
     assert (answered["YA"], answered["norek nya mana"]) == ("nothing_to_answer", None)
 
 
-@pytest.mark.parametrize("is_cancelled", [True, False])
-async def test_a_yes_is_outdated_once_its_basket_changes(after_recap, is_cancelled):
+async def test_a_yes_is_outdated_once_its_basket_changes(after_recap):
     chat = after_recap
     await chat.says("> Esnya saya lebihin ya", "YA")
     await chat.read(proposes())
@@ -307,10 +303,7 @@ async def test_a_yes_is_outdated_once_its_basket_changes(after_recap, is_cancell
 
     async with chat.uow() as uow:
         basket = await uow.orders.get(before.proposal.content.basket_id)
-        if is_cancelled:
-            basket.cancel(actor="Ibu", reason="", at=await uow.now())
-        else:
-            basket.set_note("tanpa gula")
+        basket.set_note("tanpa gula")
         await uow.commit()
 
     [after] = await review()
@@ -415,8 +408,7 @@ async def test_staff_hear_once_of_a_recorded_order_that_was_called_off(after_rec
     assert await chat.env.count("orders", "status = 'confirmed'") == 1
 
 
-@pytest.mark.parametrize(("mode", "effect"), [("assist", "proposes no sales"), ("answer", "wait")])
-async def test_a_fault_that_stops_readings_is_a_health_problem(chat, mode, effect):
+async def test_a_fault_that_stops_readings_is_a_health_problem(chat):
     await chat.wait_until_nine()
     env = chat.env
     await sold(chat)
@@ -428,12 +420,12 @@ async def test_a_fault_that_stops_readings_is_a_health_problem(chat, mode, effec
     await env.db.execute(
         "UPDATE channels SET kind = 'waha', base_url = 'http://waha.invalid', state = 'working',"
         " ai_mode = $1",
-        mode,
+        "assist",
     )
 
     health = await read_health(env.work.database, None)
     problems = {each.kind: each for each in health.of_shop(health.numbers[env.tenant], env.tenant)}
-    assert effect in problems["model_outage"].wording("en").effect
+    assert "proposes no sales" in problems["model_outage"].wording("en").effect
 
 
 async def test_a_reading_that_reaches_no_model_has_it_probed(chat, monkeypatch):

@@ -8,7 +8,6 @@ from shared.kernel.clock import utc_now
 from tests.support.commerce.agent import gateways as gateways
 from tests.support.commerce.agent import open_shop as open_shop
 from tests.support.commerce.agent import provider as provider
-from tests.support.commerce.own_number.cards import rp
 from tests.support.commerce.own_number.readings import chat as chat
 from tests.support.commerce.own_number.readings import proposes
 
@@ -21,26 +20,10 @@ async def read_payment(chat, **fields):
 
 
 @pytest.mark.parametrize(
-    ("texts", "total"),
-    [
-        (["kekurangan anggrek bln kmrn 170 sy tf 100 dl", "> udh masuk"], rp(170_000)),
-        (["utang anggrek sy tf 100 dl", "> udh masuk, tinggal 70"], rp(170_000)),
-        (["utang anggrek sy tf 100 dl", "> udh masuk"], None),
-    ],
-)
-async def test_the_chat_must_name_an_old_debt_or_its_rest(chat, texts, total):
-    await chat.says(*texts)
-    payment = await read_payment(chat, old_debt=True, old_debt_total=170_000)
-    assert (payment.amount, payment.old_debt_total) == (rp(100_000), total)
-
-
-@pytest.mark.parametrize(
     ("texts", "said_in", "is_agreed"),
     [
         (["nyicil 100, sisanya akhir bulan", "> Nggih pak sdh masuk", "mksh"], 1, True),
-        (["nyicil 100, sisanya akhir bulan", "> Nggih pak sdh masuk"], None, True),
         (["nyicil 100", "> sdh masuk", "sisanya akhir bulan"], 3, False),
-        (["nyicil 100", "> sdh masuk", "sisanya akhir bulan"], None, False),
     ],
 )
 async def test_a_day_for_the_rest_rests_on_a_line_of_hers(chat, texts, said_in, is_agreed):

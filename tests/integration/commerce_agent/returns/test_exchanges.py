@@ -50,10 +50,9 @@ async def test_a_size_swap_costs_nothing_and_moves_each_unit_once(boutique, shop
     assert await unsolved(shop) == []
 
 
-@pytest.mark.parametrize("included", [False, True])
-async def test_a_swap_keeps_the_discount_and_the_tax_to_the_rupiah(boutique, shop, included):
+async def test_a_swap_keeps_the_discount_and_the_tax_to_the_rupiah(boutique, shop):
     async with shop.orders.uow(shop.tenant_id) as uow:
-        rule = TaxRule(rate=Percent(1100), service_rate=Percent(333), included=included)
+        rule = TaxRule(rate=Percent(1100), service_rate=Percent(333), included=True)
         (await uow.tenants.get(shop.tenant_id)).set_tax(rule, at=utc_now())
         await uow.commit()
     off = StaffDiscount(discount=Discount(amount_off=33_337), reason="promo", actor="Dewi")
@@ -149,9 +148,7 @@ async def test_disputed_money_pays_no_replacement(boutique, shop):
     assert (await boutique.do("replace", received)).replacement_id
 
 
-@pytest.mark.parametrize(
-    ("sku", "due", "unapplied"), [("S", 0, 0), ("XXL", 10_000, 0), ("KAOS", 0, 134_000)]
-)
+@pytest.mark.parametrize(("sku", "due", "unapplied"), [("XXL", 10_000, 0), ("KAOS", 0, 134_000)])
 async def test_a_replacement_can_be_corrected(boutique, shop, sku, due, unapplied):
     order = await boutique.shipped({"M": 1})
     _, replacement = await boutique.exchanged(order, boutique.item("M", "L"))

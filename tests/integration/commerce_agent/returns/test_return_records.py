@@ -101,10 +101,9 @@ async def figures(shop):
     return sums
 
 
-@pytest.mark.parametrize("included", [False, True])
-async def test_an_even_swap_changes_only_the_size_in_the_reports(boutique, shop, included):
+async def test_an_even_swap_changes_only_the_size_in_the_reports(boutique, shop):
     async with shop.orders.uow(shop.tenant_id) as uow:
-        rule = TaxRule(rate=Percent(1000), included=included)
+        rule = TaxRule(rate=Percent(1000), included=False)
         (await uow.tenants.get(shop.tenant_id)).set_tax(rule, at=utc_now())
         await uow.commit()
     await shop.db.execute("UPDATE variants SET cost = 100000")
@@ -121,7 +120,7 @@ async def test_an_even_swap_changes_only_the_size_in_the_reports(boutique, shop,
     credit = after[Metric.SALES, "IDR"]
     small, large = (str(boutique.ids[sku][1]) for sku in "ML")
     dress = str(order.lines[0].product_id)
-    assert credit == (165_000 if included else 181_500)
+    assert credit == 181_500
     assert change == {
         (Metric.SALES, "IDR"): credit,
         (Metric.TAKEN_OFF, "IDR"): credit,

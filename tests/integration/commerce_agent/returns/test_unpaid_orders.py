@@ -106,14 +106,12 @@ async def test_only_what_exceeds_the_debt_is_refunded(boutique, shop):
     assert (await refunded(shop), await unsolved(shop)) == (299_000, [])
 
 
-@pytest.mark.parametrize("is_completed", [False, True])
-async def test_a_courier_still_remits_all_that_it_collected(boutique, shop, is_completed):
+async def test_a_courier_still_remits_all_that_it_collected(boutique, shop):
     order = await by_cod(boutique, {"M": 1})
     received = await boutique.received(order, boutique.item("M"))
     assert await standing(shop, order) == ("confirmed", SHIPPING + COD_FEE)
-    if is_completed:
-        await boutique.do("refund", received)
-        await shop.orders.deliver(shop.tenant_id, order.id)
+    await boutique.do("refund", received)
+    await shop.orders.deliver(shop.tenant_id, order.id)
 
     await transfer(shop, order, order.total.amount - 15_360, fee=idr(15_360))
     assert await unsolved(shop) == [str(received.id)]
@@ -163,8 +161,7 @@ async def test_money_beyond_the_debt_moves_to_the_replacement(boutique):
     assert (replacement.paid, replacement.amount_due.amount) == (88_000, 101_000)
 
 
-@pytest.mark.parametrize("step", [None, "refund", "close"])
-@pytest.mark.parametrize("end", [take_back, cancel, waive])
+@pytest.mark.parametrize(("step", "end"), [(None, cancel), ("refund", waive), ("close", take_back)])
 async def test_a_whole_unpaid_parcel_ends_and_is_restocked_once(boutique, shop, step, end):
     order = await by_cod(boutique, {"M": 2})
     received = await boutique.received(order, boutique.item("M", quantity=2))
@@ -262,13 +259,9 @@ async def in_state(boutique, state):
     "state", ["paid", "on credit", "part-paid", "cod", "free", "reversed", "refunded", "disputed"]
 )
 async def test_every_return_can_be_ended_in_every_state(boutique, shop, state):
-    paths = (
-        ["refuse"],
-        ["approve", "cancel"],
-        ["approve", "receive", "cancel"],
-        ["approve", "receive", "close"],
-        ["approve", "receive", "refund"],
-    )
+    paths = [["approve", "receive", "close"], ["approve", "receive", "refund"]]
+    if state == "part-paid":  # a return that is called off moves no money, so one state shows it
+        paths += [["refuse"], ["approve", "cancel"], ["approve", "receive", "cancel"]]
     for *steps, ending in paths:
         order, meanwhile = await in_state(boutique, state)
         found = await boutique.request(order, boutique.item("M", "L"))

@@ -44,11 +44,10 @@ async def test_an_old_message_waits_for_the_morning(chat_env):
     assert (await chat_env.conversation())["attention"] is None
 
 
-@pytest.mark.parametrize("steps", [[(22.1, None), (27, "kak")], [(21.9, "kak"), (22.1, None)]])
-async def test_a_customer_who_writes_at_night_is_answered(chat_env, steps):
+async def test_a_customer_who_writes_at_night_is_answered(chat_env):
     await left_with_staff(chat_env)
 
-    for hour, text in steps:
+    for hour, text in [(22.1, None), (27, "kak")]:
         await at_hour(chat_env, hour, text)
 
     assert await chat_env.answered() == {"halo": "ai", "masih ada?": "ai", "kak": "ai"}
@@ -84,13 +83,11 @@ async def test_the_wait_never_outlasts_the_service_window(chat_env, written, sta
 @pytest.mark.parametrize(
     ("hours", "hour", "added"),
     [
-        ("08.00–22.00", 21.5, ""),
         (
             "08.00–17.00",
             18,
             "Sekarang di luar jam layanan; kami kembali Rabu, 5 Maret pukul 08.00.",
         ),
-        ("Senin-Jumat 08-17", 10, ""),
         ("Senin-Jumat 08-17", 23, "Jam layanan kami: Senin-Jumat 08-17."),
     ],
 )

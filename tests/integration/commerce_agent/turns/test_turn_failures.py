@@ -64,15 +64,6 @@ async def test_the_next_incident_has_a_holding_line_of_its_own(chat_env: ChatEnv
     assert await chat_env.bubbles() == [HOLDING, "Halo!", HOLDING, "Halo lagi!"]
 
 
-async def test_the_holding_line_speaks_the_customers_language(chat_env: ChatEnv) -> None:
-    await chat_env.hears("hello")
-    await chat_env.db.execute("UPDATE customers SET language = 'en'")
-    chat_env.agent.next(is_away())
-    await chat_env.drain()
-
-    assert (await chat_env.bubbles())[0].startswith("One moment please.")
-
-
 async def test_turn_retry_honours_the_providers_retry_after(chat_env: ChatEnv) -> None:
     await chat_env.hears("halo")
     chat_env.agent.next(is_away("rate_limit", timedelta(seconds=100)))

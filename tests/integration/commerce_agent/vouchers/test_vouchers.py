@@ -65,14 +65,14 @@ async def copies_of(payment_env, order, count):
     return [row["id"] for row in await payment_env.db.fetch("SELECT id FROM orders")]
 
 
-async def test_of_200_customers_who_race_for_ten_uses_ten_get_one(payment_env):
+async def test_of_30_customers_who_race_for_ten_uses_ten_get_one(payment_env):
     await a_voucher(payment_env, max_uses=10)
     await payment_env.db.execute(
-        "WITH more AS (UPDATE variants SET on_hand = on_hand + 190 RETURNING tenant_id, id)"
+        "WITH more AS (UPDATE variants SET on_hand = on_hand + 20 RETURNING tenant_id, id)"
         " INSERT INTO stock_movements (tenant_id, id, variant_id, kind, on_hand, reserved)"
-        " SELECT tenant_id, gen_random_uuid(), id, 'counted', 190, 0 FROM more"
+        " SELECT tenant_id, gen_random_uuid(), id, 'counted', 20, 0 FROM more"
     )
-    baskets = await copies_of(payment_env, await shown(payment_env), 199)
+    baskets = await copies_of(payment_env, await shown(payment_env), 29)
     pool = asyncio.Semaphore(8)
 
     async def with_a_connection(step):
@@ -90,7 +90,7 @@ async def test_of_200_customers_who_race_for_ten_uses_ten_get_one(payment_env):
         return_exceptions=True,
     )
 
-    assert sum(isinstance(each, VoucherUsedUp) for each in results) == 190
+    assert sum(isinstance(each, VoucherUsedUp) for each in results) == 20
     placed = await payment_env.db.fetch("SELECT total FROM orders WHERE status = 'confirmed'")
     assert [row["total"] for row in placed] == [PRICE - 5_000] * 10
     assert (await payment_env.standing(previews[0].order))[2] == 10

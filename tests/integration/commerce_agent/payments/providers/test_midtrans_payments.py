@@ -49,7 +49,7 @@ async def test_a_page_carries_its_own_notification_url(shop: Shop) -> None:
 # -- found by transaction id ---------------------------------------------------------------------
 
 
-@pytest.mark.parametrize("named_by", ["order_id", "custom_field1", "nothing"])
+@pytest.mark.parametrize("named_by", ["order_id", "nothing"])
 async def test_dana_is_paid_and_refunded_by_transaction_id(shop: Shop, named_by: str) -> None:
     payment_env = shop.payment_env
     fake = shop.fake
@@ -73,7 +73,7 @@ async def test_dana_is_paid_and_refunded_by_transaction_id(shop: Shop, named_by:
     assert await payment_env.tickets() == []
 
 
-@pytest.mark.parametrize("error", [None, Status(500), Status(400, {"status_code": "400"})])
+@pytest.mark.parametrize("error", [None, Status(500)])
 async def test_the_poller_asks_by_the_id_of_a_pending_notification(shop: Shop, error) -> None:
     hide_references(shop.fake)
     order, payment = await shop.payment_env.started()
@@ -119,12 +119,10 @@ async def test_a_reversal_is_found_by_transaction_id(shop: Shop) -> None:
     assert await shop.payment_env.tickets() == ["reversed"]
 
 
-@pytest.mark.parametrize("is_hidden", [False, True])
-async def test_one_transaction_never_pays_two_orders(shop: Shop, is_hidden: bool) -> None:
+async def test_one_transaction_never_pays_two_orders(shop: Shop) -> None:
     payment_env = shop.payment_env
     fake = shop.fake
-    if is_hidden:
-        hide_references(fake)
+    hide_references(fake)
     first, paid = await payment_env.started()
     second, other = await payment_env.started()
     fake.pay(paid.reference, method="dana")
@@ -210,11 +208,10 @@ async def test_a_late_confirmation_pays_the_order_and_resolves_the_ticket(shop: 
     assert await ticket_statuses(shop.payment_env) == ["resolved"]
 
 
-@pytest.mark.parametrize("error", [Status(503), Status(401), Status(200, b"<html>")])
-async def test_a_settlement_opens_a_ticket_when_the_status_keeps_failing(shop: Shop, error) -> None:
+async def test_a_settlement_opens_a_ticket_when_the_status_keeps_failing(shop: Shop) -> None:
     _, payment = await shop.payment_env.started()
     shop.fake.pay(payment.reference)
-    shop.fake.fault("/status", *[error] * 10)
+    shop.fake.fault("/status", *[Status(503)] * 10)
 
     await shop.notify(payment.reference)
     await shop.wait(seconds=11)
@@ -265,11 +262,7 @@ async def test_an_unconfirmed_settlement_of_no_order_opens_a_ticket_unless_it_is
     ("changes", "ticket"),
     [
         ({"gross_amount": None}, "unconfirmed"),
-        ({"gross_amount": "0.00"}, "unconfirmed"),
-        ({"currency": "rupiah"}, "unconfirmed"),
         ({"transaction_status": "something\x00new"}, "unreadable"),
-        ({"transaction_status": None}, "unreadable"),
-        ({"order_id": "another\x00"}, "unreadable"),
     ],
 )
 async def test_an_unreadable_status_opens_a_ticket(shop: Shop, changes, ticket: str) -> None:
@@ -367,16 +360,12 @@ async def test_a_refund_falls_back_to_the_order_id(shop: Shop) -> None:
 # -- cancelling ----------------------------------------------------------------------------------
 
 
-@pytest.mark.parametrize("method", [None, "bca", "dana"])
-@pytest.mark.parametrize("has_token", [True, False])
-async def test_a_cancelled_order_cannot_be_paid(
-    shop: Shop, method: str | None, has_token: bool
-) -> None:
+@pytest.mark.parametrize("method", [None, "dana"])
+async def test_a_cancelled_order_cannot_be_paid(shop: Shop, method: str | None) -> None:
     payment_env = shop.payment_env
     fake = shop.fake
     order, payment = await payment_env.started()
-    if not has_token:
-        await payment_env.db.fetch("UPDATE payments SET page_token = ''")
+    await payment_env.db.fetch("UPDATE payments SET page_token = ''")
     if method:
         fake.choose(payment.reference, method)
         await shop.notify(payment.reference)

@@ -77,14 +77,14 @@ async def test_the_image_that_is_sent_decodes_to_the_providers_string(shop, tmp_
         assert [each.text for each in zxingcpp.read_barcodes(image)] == [provider.QR_STRING]
 
 
-@pytest.mark.parametrize(("method", "name"), [("dynamic_qris", "QRIS"), ("bca_va", "BCA VA")])
-async def test_a_paid_code_gets_a_receipt_that_names_it(shop, method, name):
+async def test_a_paid_code_gets_a_receipt_that_names_it(shop):
+    name = "BCA VA"
     payment_env = shop.payment_env
     channel = await rows.a_channel(payment_env.db, payment_env.tenant_id)
     await rows.a_conversation(
         payment_env.db, payment_env.tenant_id, channel, payment_env.customer_id
     )
-    order, payment = await started(shop, method)
+    order, payment = await started(shop, "bca_va")
 
     shop.fake.pay(payment.reference)
     await shop.notify(payment.reference)

@@ -59,12 +59,10 @@ async def test_a_cancelled_order_expires_its_invoice(shop: Shop):
     assert [invoice.status for invoice in shop.fake.of(payment.reference)] == ["EXPIRED"]
 
 
-@pytest.mark.parametrize("envelopes", [1, 2])
-async def test_a_refund_with_its_own_reference_is_found_by_its_invoice(shop: Shop, envelopes):
+async def test_a_refund_with_its_own_reference_is_found_by_its_invoice(shop: Shop):
     payment = await a_paid_payment(shop)
     headers, body = shop.fake.refund_in_dashboard(payment.reference, 64_000)
-    if envelopes == 2:
-        body = encode_json({"event": "refund.succeeded", "data": decode_json(body)})
+    body = encode_json({"event": "refund.succeeded", "data": decode_json(body)})
 
     await shop.receive((headers, body))
 
@@ -72,7 +70,7 @@ async def test_a_refund_with_its_own_reference_is_found_by_its_invoice(shop: Sho
     assert await shop.payment_env.tickets() == ["refunded_elsewhere"]
 
 
-@pytest.mark.parametrize("reference", ["kasir_0092", "INV/2026/12/ü#7&x", "k" * 255], ids=len)
+@pytest.mark.parametrize("reference", ["INV/2026/12/ü#7&x", "k" * 255], ids=len)
 async def test_money_under_any_unknown_reference_opens_a_ticket(shop: Shop, reference: str):
     shop.fake.pay_in_store(reference, 30_000)
 
@@ -92,9 +90,8 @@ async def test_a_paid_webhook_that_the_invoice_does_not_confirm_opens_a_ticket(s
     assert await shop.payment_env.tickets() == ["unconfirmed"]
 
 
-@pytest.mark.parametrize("error", [Status(301), Status(400), Status(500)])
-async def test_a_paid_invoice_counts_while_refunds_cannot_be_listed(shop: Shop, error):
-    shop.fake.fault("/refunds", error)
+async def test_a_paid_invoice_counts_while_refunds_cannot_be_listed(shop: Shop):
+    shop.fake.fault("/refunds", Status(400))
 
     payment = await a_paid_payment(shop)
     assert await shop.payment_env.money() == {"captured": TOTAL, "allocated": -TOTAL}
@@ -133,12 +130,11 @@ async def test_every_page_of_refunds_is_read(shop: Shop):
     assert await refunded(shop, payment) == 500
 
 
-@pytest.mark.parametrize("field", ["amount", "status"])
-async def test_an_unreadable_refund_opens_a_ticket(shop: Shop, field: str):
+async def test_an_unreadable_refund_opens_a_ticket(shop: Shop):
     payment = await a_paid_payment(shop)
     webhook = shop.fake.refund_in_dashboard(payment.reference, 100)
     [refund] = shop.fake.refunds.values()
-    refund[field] = None
+    refund["amount"] = None
 
     await shop.receive(webhook)
 

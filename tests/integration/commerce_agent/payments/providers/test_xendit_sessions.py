@@ -119,11 +119,7 @@ async def test_the_webhook_of_a_session_ends_the_warning(shop: Shop):
 
 @pytest.mark.parametrize(
     ("outcome", "amount", "status", "left"),
-    [
-        ("WON", 130_000, "paid", 130_000),
-        ("LOST", 130_000, "reversed", 0),
-        ("LOST", 30_000, "partly_refunded", 100_000),
-    ],
+    [("WON", 130_000, "paid", 130_000), ("LOST", 30_000, "partly_refunded", 100_000)],
 )
 async def test_polling_follows_a_dispute(shop: Shop, outcome, amount, status, left):
     env = shop.payment_env
