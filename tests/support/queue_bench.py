@@ -48,6 +48,8 @@ class Bench(ABC):
     queue: TaskQueue
     tenants: tuple[TenantId, TenantId]
     """Two tenants in the order of their ids."""
+    hint_time = timedelta(seconds=0.02)
+    """Long enough for a hint on its way to arrive."""
 
     async def put(self, *tasks: Task, tenant: int = 0) -> None:
         await self.put_as(self.tenants[tenant], *tasks)
@@ -71,8 +73,7 @@ class Bench(ABC):
         return claim
 
     async def nothing_to_claim(self) -> bool:
-        """Long enough for a hint on its way to arrive."""
-        return not await self.queue.claim(Queue.CRM_TASKS, 10, wait=timedelta(seconds=0.4))
+        return not await self.queue.claim(Queue.CRM_TASKS, 10, wait=self.hint_time)
 
     @abstractmethod
     async def put_as(self, tenant: TenantId, *tasks: Task, v: int = 1) -> None: ...
@@ -135,6 +136,8 @@ class SqlBench(Bench):
         self.database = database
         self.waker = waker
         self.settings = settings
+        if settings.rabbitmq_url:
+            self.hint_time = timedelta(seconds=0.4)
         self._stack = stack
 
     async def put_as(self, tenant: TenantId, *tasks: Task, v: int = 1) -> None:

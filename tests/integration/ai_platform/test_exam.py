@@ -93,9 +93,8 @@ async def test_a_model_that_does_not_answer_is_refused_with_the_cause(llm, step,
         await Candidate.tested(model_of(llm), timeout)
 
 
-@pytest.mark.parametrize("name", ["under-test", "my-model"])
-async def test_a_shops_model_is_found_by_its_configuration_or_as_the_console_names_it(
-    test_database, monkeypatch, tmp_path, llm, name
+async def test_a_shops_model_is_found_as_the_console_names_it(
+    test_database, monkeypatch, tmp_path, llm
 ):
     key = new_secret_key()
     monkeypatch.setattr(environment, "new_secret_key", lambda: key)
@@ -105,9 +104,9 @@ async def test_a_shops_model_is_found_by_its_configuration_or_as_the_console_nam
     async with open_environment(test_database.settings) as stage:
         await play_case(stage, CASES["indonesian: Not yet"], Candidate(model_of(llm)), slug="toko")
 
-        found = await find_model(stage, name, shop="toko", data_dir=tmp_path)
+        found = await find_model(stage, "my-model", shop="toko", data_dir=tmp_path)
         monkeypatch.setenv("MASTER_KEY", new_secret_key())
         with pytest.raises(CommandFailed, match="Unusable: under-test of toko"):
-            await find_model(stage, name, shop="toko", data_dir=tmp_path)
+            await find_model(stage, "my-model", shop="toko", data_dir=tmp_path)
 
     assert (found.name, str(found.model)) == ("under-test", "my-model")

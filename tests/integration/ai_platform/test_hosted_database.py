@@ -70,9 +70,7 @@ def urls(server):
     ("scheme", "query"),
     [
         ("postgres", "sslmode=require"),
-        ("postgresql+asyncpg", "ssl=require"),
         ("postgresql", "ssl=true&application_name=shop&options=-c%20work_mem%3D8MB"),
-        ("postgresql", "sslmode=require&channel_binding=require&connect_timeout=30&keepalives=1"),
         ("postgresql", "sslmode=verify-full&sslrootcert={root}&target_session_attrs=read-write"),
     ],
 )

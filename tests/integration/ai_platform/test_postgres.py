@@ -57,8 +57,12 @@ async def test_it_starts_twice_and_keeps_its_data(server: EmbeddedPostgres) -> N
     assert await _ask(server, "SELECT to_regclass('kept')::text") == "kept"
 
 
-async def test_it_listens_on_a_private_socket_only(server: EmbeddedPostgres) -> None:
+async def test_it_listens_on_a_private_socket_only_and_for_one_owner(
+    server: EmbeddedPostgres,
+) -> None:
     server.start()
+    with pytest.raises(EmbeddedServerError, match="already runs"):
+        EmbeddedPostgres(server._data_dir).start()
     assert await _ask(server, "SHOW listen_addresses") == ""
     assert stat.S_IMODE(server.socket_dir.stat().st_mode) == 0o700
     assert (server.socket_dir / ".s.PGSQL.5432").exists()
@@ -80,15 +84,6 @@ async def test_preparing_creates_roles_and_schema_and_is_repeatable(
         await _ask(server, "SELECT tableowner FROM pg_tables WHERE tablename = 'tenants'", DATABASE)
         == OWNER
     )
-
-
-def test_a_second_start_on_the_same_data_is_refused(server: EmbeddedPostgres) -> None:
-    server.start()
-    second = EmbeddedPostgres(server._data_dir)
-    with pytest.raises(EmbeddedServerError, match="already runs"):
-        second.start()
-    assert server.process is not None
-    assert server.process.poll() is None
 
 
 def test_data_of_another_major_version_is_refused(server: EmbeddedPostgres) -> None:

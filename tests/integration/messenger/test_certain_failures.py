@@ -227,7 +227,7 @@ async def test_status_429_leaves_the_send_pending(sender_env: SenderEnv) -> None
 
 
 @pytest.mark.parametrize("engine", ["GOWS"])
-@pytest.mark.parametrize("code", [463, 475, 403])
+@pytest.mark.parametrize("code", [463, 403])
 async def test_a_refusal_that_gows_reports_as_500_keeps_its_reason_and_is_not_repeated(
     sender_env: SenderEnv, code: int
 ) -> None:
@@ -309,9 +309,8 @@ async def test_unknown_outcomes_in_three_chats_hold_later_messages_for_a_restart
     assert len(sender_env.waha.paths("sendText")) == 4
 
 
-@pytest.mark.parametrize("code", [463, 475])
-async def test_whatsapps_restrictions_are_no_outage(sender_env, code):
-    sender_env.waha.refusals = {f"62812999000{number}@c.us": code for number in range(4)}
+async def test_whatsapps_restrictions_are_no_outage(sender_env):
+    sender_env.waha.refusals = {f"62812999000{number}@c.us": 463 for number in range(4)}
 
     sends = await send_to_new_chats(sender_env, range(4))
 

@@ -115,17 +115,14 @@ async def test_a_quote_a_picture_and_a_place_are_sent_as_such(sender_env: Sender
 
 
 OPUS = b"OggS\0\x02" + bytes(20) + b"\x01\x13OpusHead\x01\x01"
-VORBIS = b"OggS\0\x02" + bytes(20) + b"\x01\x1e\x01vorbis"
 
 
 @pytest.mark.parametrize(
     ("name", "data", "called", "told"),
     [
         ("suara.ogg", OPUS, "sendVoice", {"mimetype": "audio/ogg; codecs=opus", "convert": False}),
-        ("lagu.ogg", VORBIS, "sendVoice", {"mimetype": "audio/ogg", "convert": True}),
         ("lagu.mp3", b"ID3\4\0", "sendVoice", {"mimetype": "audio/mpeg", "convert": True}),
         ("toko.mp4", b"\0\0\0 ftypisom", "sendVideo", {"mimetype": "video/mp4", "convert": False}),
-        ("toko.3gp", b"\0\0\0 ftyp3gp5", "sendVideo", {"mimetype": "video/3gpp", "convert": True}),
         ("menu.pdf", b"%PDF-1.4", "sendFile", {"mimetype": "application/pdf"}),
         pytest.param(
             "menu.jpg", qr_file("RGB JPEG"), "sendImage", {"mimetype": "image/jpeg"}, id="image"

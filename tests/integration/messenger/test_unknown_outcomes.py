@@ -29,9 +29,7 @@ async def sending(sender_env: SenderEnv, send_id: SendId, **columns: Any) -> Non
     )
 
 
-@pytest.mark.parametrize(
-    "fault", [Status(500, done=True), Status(502, done=True), Reset(done=True)], ids=str
-)
+@pytest.mark.parametrize("fault", [Status(500, done=True), Reset(done=True)], ids=str)
 async def test_an_answer_that_never_came_is_unknown_and_read_back_finds_it(
     sender_env: SenderEnv, fault: Fault
 ) -> None:

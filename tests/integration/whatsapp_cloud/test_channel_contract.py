@@ -107,16 +107,17 @@ async def test_only_a_send_reaches_the_customer_and_it_returns_the_messages_id(l
     assert found == (native_id if sent.capabilities.read_back else None)
 
 
-@pytest.mark.parametrize("path", ["{other}/chats/a.png", "{other}/a.png", "{own}/../{other}/a.png"])
-async def test_another_shops_file_is_neither_sent_nor_linked(line, path):
-    path = path.format(own=line.send.tenant_id, other=new_id())
-    await line.media.put(path, qr_file("RGB PNG"))
+async def test_another_shops_file_is_neither_sent_nor_linked(line):
+    cases = ["{other}/chats/a.png", "{other}/a.png", "{own}/../{other}/a.png"]
+    for path in cases:
+        path = path.format(own=line.send.tenant_id, other=new_id())
+        await line.media.put(path, qr_file("RGB PNG"))
 
-    for kind in ("image", "document"):
-        with pytest.raises(SendRefused, match="does not belong"):
-            await deliver(line, media={"type": kind, "path": path})
+        for kind in ("image", "document"):
+            with pytest.raises(SendRefused, match="does not belong"):
+                await deliver(line, media={"type": kind, "path": path})
 
-    assert await line.received() == []
+        assert await line.received() == [], path
 
 
 @WITH_SERVER

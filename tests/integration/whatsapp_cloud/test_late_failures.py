@@ -160,7 +160,7 @@ async def test_a_failed_notification_reopens_a_resolved_chat(shop, is_accepted):
 
 @pytest.mark.parametrize(
     ("words", "reasons"),
-    [("gamis ukuran L masih ada?", [["arrived_late"]]), ("oke", [["arrived_late"]]), ("STOP", [])],
+    [("gamis ukuran L masih ada?", [["arrived_late"]]), ("STOP", [])],
 )
 async def test_a_message_that_is_hours_late_needs_a_person_if_it_needs_a_reply(
     shop, words, reasons

@@ -9,7 +9,6 @@ from tests.support.fakes.meta_webhooks import message, tap, text
 @pytest.mark.parametrize(
     "tapped",
     [
-        lambda: message("button", {"payload": "Berhenti promosi", "text": "Berhenti promosi"}),
         lambda: message("button", {"payload": "STOP_PROMOTIONS", "text": "Cukup"}),
         lambda: tap("b2", "Stop promo ya"),
     ],

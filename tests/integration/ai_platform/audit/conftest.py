@@ -6,6 +6,7 @@ from dataclasses import asdict, replace
 
 import pytest_asyncio
 
+from tests.support.audit.auditor import audit_connection
 from tests.support.audit.databases import RECEIVER, WAHA, Undone
 from tests.support.audit.story import Story, tell
 from tests.support.servers.postgres import PostgresForTests
@@ -15,7 +16,7 @@ from tests.support.servers.postgres import PostgresForTests
 async def told(postgres: PostgresForTests) -> AsyncIterator[Story]:
     """Told once, and never committed."""
     made = await postgres.database()
-    async with made.admin() as connection:
+    async with audit_connection(made) as connection:
         transaction = connection.transaction()
         await transaction.start()
         undone = Undone(**asdict(made), connection=connection)

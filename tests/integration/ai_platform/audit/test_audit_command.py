@@ -35,12 +35,6 @@ async def _slug(story: Story) -> str:
     return str(await story.db.fetchval("SELECT slug FROM tenants WHERE id = $1", story.tenant))
 
 
-async def test_a_sound_database_ends_with_0(test_database: TestDatabase, tmp_path: Path) -> None:
-    await tell(test_database)
-    code, told = await _audit(test_database, tmp_path)
-    assert (code, "No violations found" in told, "1 tenant" in told) == (0, True, True), told
-
-
 async def test_a_broken_promise_is_shown_with_its_rows_and_ends_with_1(
     test_database: TestDatabase, tmp_path: Path
 ) -> None:

@@ -95,13 +95,13 @@ async def test_the_fallback_agent_is_not_asked_after_its_own_error(path: JobPath
 @pytest.mark.parametrize("stream", [False, True])
 @pytest.mark.parametrize("speaker", FIRST_SPEAKERS)
 async def test_refused_content_never_reaches_the_fallback_agent(
-    either: JobPath, speaker: str, stream: bool
+    path: JobPath, speaker: str, stream: bool
 ) -> None:
     refusal = Say("Kopi", finish="content_filter")
-    job_id = await submit(either, refusal, stream=stream, **FIRST_SPEAKERS[speaker])
+    job_id = await submit(path, refusal, stream=stream, **FIRST_SPEAKERS[speaker])
 
-    assert await outcome(either, job_id) == ("FAILED", "model_refused")
-    assert "fallback" not in await speakers(either, job_id)
+    assert await outcome(path, job_id) == ("FAILED", "model_refused")
+    assert "fallback" not in await speakers(path, job_id)
 
 
 @pytest.mark.parametrize("status", [400, 502])

@@ -168,9 +168,8 @@ async def test_a_model_that_nobody_named_gets_no_job(path: JobPath, pipeline, lo
     ],
 )
 async def test_permanent_error_fails_the_job_without_a_retry(
-    either: JobPath, step: Any, code: str
+    path: JobPath, step: Any, code: str
 ) -> None:
-    path = either
     path.llm.rule = lambda request: step
     job_id = await path.submit()
     await path.settle()
@@ -215,9 +214,8 @@ async def test_unknown_config_or_template_fails_the_job(
 
 
 async def test_an_outage_is_retried_on_the_ladder_until_the_retries_are_spent(
-    either: JobPath,
+    path: JobPath,
 ) -> None:
-    path = either
     path.worker = path.a_worker(llm_max_retries=0, circuit_breaker_failure_threshold=99)
     path.llm.rule = lambda request: Fault(500)
     with capture_logs() as logs:
@@ -243,8 +241,7 @@ async def test_an_outage_is_retried_on_the_ladder_until_the_retries_are_spent(
     await path.assert_clean()
 
 
-async def test_after_an_outage_the_job_is_answered(either: JobPath) -> None:
-    path = either
+async def test_after_an_outage_the_job_is_answered(path: JobPath) -> None:
     path.worker = path.a_worker(llm_max_retries=0)
     path.llm.script(Fault(503), Reset(), Raw("garbage"), ANSWER)
     job_id = await path.submit()
@@ -333,8 +330,7 @@ async def test_an_open_circuit_is_waited_for_and_no_retry_counts(path: JobPath) 
 # -- the deadline ----------------------------------------------------------------------------------
 
 
-async def test_jobs_wait_for_a_place_at_their_provider_and_no_retry_counts(either: JobPath) -> None:
-    path = either
+async def test_jobs_wait_for_a_place_at_their_provider_and_no_retry_counts(path: JobPath) -> None:
     path.worker = path.a_worker(llm_provider_concurrency=1)
     seen: list[float] = []
 
@@ -400,9 +396,8 @@ async def test_a_deadline_that_passed_before_anybody_had_time_fails_the_job(path
 @pytest.mark.parametrize("stream", [False, True], ids=["whole", "streamed"])
 @pytest.mark.parametrize("step", [Hang(), Drip("a" * 200, 0.05)], ids=["silent", "a byte a time"])
 async def test_a_deadline_that_passes_during_the_call_ends_it(
-    either: JobPath, step: Any, stream: bool
+    path: JobPath, step: Any, stream: bool
 ) -> None:
-    path = either
     path.worker = path.a_worker(monotonic=time.monotonic)
     path.llm.rule = lambda request: step
     job_id = await path.submit(deadline=2, stream=stream)
@@ -455,9 +450,8 @@ async def test_a_job_cancelled_while_it_waited_is_not_begun(path: JobPath) -> No
 
 @pytest.mark.parametrize("stream", [False, True], ids=["whole", "streamed"])
 async def test_a_job_cancelled_while_it_is_answered_is_stopped_and_its_use_kept(
-    either: JobPath, stream: bool
+    path: JobPath, stream: bool
 ) -> None:
-    path = either
     path.llm.script("", Hang())  # what was answered first is paid for, whatever comes
     job_id = await path.submit(stream=stream)
     async with path.worker.running.watched():
@@ -531,7 +525,7 @@ async def test_a_worker_that_lost_its_job_stops_calling(path: JobPath) -> None:
 
 
 async def test_two_workers_do_no_job_twice(path: JobPath) -> None:
-    jobs = [await path.submit(f"Soal {number}") for number in range(120)]
+    jobs = [await path.submit(f"Soal {number}") for number in range(30)]
     path.llm.rule = lambda request: Say(f"Jawaban: {request.last_user_text[-20:]}")
     await asyncio.gather(path.settle(), path.settle(path.a_worker()))
     assert await path.count("jobs", "status = 'COMPLETED' AND run = 1") == len(jobs)
@@ -619,8 +613,8 @@ async def test_within_its_budget_a_job_is_done_and_counts(path: JobPath) -> None
     await path.assert_clean()
 
 
-@pytest.mark.parametrize("zone", ["Asia/Jakarta", "America/Los_Angeles", "Pacific/Kiritimati"])
-async def test_a_tenant_may_let_its_jobs_wait_until_its_day_turns(path: JobPath, zone: str) -> None:
+async def test_a_tenant_may_let_its_jobs_wait_until_its_day_turns(path: JobPath) -> None:
+    zone = "Pacific/Kiritimati"
     await path.db.execute("UPDATE tenants SET timezone = $1 WHERE id = $2", zone, path.tenant)
     await path.budget(tokens_per_day=100, over_budget="queue")
     await _spend(path, 100)

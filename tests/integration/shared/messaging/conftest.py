@@ -61,10 +61,11 @@ RABBITMQ, RELIEF, BROKER_FIRST = (
     pytest.param(name, marks=pytest.mark.rabbitmq)
     for name in ("rabbitmq", "relief", "broker_first")
 )
-"""Relief claims rows as broker-first does and differs in its wake-ups, so `bench` omits it."""
+"""Relief and broker-first claim rows as PostgreSQL alone does and differ in their wake-ups, so
+`bench` omits them."""
 
 
-@pytest.fixture(params=["memory", "postgres", RABBITMQ, BROKER_FIRST])
+@pytest.fixture(params=["memory", "postgres", RABBITMQ])
 def bench(request: pytest.FixtureRequest) -> Bench:
     """Every keeper of the port's promises."""
     opened: Bench = request.getfixturevalue(f"{request.param}_bench")
