@@ -7,10 +7,9 @@ timer, so a single event is written at once. A burst is split into two halves.
 import asyncio
 import re
 from collections import deque
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from contextlib import suppress
 from datetime import timedelta
-from functools import partial
 from hashlib import sha256
 from operator import itemgetter
 from types import MappingProxyType, TracebackType
@@ -19,13 +18,13 @@ from uuid import UUID
 
 import asyncpg
 import structlog
+from prometheus_client import Counter, Histogram
 
 from shared.kernel.errors import Unavailable
-from shared.kernel.ids import TenantId, new_id, new_id_texts
+from shared.kernel.ids import TenantId, new_id
 from shared.kernel.json_codec import encode_json
 from shared.kernel.tasks import Queue
 from shared.observability import tracing
-from shared.observability.meters import Counter, Histogram
 from shared.persistence.connect import connect
 from shared.persistence.database import Database, SystemRole
 from shared.persistence.driver.connection import DRIVER_ERRORS
@@ -114,10 +113,8 @@ class InboxEvent(NamedTuple):
     headers: Mapping[str, str] = MappingProxyType({})
 
 
-Outcome: TypeAlias = Callable[[InboxUnavailable | None], None]
-"""A callback that is called once per event: with ``None`` after the commit, or with the error."""
-_PendingEvent: TypeAlias = tuple[dict[str, Any], bytes, Outcome, float]
-"""A pending event: its row, body, callback and deadline on the event loop's clock."""
+_PendingEvent: TypeAlias = tuple[dict[str, Any], bytes, asyncio.Future[None], float]
+"""A pending event: its row, body, outcome and deadline on the event loop's clock."""
 
 
 class InboxWriter:
@@ -165,14 +162,9 @@ class InboxWriter:
             InboxUnavailable: it was not stored, or the outcome is unknown after ``timeout``.
         """
         stored = self._loop.create_future()
-        self.submit(event, partial(_resolve, stored))
-        return stored
-
-    def submit(self, event: InboxEvent, on_outcome: Outcome) -> None:
-        """Store an event like `accept`, with a callback. The callback never runs synchronously."""
         if self._closing:
-            self._loop.call_soon(on_outcome, InboxUnavailable())
-            return
+            stored.set_exception(InboxUnavailable())
+            return stored
         if not self._waiting:
             self._arrived.set()
         tenant_id, source, endpoint_id, body, headers = event
@@ -185,7 +177,8 @@ class InboxWriter:
             "digest": sha256(body).hexdigest(),
             "headers": dict(headers),
         }
-        self._waiting.append((row, body, on_outcome, self._loop.time() + self._timeout_seconds))
+        self._waiting.append((row, body, stored, self._loop.time() + self._timeout_seconds))
+        return stored
 
     async def _flush(self) -> None:
         while True:
@@ -221,7 +214,7 @@ class InboxWriter:
         try:
             async with asyncio.timeout_at(deadline):
                 failure = await self._store(batch)
-        except Exception as error:  # noqa: BLE001  # logged and passed to the callbacks
+        except Exception as error:  # noqa: BLE001  # logged and passed to the callers
             self._complete(batch, error)
             await self._disconnect()
             return
@@ -277,17 +270,14 @@ class InboxWriter:
             self._trace(batch, failure)
         if self._wake_timer is None:
             self._wake_timer = self._loop.call_at(self._last_wake + _WAKE_SECONDS, self._wake)
-        for _, _, callback, _ in batch:
-            try:
-                callback(None if failure is None else _unavailable(failure))
-            except Exception:  # the remaining callbacks must still run
-                log.exception("inbox_outcome_not_told")
+        for _, _, stored, _ in batch:
+            _resolve(stored, failure)
 
     def _trace(self, batch: list[_PendingEvent], failure: Exception | None) -> None:
         error = None if failure is None else type(failure).__name__
         for row, _, _, deadline in batch:
             seconds = self._loop.time() - (deadline - self._timeout_seconds)
-            event_id = UUID(row["id"]) if "id" in row else new_id()  # no insert was tried
+            event_id = row.get("id") or new_id()  # no insert was tried
             tracing.record_webhook(event_id, row["source"], seconds=seconds, error=error)
 
     async def _connect(self) -> asyncpg.Connection:
@@ -309,27 +299,23 @@ class InboxWriter:
                 await connection.close(timeout=1)
 
 
-def _resolve(stored: asyncio.Future[None], error: InboxUnavailable | None) -> None:
+def _resolve(stored: asyncio.Future[None], failure: Exception | None) -> None:
     if stored.done():  # the request was cancelled; the row may still have been stored
         return
-    if error is None:
+    if failure is None:
         stored.set_result(None)
     else:
+        error = InboxUnavailable()
+        error.__cause__ = failure
         stored.set_exception(error)
-
-
-def _unavailable(cause: Exception) -> InboxUnavailable:
-    error = InboxUnavailable()
-    error.__cause__ = cause
-    return error
 
 
 def _arguments(batch: list[_PendingEvent]) -> tuple[str, bytes]:
     """Encode the rows as JSON and concatenate the bodies, which is cheaper than arrays."""
     rows, bodies, _, _ = zip(*batch, strict=True)
     begins = 1  # SQL offsets start at 1
-    for row, row_id in zip(rows, new_id_texts(len(rows)), strict=True):
-        row["id"] = row_id
+    for row in rows:
+        row["id"] = new_id()
         row["begins"] = begins
         begins += row["size"]
     payload = encode_json(sorted(rows, key=_LOCK_ORDER)).decode()

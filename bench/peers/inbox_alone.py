@@ -41,13 +41,13 @@ class _Sender(asyncio.Protocol):
         signature = head.partition(b"X-Webhook-Hmac: ")[2][:128]
         if hmac_sha512_matches(_SECRET, body, signature.decode()):
             event = InboxEvent(_TENANT, "waha", _CHANNEL, body, _HEADERS)
-            self._inbox.submit(event, self._answer)
+            self._inbox.accept(event).add_done_callback(self._answer)
         else:
             self._transport.write(_REFUSED)
 
-    def _answer(self, error: Exception | None) -> None:
+    def _answer(self, stored: asyncio.Future[None]) -> None:
         if not self._transport.is_closing():
-            self._transport.write(_REFUSED if error else _STORED)
+            self._transport.write(_REFUSED if stored.exception() else _STORED)
 
 
 async def _serve(port: int) -> None:

@@ -17,7 +17,7 @@ VERSION = "1.108.36"
 _HOME = ROOT / f".tools/litellm-{VERSION}"
 _PYTHON = "3.14"
 """Its dependency fastuuid has no wheel for 3.15."""
-# the extra lacks httptools, the faster HTTP parser that the gateway's uvicorn has too
+# the extra lacks httptools, uvicorn's faster HTTP parser
 _PACKAGES = (f"litellm[proxy]=={VERSION}", "httptools")
 _ENVIRONMENT = {
     "PYTHONPATH": "",

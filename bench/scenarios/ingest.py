@@ -6,7 +6,7 @@ import shutil
 import tempfile
 from collections import defaultdict
 from contextlib import AsyncExitStack
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from pathlib import Path
 
 from bench.audit import audited
@@ -110,7 +110,6 @@ async def _servers(entered: AsyncExitStack, folder: Path, platform: Platform) ->
         "bare_asgi": await peer("bare_asgi", most=45_000),
         "inbox_alone": await _inbox_alone(entered, folder, platform.webhook_secret),
         "ours": _ours(platform),
-        "ours_by_asgi": await _ours_by_asgi(entered, folder / "by-asgi"),
         "usual_design": await peer_with_database("usual_design", most=3_000),
         "rabbitmq_publish": await peer("rabbitmq_publish", most=4_000, store=broker.pid),
     }
@@ -125,15 +124,6 @@ def _ours(platform: Platform) -> Server:
         most=25_000,
         store=platform.postgres.pid,
     )
-
-
-async def _ours_by_asgi(entered: AsyncExitStack, folder: Path) -> Server:
-    """The gateway's application, served like the peers': without its shortcut."""
-    folder.mkdir()
-    platform = await entered.enter_async_context(Platform(folder))
-    log = folder / "asgi.log"
-    process, port = await serve_peer(entered, "gateway.main", log, platform.environment)
-    return replace(_ours(platform), name="ours_by_asgi", process=process, port=port)
 
 
 async def _inbox_alone(entered: AsyncExitStack, folder: Path, secret: str) -> Server:

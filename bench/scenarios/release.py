@@ -1,4 +1,4 @@
-"""Beside the last release: a turn, the drain of a backlog, and the gateway's start.
+"""Beside the last release: a turn, the drain of a backlog, the gateway's start, and jobs.
 
 The release is unpacked from git and runs on the libraries that are installed now.
 """
@@ -19,7 +19,7 @@ from bench.runner import Options, in_turn
 RELEASE = "b623c849"
 SCALE = 0.25
 """Of the backlog of the ``end-to-end`` scenario."""
-PARTS = ("turn", "backlog", "start")
+PARTS = ("turn", "backlog", "start", "jobs")
 FIGURES = {
     "turn.cpu": "ms",
     "turn.cpu_with_database": "ms",
@@ -27,13 +27,17 @@ FIGURES = {
     "backlog.rate": "/s",
     "backlog.cpu": "ms",
     "start.cpu": "s",
+    "jobs.rate": "/s",
+    "jobs.cpu": "ms",
+    "completions.rate": "/s",
+    "completions.cpu": "ms",
 }
 """The unit of each figure."""
 
 
 class Release:
     name = "release"
-    title = f"A turn, a backlog and the start beside release {RELEASE}"
+    title = f"A turn, a backlog, the start and jobs beside release {RELEASE}"
 
     async def run(self, options: Options) -> list[Row]:
         scale = SCALE * options.scale * (0.1 if options.quick else 1)

@@ -233,11 +233,9 @@ class SecuritySettings(Group):
 class HttpSettings(Group):
     http_host: str = "127.0.0.1"
     http_port: int = Field(default=8000, ge=0, le=65535)
-    http_fast_path: bool = True
-    """Answer valid WhatsApp webhooks and job submissions without ASGI. Responses are the same."""
     http_keep_alive_seconds: Seconds = timedelta(seconds=130)
-    """How long an idle connection stays open. It must outlast a proxy's idle timeout (Caddy's is
-    two minutes), or the proxy sends a request into a closing connection and answers 502."""
+    """How long a connection may take to send its next request's headers. It must outlast a proxy's
+    idle timeout (Caddy's is two minutes), or the proxy uses a closing connection: a 502."""
     http_published_address: Text = None
     """The ``host:port`` at which a container's port is published. Compose sets it."""
     public_base_url: Text = None

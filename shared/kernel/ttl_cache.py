@@ -1,4 +1,8 @@
-"""In-process TTL cache for database lookups that every request needs."""
+"""In-process TTL cache for database lookups that every request needs.
+
+async-lru has one age for all callers. Here a caller can ask for a newer value, so that a new secret
+works within a second, while forged requests cause at most one read in that time.
+"""
 
 import asyncio
 from collections import OrderedDict
@@ -39,15 +43,6 @@ class TtlCache[K, V]:
     async def get(self, key: K) -> V:
         """Return the value, loading it unless it was read within ``ttl``."""
         return await self._not_older_than(self._ttl, key)
-
-    def peek(self, key: K) -> V | None:
-        """Return the value if it is cached and fresh, otherwise ``None``. Never loads.
-
-        It does not update the LRU order; the reload that follows each expiry does.
-        """
-        entry = self._entries.get(key)
-        fresh = entry is not None and self._now() - entry.read_at < self._ttl
-        return entry.value if fresh and entry else None
 
     async def get_newer(self, key: K, than: timedelta) -> V:
         """Return the value, reloading it if it is older than ``than``."""

@@ -10,7 +10,7 @@ from functools import cache
 from uuid import UUID
 
 import structlog
-from prometheus_client import Gauge
+from prometheus_client import Counter, Gauge, Histogram
 
 from shared.config.settings import QueueSettings
 from shared.kernel.errors import DomainError, TooMany, Unavailable
@@ -22,7 +22,6 @@ from shared.messaging.cancellation import cancel_and_wait
 from shared.messaging.heartbeats import BEAT_INTERVAL
 from shared.messaging.port import ATTEMPTS_SPENT, BackgroundQueue, Postpone, Route, TaskQueue
 from shared.messaging.task_spans import task_span
-from shared.observability.meters import Counter, Histogram
 from shared.persistence.contention import retry_on_contention
 
 MAX_ATTEMPTS = 3

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from shared.kernel.events import DomainEvent
-from shared.kernel.ids import new_id_texts
+from shared.kernel.ids import new_id
 from shared.kernel.tasks import Task
 from shared.observability.tracing import TRACEPARENT
 
@@ -56,7 +56,7 @@ def task_rows(tasks: Sequence[Task], traceparent: str | None = None) -> list[dic
     trace = {TRACEPARENT: traceparent} if traceparent else {}
     return [
         {
-            "id": row_id,
+            "id": new_id(),
             "queue": task.queue,
             "kind": task.kind,
             "key": task.key,
@@ -67,19 +67,19 @@ def task_rows(tasks: Sequence[Task], traceparent: str | None = None) -> list[dic
             "ordering_key": task.ordering_key,
             "position": task.position,
         }
-        for row_id, task in zip(new_id_texts(len(tasks)), tasks, strict=True)
+        for task in tasks
     ]
 
 
 def event_rows(events: Sequence[DomainEvent]) -> list[dict[str, Any]]:
     return [
         {
-            "id": row_id,
+            "id": new_id(),
             "tenant_id": event.tenant_id,
             "name": event.name,
             "version": event.version,
             "body": event.body(),
             "occurred_at": event.occurred_at,
         }
-        for row_id, event in zip(new_id_texts(len(events)), events, strict=True)
+        for event in events
     ]

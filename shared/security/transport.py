@@ -3,6 +3,9 @@
 httpx2's own transport parses HTTP in Python and polls every idle connection on each request, which
 dominates the cost at high concurrency. aiohttp has a compiled parser and is notified when the peer
 closes a connection.
+
+httpx-aiohttp reports a connection that broke after the request as `httpx2.ConnectError`, which our
+callers take for "nothing was sent". They would send a message or a payment twice.
 """
 
 import asyncio

@@ -27,9 +27,9 @@ from tests.support.faults.crash_scenarios import SCENARIOS, Recording, Scenario
 from tests.support.servers.postgres import PostgresForTests
 
 ONE_MESSAGE = SCENARIOS[0]
-ONE_JOB, TOLD_JOB, POSTED_JOB, RETRIED = (
+ONE_JOB, TOLD_JOB, POSTED_JOB = (
     next(scenario for scenario in SCENARIOS if scenario.name == name)
-    for name in ("one job", "job with a callback", "posted job", "delivered twice")
+    for name in ("one job", "job with a callback", "posted job")
 )
 _OUTCOMES = (Operation.COMMIT, Operation.SEND, Operation.RECEIVE)
 _SAMPLED = 1
@@ -147,16 +147,6 @@ async def test_a_gateway_that_dies_anywhere_in_the_post_of_a_job_accepts_it_once
         if hit.boundary in posted and hit.boundary.operation in _OUTCOMES
     ]
     await enumeration.assert_kept(recorded, struck)
-
-
-async def test_a_gateway_that_dies_on_its_shortcut_keeps_an_event_once(
-    laboratory: Laboratory,
-) -> None:
-    enumeration = Enumeration(laboratory, RETRIED)
-    recorded = await enumeration.record()
-    struck = [hit for hit in hits(recorded, [Mode.DIE_AFTER]) if hit.boundary.stage == "shortcut"]
-    assert [hit.boundary.operation for hit in struck[-2:]] == [Operation.RECEIVE, Operation.SEND]
-    await enumeration.assert_kept(recorded, struck[-2:])
 
 
 async def test_faults_drawn_by_the_seed_break_no_promise(

@@ -8,8 +8,8 @@ WALL = "tests/integration/shared/persistence/test_row_level_security.py"
 UNIQUE = "tests/integration/shared/persistence/test_unique_constraints.py"
 FILTERS = "tests/integration/commerce_agent/test_tenant_filters.py"
 RACES = "tests/integration/shared/test_inbox_races.py"
-SHORTCUT = "tests/integration/gateway/webhooks/test_webhook_fast_path.py"
-WEBHOOK = "services/gateway/src/gateway/interface/fast_path/whatsapp_webhook.py"
+WEBHOOK_TESTS = "tests/integration/gateway/webhooks/test_webhook.py"
+
 UNIQUE_VIOLATION = "DID NOT RAISE UniqueViolationError"
 
 TENANCY = (
@@ -117,38 +117,27 @@ DOORS = (
         breaks="WAHA gets 200 for an event that may still be lost",
         file="shared/inbox.py",
         old="        if not self._waiting:\n",
-        new="        tell(None)\n        if not self._waiting:\n",
+        new="        stored.set_result(None)\n        if not self._waiting:\n",
         tests=(f"{RACES}::test_accept_returns_only_after_the_commit",),
         says="assert not accepting.done()",
     ),
     Mutant(
-        name="shortcut-takes-forgeries",
-        breaks="the fast path skips the signature check",
-        file=WEBHOOK,
-        old="            if signed_by is None:\n                return False\n",
-        new="            signed_by = signed_by or destination.tenant_id\n",
-        tests=(f"{SHORTCUT}::test_a_forged_event_changes_nothing",),
-        says="assert forged.status_code == 401",
+        name="webhook-takes-forgeries",
+        breaks="a WhatsApp webhook that no secret has signed is stored",
+        file="services/gateway/src/gateway/application/services/webhooks.py",
+        old="            raise BadSignature\n        return signed_by\n",
+        new="            return cached[0].channel_id\n        return signed_by\n",
+        tests=(f"{WEBHOOK_TESTS}::test_a_forged_event_changes_nothing",),
+        says='is_problem(answer, 401, "bad_signature")',
     ),
     Mutant(
-        name="shortcut-always-says-yes",
-        breaks="the fast path returns 200 when the insert failed",
-        file=WEBHOOK,
-        old="reply(error)",
-        new='reply(destination.body["body"])',
-        tests=(f"{SHORTCUT}::test_failed_insert_gets_503",),
+        name="webhook-always-says-yes",
+        breaks="a webhook gets 200 when the insert failed",
+        file="shared/inbox.py",
+        old="stored.set_exception(error)",
+        new="stored.set_result(None)",
+        tests=(f"{WEBHOOK_TESTS}::test_failed_insert_gets_503",),
         says="assert answer.status_code == 503",
-    ),
-    Mutant(
-        name="shortcut-amid-a-request",
-        breaks="a request is smuggled in the body of another",
-        file="services/gateway/src/gateway/interface/fast_path/protocol.py",
-        old="self._in_request = True",
-        new="self._in_request = False",
-        tests=(
-            "tests/unit/gateway/test_fast_path.py::test_the_body_of_an_answered_request_is_no_request",
-        ),
-        says="assert line.taken == []",
     ),
     Mutant(
         name="inbox-looks-before-it-inserts",

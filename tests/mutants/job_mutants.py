@@ -163,16 +163,15 @@ JOBS = (
         "pytest.approx([1.1 + n / 10 for n in range(50)])",
     ),
     Mutant(
-        name="shortcut-asks-for-no-scope",
+        name="job-asks-for-no-scope",
         breaks="a key that may only read submits jobs",
-        file="services/gateway/src/gateway/interface/fast_path/submit_job.py",
-        old=" or not caller.may(Scope.JOBS_WRITE)",
-        new="",
+        file="services/gateway/src/gateway/interface/controllers/job_controller.py",
+        old="CallerTenant(Scope.JOBS_WRITE)",
+        new="CallerTenant(Scope.JOBS_WRITE, Scope.JOBS_READ)",
         tests=(
-            "tests/integration/gateway/jobs/test_job_fast_path.py"
-            "::test_unauthorised_requests_fall_through_to_the_route",
+            "tests/integration/gateway/jobs/test_job_routes.py::test_writing_needs_its_own_scope",
         ),
-        says="assert await client.answered(JOB, key | PLAIN) == refused",
+        says='is_problem(await http.post(url, json=ASKED, headers=key), 403, "scope_missing")',
     ),
     Mutant(
         name="answers-without-bounds",

@@ -54,18 +54,6 @@ async def test_an_idempotency_key_returns_the_same_job(api):
     assert len(api.llm.requests) == 1
 
 
-async def test_the_fast_path_and_the_route_answer_alike(api):
-    await post(api)  # the key is now in memory
-    for body in (ASKED, ASKED | {"model": "nobody"}, ASKED | {"n": 2}):
-        fast, slow = [
-            await post(api, body, content_type=kind)
-            for kind in ("application/json", "application/json; charset=utf-8")
-        ]
-        own = {"id": "", "created": 0}
-        assert (fast.status_code, fast.json() | own) == (slow.status_code, slow.json() | own)
-        assert sorted(fast.headers) == sorted(slow.headers)
-
-
 async def test_a_spent_budget_refuses_at_once_although_jobs_may_wait(api):
     await post(api)
     await api.call("PUT", "/v1/llm-budget", {"tokens_per_day": 1, "over_budget": "queue"})

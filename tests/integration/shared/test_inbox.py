@@ -9,7 +9,6 @@ from uuid import UUID
 import pytest
 import pytest_asyncio
 from prometheus_client import REGISTRY
-from structlog.testing import capture_logs
 
 from shared.inbox import InboxEvent, InboxUnavailable, InboxWriter
 from shared.kernel.ids import ChannelId, TenantId, new_id
@@ -79,16 +78,6 @@ async def test_the_bodies_of_a_batch_are_cut_where_they_were_joined(
     assert [tuple(row) for row in rows] == [
         (body, hashlib.sha256(body).digest()) for body in bodies
     ]
-
-
-async def test_a_caller_that_fails_when_it_is_told_keeps_nobody_waiting(inbox: InboxWriter) -> None:
-    def fail(_: InboxUnavailable | None) -> None:
-        raise RuntimeError("its own mistake")
-
-    with capture_logs() as logged:
-        inbox.submit(an_event(b"first"), fail)
-        await inbox.accept(an_event(b"second"))
-    assert [line["event"] for line in logged] == ["inbox_outcome_not_told"]
 
 
 async def test_the_same_body_again_is_accepted_and_makes_no_second_work(

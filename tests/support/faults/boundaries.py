@@ -1,11 +1,11 @@
 """Names every I/O boundary of a running service, and hits one of them.
 
 Installed in a forked child alone, by wrapping the lowest calls of the libraries: asyncpg's
-protocol, aiormq's channel, aiohttp's requests, uvicorn's request. No product code knows of it.
+protocol, aiormq's channel, aiohttp's requests, the gateway's requests. No product code knows of it.
 
 A boundary is (stage, ordinal, operation). The stage is the work that the asyncio task does, as the
 product names its tasks (``conversation.turn #1``, ``send #2``, ``inbox-flusher``), or the request
-that uvicorn answers, or ``shortcut``; the ordinal counts its boundaries from 1. Not counted is
+that the gateway answers; the ordinal counts its boundaries from 1. Not counted is
 
 - what runs by the clock alone: heartbeats, wake-ups, renewals, sweeps, the poll of the
   installation's state, the look at channels that a start begins with;
@@ -116,8 +116,7 @@ def install(plan: BoundaryPlan) -> None:
     _remember_parents()
     _wrap_asyncpg(crossings)
     _wrap_aiohttp(crossings)
-    _wrap_uvicorn(crossings)
-    _wrap_shortcut(crossings)
+    _wrap_requests(crossings)
     _wrap_aiormq(crossings)
 
 
@@ -167,7 +166,7 @@ def _work() -> tuple[str, asyncio.Task[Any]] | None:
 
 
 def _top(task: asyncio.Task[Any]) -> asyncio.Task[Any]:
-    """Of a request's tasks the one that uvicorn made."""
+    """Of a request's tasks the one that the server made."""
     while (parent := _parents.get(task)) is not None:
         task = parent
     return task
@@ -384,49 +383,26 @@ def _wrap_aiohttp(crossings: _Crossings) -> None:
 # -- HTTP, as a server ----------------------------------------------------------------------------
 
 
-def _wrap_uvicorn(crossings: _Crossings) -> None:
-    from uvicorn.protocols.http import h11_impl, httptools_impl
+def _wrap_requests(crossings: _Crossings) -> None:
+    from gateway.interface.http.server import _Requests
 
-    def wrap(cycle: Any) -> None:
-        run_asgi = cycle.run_asgi
-        send = cycle.send
-        receive = cycle.receive
+    handle = _Requests.__call__
 
-        async def running(self: Any, app: Any) -> None:
-            _request.set(f"{self.scope['method']} {_ID.sub('*', self.scope['path'])}")
-            await run_asgi(self, app)
+    async def handling(self: Any, scope: Any, receive: Any, send: Any) -> None:
+        if scope["type"] != "http":
+            await handle(self, scope, receive, send)
+            return
+        _request.set(f"{scope['method']} {_ID.sub('*', scope['path'])}")
 
-        async def sending(self: Any, message: Any) -> None:
-            await crossings.cross(Operation.SEND, message["type"], lambda: send(self, message))
+        async def sending(message: Any) -> None:
+            await crossings.cross(Operation.SEND, message["type"], lambda: send(message))
 
-        async def receiving(self: Any) -> Any:
-            return await crossings.cross(Operation.RECEIVE, "body", lambda: receive(self))
+        async def receiving() -> Any:
+            return await crossings.cross(Operation.RECEIVE, "body", receive)
 
-        cycle.run_asgi = running
-        cycle.send = sending
-        cycle.receive = receiving
+        await handle(self, scope, receiving, sending)
 
-    for module in (h11_impl, httptools_impl):
-        wrap(module.RequestResponseCycle)
-
-
-def _wrap_shortcut(crossings: _Crossings) -> None:
-    """Its requests have no tasks: all of them are one stage, which nobody can cancel."""
-    from gateway.interface.fast_path.protocol import FastPathHttp
-
-    def wrap(method: str, operation: Operation, what: str) -> None:
-        do = getattr(FastPathHttp, method)
-
-        def crossing(self: Any, *data: bytes) -> Any:
-            hit = crossings.enter(operation, what, ("shortcut", None))
-            answer = do(self, *data)
-            crossings.leave(hit)
-            return answer
-
-        setattr(FastPathHttp, method, crossing)
-
-    wrap("_offer", Operation.RECEIVE, "request")
-    wrap("_write", Operation.SEND, "answer")
+    _Requests.__call__ = handling
 
 
 # -- RabbitMQ -------------------------------------------------------------------------------------

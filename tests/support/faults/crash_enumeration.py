@@ -16,7 +16,7 @@ _TRIES = 3
 """A run may go by its boundary because another task was quicker this time."""
 _STARVED = 0.7
 """Seconds by which our own clock-work was late: leases ran out because the machine stood still."""
-_LIVE_ON = ("consume ", "inbox-flusher", "shortcut")
+_LIVE_ON = ("consume ", "inbox-flusher")
 
 
 def hits(recording: Recording, modes: Iterable[Mode] = Mode) -> list[Hit]:

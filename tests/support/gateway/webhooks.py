@@ -1,16 +1,9 @@
 """Webhook requests, and what they leave in the inbox table."""
 
-from collections.abc import AsyncIterator
-
 import asyncpg
-import httpx2
-import pytest
-import pytest_asyncio
 
-from shared.security.outbound import safe_transport
 from shared.security.signatures import hmac_sha512
-from tests.support.gateway.app import Shop, serving, settings_for
-from tests.support.servers.ports import free_port
+from tests.support.gateway.app import Shop
 from tests.support.servers.postgres import TestDatabase
 
 
@@ -54,23 +47,3 @@ HOSTILE = {
     "long array": b"[" + b"1," * 100_000 + b"1]",
     "script": b"<script>alert(1)</script>",
 }
-
-
-@pytest.fixture(scope="module", params=[True, False], ids=["fast-path", "asgi-only"])
-def fast_path(request):
-    """The value of HTTP_FAST_PATH. Every test runs with both."""
-    return request.param
-
-
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def served(gateway_db: TestDatabase, fast_path) -> AsyncIterator[httpx2.AsyncClient]:
-    """Unlike httpx2's own transport this one writes headers and body together."""
-    transport = safe_transport(["127.0.0.1"], max_connections=None)
-    async with (
-        serving(settings_for(gateway_db, http_port=free_port(), http_fast_path=fast_path)) as (
-            plain,
-            _,
-        ),
-        httpx2.AsyncClient(base_url=plain.base_url, transport=transport, timeout=30) as http,
-    ):
-        yield http

@@ -78,9 +78,6 @@ PRELOADED: Sequence[str] = (
     "phonenumbers.data.region_ID",
     "sqlalchemy.dialects.postgresql.asyncpg",
     "tests.support.faults.boundaries",
-    "uvicorn.lifespan.on",
-    "uvicorn.protocols.http.auto",
-    "uvicorn.protocols.websockets.auto",
     "uvloop",
 )
 """What the server imports: the services, and what they and commands import late."""

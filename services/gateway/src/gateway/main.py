@@ -1,18 +1,16 @@
-"""The gateway's ASGI application and HTTP server. Run ``uvicorn gateway.main:app`` or `serve`."""
+"""The gateway's application. Run `serve`, or give ``app`` to any ASGI server."""
 
 import asyncio
 import contextlib
 import gc
-from collections.abc import AsyncIterator, Iterator, Mapping
+from collections.abc import AsyncIterator, Mapping
 from functools import partial
-from math import ceil
 from typing import Any
 
 if __name__ == "__main__":
     gc.disable()  # until the imports finish: collecting during them slows the start
 
 import structlog
-import uvicorn
 from fastapi import FastAPI
 from starlette.types import ASGIApp, Lifespan, Receive, Scope, Send
 
@@ -26,15 +24,12 @@ from gateway.interface.controllers.crm.payments import (
     webhook_controller as payment_webhook_controller,
 )
 from gateway.interface.controllers.whatsapp_cloud.webhook import CloudWebhook
-from gateway.interface.fast_path.protocol import FastPathHttp
-from gateway.interface.fast_path.submit_job import ChatCompletionFastPath, JobFastPath
-from gateway.interface.fast_path.whatsapp_webhook import WhatsAppFastPath
 from gateway.interface.http.compression import Compression
 from gateway.interface.http.console_session import SignedOut, redirect_to_login
 from gateway.interface.http.context import RequestContext
 from gateway.interface.http.limits import RequestLimits
-from gateway.interface.http.protocol import BoundedHttp, max_connections
 from gateway.interface.http.route_access import require_key_by_default
+from gateway.interface.http.server import serve_http
 from gateway.interface.http.standby import ReadOnlyOnStandby
 from gateway.interface.http.stream_guard import StreamGuard
 from gateway.interface.i18n.negotiation import PageLanguage
@@ -54,7 +49,6 @@ from shared.version import VERSION
 log = structlog.get_logger()
 
 SERVICE = "gateway"
-_GRACE_SECONDS = 10
 _PRELOAD_DELAY_SECONDS = 10
 """Leaves the processor to the start of the other services."""
 
@@ -76,11 +70,6 @@ def create_app(
             "container": container,
             "webhook": webhook,
             "payment_webhook": payment_webhook,
-            "shortcuts": (
-                WhatsAppFastPath(webhook, container),
-                JobFastPath(container),
-                ChatCompletionFastPath(container),
-            ),
         }
 
     @contextlib.asynccontextmanager
@@ -143,18 +132,6 @@ class _WebhookRouter:
         await self._api(scope, receive, send)
 
 
-class _Server(uvicorn.Server):
-    """A uvicorn server that leaves signal handling to its caller."""
-
-    @contextlib.contextmanager
-    def capture_signals(self) -> Iterator[None]:
-        yield
-
-
-class CannotListen(Exception):
-    """The address is in use or not available on this host."""
-
-
 async def serve(
     settings: PlatformSettings, stop: asyncio.Event, *, logs_setup_link: bool = False
 ) -> None:
@@ -166,28 +143,12 @@ async def serve(
         CannotListen: the address cannot be bound.
         SettingMissing, DatabaseUnavailable: from `build`.
     """
-    BoundedHttp.max_connections = max_connections()
     async with build(settings, stop) as container:
         if logs_setup_link and (link := await container.setup.links.issue_first()):
             log.warning("setup_needed", hint="Open this link to create your shop", setup_link=link)
-        server = _Server(
-            uvicorn.Config(
-                create_app(settings, container),
-                host=settings.http.http_host,
-                port=settings.http.http_port,
-                lifespan="on",
-                log_config=None,
-                access_log=False,
-                server_header=False,
-                proxy_headers=False,
-                http=FastPathHttp if settings.http.http_fast_path else BoundedHttp,
-                ws="none",
-                timeout_keep_alive=ceil(settings.http.http_keep_alive_seconds.total_seconds()),
-                timeout_graceful_shutdown=_GRACE_SECONDS,
-            )
-        )
+        app = create_app(settings, container)
         async with heartbeat(settings.observability.run_dir, SERVICE), _monitor(container):
-            await _run(server, stop)
+            await serve_http(app, settings.http, stop)
 
 
 @contextlib.asynccontextmanager
@@ -220,29 +181,12 @@ async def _preload_regions() -> None:
     await asyncio.to_thread(load_regions)
 
 
-async def _run(server: uvicorn.Server, stop: asyncio.Event) -> None:
-    watch = asyncio.create_task(_exit_on_stop(stop, server), name="gateway-stop")
-    try:
-        await server.serve()
-    except SystemExit as error:  # uvicorn exits when it cannot bind
-        host = server.config.host
-        port = server.config.port
-        raise CannotListen(f"cannot listen on {host}:{port}") from error
-    finally:
-        watch.cancel()
-
-
-async def _exit_on_stop(stop: asyncio.Event, server: uvicorn.Server) -> None:
-    await stop.wait()
-    server.should_exit = True
-
-
 def main() -> None:
     run_service(SERVICE, partial(serve, logs_setup_link=True))
 
 
 def __getattr__(name: str) -> Any:
-    """Create ``app`` lazily when uvicorn asks for it, not at import time."""
+    """Create ``app`` lazily when a server asks for it, not at import time."""
     if name != "app":
         raise AttributeError(name)
     load_env_file()

@@ -1,7 +1,6 @@
 """The server as a process runs it: a port, live events, and a prompt end."""
 
 import asyncio
-import socket
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
 from datetime import timedelta
@@ -10,11 +9,11 @@ from typing import Any
 
 import httpx2
 import pytest
+from prometheus_client import REGISTRY
 from pydantic import SecretStr
 
 from gateway.bootstrap import SettingMissing, build
 from gateway.interface.simulator.events import chat_changes
-from gateway.main import CannotListen, serve
 from shared.cache.open import open_cache
 from shared.config.settings import (
     CacheSettings,
@@ -23,10 +22,11 @@ from shared.config.settings import (
 )
 from shared.kernel.json_codec import decode_json
 from shared.observability.heartbeat import is_alive
-from tests.support.gateway.app import Shop, serving, settings_for
+from tests.support.gateway.app import Shop, a_key, serving, settings_for
 from tests.support.servers.ports import free_port
 from tests.support.servers.postgres import TestDatabase
 from tests.support.servers.redis import RedisForTests
+from tests.support.waiting import until
 
 
 @asynccontextmanager
@@ -120,13 +120,23 @@ async def test_a_stream_ends_itself(gateway_db: TestDatabase, shop: Shop) -> Non
         assert [event.event async for event in stream] == ["changed"]
 
 
-async def test_busy_port_is_named_in_the_error(gateway_db: TestDatabase) -> None:
-    with socket.socket() as taken:
-        taken.bind(("127.0.0.1", 0))
-        taken.listen()
-        port = taken.getsockname()[1]
-        with pytest.raises(CannotListen, match=str(port)):
-            await serve(settings_for(gateway_db, http_port=port), asyncio.Event())
+async def test_nobody_waits_for_a_client_that_has_left_and_its_job_stays(gateway_db, shop):
+    def responses():
+        labels = {"method": "POST", "route": "/v1/jobs", "status": "202"}
+        return REGISTRY.get_sample_value("http_requests_total", labels) or 0
+
+    def jobs():
+        return gateway_db.fetchval("SELECT count(*) FROM jobs WHERE tenant_id = $1", shop.id)
+
+    job = {"prompt": "Halo", "config_name": "offline"}
+    key = await a_key(gateway_db, shop)
+    before = responses()
+    async with serving(settings_for(gateway_db, http_port=free_port())) as (http, _):
+        waiting = asyncio.create_task(http.post("/v1/jobs?wait=60", json=job, headers=key))
+        await until(jobs)
+        waiting.cancel()
+        await until(lambda: responses() == before + 1)
+    assert await jobs() == 1
 
 
 @pytest.mark.parametrize("missing", ["master_key", "api_key_pepper"])

@@ -10,8 +10,10 @@ from gateway.interface.http.webhook_endpoint import MAX_IN_FLIGHT
 from shared.kernel.ids import ChannelId, new_id
 from shared.kernel.json_codec import decode_json
 from shared.security.signatures import hmac_sha512
+from tests.support.fakes.waha_webhooks import Webhooks
 from tests.support.gateway.app import Shop, a_channel, a_shop, an_event, is_problem
 from tests.support.gateway.webhooks import FORGED, HOSTILE, stored, work
+from tests.support.locks import until_blocked
 from tests.support.servers.postgres import TestDatabase
 from tests.support.waiting import until
 
@@ -243,3 +245,47 @@ async def test_requests_beyond_the_in_flight_limit_are_refused(
     again = await http.post(shop.webhook, content=body, headers=shop.signed(body))
     assert again.status_code == 200
     assert len(await stored(gateway_db, shop)) == 1
+
+
+async def test_failed_insert_gets_503(http, shop, gateway_db):
+    async with gateway_db.admin() as other, other.transaction():
+        await other.execute("LOCK inbox_events")
+        posting = asyncio.create_task(
+            http.post(shop.webhook, content=b"{}", headers=shop.signed(b"{}"))
+        )
+        await until_blocked(gateway_db, posting)
+        await other.execute(
+            "SELECT pg_cancel_backend(pid) FROM pg_stat_activity"
+            " WHERE datname = current_database() AND application_name = 'inbox'"
+        )
+        answer = await posting
+
+    assert answer.status_code == 503
+    assert (answer.json()["code"], answer.headers["retry-after"]) == ("inbox_unavailable", "1")
+    assert await stored(gateway_db, shop) == []
+
+
+async def test_only_the_engine_events_that_matter_are_stored(http, shop, gateway_db):
+    hooks = Webhooks(engine="GOWS")
+    photo = {"imageMessage": {"mimetype": "image/jpeg"}}
+    kept = [
+        hooks.undecryptable("A1"),
+        hooks.undecryptable("A2", view_once=True, from_me=True),
+        hooks.engine_event("events.Message", "A3", Message=photo),
+        hooks.message("engine.event"),
+    ]
+    discarded = [
+        hooks.event("engine.event", {"event": "events.Receipt", "data": {}}),
+        hooks.engine_event("events.Message", "B1", Message={"conversation": "halo"}),
+        hooks.engine_event("events.Message", "B2", Message=photo, from_me=True),
+        hooks.undecryptable("B3", DecryptFailMode="hide"),
+        hooks.undecryptable("B4", chat="120363000000000000@g.us"),
+        hooks.undecryptable("B5", from_me=True),
+    ]
+
+    for webhook in kept + discarded:
+        signed = shop.signed(webhook.body)
+        (await http.post(shop.webhook, content=webhook.body, headers=signed)).raise_for_status()
+
+    rows = await gateway_db.fetch("SELECT body FROM inbox_events WHERE tenant_id = $1", shop.id)
+    assert {row["body"] for row in rows} == {webhook.body for webhook in kept}

@@ -1,7 +1,6 @@
 """Publisher of webhook events to the commerce agent."""
 
 from asyncio import Future
-from collections.abc import Callable
 from dataclasses import dataclass
 from typing import cast
 
@@ -24,16 +23,6 @@ class CRMTaskPublisher:
             InboxUnavailable: the event was not stored; the sender should retry.
         """
         return self.inbox.accept(event)
-
-    def submit_webhook_task(
-        self, event: InboxEvent, on_done: Callable[[Exception | None], None]
-    ) -> None:
-        """Store the event like `publish_webhook_task`, but report the result to a callback.
-
-        For the HTTP fast path, which has no task to await in. ``on_done`` is never called before
-        this returns.
-        """
-        self.inbox.submit(event, on_done)
 
 
 def get_crm_publisher(connection: HTTPConnection) -> CRMTaskPublisher:

@@ -28,7 +28,7 @@ from shared.jobs import ENDED, STAFF_ASSISTANT_TEMPLATE, job_topic_pattern, prog
 from shared.kernel.batcher import MAX_BATCH_SIZE, Batcher
 from shared.kernel.clock import Clock, utc_now
 from shared.kernel.errors import DomainError, Invalid, Unavailable
-from shared.kernel.ids import TenantId, new_id_numbers
+from shared.kernel.ids import TenantId, new_id
 from shared.kernel.json_codec import decode_json
 from shared.kernel.ttl_cache import TtlCache
 from shared.persistence.database import CommitUnclear
@@ -386,7 +386,7 @@ class JobWatcher:
 
     def new_id(self) -> JobId:
         """Return an id for a job that will be awaited. It matches `AWAITED_JOB_TOPICS`."""
-        [number] = new_id_numbers(1)
+        number = new_id().int
         return JobId(int=number >> _ID_SUFFIX_BITS << _ID_SUFFIX_BITS | _ID_SUFFIX)
 
     def subscribe(

@@ -89,7 +89,7 @@ class WebhookAccess:
         Raises:
             BadSignature: no secret matches, even after reloading them.
         """
-        cached = self._endpoints.peek(tenant_id) or await self._endpoints.get(tenant_id)
+        cached = await self._endpoints.get(tenant_id)
         signed_by = self._signed_by(_choose_channel(cached, channel_id), body, signature)
         if signed_by is None:
             reloaded = await self._reread(tenant_id)
@@ -98,14 +98,6 @@ class WebhookAccess:
         if signed_by is None:
             raise BadSignature
         return signed_by
-
-    def recognise(
-        self, tenant_id: TenantId, channel_id: ChannelId | None, body: bytes, signature: str | None
-    ) -> ChannelId | None:
-        """Verify against cached secrets only. ``None`` means undecided: fall back to `verify`."""
-        return self._signed_by(
-            _choose_channel(self._endpoints.peek(tenant_id), channel_id), body, signature
-        )
 
     async def endpoint(self, tenant_id: TenantId, channel_id: ChannelId) -> Endpoint:
         """Return a channel's endpoint and secrets, so that the simulator can sign events.
@@ -117,7 +109,7 @@ class WebhookAccess:
 
     async def _get(self, tenant_id: TenantId, channel_id: ChannelId | None) -> Sequence[Endpoint]:
         """Return the endpoints at an address. A channel is found as soon as it exists."""
-        cached = self._endpoints.peek(tenant_id)
+        cached = await self._endpoints.get(tenant_id)
         if chosen := _choose_channel(cached, channel_id):
             return chosen
         if cached is None or channel_id is None:

@@ -45,10 +45,9 @@ from shared.kernel.ids import TenantId
 
 router = APIRouter(tags=["jobs"], route_class=ApiRoute)
 
-ROUTE: Final = "/v1/chat/completions"
-RETRY_COUNT_HEADER: Final = "x-stainless-retry-count"
+_RETRY_COUNT_HEADER: Final = "x-stainless-retry-count"
 """OpenAI's SDKs send it with every request, and count their retries in it."""
-JOB_HEADER: Final = "x-job-id"
+_JOB_HEADER: Final = "x-job-id"
 _CUT_OFF: Final = "model_answer_truncated"
 _STATUS_OF_FAILURE: Final = {
     "job_not_allowed": 400,
@@ -68,7 +67,7 @@ _STREAM_HEADERS: Final = {"cache-control": "no-cache", "x-accel-buffering": "no"
 
 
 @router.post(
-    ROUTE,
+    "/v1/chat/completions",
     response_model=ChatCompletionResponse,
     responses={
         200: {"content": {"text/event-stream": {"schema": {"type": "string"}}}},
@@ -91,8 +90,8 @@ async def create_chat_completion(
     code. An SDK's retry joins the job of its first try. The job is cancelled if the client leaves,
     unless the request has an `Idempotency-Key`.
     """
-    retry_count = None if key else request.headers.get(RETRY_COUNT_HEADER)
-    waiting = waiting_request(awaited, caller, body, await request.body(), retry_count)
+    retry_count = None if key else request.headers.get(_RETRY_COUNT_HEADER)
+    waiting = _waiting_request(awaited, caller, body, await request.body(), retry_count)
     if earlier is not None:
         waiting = replace(waiting, keyed_job=keyed_job_id(earlier))
     elif key is not None and waiting.dto.job_id:
@@ -131,7 +130,7 @@ async def _models(configs: LLMConfigs, tenant: TenantId) -> list[ListedModel]:
     ]
 
 
-def waiting_request(
+def _waiting_request(
     awaited: AwaitedJobs,
     caller: Caller,
     body: ChatCompletionCreate,
@@ -150,7 +149,7 @@ def waiting_request(
     )
 
 
-async def completion_of(
+async def _completion_of(
     open_jobs: JobUnitOfWorkFactory, tenant: TenantId, job: JobStatusDTO
 ) -> ChatCompletion:
     """Return the job's answer. Raises `ProblemRaised` if it has none."""
@@ -170,8 +169,8 @@ async def _respond(
     body: ChatCompletionCreate,
 ) -> Response:
     job = await awaited.result(waiting)
-    completion = await completion_of(open_jobs, waiting.tenant_id, job)
-    headers = {JOB_HEADER: str(job.job_id)}
+    completion = await _completion_of(open_jobs, waiting.tenant_id, job)
+    headers = {_JOB_HEADER: str(job.job_id)}
     return Response(completion.body(), media_type="application/json", headers=headers)
 
 
@@ -187,7 +186,7 @@ async def _stream(
     assert isinstance(job, JobStatusDTO)
     events = _events(updates, job, open_jobs, waiting.tenant_id, body)
     first = await anext(events)
-    headers = _STREAM_HEADERS | {JOB_HEADER: str(job.job_id)}
+    headers = _STREAM_HEADERS | {_JOB_HEADER: str(job.job_id)}
     return StreamingResponse(
         _with_errors(first, events), media_type="text/event-stream", headers=headers
     )
@@ -210,7 +209,7 @@ async def _events(
                 completion = ChatCompletion(job, update.config_name)
                 events = completion.event({"content": update.text})
             else:
-                completion = await completion_of(open_jobs, tenant, update)
+                completion = await _completion_of(open_jobs, tenant, update)
                 rest = rest_of(completion.text, sent)
                 events = completion.last_events(rest, with_usage=with_usage)
             yield completion.event(_OPENING) + events if is_first else events
@@ -242,5 +241,5 @@ def _problem_of(job: JobStatusDTO) -> Problem:
         status, code, detail = 503, "gateway_stopping", "The server is restarting. Try again."
         may_retry = True
     # The job has had its retries. A client's would repeat them all.
-    headers = {JOB_HEADER: str(job.job_id), "x-should-retry": str(may_retry).lower()}
+    headers = {_JOB_HEADER: str(job.job_id), "x-should-retry": str(may_retry).lower()}
     return Problem(status=status, code=code, detail=detail, headers=headers)

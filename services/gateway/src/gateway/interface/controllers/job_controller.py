@@ -116,7 +116,7 @@ async def submit_job(
     """
     container = get_container(request)
     if earlier is None:
-        job = await wait_for_submitted_job(container, tenant, body, wait, request, key)
+        job = await _submit_and_wait(container, tenant, body, wait, request, key)
     else:
         job = await _original_job(container.job_looks, tenant, earlier)
         job = await _wait_until_finished(request, container.job_watch, tenant, job, wait)
@@ -309,13 +309,13 @@ async def job_events(
         yield _event(update)
 
 
-async def wait_for_submitted_job(
+async def _submit_and_wait(
     container: Container,
     tenant: TenantId,
     body: JobCreate,
     wait: int,
-    request: Request | None = None,
-    key: KeyRecordFactory | None = None,
+    request: Request,
+    key: KeyRecordFactory | None,
 ) -> JobStatusDTO:
     """Submit a job and return its status once it finishes.
 
@@ -332,9 +332,7 @@ async def wait_for_submitted_job(
     async with watch.subscribe(tenant, job_id) as subscription:  # subscribe first to miss no update
         job = await submissions.submit(tenant, body.dto(job_id), record)
         finished = watch.until_ended(tenant, job, timedelta(seconds=wait), subscription)
-        return await (
-            finished if request is None else while_connected(request, finished, otherwise=job)
-        )
+        return await while_connected(request, finished, otherwise=job)
 
 
 def job_key(key: KeyRecordFactory, job_id: JobId) -> KeyRecord:

@@ -106,16 +106,12 @@ class ApiRoute(PrefilteredRoute):
             caller = await authenticate(request)
             check_path_tenant(request, caller, self.dependant)
             header = request.headers.get("idempotency-key")
-            refusal = request.scope["state"].get("refusal")  # the fast path's error
-            # With a key the request is safe to run again, which stores or replays its response.
-            if refusal and (header is None or isinstance(refusal, Unavailable)):
-                raise refusal
             if request.method != "POST" or header is None:
                 return await handle(request)
 
-            attempt = idempotent_request(
+            attempt = _idempotent_request(
                 caller,
-                parse_key(header),
+                _parse_key(header),
                 await request.body(),
                 template=template,
                 path=request.url.path,
@@ -151,7 +147,7 @@ async def authenticate(request: Request) -> Caller:
     return caller
 
 
-def idempotent_request(
+def _idempotent_request(
     caller: Caller,
     key: str,
     body: bytes,
@@ -250,7 +246,7 @@ def bearer(request: Request) -> str | None:
     return authentication.bearer(request.headers.get("authorization"))
 
 
-def parse_key(header: str) -> str:
+def _parse_key(header: str) -> str:
     """Parse an Idempotency-Key: a quoted string in the IETF draft, but usually sent bare."""
     quoted = _QUOTED.match(header.strip())
     key = re.sub(r"\\(.)", r"\1", quoted[1]) if quoted else header.strip()

@@ -11,13 +11,13 @@ from time import perf_counter
 from typing import TypeAlias
 
 import structlog
+from prometheus_client import Counter, Histogram
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from gateway.domain.entities.api_key import Caller
 from gateway.interface import errors
 from shared.kernel.audit_actor import AUDIT_ACTOR
 from shared.observability.logging import REQUEST_ID
-from shared.observability.meters import Counter, Histogram
 
 log = structlog.get_logger()
 
@@ -34,7 +34,7 @@ SECONDS = Histogram(
 _VALID_ID = re.compile(r"[A-Za-z0-9._-]{8,64}\Z")
 _METHODS = frozenset({"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"})
 _QUIET_ROUTES = frozenset({"/health", "/ready", "/metrics", "/static"})
-SAFE_HEADERS = {
+_SAFE_HEADERS = {
     b"x-content-type-options": b"nosniff",
     b"x-frame-options": b"DENY",
     b"referrer-policy": b"no-referrer",
@@ -61,7 +61,7 @@ class RequestContext:
         if scope["type"] != "http":
             await self._app(scope, receive, send)
             return
-        request_id = resolve_request_id(scope["headers"])
+        request_id = _request_id(scope["headers"])
         # Copy the state, so that one request's data (such as its caller) cannot leak to another.
         scope["state"] = {**scope.get("state", {}), "request_id": request_id}
         started = self._now()
@@ -90,14 +90,12 @@ class RequestContext:
                 await errors.response(errors.internal_error(), scope)(scope, receive, send_dressed)
         finally:
             caller = scope["state"].get("caller")
-            record_request(scope["method"], _route(scope), status, self._now() - started, caller)
+            _record(scope["method"], _route(scope), status, self._now() - started, caller)
             REQUEST_ID.reset(token)
             AUDIT_ACTOR.reset(actor_token)
 
 
-def record_request(
-    method: str, route: str, status: int, seconds: float, caller: Caller | None
-) -> None:
+def _record(method: str, route: str, status: int, seconds: float, caller: Caller | None) -> None:
     """Record a request's metrics and log line. Status 0 means that no response was sent."""
     meters = _meters(method if method in _METHODS else "OTHER", route, status)
     meters.requests.inc()
@@ -141,10 +139,10 @@ def _meters(method: str, route: str, status: int) -> _Meters:
 def _safe_headers(given: Iterable[Header]) -> Iterable[Header]:
     """Return the security headers that the response has not set itself."""
     names = {name for name, _ in given}
-    return [header for header in SAFE_HEADERS.items() if header[0] not in names]
+    return [header for header in _SAFE_HEADERS.items() if header[0] not in names]
 
 
-def resolve_request_id(headers: Iterable[Header]) -> str:
+def _request_id(headers: Iterable[Header]) -> str:
     """Return the client's ``X-Request-Id`` if it is well formed, or else a new id."""
     for name, value in headers:
         if name == b"x-request-id" and _VALID_ID.match(given := str(value, "latin-1")):

@@ -44,10 +44,6 @@ class TooBusy(Unavailable):
     message = "Too many webhook requests are in progress. Try again shortly."
 
 
-class ClientGone(Exception):
-    """The client disconnected, so no response can be sent."""
-
-
 class TenantBulkhead:
     """A limit on concurrent webhook requests, and so on their memory use.
 
@@ -152,8 +148,6 @@ class WebhookEndpoint(ABC):
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         started = perf_counter()
         try:
-            if "refusal" in scope["state"]:  # the fast path already failed with this error
-                raise scope["state"]["refusal"]
             address = self.address(scope["path"])
             if scope["method"] != "POST":
                 response = await self.answer_other_method(scope, address)
@@ -171,12 +165,8 @@ class WebhookEndpoint(ABC):
         else:
             await send(address.start)
             await send(address.body)
-            self.count_stored(started)
-
-    def count_stored(self, began: float) -> None:
-        """Record the metrics of a 200 response. ``began`` is a `perf_counter` time."""
-        self._stored.inc()
-        self._seconds.observe(perf_counter() - began)
+            self._stored.inc()
+            self._seconds.observe(perf_counter() - started)
 
     async def _accept(self, scope: Scope, receive: Receive, address: WebhookTarget) -> None:
         container: Container = scope["state"]["container"]
@@ -199,8 +189,6 @@ class WebhookEndpoint(ABC):
 
 async def _send_error(scope: Scope, receive: Receive, send: Send) -> None:
     error: Exception = scope["state"]["refusal"]
-    if isinstance(error, ClientGone):
-        return
     if not isinstance(error, DomainError | HTTPException):
         raise error
     await errors.response(errors.error_response(error, scope), scope)(scope, receive, send)
@@ -214,7 +202,7 @@ async def _read_body(content_length: str, receive: Receive, limit: int) -> bytes
     while True:
         message: Message = await receive()
         if message["type"] == "http.disconnect":
-            raise ClientGone
+            raise HTTPException(400, "The request body is incomplete.")
         chunk: bytes = message.get("body", b"")
         size += len(chunk)
         if size > limit:

@@ -162,12 +162,8 @@ class Cost(ResponseBody):
     @classmethod
     def of(cls, nanos: int) -> Cost:
         """Build a cost from billionths of a US dollar."""
-        return cls.model_validate(cls.fields_of(nanos))
-
-    @staticmethod
-    def fields_of(nanos: int) -> dict[str, str]:
         dollars, rest = divmod(nanos, 10**9)
-        return {"amount": f"{dollars}.{rest:09}".rstrip("0").rstrip("."), "currency": "USD"}
+        return cls(amount=f"{dollars}.{rest:09}".rstrip("0").rstrip("."), currency="USD")
 
 
 class PageOf[T](BaseModel):

@@ -7,14 +7,13 @@ from collections import defaultdict
 from collections.abc import Iterator
 from functools import cache
 
-from prometheus_client import REGISTRY, Gauge
+from prometheus_client import REGISTRY, Gauge, Histogram
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
 from prometheus_client.registry import Collector
 
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.prices import TokenUsage
 from shared.observability import tracing
-from shared.observability.meters import Histogram
 
 CIRCUIT_STATE = Gauge(
     "llm_circuit_state",

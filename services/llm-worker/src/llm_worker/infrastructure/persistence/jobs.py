@@ -25,7 +25,7 @@ from llm_worker.infrastructure.persistence.llm_usage import (
 )
 from shared.jobs import ENDED, STAFF_ASSISTANT_TEMPLATE, callback_task
 from shared.kernel.batcher import Batcher
-from shared.kernel.ids import TenantId, new_id, new_id_texts
+from shared.kernel.ids import TenantId, new_id
 from shared.kernel.tasks import Claim, ClaimLost, Finish, Queue
 from shared.messaging.delayed_publisher import DelayedTaskPublisher
 from shared.messaging.port import Postpone
@@ -579,7 +579,7 @@ _NO_USAGE: dict[str, Any] = {
 
 
 def _run_values(job: RunningJob, record: RunRecord) -> dict[str, Any]:
-    event_id, *ids = new_id_texts(1 + len(record.attempts))
+    event_id, *ids = [new_id() for _ in range(1 + len(record.attempts))]
     attempts = list(map(_attempt_row, count(1), ids, record.attempts))
     for position, reason in record.route_reasons.items():
         if position < len(attempts):

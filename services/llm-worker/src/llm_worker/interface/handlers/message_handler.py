@@ -10,6 +10,8 @@ from functools import cache, partial
 from typing import Any, TypeAlias
 from uuid import UUID
 
+from prometheus_client import Counter
+
 from llm_worker.application.dto.processing_dto import ProcessingRequest, ProcessingResult, RunRecord
 from llm_worker.application.ports.jobs import JobNotifier, Run, RunningJob
 from llm_worker.application.services.processing_service import ProcessingService, TextStream
@@ -18,7 +20,6 @@ from llm_worker.infrastructure.persistence.jobs import SqlJobStore
 from shared.kernel.errors import DomainError, Invalid
 from shared.kernel.tasks import Claim, ClaimLost
 from shared.messaging.cancellation import cancel_and_wait
-from shared.observability.meters import Counter
 from shared.persistence.contention import retry_on_contention
 from shared.persistence.database import Contended, DatabaseUnavailable
 

@@ -22,7 +22,7 @@ from commerce_agent.infrastructure.persistence.base.repository import (
 )
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.helpdesk.tables import conversation_labels, labels
-from shared.kernel.ids import ConversationId, TenantId, new_ids
+from shared.kernel.ids import ConversationId, TenantId, new_id
 from shared.persistence.mapping import from_row, to_row
 from shared.persistence.metadata import NOW
 
@@ -61,7 +61,7 @@ class SqlLabelRepository(OneRowRepository[Label]):
     ) -> Sequence[LabelAssignment]:
         rows = [
             {
-                "id": row_id,
+                "id": new_id(),
                 "conversation_id": label.conversation_id,
                 "label_id": label.label_id,
                 "applied_by": label.applied_by,
@@ -69,7 +69,7 @@ class SqlLabelRepository(OneRowRepository[Label]):
                 "reason": label.reason,
                 "confidence": label.confidence,
             }
-            for row_id, label in zip(new_ids(len(labels)), labels, strict=True)
+            for label in labels
         ]
         params = {"tenant": self._tenant_id, "batch": batch_id, "labels": rows}
         put_on = self._visibility.query(_APPLY).bindparams(bindparam("labels", type_=JSONB))

@@ -35,7 +35,7 @@ from commerce_agent.infrastructure.persistence.tickets.tables import (
     tickets,
 )
 from shared.kernel.events import DomainEvent
-from shared.kernel.ids import ConversationId, new_ids
+from shared.kernel.ids import ConversationId, new_id
 from shared.persistence.mapping import from_row, to_row
 from shared.persistence.unit_of_work import Transaction
 
@@ -232,14 +232,14 @@ class SqlTicketRepository:
             rows = [
                 {
                     "tenant_id": self._tenant_id,
-                    "id": event_id,
+                    "id": new_id(),
                     "ticket_id": event.ticket_id,
                     "name": event.name,
                     "actor": event.actor,
                     "body": _event_body(event),
                     "occurred_at": event.occurred_at,
                 }
-                for event_id, event in zip(new_ids(len(history)), history, strict=True)
+                for event in history
             ]
             await self._connection.execute(insert(ticket_events), rows)
 

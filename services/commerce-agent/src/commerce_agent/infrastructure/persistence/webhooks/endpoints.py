@@ -24,7 +24,7 @@ from commerce_agent.domain.value_objects.event_names import parse_event_filter
 from commerce_agent.infrastructure.persistence.tables import webhook_deliveries, webhook_endpoints
 from commerce_agent.infrastructure.persistence.webhooks.secrets import cipher_of
 from shared.jobs import delivery_task, dispatch_events_task
-from shared.kernel.ids import TenantId, new_id, new_ids
+from shared.kernel.ids import TenantId, new_id
 from shared.kernel.tasks import Claim
 from shared.persistence.database import Database
 from shared.persistence.metadata import NOW
@@ -329,13 +329,13 @@ async def _create_deliveries(
     deliveries = [
         {
             "tenant_id": tx.tenant_id,
-            "id": delivery_id,
+            "id": new_id(),
             "endpoint_id": endpoint_id,
             "event_id": event.id,
             "type": event.name,
             "url": url,
         }
-        for delivery_id, event in zip(new_ids(len(events)), events, strict=True)
+        for event in events
     ]
     await tx.connection.execute(insert(webhook_deliveries), deliveries)
     for delivery in deliveries:

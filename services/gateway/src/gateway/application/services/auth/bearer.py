@@ -66,15 +66,6 @@ class Authentication:
             raise Unauthorized("send an API key as 'Authorization: Bearer aip_…'")
         return self._verify_key(await self._keys.get_newer(prefix, max_age), plaintext)
 
-    def recognise(self, authorization: str) -> Caller | None:
-        """Authenticate an API key from the cache only; ``None`` on a miss or any failure."""
-        plaintext = bearer(authorization) or ""
-        key = self._keys.peek(api_keys.split(plaintext) or "")
-        try:
-            return None if key is None else self._verify_key(key, plaintext)
-        except Unauthorized, TenantSuspended:
-            return None
-
     def clear_cache(self) -> None:
         """Make a revocation take effect in this process at once."""
         self._keys.clear()

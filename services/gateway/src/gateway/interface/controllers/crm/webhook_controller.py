@@ -49,13 +49,13 @@ class WhatsAppWebhook(WebhookEndpoint):
         self, container: Container, to: WebhookTarget, headers: Mapping[str, str]
     ) -> Awaitable[None]:
         signature = headers.get(SIGNATURE_HEADER)
-        return container.webhook_access.admit(to.tenant_id, channel_of(to), signature)
+        return container.webhook_access.admit(to.tenant_id, _channel_of(to), signature)
 
     async def event(
         self, container: Container, to: WebhookTarget, headers: dict[str, str], body: bytes
     ) -> InboxEvent:
         signature = headers.pop(SIGNATURE_HEADER, None)
-        channel_id = channel_of(to)
+        channel_id = _channel_of(to)
         signed_by = await container.webhook_access.verify(to.tenant_id, channel_id, body, signature)
         return InboxEvent(to.tenant_id, to.source, signed_by, body, headers)
 
@@ -63,7 +63,7 @@ class WhatsAppWebhook(WebhookEndpoint):
         return is_unused_engine_event(body)
 
 
-def channel_of(to: WebhookTarget) -> ChannelId | None:
+def _channel_of(to: WebhookTarget) -> ChannelId | None:
     return None if to.endpoint_id is None else ChannelId(to.endpoint_id)
 
 

@@ -39,7 +39,6 @@ from llm_worker.domain.entities.agent_config import AgentType
 from llm_worker.domain.services.job_context import history_of
 from llm_worker.domain.value_objects.job_options import NO_OPTIONS, NO_TEMPLATE, JobOptions, Json
 from shared.kernel import limits
-from shared.kernel.json_codec import encode_json
 
 Name = Annotated[str, Field(min_length=1, max_length=limits.CONFIG_NAME)]
 JsonObject = dict[str, Any]
@@ -289,25 +288,13 @@ class JobResponse(ResponseBody):
 
     @classmethod
     def of(cls, job: JobStatusDTO) -> JobResponse:
-        return cls.model_validate(cls._fields_of(job))
-
-    @classmethod
-    def json_of(cls, job: JobStatusDTO) -> bytes:
-        """Serialise like `of`, but faster: our own data is not validated again."""
-        return encode_json(cls._fields_of(job))
-
-    @staticmethod
-    def _fields_of(job: JobStatusDTO) -> dict[str, Any]:
         failed = job.error is not None or job.error_code is not None
         values = vars(job) | {
             "error": {"code": job.error_code, "detail": job.error} if failed else None,
             "tokens": job.tokens,
-            "cost": Cost.fields_of(job.cost_nanos),
+            "cost": Cost.of(job.cost_nanos),
         }
-        return dict(zip(_JOB_FIELDS, map(values.__getitem__, _JOB_FIELDS), strict=True))
-
-
-_JOB_FIELDS = tuple(JobResponse.model_fields)
+        return cls.model_validate({name: values[name] for name in cls.model_fields})
 
 
 class AttemptResponse(ResponseBody):
