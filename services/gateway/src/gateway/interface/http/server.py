@@ -57,7 +57,7 @@ async def serve_http(app: ASGIApp, settings: HttpSettings, stop: asyncio.Event) 
     try:
         await asyncio.wait([serving, stopping], return_when=asyncio.FIRST_COMPLETED)
     finally:
-        server.stop()
+        server.stop()  # type: ignore[no-untyped-call]
         await asyncio.wait([serving, *requests.running], timeout=_GRACE_SECONDS)
         await cancel_and_wait([serving, stopping, *requests.running])
     if not serving.cancelled():

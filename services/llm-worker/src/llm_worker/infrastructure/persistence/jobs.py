@@ -607,7 +607,7 @@ def _run_values(job: RunningJob, record: RunRecord) -> dict[str, Any]:
     }
 
 
-def _attempt_row(number: int, attempt_id: str, attempt: Attempt) -> dict[str, Any]:
+def _attempt_row(number: int, attempt_id: UUID, attempt: Attempt) -> dict[str, Any]:
     return {
         "id": attempt_id,
         "number": number,
