@@ -26,7 +26,8 @@ from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
 from gateway.domain.entities.api_key import INCLUDED_IN, Caller, Right, Scope
 from gateway.domain.entities.staff import MembersOnly
-from gateway.wiring.container import Container, HelpdeskServices
+from gateway.wiring.container import Container
+from gateway.wiring.conversations import HelpdeskServices
 from shared.kernel.errors import NotFound, Unauthorized
 from shared.kernel.ids import TenantId
 

@@ -1,5 +1,6 @@
 """API keys, sign-in and staff accounts."""
 
+from dataclasses import dataclass
 from functools import partial
 
 from pydantic import SecretStr
@@ -20,9 +21,22 @@ from gateway.infrastructure.persistence.password_links import SqlPasswordLinks
 from gateway.infrastructure.persistence.second_factors import SqlSecondFactors
 from gateway.infrastructure.persistence.setup import SqlSetup
 from gateway.infrastructure.persistence.staff import SqlAccounts, SqlSessions
-from gateway.wiring.container import AuthServices
 from gateway.wiring.resources import Resources
 from shared.security.addresses import AllowedHosts
+
+
+@dataclass(frozen=True, kw_only=True)
+class AuthServices:
+    """API keys, sign-in and staff accounts."""
+
+    authentication: Authentication
+    login: StaffLogin
+    staff: StaffService
+    password_links: PasswordLinks
+    alert_settings: SqlAlertSettings
+    two_factor: TwoFactor
+    recovery_key: RecoveryKeyOffer
+    audit_log: SqlAuditLog
 
 
 def build_auth(resources: Resources, pepper: SecretStr) -> AuthServices:

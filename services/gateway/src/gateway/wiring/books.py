@@ -1,8 +1,11 @@
 """Builds the services of a shop's books, bank lines and reports."""
 
 import random
+from dataclasses import dataclass
 from functools import partial
 
+from commerce_agent.application.queries.bank_line_queries import BankLineQueries
+from commerce_agent.application.queries.supplier_debts import SupplierDebtQueries
 from commerce_agent.application.services.bank_feeds.connection import BankFeedService
 from commerce_agent.application.services.bank_feeds.webhook import FeedWebhook
 from commerce_agent.application.services.bank_lines.matching.bookings import BankLineBookings
@@ -35,12 +38,33 @@ from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTo
 from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles
-from gateway.wiring.container import (
-    BookServices,
-)
 from gateway.wiring.resources import Resources
 from shared.config.settings import is_public_url
 from shared.kernel.clock import utc_now
+
+
+@dataclass(frozen=True, kw_only=True)
+class BookServices:
+    """Accounts, expenses, bank lines and reports."""
+
+    money_accounts: MoneyAccountService
+    cash_book: CashBookService
+    expenses: ExpenseService
+    supplier_debts: SupplierDebtQueries
+    courier_payouts: CourierPayoutService
+    courier_payout_queries: SqlCourierPayoutQueries
+    bank_lines: BankLineService
+    bank_line_queries: BankLineQueries
+    bank_line_bookings: BankLineBookings
+    simulated_transfers: SimulatedTransfers
+    statements: StatementService
+    private_lines: PrivateLineService
+    bank_comparisons: BankComparisonService
+    bank_comparison_queries: SqlBankComparisonQueries
+    bank_feeds: BankFeedService
+    feed_webhook: FeedWebhook
+    reports: ReportService
+    financial_summaries: FinancialSummaryService
 
 
 def build_books(resources: Resources) -> BookServices:

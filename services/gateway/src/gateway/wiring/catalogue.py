@@ -1,8 +1,12 @@
 """Builds the services of a shop's catalogue, customer list and imports."""
 
+from dataclasses import dataclass
 from datetime import timedelta
 from functools import partial
 
+from commerce_agent.application.ports.catalogue import CatalogueSearch
+from commerce_agent.application.queries.customer_queries import CustomerQueries
+from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.customer_service import CustomerSheets
@@ -33,10 +37,32 @@ from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles
 from gateway.application.services.product_images import ProductImageService
 from gateway.application.services.storefront.catalogue import StorefrontCatalogue
 from gateway.application.services.storefront.images import StorefrontImages
-from gateway.wiring.container import CatalogueServices
 from gateway.wiring.resources import Resources
 from llm_worker.infrastructure.persistence.llm_settings import SqlLLMSettingsSource
 from shared.kernel.clock import utc_now
+
+
+@dataclass(frozen=True, kw_only=True)
+class CatalogueServices:
+    """Products, stock, prices, the customer list and their imports."""
+
+    products: ProductService
+    variants: VariantService
+    product_queries: ProductQueries
+    stock: StockService
+    stock_queries: SqlStockQueries
+    catalogue_search: CatalogueSearch
+    product_images: ProductImageService
+    storefront: StorefrontCatalogue
+    storefront_images: StorefrontImages
+    price_lists: PriceListService
+    vouchers: VoucherService
+    voucher_queries: SqlVoucherQueries
+    catalogue_sheets: CatalogueSheets
+    customer_queries: CustomerQueries
+    customer_sheets: CustomerSheets
+    customer_timeline: SqlCustomerTimeline
+    import_wizard: ImportWizard
 
 
 def build_catalogue(resources: Resources, tenants: TenantService) -> CatalogueServices:

@@ -1,7 +1,9 @@
 """Builds the services of a shop, from those of its areas, and its broadcasts and knowledge."""
 
+from dataclasses import dataclass
 from functools import partial
 
+from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.services.activity.service import UndoService
 from commerce_agent.application.services.broadcasts.broadcast_service import BroadcastService
 from commerce_agent.application.services.knowledge.documents import DocumentService
@@ -20,13 +22,42 @@ from commerce_agent.infrastructure.persistence.knowledge.search import SqlKnowle
 from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from gateway.wiring.books import build_books
-from gateway.wiring.catalogue import build_catalogue
-from gateway.wiring.container import BroadcastServices, CommerceServices, KnowledgeServices
-from gateway.wiring.orders import build_orders
-from gateway.wiring.payments import build_payments
+from gateway.wiring.books import BookServices, build_books
+from gateway.wiring.catalogue import CatalogueServices, build_catalogue
+from gateway.wiring.orders import OrderServices, build_orders
+from gateway.wiring.payments import PaymentServices, build_payments
 from gateway.wiring.resources import Resources
 from shared.kernel.clock import utc_now
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BroadcastServices:
+    """Broadcasts."""
+
+    service: BroadcastService
+    queries: SqlBroadcastQueries
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class KnowledgeServices:
+    """The shop's knowledge."""
+
+    entries: KnowledgeService
+    queries: SqlKnowledgeQueries
+    search: KnowledgeSearch
+    documents: DocumentService
+    questions: QuestionService
+
+
+@dataclass(frozen=True, kw_only=True)
+class CommerceServices(CatalogueServices, OrderServices, PaymentServices, BookServices):
+    """Shops, with the services of all their areas and the undo that spans them."""
+
+    tenants: TenantService
+    tenant_queries: TenantQueries
+    restore_reviews: RestoreReviewService
+    undo: UndoService
+    activity_queries: SqlActivityQueries
 
 
 def build_commerce(resources: Resources) -> CommerceServices:

@@ -3,8 +3,10 @@
 import random
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
+from dataclasses import dataclass
 from functools import partial
 
+from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.services.ai_tests.ai_test_service import AiTestService
 from commerce_agent.application.services.channels.channel_service import ChannelService
 from commerce_agent.application.services.conversations.ai_modes import AiModeService
@@ -57,7 +59,7 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.persistence.work.queries import SqlOpenWork
 from commerce_agent.infrastructure.whatsapp_cloud import GraphClients, MetaTemplateCatalog
 from gateway.application.services.assistant import AssistantJobs, ReplyFacts, StaffAssistant
-from gateway.application.services.conversations.attachments import ChatFiles
+from gateway.application.services.conversations.attachments import ChatFiles, MessageFileReader
 from gateway.application.services.conversations.balance_summaries import BalanceSummaries
 from gateway.application.services.conversations.live_stream import LiveStream
 from gateway.application.services.conversations.outreach import Outreach
@@ -72,18 +74,78 @@ from gateway.application.services.whatsapp.simulator import SimulatorService
 from gateway.infrastructure.persistence.event_stream import SqlEventStream
 from gateway.infrastructure.persistence.messages import SqlMessageFiles, SqlReplyTraceReader
 from gateway.infrastructure.persistence.simulated_phones import SqlSimulatedPhones
-from gateway.wiring.container import (
-    Container,
-    ConversationServices,
-    FollowUpServices,
-    HelpdeskServices,
-)
 from gateway.wiring.resources import Resources
 from shared.config.settings import PlatformSettings
 from shared.kernel.clock import utc_now
 from shared.persistence.unit_of_work import all_or_nothing
 from shared.security.outbound import open_client
 from shared.waha.client import WahaClient
+lazy from gateway.wiring.container import Container  # which imports this module
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FollowUpServices:
+    """Scheduled messages and automatic follow-ups."""
+
+    actions: FollowUpService
+    stock_requests: StockRequestService
+    queries: SqlFollowUpQueries
+    settings: FollowUpSettings
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HelpdeskServices:
+    """The services that reach conversations, limited to those that one caller may see."""
+
+    conversations: ConversationService
+    conversation_queries: SqlConversationQueries
+    explanations: ReplyTraceService
+    inbox: InboxService
+    labels: LabelService
+    quick_replies: QuickReplyService
+    helpdesk_queries: SqlHelpdeskQueries
+    tickets: TicketService
+    ticket_templates: TicketTemplateService
+    ticket_queries: SqlTicketQueries
+    customers: CustomerService
+    contact_modes: ContactModeService
+    sending: WhatsAppSender
+    inbox_queries: SqlInboxQueries
+    open_work: SqlOpenWork
+    follow_ups: FollowUpServices
+    personal_chats: PersonalChats
+    personal_chat_queries: SqlPersonalChatQueries
+    readings: ReadingRequests
+    chat_templates: ChatTemplates
+    ai_tests: AiTestService
+    proposals: ProposalService
+    proposal_queries: SqlProposalQueries
+    chat_files: ChatFiles
+    assistant: StaffAssistant
+    reply_corrections: ReplyCorrections
+    outreach: Outreach
+    balance_summaries: BalanceSummaries
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConversationServices:
+    """WhatsApp numbers, the simulator and the helpdesk."""
+
+    channels: ChannelService
+    channel_queries: ChannelQueries
+    sessions: WhatsAppSessions
+    auto_reply_texts: AutoReplyTexts
+    private_contact_step: PrivateContactStep
+    simulator: SimulatorService
+    simulated_owner: SimulatedOwner
+    live: LiveStream
+    presence: Presence
+    message_files: MessageFileReader
+    ticket_boards: TicketBoardService
+    notification_templates: NotificationTemplateService
+    ai_pause: AiPauseService
+    ai_modes: AiModeService
+    whatsapp_templates: WhatsAppTemplateService
 
 
 def build_conversations(resources: Resources) -> ConversationServices:

@@ -1,11 +1,14 @@
 """LLM jobs, and the models, templates and agents that they use."""
 
+from dataclasses import dataclass
 from functools import partial
 
 from commerce_agent.infrastructure.documents.reader import IsolatedDocumentReader
+from gateway.application.ports.llm_work import LLMUnitOfWorkFactory
 from gateway.application.services.awaited_jobs import AwaitedJobs
 from gateway.application.services.dead_letter_service import DeadLetterService
 from gateway.application.services.job_files import JobFiles
+from gateway.application.services.job_service import JobUnitOfWorkFactory
 from gateway.application.services.jobs import (
     JobNameChecker,
     JobStatusReader,
@@ -23,10 +26,25 @@ from gateway.infrastructure.persistence.units_of_work import (
     SqlLLMUnitOfWork,
     open_llm_settings_unit_of_work,
 )
-from gateway.wiring.container import JobServices
 from gateway.wiring.resources import Resources
 from llm_worker.infrastructure.persistence.llm_settings import load_setting_names
 from shared.security.addresses import AllowedHosts
+
+
+@dataclass(frozen=True, kw_only=True)
+class JobServices:
+    """LLM jobs, and the models, templates and agents that they use."""
+
+    open_jobs: JobUnitOfWorkFactory
+    job_submissions: JobSubmissions
+    job_looks: JobStatusReader
+    job_watch: JobWatcher
+    awaited_jobs: AwaitedJobs
+    open_models: LLMUnitOfWorkFactory
+    llm_configs: LLMConfigs
+    prompt_templates: PromptTemplates
+    agent_configs: AgentConfigs
+    dead_letters: DeadLetterService
 
 
 def build_jobs(resources: Resources) -> JobServices:

@@ -1,7 +1,10 @@
 """Builds the services of orders, shipping and returns."""
 
+from dataclasses import dataclass
 from functools import partial
 
+from commerce_agent.application.queries.order_queries import OrderQueries
+from commerce_agent.application.queries.packing_queries import PackingQueries
 from commerce_agent.application.services.delivery.service import DeliveryService
 from commerce_agent.application.services.delivery.settings import DeliverySettings
 from commerce_agent.application.services.orders.adjustments import OrderAdjustmentService
@@ -35,11 +38,36 @@ from commerce_agent.infrastructure.persistence.shipments import SqlShipmentQueri
 from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles
-from gateway.wiring.container import (
-    OrderServices,
-)
 from gateway.wiring.resources import Resources
 from shared.health.service_failures import service_watch
+
+
+@dataclass(frozen=True, kw_only=True)
+class OrderServices:
+    """Orders, shipping and returns."""
+
+    orders: OrderService
+    order_queries: OrderQueries
+    order_overviews: SqlOrderOverviews
+    order_export: OrderExport
+    order_adjustments: OrderAdjustmentService
+    order_approvals: OrderApprovalService
+    deals: DealService
+    staff_orders: StaffOrderService
+    corrections: CorrectionService
+    correction_requests: CorrectionRequests
+    packing: PackingService
+    packing_queries: PackingQueries
+    shipping_labels: ShippingLabelService
+    tracking_numbers: TrackingService
+    shipping: DeliveryService
+    shipments: ShipmentService
+    shipment_queries: SqlShipmentQueries
+    delivery_confirmations: DeliveryConfirmations
+    undelivered_queries: SqlUndeliveredQueries
+    returns: ReturnService
+    counter_returns: CounterReturnService
+    return_queries: SqlReturnQueries
 
 
 def build_orders(resources: Resources, checks: PaymentStatusSync) -> OrderServices:

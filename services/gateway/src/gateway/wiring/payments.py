@@ -1,8 +1,11 @@
 """Builds the services of customers' payments and debts."""
 
 import random
+from dataclasses import dataclass
 from functools import partial
 
+from commerce_agent.application.queries.debts import DebtQueries
+from commerce_agent.application.queries.receivables import ReceivableQueries
 from commerce_agent.application.services.deadlines.payment_questions import PaymentQuestionService
 from commerce_agent.application.services.orders.cash_orders import CashOrderService
 from commerce_agent.application.services.orders.debt_reminders import DebtReminderService
@@ -12,7 +15,10 @@ from commerce_agent.application.services.orders.opening_balances import OpeningB
 from commerce_agent.application.services.orders.receipts import ReceiptService
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.methods import PaymentSettingsService
-from commerce_agent.application.services.payments.payment_account_service import PaymentAccountProbe
+from commerce_agent.application.services.payments.payment_account_service import (
+    PaymentAccountProbe,
+    PaymentAccountService,
+)
 from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.application.services.payments.proofs import PaymentProofService
 from commerce_agent.application.services.payments.sandbox_page import SandboxPage
@@ -26,10 +32,31 @@ from commerce_agent.infrastructure.persistence.orders.receivables import SqlRece
 from commerce_agent.infrastructure.persistence.payments.proofs import SqlPaymentCheckQueries
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from gateway.wiring.container import (
-    PaymentServices,
-)
 from gateway.wiring.resources import Resources
+
+
+@dataclass(frozen=True, kw_only=True)
+class PaymentServices:
+    """Customers' payments and debts."""
+
+    payments: PaymentService
+    payment_queries: SqlPaymentQueries
+    manual_payments: ManualPaymentService
+    payment_settings: PaymentSettingsService
+    payment_proofs: PaymentProofService
+    payment_checks: SqlPaymentCheckQueries
+    payment_questions: PaymentQuestionService
+    cash_orders: CashOrderService
+    deposits: DepositService
+    receivables: ReceivableQueries
+    debt_queries: DebtQueries
+    debts: DebtService
+    receipts: ReceiptService
+    debt_reminders: DebtReminderService
+    opening_balances: OpeningBalanceService
+    payment_accounts: PaymentAccountService
+    payment_probe: PaymentAccountProbe
+    sandbox_page: SandboxPage
 
 
 def build_payments(resources: Resources, checks: PaymentStatusSync) -> PaymentServices:

@@ -1,6 +1,7 @@
 """Setting up a shop in the browser."""
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from datetime import timedelta
 from functools import partial
 from urllib.parse import urlsplit
@@ -19,12 +20,9 @@ from gateway.application.services.setup.playground import Playground
 from gateway.application.services.setup.public_address import PublicAddressCheck
 from gateway.infrastructure.persistence.setup import SqlSetup
 from gateway.infrastructure.persistence.staff import SqlAccounts
-from gateway.wiring.container import (
-    CommerceServices,
-    ConversationServices,
-    JobServices,
-    SetupServices,
-)
+from gateway.wiring.commerce import CommerceServices
+from gateway.wiring.conversations import ConversationServices
+from gateway.wiring.jobs import JobServices
 from gateway.wiring.resources import Resources
 from shared.kernel.clock import utc_now
 from shared.security.addresses import AddressRefused
@@ -33,6 +31,20 @@ from shared.security.outbound import open_client
 
 _FETCH_TIMEOUT = timedelta(seconds=3)
 _GATEWAY_ERRORS = (502, 503, 504)
+
+
+@dataclass(frozen=True, kw_only=True)
+class SetupServices:
+    """Setting up a shop in the browser."""
+
+    links: SetupLinks
+    opening: ShopOpening
+    queries: SqlSetup
+    address: PublicAddressCheck
+    numbers: HostedNumbers
+    models: ModelChoice
+    playground: Playground
+    payments: PaymentAccountConnection
 
 
 def build_shop_setup(

@@ -1,5 +1,6 @@
 """Incoming webhooks from WhatsApp and payment providers, and outgoing ones to integrators."""
 
+from dataclasses import dataclass
 from datetime import timedelta
 from functools import partial
 
@@ -17,13 +18,28 @@ from gateway.application.services.webhooks import (
     WebhookAccess,
 )
 from gateway.infrastructure.persistence.webhooks import SqlEndpointSource, StoredPaymentEndpoints
-from gateway.wiring.container import WebhookServices
 from gateway.wiring.resources import Resources
 from shared.inbox import InboxWriter
 from shared.persistence.database import Database
 from shared.security.addresses import AllowedHosts
 
 _META_TIMEOUT = timedelta(seconds=8)
+
+
+@dataclass(frozen=True, kw_only=True)
+class WebhookServices:
+    """Incoming webhooks from WhatsApp and payment providers, and outgoing ones to integrators."""
+
+    inbox: InboxWriter
+    webhook_access: WebhookAccess
+    payment_webhook_access: PaymentWebhookAccess
+    webhook_deliveries: SqlWebhookDeliveries
+    webhook_endpoints: SqlWebhookEndpoints
+    webhook_secrets: SqlWebhookSecrets
+    cloud_webhook_access: WebhookAccess
+    cloud_setup: CloudSetup
+    custom_tools: CustomToolService
+    tool_caller: CustomToolCaller
 
 
 def build_webhooks(

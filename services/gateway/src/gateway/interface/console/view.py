@@ -21,7 +21,8 @@ from gateway.interface.console.navigation import MENU, shown_pages, tabbed_page
 from gateway.interface.console.shop_status import ShopStatus, load_status
 from gateway.interface.http.console_session import ConsoleSession, CurrentSession
 from gateway.interface.pages import page, region_of
-from gateway.wiring.container import Container, HelpdeskServices
+from gateway.wiring.container import Container
+from gateway.wiring.conversations import HelpdeskServices
 from shared.health.problems import ProblemKind, Severity
 from shared.kernel.clock import utc_now
 from shared.kernel.demo import DEMO_SLUGS

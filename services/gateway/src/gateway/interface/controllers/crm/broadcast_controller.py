@@ -42,7 +42,7 @@ from gateway.interface.schemas.common import (
     set_etag,
 )
 from gateway.interface.schemas.money import MoneyInput
-from gateway.wiring.container import BroadcastServices
+from gateway.wiring.commerce import BroadcastServices
 from shared.kernel import limits
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId
 

@@ -20,7 +20,7 @@ from gateway.interface.schemas.follow_ups import (
     ScheduledMessageCreate,
     StockRequestCreate,
 )
-from gateway.wiring.container import FollowUpServices
+from gateway.wiring.conversations import FollowUpServices
 from shared.kernel.ids import ConversationId, TenantId
 
 router = APIRouter(

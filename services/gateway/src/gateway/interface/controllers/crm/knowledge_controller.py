@@ -33,7 +33,7 @@ from gateway.interface.schemas.knowledge import (
     QuestionAnswer,
     QuestionResponse,
 )
-from gateway.wiring.container import KnowledgeServices
+from gateway.wiring.commerce import KnowledgeServices
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
 

@@ -29,7 +29,7 @@ from gateway.interface.schemas.setup import (
     SetupResponse,
 )
 from gateway.interface.simulator.delivery import Delivery
-from gateway.wiring.container import SetupServices
+from gateway.wiring.setup import SetupServices
 from shared.kernel.ids import TenantId
 
 router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["setup"], route_class=ApiRoute)
